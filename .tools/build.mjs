@@ -73,12 +73,15 @@ const parts = {
       const lab = await bundle({
         'lab/kapacitor-lab': 'electron/cli.ts',
         'lab/browser': 'electron/browser.ts',
-        'lab/guard': 'electron/guard.ts',
+        'lab/watchdog': 'electron/watchdog.ts',
         'lab/start': 'electron/start.ts',
         'lab/run-installer': 'electron/start/run-installer.ts',
       });
       writeNotices(join(root, 'dist/lab'), lab);
-      const main = await bundle({ 'electron/main': 'electron/main.ts', 'electron/guard': 'electron/guard.ts' }, '.cjs');
+      const main = await bundle(
+        { 'electron/main': 'electron/main.ts', 'electron/watchdog': 'electron/watchdog.ts' },
+        '.cjs',
+      );
       // A sandboxed preload can load only electron, so everything else is bundled into it.
       const preload = await bundle({ 'electron/preload': 'electron/preload.ts' }, '.cjs', false);
       writeNotices(join(root, 'dist/electron'), [...main, ...preload]);
@@ -188,7 +191,9 @@ function requireLatin1(file) {
   if (found !== undefined) throw new Error(`${file}: write ${JSON.stringify(found)} with an escape such as \\u03bc`);
 }
 
-/** Fails the build if the member contains zod, which would slow down every start. Import only types from schema files. */
+/**
+ * Fails the build if the member contains zod, which would slow down every start. Import only types from schema files.
+ */
 function requireNoZod(file) {
   if (readFileSync(file, 'utf8').includes('ZodError'))
     throw new Error(`${file} contains zod; import only types from the files in member/api that use it`);

@@ -25,7 +25,7 @@ const banned = [
   [/\bMath\.random\b/, /^(member|electron)\//, 'draw from base/random.ts'],
   [
     /\bconsole\.(log|warn|error|info|debug)\b/,
-    /^(member\/(?!cli|sim)|electron\/(?!cli|guard|start|browser)|renderer)\//,
+    /^(member\/(?!cli|sim)|electron\/(?!cli|watchdog|start|browser)|renderer)\//,
     'return an observation, or use the logger of the shell',
   ],
   [/\b(TODO|FIXME|XXX|HACK)\b/, /./, 'do it, or write an issue'],

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { settingsCalls } from '../electron/host/settings-calls.ts';
+import { settingsCalls } from '../electron/host/calls/settings-calls.ts';
 import { DeliveryStore } from '../electron/lab/alerts/delivery-store.ts';
 import { Journal } from '../electron/lab/folder/journal.ts';
 import { readPlan } from '../electron/lab/folder/lab-files.ts';

@@ -8,7 +8,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { errorStack } from '../member/base/error-text.ts';
-import { BrowserServer } from './host/browser-server.ts';
+import { BrowserServer } from './host/transport/browser-server.ts';
 import { filmAsked } from './host/film-file.ts';
 import { PageHost } from './host/page-host.ts';
 import { labHome, writeWhole } from './lab/folder/lab-files.ts';

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `kapacitor-lab`: opens the window, or runs a lab without it. Exit codes: 0 success, 1 failure, 2 invalid command line. */
+/**
+ * `kapacitor-lab`: opens the window, or runs a lab without it. Exit codes: 0 success, 1 failure, 2 invalid command
+ * line.
+ */
 import { fileURLToPath } from 'node:url';
 import { errorStack } from '../member/base/error-text.ts';
 import { standardAnswer } from '../member/base/standard-answer.ts';
@@ -20,7 +23,7 @@ import { openWindow } from './start/open-window.ts';
 
 /**
  * Resolves on the first signal, which requests a clean shutdown. A second signal terminates this process immediately,
- * and the guard process then kills its children.
+ * and the watchdog process then kills its children.
  */
 function interruption(): Promise<void> {
   return new Promise((resolve) => {

@@ -23,7 +23,7 @@ const alsoSystem = new Set([
   'electron/remote/vendor-list.test.ts',
   'member/shell/outgoing/outgoing.test.ts',
   // Needs Unix file modes.
-  'electron/host/control.test.ts',
+  'electron/host/control/control.test.ts',
   // These wait for real timers on real sockets.
   'member/daemon/compose/real-members.test.ts',
   'member/shell/gossip/gossip-sockets.test.ts',

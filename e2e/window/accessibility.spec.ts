@@ -1,5 +1,5 @@
 /**
- * Runs axe accessibility checks on every screen of a lab, in both themes. `guards.spec.ts` does the same for the
+ * Runs axe accessibility checks on every screen of a lab, in both themes. `safeguards.spec.ts` does the same for the
  * screens of a remote cluster.
  */
 import { until } from '../../member/shell/testing/until.ts';

@@ -11,7 +11,7 @@ import { LabWindow } from '../pages/lab-window.ts';
 import { Player } from '../pages/player.ts';
 
 /** The lab's own processes. Browser processes are excluded, because they may start and exit at any time. */
-const ofTheLab = /kapacitord\.js|guard\.js|influxd/;
+const ofTheLab = /kapacitord\.js|watchdog\.js|influxd/;
 
 test('one button starts three members, each initialized and listing three alive; closing the app leaves no process', async ({
   fresh,

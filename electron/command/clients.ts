@@ -8,7 +8,7 @@ import type { LogLine, StateNotice } from '../contract/notices.ts';
 import { clusterIdOf, type HostState } from '../contract/state.ts';
 import { itemName } from '../contract/alignment.ts';
 import { readSetting } from '../contract/config-command.ts';
-import { connectControl, type ControlClient } from '../host/control-client.ts';
+import { connectControl, type ControlClient } from '../host/control/control-client.ts';
 import { labFiles, lastLab, readPlan } from '../lab/folder/lab-files.ts';
 import { logLevel } from '../lab/processes/log-level.ts';
 import type { ClientCommand } from './arguments.ts';

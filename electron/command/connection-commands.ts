@@ -9,11 +9,11 @@ import type { LabBridge } from '../contract/bridge.ts';
 import { canRollOut, oldFileName, type ConnectionSettings, type RolloutState } from '../contract/connections.ts';
 import type { RequestInput, RequestName, RequestOutput } from '../contract/requests.ts';
 import { wireBridge } from '../contract/client/wire-bridge.ts';
-import { connectionCalls, type StartedLab } from '../host/connection-calls.ts';
-import { ConnectionDoor } from '../host/connection-door.ts';
-import { supervisorOf } from '../host/control-client.ts';
+import { connectionCalls, type StartedLab } from '../host/calls/connection-calls.ts';
+import { ConnectionGateway } from '../host/gateways/connection-gateway.ts';
+import { supervisorOf } from '../host/control/control-client.ts';
 import { HostFailure } from '../host/host-failure.ts';
-import { serveContract } from '../host/serve-contract.ts';
+import { serveContract } from '../host/transport/serve-contract.ts';
 import { newFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { ConnectionBook } from '../remote/connection-book.ts';
@@ -112,7 +112,7 @@ export async function runRollout(command: RolloutCommand, surroundings: Surround
   const opened = await openConnection(command.connection, home);
   if (!opened.ok) return refuse(opened.error, output);
   const { book, settings } = opened.value;
-  const door = new ConnectionDoor({
+  const gateway = new ConnectionGateway({
     settings,
     secrets: () => book.secretsOf(settings.name),
     host: 'browser',
@@ -124,14 +124,14 @@ export async function runRollout(command: RolloutCommand, surroundings: Surround
     onTrouble: (message) => output.trouble(message),
   });
   const wire = wireBridge((text) => connection.receive(text));
-  const connection = door.connect(
+  const connection = gateway.connect(
     (text) => wire.receive(text),
     () => wire.closed(),
   );
   wire.opened();
   try {
-    await door.store.until(() => door.isKnown, reachLimitMs);
-    return await rollOut(command, { settings, door, bridge: wire.bridge, output, interrupted });
+    await gateway.store.until(() => gateway.isKnown, reachLimitMs);
+    return await rollOut(command, { settings, gateway, bridge: wire.bridge, output, interrupted });
   } finally {
     connection.close();
   }
@@ -141,7 +141,7 @@ const reachLimitMs = 15_000;
 
 interface RolloutParts {
   readonly settings: ConnectionSettings;
-  readonly door: ConnectionDoor;
+  readonly gateway: ConnectionGateway;
   readonly bridge: LabBridge;
   readonly output: Output;
   readonly interrupted: Promise<void>;
@@ -149,7 +149,7 @@ interface RolloutParts {
 
 async function rollOut(
   { lab, watchMs, isDryRun }: RolloutCommand,
-  { settings, door, bridge, output, interrupted }: RolloutParts,
+  { settings, gateway, bridge, output, interrupted }: RolloutParts,
 ): Promise<number> {
   const { name, isProduction } = settings;
   const compared = await bridge.request('rollout.compare', { lab });
@@ -169,13 +169,13 @@ async function rollOut(
   if (items.length === 0) output.text(`Nothing to roll out to ${name}.`);
   if (items.length === 0 || isDryRun) return isWhole ? 0 : 1;
 
-  const members = door.store.state.members.map((member) => member.name).join(', ');
+  const members = gateway.store.state.members.map((member) => member.name).join(', ');
   const confirmed = isProduction
     ? { confirmed: await ask(`${name} is a production cluster. This changes ${members}. Type its name to confirm: `) }
     : {};
   let told = 0;
   const finished = new Promise<RolloutState>((resolve) => {
-    door.store.watch(({ connection }) => {
+    gateway.store.watch(({ connection }) => {
       const rollout = connection?.rollout ?? null;
       if (rollout === null) return;
       for (const { at, text } of rollout.log.slice(told)) {

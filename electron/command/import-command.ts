@@ -2,12 +2,12 @@
  * `kapacitor-lab import`: copies tasks, templates and handlers from a running Kapacitor into a lab or a remote member.
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { connectControl } from '../host/control-client.ts';
+import { connectControl } from '../host/control/control-client.ts';
 import type { CopyResult } from '../contract/connections.ts';
-import { copyDefinitions, type Target } from '../lab/import/copy.ts';
-import { readDefinitions, type Definitions } from '../lab/import/definitions.ts';
-import { KapacitorApi } from '../lab/import/kapacitor-api.ts';
-import { withoutSecrets } from '../lab/import/secrets.ts';
+import { copyDefinitions, type Target } from '../definitions/copy.ts';
+import { readDefinitions, type Definitions } from '../definitions/definitions.ts';
+import { KapacitorApi } from '../definitions/kapacitor-api.ts';
+import { withoutSecrets } from '../definitions/secrets.ts';
 import type { ImportTarget } from '../contract/requests.ts';
 import type { ImportCommand } from './arguments.ts';
 import { labDir, type ClientSurroundings } from './clients.ts';

@@ -1,7 +1,7 @@
 /** Implements `kapacitor-lab save` and `kapacitor-lab open`. Both return the exit code. */
 import { join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
-import type { ControlClient } from '../host/control-client.ts';
+import type { ControlClient } from '../host/control/control-client.ts';
 import { writeWhole } from '../lab/folder/lab-files.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { ConnectionBook } from '../remote/connection-book.ts';

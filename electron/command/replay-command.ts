@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { connectControl, type ControlClient } from '../host/control-client.ts';
+import { connectControl, type ControlClient } from '../host/control/control-client.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
 import type { ReplayCommand } from './arguments.ts';
 import { labDir, snapshot, type ClientSurroundings } from './clients.ts';

@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process';
 import { existsSync, fstatSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { BrowserServer } from '../host/browser-server.ts';
-import { connectControl } from '../host/control-client.ts';
+import { BrowserServer } from '../host/transport/browser-server.ts';
+import { connectControl } from '../host/control/control-client.ts';
 import { openHost, type OpenedHost } from '../host/open-host.ts';
 import { PageHost } from '../host/page-host.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import type { ClusterList, ClusterSummary } from '../contract/state.ts';
 import { labFiles, readPlan } from '../lab/folder/lab-files.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
-import { supervisorOf } from './control-client.ts';
-import type { LabDoor } from './lab-door.ts';
+import { supervisorOf } from './control/control-client.ts';
+import type { LabGateway } from './gateways/lab-gateway.ts';
 
 const lookEveryMs = 1_000;
 
@@ -45,8 +45,8 @@ export class ClusterListWatch {
   }
 }
 
-export async function listClusters(home: string, doors: readonly LabDoor[]): Promise<readonly ClusterSummary[]> {
-  const opened = await Promise.all(doors.map(summaryOf));
+export async function listClusters(home: string, gateways: readonly LabGateway[]): Promise<readonly ClusterSummary[]> {
+  const opened = await Promise.all(gateways.map(summaryOf));
   const entries = await readdir(home, { withFileTypes: true }).catch(() => []);
   const others = entries
     .filter((entry) => entry.isDirectory() && !opened.some(({ name }) => name === entry.name))
@@ -56,8 +56,8 @@ export async function listClusters(home: string, doors: readonly LabDoor[]): Pro
   );
 }
 
-async function summaryOf(door: LabDoor): Promise<ClusterSummary> {
-  const { folder, own } = door;
+async function summaryOf(gateway: LabGateway): Promise<ClusterSummary> {
+  const { folder, own } = gateway;
   const saved = await savedSummary(folder);
   if (own === null && saved !== null) return saved;
   const { name, dir } = folder;

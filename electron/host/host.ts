@@ -2,22 +2,22 @@
 import type { ClusterCalls } from '../contract/requests.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { ScenarioPlayer } from '../lab/scenarios/scenario-player.ts';
-import { alignCalls } from './align-calls.ts';
-import { apiCalls } from './api-calls.ts';
-import { dataCalls } from './data-calls.ts';
-import { configCalls } from './config-calls.ts';
-import { inboxCalls } from './inbox-calls.ts';
-import { faultCalls } from './fault-calls.ts';
-import { labCalls } from './lab-calls.ts';
-import { measureCalls } from './measure-calls.ts';
-import { memberCalls } from './member-calls.ts';
-import { scenarioCalls } from './scenario-calls.ts';
-import { serveContract, type Served, type ServeOptions } from './serve-contract.ts';
+import { alignCalls } from './calls/align-calls.ts';
+import { apiCalls } from './calls/api-calls.ts';
+import { dataCalls } from './calls/data-calls.ts';
+import { configCalls } from './calls/config-calls.ts';
+import { inboxCalls } from './calls/inbox-calls.ts';
+import { faultCalls } from './calls/fault-calls.ts';
+import { labCalls } from './calls/lab-calls.ts';
+import { measureCalls } from './calls/measure-calls.ts';
+import { memberCalls } from './calls/member-calls.ts';
+import { scenarioCalls } from './calls/scenario-calls.ts';
+import { serveContract, type Served, type ServeOptions } from './transport/serve-contract.ts';
 import { labStreams } from './streams.ts';
-import { troubleCalls } from './trouble-calls.ts';
-import { terminalCalls } from './terminal-calls.ts';
+import { troubleCalls } from './calls/trouble-calls.ts';
+import { terminalCalls } from './calls/terminal-calls.ts';
 import { Terminals } from './terminals.ts';
-import { testCalls } from './test-calls.ts';
+import { testCalls } from './calls/test-calls.ts';
 
 export interface HostOptions extends ServeOptions {
   readonly lab: Lab;
@@ -49,8 +49,8 @@ export function createHost(options: HostOptions): Host {
     ...terminalCalls(lab, terminals),
     ...testCalls(lab),
   };
-  // Close the terminals when the lab stops. The members they talk to are gone, and the lab's cleanup process (the
-  // guard) would kill the shells anyway.
+  // Close the terminals when the lab stops. The members they talk to are gone, and the lab's watchdog
+  // would kill the shells anyway.
   lab.store.watch(({ lab: { status } }) => {
     if (status === 'stopping') terminals.closeAll();
   });

@@ -11,9 +11,9 @@ import type { Programs } from '../lab/processes/programs.ts';
 import { bundledScenarios, ScenarioPlayer } from '../lab/scenarios/scenario-player.ts';
 import { readScenario } from '../lab/scenarios/scenario-file.ts';
 import { summary } from '../lab/scenarios/scenario-file.ts';
-import { ControlServer } from './control-server.ts';
+import { ControlServer } from './control/control-server.ts';
 import { createHost, type Host } from './host.ts';
-import { wireServer, type WireServer } from './wire-server.ts';
+import { wireServer, type WireServer } from './transport/wire-server.ts';
 
 export interface HostSetup {
   readonly kind: HostState['host'];

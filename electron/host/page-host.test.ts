@@ -7,7 +7,7 @@ import { parseCommand } from '../command/arguments.ts';
 import { up } from '../command/up.ts';
 import { rememberLab } from '../lab/folder/lab-files.ts';
 import type { Programs } from '../lab/processes/programs.ts';
-import { ControlServer } from './control-server.ts';
+import { ControlServer } from './control/control-server.ts';
 import { PageHost } from './page-host.ts';
 
 // The paths can be empty, because the lab is already running and these tests start no programs.
@@ -19,7 +19,7 @@ const programs: Programs = {
   checkScripts: '',
   replay: '',
   lab: '',
-  guard: '',
+  watchdog: '',
   renderer: '',
   resources: '',
   version: '0',

@@ -13,22 +13,22 @@ import { labHome } from '../lab/folder/lab-files.ts';
 import { defaultFolder, newFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
-import { channelServer } from './channel-server.ts';
+import { channelServer } from './transport/channel-server.ts';
 import { ClusterListWatch, listClusters } from './cluster-list.ts';
 import { ConnectionBook } from '../remote/connection-book.ts';
 import { desktopSecrets } from '../remote/secrets/desktop-secrets.ts';
 import { memorySecrets } from '../remote/secrets/memory-secrets.ts';
 import type { SecretStore } from '../remote/secrets/secret-store.ts';
-import { connectionCalls } from './connection-calls.ts';
-import { ConnectionDoor } from './connection-door.ts';
+import { connectionCalls } from './calls/connection-calls.ts';
+import { ConnectionGateway } from './gateways/connection-gateway.ts';
 import { HostFailure, valueOf } from './host-failure.ts';
-import { supervisorOf } from './control-client.ts';
+import { supervisorOf } from './control/control-client.ts';
 import { sendFilm } from './film-file.ts';
-import { LabDoor } from './lab-door.ts';
+import { LabGateway } from './gateways/lab-gateway.ts';
 import { openHost, type OpenedHost } from './open-host.ts';
-import { serveContract } from './serve-contract.ts';
-import { settingsCalls } from './settings-calls.ts';
-import { wireServer, type WireConnection, type WireServer } from './wire-server.ts';
+import { serveContract } from './transport/serve-contract.ts';
+import { settingsCalls } from './calls/settings-calls.ts';
+import { wireServer, type WireConnection, type WireServer } from './transport/wire-server.ts';
 
 export interface PageHostOptions {
   readonly kind: HostState['host'];
@@ -46,9 +46,9 @@ export class PageHost implements WireServer {
   readonly following: string | null;
   private readonly options: PageHostOptions;
   private readonly home: string;
-  private readonly doors: LabDoor[];
+  private readonly gateways: LabGateway[];
   private readonly book: ConnectionBook;
-  private readonly connections = new Map<string, ConnectionDoor>();
+  private readonly connections = new Map<string, ConnectionGateway>();
   private readonly wire: WireServer;
   private film: string | null;
 
@@ -56,14 +56,14 @@ export class PageHost implements WireServer {
     options: PageHostOptions,
     home: string,
     book: ConnectionBook,
-    first: LabDoor,
+    first: LabGateway,
     supervisor: number | null,
   ) {
     this.options = options;
     this.home = home;
     this.book = book;
     this.film = options.film ?? null;
-    this.doors = [first];
+    this.gateways = [first];
     const { name, dir } = first.folder;
     this.following =
       supervisor === null ? null : `Following the lab ${name} in ${dir}, which process ${supervisor} is running.`;
@@ -76,7 +76,7 @@ export class PageHost implements WireServer {
     const home = labHome();
     const book = await openBook(options, home);
     const folder = await defaultFolder(home, undefined);
-    const first = new LabDoor(folder, doorOptions(options, home));
+    const first = new LabGateway(folder, gatewayOptions(options, home));
     const host = new PageHost(options, home, book, first, await supervisorOf(folder.dir));
     const own = host.following === null ? await first.openOwn() : ok(null);
     if (own.ok) return ok(host);
@@ -87,13 +87,13 @@ export class PageHost implements WireServer {
   /** Creates the host for a lab that this process already runs. */
   static async around(opened: OpenedHost, options: PageHostOptions): Promise<PageHost> {
     const home = labHome();
-    const first = LabDoor.of(opened, doorOptions(options, home));
+    const first = LabGateway.of(opened, gatewayOptions(options, home));
     return new PageHost(options, home, await openBook(options, home), first, null);
   }
 
   /** The labs that stop when this process exits. */
   get runningLabs(): readonly string[] {
-    return this.doors.filter(({ own }) => own?.lab.isUp === true).map(({ folder }) => folder.name);
+    return this.gateways.filter(({ own }) => own?.lab.isUp === true).map(({ folder }) => folder.name);
   }
 
   connect(send: (text: string) => void, hangUp: () => void): WireConnection {
@@ -107,35 +107,35 @@ export class PageHost implements WireServer {
 
   /** Stops the labs that this process runs, rolls back unfinished rollouts, and closes all connections. */
   async close(): Promise<void> {
-    await Promise.all([...this.connections.values(), ...this.doors].map((door) => door.close()));
+    await Promise.all([...this.connections.values(), ...this.gateways].map((gateway) => gateway.close()));
   }
 
   private serverOf(name: string): WireServer | undefined {
-    return this.connectionDoor(name) ?? this.doorOf(name);
+    return this.connectionGateway(name) ?? this.gatewayOf(name);
   }
 
-  private connectionDoor(name: string): ConnectionDoor | undefined {
+  private connectionGateway(name: string): ConnectionGateway | undefined {
     const known = this.connections.get(name);
     const settings = this.book.find(name);
     if (known !== undefined || settings === undefined) return known;
     const { kind, programs, onTrouble } = this.options;
-    const door = new ConnectionDoor({
+    const gateway = new ConnectionGateway({
       settings,
       secrets: () => this.book.secretsOf(name),
       host: kind,
       version: programs.version,
       changesFile: join(this.home, 'changes.jsonl'),
-      labOf: (lab) => this.doorOf(lab)?.folder ?? null,
+      labOf: (lab) => this.gatewayOf(lab)?.folder ?? null,
       programs,
       checksOutputs: checksOutputs(),
       onTrouble,
     });
-    this.connections.set(name, door);
-    return door;
+    this.connections.set(name, gateway);
+    return gateway;
   }
 
   private get takenNames(): readonly string[] {
-    return [...this.doors.map((door) => door.folder.name), ...this.book.all.map(({ name }) => name)];
+    return [...this.gateways.map((gateway) => gateway.folder.name), ...this.book.all.map(({ name }) => name)];
   }
 
   private newLab(): LabFolder {
@@ -144,11 +144,11 @@ export class PageHost implements WireServer {
 
   /** Does nothing if this process or another one is already running the lab. */
   private async startLab(name: string): Promise<LabFolder> {
-    const door = this.doorOf(name);
-    if (door === undefined) throw new HostFailure('invalid-input', `${name} is not a valid lab name`);
-    const supervisor = await supervisorOf(door.folder.dir);
-    if (supervisor !== null && supervisor !== process.pid) return door.folder;
-    const opened = await door.openOwn();
+    const gateway = this.gatewayOf(name);
+    if (gateway === undefined) throw new HostFailure('invalid-input', `${name} is not a valid lab name`);
+    const supervisor = await supervisorOf(gateway.folder.dir);
+    if (supervisor !== null && supervisor !== process.pid) return gateway.folder;
+    const opened = await gateway.openOwn();
     if (!opened.ok) throw new HostFailure('wrong-state', opened.error);
     const { lab } = opened.value;
     if (!lab.isUp) valueOf(await lab.start());
@@ -161,27 +161,27 @@ export class PageHost implements WireServer {
    */
   private connectionsChanged(names: readonly string[]): void {
     for (const name of names) {
-      const door = this.connections.get(name);
+      const gateway = this.connections.get(name);
       this.connections.delete(name);
-      void door?.close();
+      void gateway?.close();
     }
   }
 
   /** Undefined if the name is not a valid folder name. */
-  private doorOf(name: string): LabDoor | undefined {
-    const known = this.doors.find(({ folder }) => folder.name === name);
+  private gatewayOf(name: string): LabGateway | undefined {
+    const known = this.gateways.find(({ folder }) => folder.name === name);
     if (known !== undefined) return known;
     if (name !== basename(name) || name.startsWith('.')) return undefined;
-    const door = new LabDoor({ name, dir: join(this.home, name) }, doorOptions(this.options, this.home));
-    this.doors.push(door);
-    return door;
+    const gateway = new LabGateway({ name, dir: join(this.home, name) }, gatewayOptions(this.options, this.home));
+    this.gateways.push(gateway);
+    return gateway;
   }
 
   private windowHost(): ReturnType<typeof serveContract> {
     const clusters = new ClusterListWatch(async () => ({
-      first: this.doors[0]?.folder.name ?? '',
+      first: this.gateways[0]?.folder.name ?? '',
       clusters: [
-        ...(await listClusters(this.home, this.doors)),
+        ...(await listClusters(this.home, this.gateways)),
         ...this.book.all.map((settings) => connectionSummary(settings, this.connections.get(settings.name))),
       ],
       film: this.film,
@@ -190,7 +190,7 @@ export class PageHost implements WireServer {
       ...settingsCalls(join(this.home, 'settings.json')),
       ...connectionCalls({
         book: this.book,
-        isLab: (name) => existsSync(join(this.home, name)) || this.doors.some(({ folder }) => folder.name === name),
+        isLab: (name) => existsSync(join(this.home, name)) || this.gateways.some(({ folder }) => folder.name === name),
         isRollingOut: (name) => this.connections.get(name)?.isRollingOut === true,
         onChanged: (names) => this.connectionsChanged(names),
         startLab: async (name) => ({
@@ -223,9 +223,9 @@ async function openBook({ secrets, onTrouble }: PageHostOptions, home: string): 
   return book;
 }
 
-function connectionSummary(settings: ConnectionSettings, door: ConnectionDoor | undefined): ClusterSummary {
+function connectionSummary(settings: ConnectionSettings, gateway: ConnectionGateway | undefined): ClusterSummary {
   const { name } = settings;
-  const members = door?.store.state.members.length ?? settings.urls.length;
+  const members = gateway?.store.state.members.length ?? settings.urls.length;
   return { name, dir: '', status: 'running', members, usedAt: null, connection: settings };
 }
 
@@ -233,7 +233,7 @@ function checksOutputs(): boolean {
   return process.env['KAPACITOR_LAB_DEV'] === '1';
 }
 
-function doorOptions({ kind, programs, newLink, onTrouble }: PageHostOptions, home: string) {
+function gatewayOptions({ kind, programs, newLink, onTrouble }: PageHostOptions, home: string) {
   return {
     open: (options: LabFolder) =>
       openHost({

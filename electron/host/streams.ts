@@ -7,7 +7,7 @@ import type { StateStore } from '../clusters/state-store.ts';
 import type { LogLine, ObservationNotice } from '../contract/notices.ts';
 import { followFilm } from '../lab/folder/film.ts';
 import type { Lab } from '../lab/lab.ts';
-import type { StreamSources } from './serve-contract.ts';
+import type { StreamSources } from './transport/serve-contract.ts';
 import type { Terminals } from './terminals.ts';
 
 const batchMs = 50;

@@ -10,7 +10,7 @@ import { Terminals } from './terminals.ts';
 let dir = '';
 let terminals: Terminals;
 const pids: number[] = [];
-const guard = { add: (pid: number) => void pids.push(pid), remove: () => undefined };
+const watchdog = { add: (pid: number) => void pids.push(pid), remove: () => undefined };
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'terminal-test-'));
   terminals = new Terminals();
@@ -29,7 +29,7 @@ function open(): { id: string; text: () => string; notices: TerminalNotice[] } {
     labFolder: dir,
     columns: 80,
     rows: 24,
-    guard,
+    watchdog,
   });
   const notices: TerminalNotice[] = [];
   terminals.follow(id, (notice) => notices.push(notice));

@@ -8,7 +8,7 @@ import { delimiter } from 'node:path';
 import { type IPty, spawn } from '@lydell/node-pty';
 import type { TerminalNotice } from '../contract/notices.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
-import type { GuardLink } from '../lab/processes/guard-link.ts';
+import type { WatchdogLink } from '../lab/processes/watchdog-link.ts';
 import { HostFailure } from './host-failure.ts';
 
 export interface TerminalRequest {
@@ -20,8 +20,8 @@ export interface TerminalRequest {
   readonly labFolder: string;
   readonly columns: number;
   readonly rows: number;
-  /** The guard is a watchdog process that kills the registered shells if the lab dies. */
-  readonly guard: Pick<GuardLink, 'add' | 'remove'>;
+  /** Kills the registered shells if the lab dies. */
+  readonly watchdog: Pick<WatchdogLink, 'add' | 'remove'>;
 }
 
 const keptCharacters = 256 * 1024;
@@ -52,13 +52,13 @@ export class Terminals {
     const id = randomUUID();
     const terminal: Terminal = { pty, listeners: new Set(), kept: '', exitCode: null };
     this.terminals.set(id, terminal);
-    request.guard.add(pty.pid);
+    request.watchdog.add(pty.pid);
     pty.onData((data) => {
       terminal.kept = (terminal.kept + data).slice(-keptCharacters);
       for (const listener of terminal.listeners) listener({ kind: 'data', data });
     });
     pty.onExit(({ exitCode }) => {
-      request.guard.remove(pty.pid);
+      request.watchdog.remove(pty.pid);
       terminal.exitCode = exitCode;
       for (const listener of terminal.listeners) listener({ kind: 'exit', code: exitCode });
     });

@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Change } from '../contract/notices.ts';
 import type { Lab as LabState, LabMember, LabPlan, PlanStep } from '../contract/state.ts';
 import type { FaultBook } from './faults/fault-book.ts';
-import type { GuardLink } from './processes/guard-link.ts';
+import type { WatchdogLink } from './processes/watchdog-link.ts';
 import type { Journal } from './folder/journal.ts';
 import type { LabError } from './lab-error.ts';
 import { memberState } from '../clusters/member-state.ts';
@@ -18,7 +18,7 @@ export interface LabContext {
   readonly programs: Programs;
   readonly journal: Journal;
   readonly supervisor: Supervisor;
-  readonly guard: GuardLink;
+  readonly watchdog: WatchdogLink;
   readonly faults: FaultBook;
   plan: Plan;
 }

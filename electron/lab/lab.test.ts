@@ -23,8 +23,8 @@ import { healthyLink } from '../../member/api/link-settings.ts';
 
 let programs: Programs;
 beforeAll(async () => {
-  const [kapacitord, guard] = await Promise.all(
-    ['electron/lab/testing/fake-member.ts', 'electron/guard.ts'].map(bundled),
+  const [kapacitord, watchdog] = await Promise.all(
+    ['electron/lab/testing/fake-member.ts', 'electron/watchdog.ts'].map(bundled),
   );
   const resources = fileURLToPath(new URL('../../resources', import.meta.url));
   programs = {
@@ -35,7 +35,7 @@ beforeAll(async () => {
     checkScripts: '',
     replay: '',
     lab: '',
-    guard: guard ?? '',
+    watchdog: watchdog ?? '',
     renderer: '',
     resources,
     version: '0',

@@ -16,7 +16,7 @@ import type { AlignedItem, Comparison, ConfigCheck, Measurement, MemberConfigFil
 import type { ImportTarget, LeftSubscription } from '../contract/requests.ts';
 import { alignMember, compareMembers, type AlignOrder } from './comparison.ts';
 import { applyCommand, applyConfig, checkConfig, readConfig } from './configuration.ts';
-import type { GuardLink } from './processes/guard-link.ts';
+import type { WatchdogLink } from './processes/watchdog-link.ts';
 import type { LinkSettings } from '../../member/api/link-settings.ts';
 import { linkCommands, processAfter, restoredText, type Direction, type ProcessFault } from './faults/fault-book.ts';
 import { causeFault } from './faults/process-faults.ts';
@@ -113,11 +113,11 @@ export class Lab {
   }
 
   /**
-   * The link to the guard, a helper process that kills the lab's child processes if this process dies. Null if the lab
-   * is not running.
+   * The link to the watchdog, a helper process that kills the lab's child processes if this process dies. Null if the
+   * lab is not running.
    */
-  get guard(): GuardLink | null {
-    return this.running?.context.guard ?? null;
+  get watchdog(): WatchdogLink | null {
+    return this.running?.context.watchdog ?? null;
   }
 
   /** Recomputes the plan while the lab is not running. If `freshPorts` is true, previously chosen ports are ignored. */

@@ -10,7 +10,7 @@ import { clusterIdOf } from '../contract/state.ts';
 import { present } from '../../member/base/assert.ts';
 import { causeOf, FaultBook } from './faults/fault-book.ts';
 import { addToCluster, formCluster } from './formation.ts';
-import { GuardLink } from './processes/guard-link.ts';
+import { WatchdogLink } from './processes/watchdog-link.ts';
 import { DeliveryStore } from './alerts/delivery-store.ts';
 import { Inbox } from './alerts/inbox.ts';
 import { Journal } from './folder/journal.ts';
@@ -96,9 +96,9 @@ export class RunningLab {
     this.options = options;
     const journal = new Journal({ file: labFiles.journal(plan.dir), onLine: options.onJournal });
     journal.follow(store);
-    const guard = new GuardLink(programs.guard, (message) => journal.write({ kind: 'trouble', message }));
-    const supervisor = new Supervisor(guard, (event) => this.happened(event));
-    this.context = { store, programs, journal, supervisor, guard, faults: new FaultBook(), plan };
+    const watchdog = new WatchdogLink(programs.watchdog, (message) => journal.write({ kind: 'trouble', message }));
+    const supervisor = new Supervisor(watchdog, (event) => this.happened(event));
+    this.context = { store, programs, journal, supervisor, watchdog, faults: new FaultBook(), plan };
     this.data = new LabData(this.context);
     this.watch = new ClusterWatch({
       store,
@@ -157,7 +157,7 @@ export class RunningLab {
 
   /** Stops the members in reverse startup order, then everything else. Nothing is left running. */
   async end(): Promise<void> {
-    const { supervisor, guard, journal, plan } = this.context;
+    const { supervisor, watchdog, journal, plan } = this.context;
     clearInterval(this.folderTimer);
     this.meter.close();
     this.data.end();
@@ -166,7 +166,7 @@ export class RunningLab {
     this.watch.dispose();
     await this.inbox?.close();
     supervisor.killAll();
-    await guard.close();
+    await watchdog.close();
     releasePorts(plan.dir);
     supervisor.closeLogs();
     journal.write({ kind: 'lab', status: 'stopped' });

@@ -8,10 +8,10 @@ import { secretNames } from '../../member/base/hide-passwords.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isWireList, isWireObject, type WireValue } from '../../member/base/wire-value.ts';
 import { handlerSections, hideIn, optionAt, type ShownSections } from '../../member/config/config.ts';
-import { failed, together, type Copied, type Target } from '../lab/import/copy.ts';
-import type { KapacitorApi } from '../lab/import/kapacitor-api.ts';
-import { namesFile, readSections } from '../lab/import/overrides.ts';
-import { cleanText, placeholder, placeholderFor } from '../lab/import/secrets.ts';
+import { failed, together, type Copied, type Target } from '../definitions/copy.ts';
+import type { KapacitorApi } from '../definitions/kapacitor-api.ts';
+import { namesFile, readSections } from '../definitions/overrides.ts';
+import { cleanText, placeholder, placeholderFor } from '../definitions/secrets.ts';
 
 /** A section such as `[smtp]`, or one element of a section such as `[[slack]]`. */
 export interface AlertService {

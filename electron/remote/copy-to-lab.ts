@@ -4,10 +4,10 @@
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ClusterContents, CopyName, CopyResult } from '../contract/connections.ts';
-import { connectControl } from '../host/control-client.ts';
-import { copyDefinitions, type Target } from '../lab/import/copy.ts';
-import { KapacitorApi } from '../lab/import/kapacitor-api.ts';
-import { withoutSecrets } from '../lab/import/secrets.ts';
+import { connectControl } from '../host/control/control-client.ts';
+import { copyDefinitions, type Target } from '../definitions/copy.ts';
+import { KapacitorApi } from '../definitions/kapacitor-api.ts';
+import { withoutSecrets } from '../definitions/secrets.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
 import { copyService, type AlertService } from './alert-services.ts';
 import type { ClusterSetup } from './read-connection.ts';

@@ -3,8 +3,8 @@
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
-import { readDefinitions, type Definitions } from '../lab/import/definitions.ts';
-import { KapacitorApi } from '../lab/import/kapacitor-api.ts';
+import { readDefinitions, type Definitions } from '../definitions/definitions.ts';
+import { KapacitorApi } from '../definitions/kapacitor-api.ts';
 import { accessTo } from './access.ts';
 import { readServices, type AlertService } from './alert-services.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';

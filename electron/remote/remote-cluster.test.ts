@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { StateStore } from '../clusters/state-store.ts';
 import type { HostState } from '../contract/state.ts';
-import { connectionHost } from '../host/connection-door.ts';
+import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { realNetwork } from './probe/probe-network.ts';
 import { RemoteCluster } from './remote-cluster.ts';
 import { aConnection } from '../contract/testing/states.ts';

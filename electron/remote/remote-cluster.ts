@@ -13,7 +13,7 @@ import { withClusterView } from '../clusters/member-views.ts';
 import type { StateStore } from '../clusters/state-store.ts';
 import type { ConnectionSecrets, ConnectionSettings, ProbeReport } from '../contract/connections.ts';
 import type { ConnectionState, LabMember } from '../contract/state.ts';
-import { KapacitorApi, type SentChange } from '../lab/import/kapacitor-api.ts';
+import { KapacitorApi, type SentChange } from '../definitions/kapacitor-api.ts';
 import { accessTo, type Detour } from './access.ts';
 import { ForeignTopics } from './foreign-topics.ts';
 import { nameFor } from './member-names.ts';

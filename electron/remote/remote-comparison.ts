@@ -4,10 +4,10 @@ import { withOverrides } from '../../member/config/config.ts';
 import { itemName, itemsToAlign } from '../contract/alignment.ts';
 import type { AlignedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
 import type { RequestInput } from '../contract/requests.ts';
-import { comparisonOf, copyItems, type MemberContent, type ReadContent } from '../lab/import/compare.ts';
-import { readDefinitions } from '../lab/import/definitions.ts';
-import type { KapacitorApi } from '../lab/import/kapacitor-api.ts';
-import { readSections, setOverride } from '../lab/import/overrides.ts';
+import { comparisonOf, copyItems, type MemberContent, type ReadContent } from '../definitions/compare.ts';
+import { readDefinitions } from '../definitions/definitions.ts';
+import type { KapacitorApi } from '../definitions/kapacitor-api.ts';
+import { readSections, setOverride } from '../definitions/overrides.ts';
 
 export interface ReachedMember {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Serves the page from `lab://app/`, our own privileged scheme. It exposes only the page's build output. */
 import { readFile } from 'node:fs/promises';
 import { protocol } from 'electron';
-import { contentSecurityPolicy, contentType, fileInside } from '../host/browser-server.ts';
+import { contentSecurityPolicy, contentType, fileInside } from '../host/transport/browser-server.ts';
 
 export const pageUrl = 'lab://app/';
 

@@ -1,6 +1,6 @@
 /** Lets Electron's main process make calls to the lab host in the same way as a page does, over the same protocol. */
 import { socketBridge, type SocketBridge, type SocketLike } from '../contract/client/socket-bridge.ts';
-import type { WireServer } from '../host/wire-server.ts';
+import type { WireServer } from '../host/transport/wire-server.ts';
 
 export function hostLinks(wire: WireServer): SocketBridge {
   const open = (): SocketLike => {

@@ -1,6 +1,6 @@
 /** Connects the page to its host over Electron's IPC. Accepts messages only from the main frame of our own page. */
 import { ipcMain, type IpcMainEvent, type WebContents } from 'electron';
-import type { WireConnection, WireServer } from '../host/wire-server.ts';
+import type { WireConnection, WireServer } from '../host/transport/wire-server.ts';
 import { pageUrl } from './app-scheme.ts';
 
 const channel = 'lab:wire';

@@ -7,7 +7,7 @@ import { LoadingPanel } from '../ui/panels.tsx';
 import { Notes } from '../ui/toasts.tsx';
 import { useNow } from '../ui/use-now.ts';
 import { useSize } from '../ui/use-size.ts';
-import { followAppearance } from '../shared/appearance.ts';
+import { followAppearance } from '../shared/app/appearance.ts';
 import {
   FrameContext,
   lowBelow,
@@ -16,13 +16,13 @@ import {
   stackedBelow,
   useFrame,
   type Frame,
-} from '../shared/frame-context.tsx';
+} from '../shared/app/frame-context.tsx';
 import { ConfirmDialog } from './confirm-dialog.tsx';
 import { useDesktopMenu } from './desktop-menu.ts';
 import { KeyTable } from './key-table.tsx';
 import { LabFrame } from './lab-frame.tsx';
-import { TabsContext, useTabs, useTabsState, type ClusterTabs } from '../shared/cluster-tabs.ts';
-import { LabProvider, useIsPast, useWorld } from '../shared/lab-context.tsx';
+import { TabsContext, useTabs, useTabsState, type ClusterTabs } from '../shared/app/cluster-tabs.ts';
+import { LabProvider, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
 import { Palette } from './palette/palette.tsx';
 import { Presenter } from './presenter/presenter.tsx';
 import { RemoveDialog } from './remove-dialog.tsx';
@@ -30,7 +30,7 @@ import { Sidebar } from './sidebar.tsx';
 import { StatusBar } from './status-bar.tsx';
 import { TitleBar } from './title-bar.tsx';
 import { useKeys } from './use-keys.ts';
-import { useSession } from '../shared/session.ts';
+import { useSession } from '../shared/app/session.ts';
 
 export function App({ tabs }: { readonly tabs: ClusterTabs }): ReactElement {
   // The theme and the text size must apply before any component measures itself, or the page would jump.

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { afterEach, expect, test } from 'vitest';
 import { followHistory } from './browser-history.ts';
-import { freshSession, goTo, select, session } from '../shared/session.ts';
+import { freshSession, goTo, select, session } from '../shared/app/session.ts';
 
 afterEach(() => session.setState(freshSession, true));
 

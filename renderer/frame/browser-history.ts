@@ -2,8 +2,8 @@
  * Each screen gets a browser history entry, so the Back button, Alt+Left and the mouse's back button return to the
  * previous screen instead of leaving the app.
  */
-import type { ClusterTabs } from '../shared/cluster-tabs.ts';
-import { session, type Session } from '../shared/session.ts';
+import type { ClusterTabs } from '../shared/app/cluster-tabs.ts';
+import { session, type Session } from '../shared/app/session.ts';
 
 type Place = Pick<Session, 'cluster' | 'isListShown' | 'screen' | 'isPresenting'>;
 

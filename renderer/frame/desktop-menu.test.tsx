@@ -5,7 +5,7 @@ import type { Place } from '../../electron/contract/app-link.ts';
 import type { Desktop, DesktopAction } from '../../electron/contract/desktop.ts';
 import { present } from '../../member/base/assert.ts';
 import { renderLab, type RenderedLab } from '../testing/render-lab.tsx';
-import { session } from '../shared/session.ts';
+import { session } from '../shared/app/session.ts';
 import { followPlaces } from './open-place.ts';
 
 let actions: readonly DesktopAction[] = [];

@@ -1,8 +1,8 @@
 /** Adds the command palette's entries to the desktop app's menu. Does nothing in a browser. */
 import { useEffect } from 'react';
-import { useTabs } from '../shared/cluster-tabs.ts';
-import { useLab } from '../shared/lab-context.tsx';
-import { session } from '../shared/session.ts';
+import { useTabs } from '../shared/app/cluster-tabs.ts';
+import { useLab } from '../shared/app/lab-context.tsx';
+import { session } from '../shared/app/session.ts';
 import { paletteEntries, paletteSources, type PaletteEntry } from './palette/palette-entries.ts';
 
 const lookEveryMs = 1_000;

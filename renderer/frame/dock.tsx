@@ -8,8 +8,8 @@ import { Button } from '../ui/button.tsx';
 import { classes } from '../ui/class-names.ts';
 import { Icon } from '../ui/icon.tsx';
 import { EmptyPanel } from '../ui/panels.tsx';
-import { useHost, useIsLab, useIsPast } from '../shared/lab-context.tsx';
-import { dockLimits, session, setPane, useSession, type DockTab } from '../shared/session.ts';
+import { useHost, useIsLab, useIsPast } from '../shared/app/lab-context.tsx';
+import { dockLimits, session, setPane, useSession, type DockTab } from '../shared/app/session.ts';
 import { dockTabsFor } from './places.tsx';
 
 /**

@@ -1,16 +1,16 @@
 import { History } from 'lucide-react';
 import { Suspense, useEffect, type ReactElement } from 'react';
-import { LostBanner } from '../shared/lost-banner.tsx';
-import { useSession, type Screen } from '../shared/session.ts';
+import { LostBanner } from '../shared/screen/lost-banner.tsx';
+import { useSession, type Screen } from '../shared/app/session.ts';
 import { Overlays } from '../ui/overlays.tsx';
 import { EmptyPanel, LoadingPanel } from '../ui/panels.tsx';
 import { clearNotes } from '../ui/toasts.tsx';
 import { Dock } from './dock.tsx';
 import { bodyOf, screensFor, viewsOf } from './places.tsx';
 import { classes } from '../ui/class-names.ts';
-import { ReturnToLive } from '../shared/past-actions.tsx';
-import { ScreenHeader, ViewsContext } from '../shared/screen-header.tsx';
-import { useHost, useIsLab, useIsPast, useLab } from '../shared/lab-context.tsx';
+import { ReturnToLive } from '../shared/history/past-actions.tsx';
+import { ScreenHeader, ViewsContext } from '../shared/screen/screen-header.tsx';
+import { useHost, useIsLab, useIsPast, useLab } from '../shared/app/lab-context.tsx';
 
 /**
  * The screens that can show history. The rest get their data from the members, which report only their current state.

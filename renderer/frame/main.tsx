@@ -3,12 +3,12 @@ import { StrictMode, type ReactElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import { present } from '../../member/base/assert.ts';
 import { openBridge } from '../bridge/open-bridge.ts';
-import { ClusterTabs } from '../shared/cluster-tabs.ts';
+import { ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import { notesKey } from '../shared/player/notes-button.tsx';
 import { wallNow } from '../ui/clock.ts';
 import { App } from './app.tsx';
 import { followHistory, shownBefore } from './browser-history.ts';
-import { keepSettings } from './kept-settings.ts';
+import { persistSettings } from './saved-settings.ts';
 import { openNotes } from './notes/open-notes.tsx';
 import { followPlaces } from './open-place.ts';
 
@@ -23,7 +23,7 @@ function content(): ReactElement {
     if (!isConnected || hasSettings) return;
     hasSettings = true;
     // Load the settings first, so that the browser history starts with the screen that was open last time.
-    void keepSettings(tabs).then(() => {
+    void persistSettings(tabs).then(() => {
       followHistory(window, tabs);
       followPlaces(window.desktop, tabs);
     });

@@ -2,9 +2,9 @@
 import { Link2Off } from 'lucide-react';
 import type { Place } from '../../electron/contract/app-link.ts';
 import type { Desktop } from '../../electron/contract/desktop.ts';
-import type { ClusterTabs } from '../shared/cluster-tabs.ts';
-import { goTo, isScreen, openAlert, select } from '../shared/session.ts';
-import { showMoment } from '../shared/show-moment.ts';
+import type { ClusterTabs } from '../shared/app/cluster-tabs.ts';
+import { goTo, isScreen, openAlert, select } from '../shared/app/session.ts';
+import { showMoment } from '../shared/history/show-moment.ts';
 import { showNote } from '../ui/toasts.tsx';
 
 /**

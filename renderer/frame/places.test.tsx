@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { keyTable } from '../shared/keys.ts';
+import { keyTable } from '../shared/app/keys.ts';
 import { mainScreens } from './places.tsx';
 
 test('the table of shortcuts has a number for every screen', () => {

@@ -1,6 +1,6 @@
 /**
  * The screens and the dock's tabs. The sidebar, palette, shortcuts and dock are all built from these two lists, so a
- * new screen or tab only needs an entry here and its ID in `Screen` or `DockTab` (`renderer/shared/session.ts`).
+ * new screen or tab only needs an entry here and its ID in `Screen` or `DockTab` (`renderer/shared/app/session.ts`).
  */
 import {
   Activity,
@@ -29,7 +29,7 @@ import { TimelinePane } from '../features/timeline/timeline-pane.tsx';
 import { TimelineTools } from '../features/timeline/timeline-tools.tsx';
 import { TopologyScreen } from '../features/topology/topology-screen.tsx';
 import { useNewTask } from '../shared/rules/new-task.ts';
-import type { DockTab, Screen, Session } from '../shared/session.ts';
+import type { DockTab, Screen, Session } from '../shared/app/session.ts';
 
 /** Screens with an editor load when they are first opened, because CodeMirror is large. */
 const ConfigurationScreen = lazy(() => import('../features/configuration/configuration-screen.tsx'));

@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
-import { session, useSession } from '../shared/session.ts';
-import { useActions } from '../shared/use-actions.tsx';
+import { session, useSession } from '../shared/app/session.ts';
+import { useActions } from '../shared/app/use-actions.tsx';
 
 /** Removing a member can't be undone, so the app always asks first. */
 export function RemoveDialog(): ReactElement | null {

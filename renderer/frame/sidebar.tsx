@@ -18,10 +18,10 @@ import { Spoken } from '../ui/spoken.tsx';
 import { useNow } from '../ui/use-now.ts';
 import { taskNames, taskNamesPath } from '../shared/api/tasks.ts';
 import { useAnswering, useEachLive } from '../shared/api/use-live.ts';
-import { useFrame } from '../shared/frame-context.tsx';
-import { useHost, useIsLab, useIsPast, useWorld } from '../shared/lab-context.tsx';
-import { goTo, select, session, useSession } from '../shared/session.ts';
-import { useActions } from '../shared/use-actions.tsx';
+import { useFrame } from '../shared/app/frame-context.tsx';
+import { useHost, useIsLab, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
+import { goTo, select, session, useSession } from '../shared/app/session.ts';
+import { useActions } from '../shared/app/use-actions.tsx';
 import { mainScreens, screensFor, type ScreenPlace } from './places.tsx';
 
 export function Sidebar(): ReactElement {

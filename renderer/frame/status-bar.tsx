@@ -10,9 +10,9 @@ import { clock, counted, figure, listed, span, zone } from '../state/selectors/w
 import { StatusGlyph, type StatusShape } from '../ui/glyphs.tsx';
 import { Icon } from '../ui/icon.tsx';
 import { useWallNow } from '../ui/use-now.ts';
-import { useTabsState } from '../shared/cluster-tabs.ts';
-import { useEditingWords } from '../shared/editing.ts';
-import { useFrame } from '../shared/frame-context.tsx';
+import { useTabsState } from '../shared/app/cluster-tabs.ts';
+import { useEditingWords } from '../shared/app/editing.ts';
+import { useFrame } from '../shared/app/frame-context.tsx';
 import {
   useHost,
   useIsLab,
@@ -22,9 +22,9 @@ import {
   useWorld,
   useWorldNow,
   useWorldParts,
-} from '../shared/lab-context.tsx';
-import { usePresent } from '../shared/use-present.ts';
-import { goTo, useSession } from '../shared/session.ts';
+} from '../shared/app/lab-context.tsx';
+import { usePresent } from '../shared/history/use-present.ts';
+import { goTo, useSession } from '../shared/app/session.ts';
 import { classes } from '../ui/class-names.ts';
 
 export function StatusBar({ isLabOpen }: { readonly isLabOpen: boolean }): ReactElement {

@@ -5,12 +5,12 @@ import { classes } from '../ui/class-names.ts';
 import { Mark } from '../ui/glyphs.tsx';
 import { Icon } from '../ui/icon.tsx';
 import { Spoken } from '../ui/spoken.tsx';
-import { themeOf } from '../shared/appearance.ts';
-import { hueOf, useTabs, useTabsState, type ClusterTab } from '../shared/cluster-tabs.ts';
-import { useFrame } from '../shared/frame-context.tsx';
-import { isMac, keyText } from '../shared/keys.ts';
-import { useHost, useIsPast } from '../shared/lab-context.tsx';
-import { session, useSession } from '../shared/session.ts';
+import { themeOf } from '../shared/app/appearance.ts';
+import { hueOf, useTabs, useTabsState, type ClusterTab } from '../shared/app/cluster-tabs.ts';
+import { useFrame } from '../shared/app/frame-context.tsx';
+import { isMac, keyText } from '../shared/app/keys.ts';
+import { useHost, useIsPast } from '../shared/app/lab-context.tsx';
+import { session, useSession } from '../shared/app/session.ts';
 
 /**
  * Shows the app's name, the tabs, and controls for the command palette, presenter mode and theme. The minimize,

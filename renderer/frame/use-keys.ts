@@ -1,13 +1,13 @@
 import { useEffect } from 'react';
 import type { HostState } from '../../electron/contract/state.ts';
-import { useTabs, type ClusterTabs } from '../shared/cluster-tabs.ts';
-import { isInTerminal, isTyping } from '../shared/keys.ts';
-import { presentHost, useLab } from '../shared/lab-context.tsx';
-import { goTo, openTerminal, session, toggleDock, togglePresenter } from '../shared/session.ts';
+import { useTabs, type ClusterTabs } from '../shared/app/cluster-tabs.ts';
+import { isInTerminal, isTyping } from '../shared/app/keys.ts';
+import { presentHost, useLab } from '../shared/app/lab-context.tsx';
+import { goTo, openTerminal, session, toggleDock, togglePresenter } from '../shared/app/session.ts';
 import { mainScreens, viewsOf, type ScreenPlace } from './places.tsx';
 import type { Replay } from '../state/replay.ts';
-import { actionsOf, type Actions } from '../shared/use-actions.tsx';
-import { toggleInspector } from '../shared/use-inspector.ts';
+import { actionsOf, type Actions } from '../shared/app/use-actions.tsx';
+import { toggleInspector } from '../shared/app/use-inspector.ts';
 
 type Run = () => void;
 

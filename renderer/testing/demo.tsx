@@ -7,9 +7,9 @@ import '../ui/styles.css';
 import { createRoot } from 'react-dom/client';
 import { present } from '../../member/base/assert.ts';
 import { App } from '../frame/app.tsx';
-import { takeKept } from '../frame/kept-settings.ts';
-import { ClusterTabs } from '../shared/cluster-tabs.ts';
-import { session, type DockTab, type Screen } from '../shared/session.ts';
+import { restoreSaved } from '../frame/saved-settings.ts';
+import { ClusterTabs } from '../shared/app/cluster-tabs.ts';
+import { session, type DockTab, type Screen } from '../shared/app/session.ts';
 import { holdClock, wallNow } from '../ui/clock.ts';
 import { FakeLinks } from './fake-links.ts';
 import { openScene } from './scenes.ts';
@@ -28,7 +28,7 @@ if (host.cluster.state.connection !== null) hosts.set('triangle-mon', openScene(
 const links = new FakeLinks(hosts, wallNow);
 const tabs = new ClusterTabs(links, wallNow);
 const feed = present(tabs.store.getState().tabs[0], 'the window has no tab').handle.feed;
-takeKept(
+restoreSaved(
   {
     theme: query.get('theme') ?? 'dark',
     screen: query.get('screen'),

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { canBeOtherUser } from '../../../member/shell/testing/other-user.ts';
-import { readControlFile } from '../../host/control-file.ts';
+import { readControlFile } from '../../host/control/control-file.ts';
 import { labFiles, lastLab, readPlan, rememberLab, savePlan } from './lab-files.ts';
 import { makePlan } from '../plan/plan.ts';
 

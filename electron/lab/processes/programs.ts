@@ -12,7 +12,7 @@ export interface Programs {
   /** The program that compiles scripts before a rollout. */
   readonly checkScripts: string;
   readonly lab: string;
-  readonly guard: string;
+  readonly watchdog: string;
   /** The folder with the built UI. It may be missing if only the lab program was built. */
   readonly renderer: string;
   /** `resources/`: samples and scenarios. */
@@ -45,7 +45,7 @@ function programsIn(root: string): Programs {
     replay: join(dist, 'member/replay-recording.js'),
     checkScripts: join(dist, 'member/check-scripts.js'),
     lab: join(dist, 'lab/kapacitor-lab.js'),
-    guard: join(dist, 'lab/guard.js'),
+    watchdog: join(dist, 'lab/watchdog.js'),
     renderer: join(dist, 'renderer'),
     resources: join(root, 'resources'),
     version,

@@ -7,7 +7,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest
 import { present } from '../../../member/base/assert.ts';
 import { freePorts } from '../../../member/shell/testing/free-ports.ts';
 import { childEnvironment } from './child-environment.ts';
-import { GuardLink } from './guard-link.ts';
+import { WatchdogLink } from './watchdog-link.ts';
 import { portHolder } from '../plan/port-holder.ts';
 import { isPortFree } from '../plan/port-probe.ts';
 import { processLetter, processStart } from './process-start.ts';
@@ -16,29 +16,29 @@ import { bundled } from '../testing/bundle.ts';
 import { until } from '../../../member/shell/testing/until.ts';
 
 let memberFile = '';
-let guardFile = '';
+let watchdogFile = '';
 let holderFile = '';
 beforeAll(async () => {
-  [memberFile, guardFile, holderFile] = (await Promise.all(
-    ['electron/lab/testing/fake-member.ts', 'electron/guard.ts', 'electron/lab/testing/supervisor-process.ts'].map(
+  [memberFile, watchdogFile, holderFile] = (await Promise.all(
+    ['electron/lab/testing/fake-member.ts', 'electron/watchdog.ts', 'electron/lab/testing/supervisor-process.ts'].map(
       bundled,
     ),
   )) as [string, string, string];
 });
 
 let dir = '';
-let guard: GuardLink;
+let watchdog: WatchdogLink;
 let supervisor: Supervisor;
 let events: ProcessEvent[] = [];
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'supervisor-test-'));
   events = [];
-  guard = new GuardLink(guardFile, () => undefined);
-  supervisor = new Supervisor(guard, (event) => events.push(event));
+  watchdog = new WatchdogLink(watchdogFile, () => undefined);
+  supervisor = new Supervisor(watchdog, (event) => events.push(event));
 });
 afterEach(async () => {
   supervisor.killAll();
-  await guard.close();
+  await watchdog.close();
   supervisor.closeLogs();
   rmSync(dir, { recursive: true, force: true });
 });
@@ -144,7 +144,7 @@ describe('supervisor', () => {
 });
 
 /**
- * True once the guard (the watchdog process) has installed its SIGHUP handler, which shows that it has finished
+ * True once the watchdog has installed its SIGHUP handler, which shows that it has finished
  * initializing. Checking SIGINT or SIGTERM wouldn't work, because Node catches them from the start.
  */
 function catchesHangup(pid: number): boolean {
@@ -152,16 +152,16 @@ function catchesHangup(pid: number): boolean {
   return (BigInt(`0x${caught}`) & 1n) === 1n;
 }
 
-describe('guard', () => {
+describe('watchdog', () => {
   test('2 s after the supervisor is killed nothing is left, including frozen children', async () => {
-    const holder = spawn(process.execPath, [holderFile, guardFile], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const holder = spawn(process.execPath, [holderFile, watchdogFile], { stdio: ['ignore', 'pipe', 'inherit'] });
     let output = '';
     holder.stdout.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
     await until(() => output.endsWith('\n'));
     const pids = output.trim().split(' ').map(Number);
     expect(pids).toHaveLength(3);
     const starts = pids.map(processStart);
-    await until(() => catchesHangup(present(pids[2], 'guard')));
+    await until(() => catchesHangup(present(pids[2], 'watchdog')));
     holder.kill('SIGKILL');
     await until(
       () => pids.every((pid, i) => processStart(pid) !== starts[i] || processLetter(pid) === 'Z'),
@@ -170,14 +170,14 @@ describe('guard', () => {
     );
   });
 
-  test('a dead guard is replaced, and the new one knows the children', async () => {
+  test('a dead watchdog is replaced, and the new one knows the children', async () => {
     await supervisor.start(await memberSpec());
     const pid = present(supervisor.info('kapacitor-1')?.pid, 'pid');
-    const first = present(guard.pid, 'guard');
+    const first = present(watchdog.pid, 'watchdog');
     process.kill(first, 'SIGKILL');
-    await until(() => guard.pid !== undefined && guard.pid !== first);
+    await until(() => watchdog.pid !== undefined && watchdog.pid !== first);
     supervisor.freeze('kapacitor-1');
-    await guard.close();
+    await watchdog.close();
     await until(() => supervisor.info('kapacitor-1')?.pid === null);
     expect(processLetter(pid)).toMatch(/^Z?$/);
   });

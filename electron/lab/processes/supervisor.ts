@@ -7,7 +7,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import type { FromMember, ToMember } from '../../../member/api/private-channel.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ProcessState } from '../../contract/state.ts';
-import type { GuardLink } from './guard-link.ts';
+import type { WatchdogLink } from './watchdog-link.ts';
 import { type KeptLine, LogFile } from './log-file.ts';
 import * as platform from './platform.ts';
 import { exitOutcome, readFromMember, type Expected } from './process-exit.ts';
@@ -62,12 +62,12 @@ interface Entry {
 }
 
 export class Supervisor {
-  private readonly guard: GuardLink;
+  private readonly watchdog: WatchdogLink;
   private readonly emit: (event: ProcessEvent) => void;
   private readonly table = new Map<string, Entry>();
 
-  constructor(guard: GuardLink, emit: (event: ProcessEvent) => void) {
-    this.guard = guard;
+  constructor(watchdog: WatchdogLink, emit: (event: ProcessEvent) => void) {
+    this.watchdog = watchdog;
     this.emit = emit;
   }
 
@@ -175,7 +175,7 @@ export class Supervisor {
       windowsHide: true,
     });
     entry.child = child;
-    if (child.pid !== undefined) this.guard.add(child.pid);
+    if (child.pid !== undefined) this.watchdog.add(child.pid);
     for (const stream of [child.stdout, child.stderr]) {
       stream?.setEncoding('utf8');
       stream?.on('data', (chunk: string) => entry.log.write(chunk));
@@ -244,7 +244,7 @@ export class Supervisor {
 
   private gone(entry: Entry, child: ChildProcess, code: number | null, signal: NodeJS.Signals | null): void {
     if (entry.child !== child) return;
-    if (child.pid !== undefined) this.guard.remove(child.pid);
+    if (child.pid !== undefined) this.watchdog.remove(child.pid);
     entry.child = null;
     entry.log.flush();
     const outcome = exitOutcome({

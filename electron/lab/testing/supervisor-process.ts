@@ -1,17 +1,17 @@
 /**
  * A supervisor process for tests to kill. It starts two children and freezes one of them. It then prints the PIDs of
- * both children and of the guard, the process that must clean them up.
+ * both children and of the watchdog, the process that must clean them up.
  */
 import { tmpdir } from 'node:os';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { childEnvironment } from '../processes/child-environment.ts';
-import { GuardLink } from '../processes/guard-link.ts';
+import { WatchdogLink } from '../processes/watchdog-link.ts';
 import { Supervisor } from '../processes/supervisor.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'supervisor-process-'));
-const guard = new GuardLink(process.argv[2] ?? '', () => undefined);
-const supervisor = new Supervisor(guard, () => undefined);
+const watchdog = new WatchdogLink(process.argv[2] ?? '', () => undefined);
+const supervisor = new Supervisor(watchdog, () => undefined);
 for (const name of ['one', 'two']) {
   await supervisor.start({
     name,
@@ -25,4 +25,4 @@ for (const name of ['one', 'two']) {
   });
 }
 supervisor.freeze('two');
-process.stdout.write(`${[supervisor.info('one')?.pid, supervisor.info('two')?.pid, guard.pid].join(' ')}\n`);
+process.stdout.write(`${[supervisor.info('one')?.pid, supervisor.info('two')?.pid, watchdog.pid].join(' ')}\n`);

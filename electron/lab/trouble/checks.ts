@@ -51,8 +51,8 @@ function busyPorts({ plan }: Lab): Check[] {
 }
 
 /**
- * Finds members that are still running although their lab has stopped. The guard process (`electron/guard.ts`) should
- * have killed them, so finding one is a bug worth reporting.
+ * Finds members that are still running although their lab has stopped. The watchdog process (`electron/watchdog.ts`)
+ * should have killed them, so finding one is a bug worth reporting.
  */
 async function checkLeftovers({ programs }: Lab): Promise<Check[]> {
   if (process.platform === 'win32') return [];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Definitions, TaskDefinition } from '../../lab/import/definitions.ts';
+import type { Definitions, TaskDefinition } from '../../definitions/definitions.ts';
 import { databaseChecks, receivedPlaces, scriptOf } from './checks.ts';
 
 const task = (part: Partial<TaskDefinition> = {}): TaskDefinition => ({

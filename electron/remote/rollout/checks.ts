@@ -4,8 +4,8 @@
  */
 import { z } from 'zod';
 import type { RolloutCheck } from '../../contract/connections.ts';
-import type { Definitions, TaskDefinition } from '../../lab/import/definitions.ts';
-import { withoutSecrets } from '../../lab/import/secrets.ts';
+import type { Definitions, TaskDefinition } from '../../definitions/definitions.ts';
+import { withoutSecrets } from '../../definitions/secrets.ts';
 import type { Change, Step } from './merge.ts';
 
 /** One entry in the input of the `check-scripts` program, which compiles each script. */

@@ -14,8 +14,8 @@ import {
   taskSchema,
   templateSchema,
   type Definitions,
-} from '../../lab/import/definitions.ts';
-import type { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
+} from '../../definitions/definitions.ts';
+import type { KapacitorApi } from '../../definitions/kapacitor-api.ts';
 import { writeWhole } from '../../lab/folder/lab-files.ts';
 import { cleaned, definitionsOf, isSame, isTask, listOf, named, nameOf, type Definition } from './definition.ts';
 import type { Change } from './merge.ts';

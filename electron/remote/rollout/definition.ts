@@ -1,15 +1,15 @@
 /** Lets a rollout treat templates, tasks and handlers alike. Null represents a definition that does not exist. */
 import { isDeepStrictEqual } from 'node:util';
 import { isSameName, type DefinitionName } from '../../contract/connections.ts';
-import { taskFacts } from '../../lab/import/compare.ts';
+import { taskFacts } from '../../definitions/compare.ts';
 import type {
   Definitions,
   HandlerDefinition,
   TaskDefinition,
   TemplateDefinition,
-} from '../../lab/import/definitions.ts';
-import { handlerItem, taskItem, templateItem, type Item } from '../../lab/import/items.ts';
-import { withoutSecrets } from '../../lab/import/secrets.ts';
+} from '../../definitions/definitions.ts';
+import { handlerItem, taskItem, templateItem, type Item } from '../../definitions/items.ts';
+import { withoutSecrets } from '../../definitions/secrets.ts';
 
 export type Definition = TaskDefinition | TemplateDefinition | HandlerDefinition;
 

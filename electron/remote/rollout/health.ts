@@ -1,6 +1,6 @@
 /** Checks whether a member is still healthy after a change. */
 import { z } from 'zod';
-import type { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
+import type { KapacitorApi } from '../../definitions/kapacitor-api.ts';
 import { countsIn } from '../../contract/member-counts.ts';
 import type { MemberCounts } from './figures.ts';
 

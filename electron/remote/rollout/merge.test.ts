@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { HandlerDefinition, TaskDefinition } from '../../lab/import/definitions.ts';
+import type { HandlerDefinition, TaskDefinition } from '../../definitions/definitions.ts';
 import { canRollOut } from '../../contract/connections.ts';
 import { cleaned, definitionsOf, type Definition } from './definition.ts';
 import { changesOf, withDependentsBlocked, type Change } from './merge.ts';

@@ -12,7 +12,7 @@ import {
   type RolloutChange,
   type RolloutCheck,
 } from '../../contract/connections.ts';
-import type { Definitions } from '../../lab/import/definitions.ts';
+import type { Definitions } from '../../definitions/definitions.ts';
 import { cleaned, isSame, isTask, listOf, named, nameOf, type Definition } from './definition.ts';
 import { hostsWithLogin, missingSecret } from './placeholders.ts';
 import { merged } from './three-way.ts';

@@ -2,7 +2,7 @@
  * Finds the places where `withoutSecrets` removed a secret from a lab's definitions, so that incomplete definitions are
  * never rolled out. This module has no side effects.
  */
-import { placeholder } from '../../lab/import/secrets.ts';
+import { placeholder } from '../../definitions/secrets.ts';
 import type { Definition } from './definition.ts';
 
 /**

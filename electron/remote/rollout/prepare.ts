@@ -4,8 +4,8 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { readDefinitions, type Definitions } from '../../lab/import/definitions.ts';
-import { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
+import { readDefinitions, type Definitions } from '../../definitions/definitions.ts';
+import { KapacitorApi } from '../../definitions/kapacitor-api.ts';
 import { readSamples, type Samples } from '../../lab/data/samples.ts';
 import { ownerUrl } from '../../lab/lab-context.ts';
 import { readPlan } from '../../lab/folder/lab-files.ts';

@@ -3,7 +3,7 @@ import { createHmac, randomBytes } from 'node:crypto';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isSameName, type RolloutChange } from '../../contract/connections.ts';
 import type { RequestInput } from '../../contract/requests.ts';
-import type { TaskDefinition } from '../../lab/import/definitions.ts';
+import type { TaskDefinition } from '../../definitions/definitions.ts';
 import { cleaned, isTask, textOf } from './definition.ts';
 import type { Change } from './merge.ts';
 

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ok } from '../../../member/base/result.ts';
 import type { RolloutState } from '../../contract/connections.ts';
-import { readDefinitions, type Definitions, type TaskDefinition } from '../../lab/import/definitions.ts';
-import { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
-import { fakeKapacitor, type FakeKapacitor } from '../../lab/import/testing/fake-kapacitor.ts';
+import { readDefinitions, type Definitions, type TaskDefinition } from '../../definitions/definitions.ts';
+import { KapacitorApi } from '../../definitions/kapacitor-api.ts';
+import { fakeKapacitor, type FakeKapacitor } from '../../definitions/testing/fake-kapacitor.ts';
 import { healthOf } from './health.ts';
 import { changesOf } from './merge.ts';
 import { Rollout, type RolloutMember } from './rollout.ts';

@@ -5,8 +5,8 @@
  */
 import { err, type Result } from '../../../member/base/result.ts';
 import type { RolloutState } from '../../contract/connections.ts';
-import type { Definitions } from '../../lab/import/definitions.ts';
-import type { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
+import type { Definitions } from '../../definitions/definitions.ts';
+import type { KapacitorApi } from '../../definitions/kapacitor-api.ts';
 import { fileOf, nameOf } from './definition.ts';
 import { figuresBetween, type MemberCounts } from './figures.ts';
 import type { Health } from './health.ts';

@@ -1,8 +1,8 @@
 /** Sends the steps of a rollout to one member, or undoes them. */
 import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { copyDefinitions, lookAt } from '../../lab/import/copy.ts';
-import type { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
+import { copyDefinitions, lookAt } from '../../definitions/copy.ts';
+import type { KapacitorApi } from '../../definitions/kapacitor-api.ts';
 import { definitionsOf, isTask, itemOf, type Definition } from './definition.ts';
 import type { Step } from './merge.ts';
 

@@ -7,7 +7,7 @@ import { err } from '../../../member/base/result.ts';
 import { StateStore } from '../../clusters/state-store.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
 import { aConnection } from '../../contract/testing/states.ts';
-import { connectionHost } from '../../host/connection-door.ts';
+import { connectionHost } from '../../host/gateways/connection-gateway.ts';
 import { realNetwork } from '../probe/probe-network.ts';
 import { RemoteCluster } from '../remote-cluster.ts';
 import { someMember, type SomeMember } from '../testing/some-member.ts';

@@ -3,10 +3,10 @@ import { Fragment, useState, type ReactElement } from 'react';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import { filmMs } from '../../../electron/contract/film.ts';
 import type { AlertRecord } from '../../../electron/contract/state.ts';
-import { useIsLab, useLab, useWorld } from '../../shared/lab-context.tsx';
-import { Sentence } from '../../shared/sentence.tsx';
-import { goTo, select, session } from '../../shared/session.ts';
-import { usePresent } from '../../shared/use-present.ts';
+import { useIsLab, useLab, useWorld } from '../../shared/app/lab-context.tsx';
+import { Sentence } from '../../shared/text/sentence.tsx';
+import { goTo, select, session } from '../../shared/app/session.ts';
+import { usePresent } from '../../shared/history/use-present.ts';
 import {
   alertAsText,
   alertRows,

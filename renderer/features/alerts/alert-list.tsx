@@ -4,7 +4,7 @@ import { Fragment, useRef, type KeyboardEvent, type ReactElement } from 'react';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
 import { handledBy, hasFailed, outcomeText } from '../../state/selectors/alerts.ts';
-import { Time } from '../../shared/time.tsx';
+import { Time } from '../../shared/text/time.tsx';
 import { clock, dayAndTime } from '../../state/selectors/words.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { classes } from '../../ui/class-names.ts';

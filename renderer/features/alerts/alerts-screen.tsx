@@ -1,12 +1,12 @@
 import { Bell, ChevronDown, Clock, Flame, SearchX, Send, Split } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import type { AlertRecord, LevelName } from '../../../electron/contract/state.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useHost, useIsLab, useIsPast, useLacks, useWorld } from '../../shared/lab-context.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
-import { goTo, session, useSession } from '../../shared/session.ts';
-import { useActions } from '../../shared/use-actions.tsx';
-import { useHeldList } from '../../shared/use-held-list.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useHost, useIsLab, useIsPast, useLacks, useWorld } from '../../shared/app/lab-context.tsx';
+import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { goTo, session, useSession } from '../../shared/app/session.ts';
+import { useActions } from '../../shared/app/use-actions.tsx';
+import { useHeldList } from '../../shared/screen/use-held-list.ts';
 import { countAlerts, filterAlerts, type AlertCounts, type AlertFilter } from '../../state/selectors/alerts.ts';
 import { age, figure } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

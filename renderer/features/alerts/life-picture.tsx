@@ -1,7 +1,7 @@
 import { Zap } from 'lucide-react';
 import { useMemo, useRef, type ReactElement } from 'react';
 import type { AlertRecord } from '../../../electron/contract/state.ts';
-import { useWorld } from '../../shared/lab-context.tsx';
+import { useWorld } from '../../shared/app/lab-context.tsx';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import {
   lifeOfAlert,

@@ -1,8 +1,8 @@
 import { ChevronRight, CircleX } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { CommandLine } from '../../../electron/contract/state.ts';
-import { useHost } from '../../shared/lab-context.tsx';
-import { Time } from '../../shared/time.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
+import { Time } from '../../shared/text/time.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';

@@ -4,7 +4,7 @@ import { configCommand } from '../../../electron/contract/config-command.ts';
 import type { ConfigCheck } from '../../../electron/contract/configuration.ts';
 import { tomlChanges } from '../../../member/base/toml-text.ts';
 import { optionAt } from '../../../member/config/schema.ts';
-import { configSecrets } from '../../shared/secrets.ts';
+import { configSecrets } from '../../shared/text/secrets.ts';
 import { Button } from '../../ui/button.tsx';
 import { CommandFoot } from '../../ui/command-foot.tsx';
 import { Icon } from '../../ui/icon.tsx';

@@ -6,9 +6,9 @@ import type { ConfigCheck, MemberConfigFile } from '../../../electron/contract/c
 import { tomlEntries, valueText, type TomlEntry } from '../../../member/base/toml-text.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import type { Configs } from '../../shared/api/use-configs.ts';
-import { useCursorWords } from '../../shared/editing.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useInspectorOpen } from '../../shared/use-inspector.ts';
+import { useCursorWords } from '../../shared/app/editing.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CodeEditor } from '../../ui/editor/code-editor.tsx';

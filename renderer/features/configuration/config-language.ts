@@ -10,7 +10,7 @@ import type { Field, Fields } from '../../../member/base/config-fields.ts';
 import { tomlEntries } from '../../../member/base/toml-text.ts';
 import { tomlValue } from '../../../member/config/print.ts';
 import { isSectionName, optionAt, sections, top } from '../../../member/config/schema.ts';
-import { configSecrets } from '../../shared/secrets.ts';
+import { configSecrets } from '../../shared/text/secrets.ts';
 import { hideSecrets } from '../../ui/editor/hidden-parts.ts';
 import { lineProblem } from '../../ui/editor/line-problem.ts';
 import { defaultText } from './option-words.ts';

@@ -1,9 +1,9 @@
 import { ChevronDown, CircleX } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { configFile, type Configs } from '../../shared/api/use-configs.ts';
-import { useDraft } from '../../shared/drafts.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useHost, useWorld } from '../../shared/lab-context.tsx';
+import { useDraft } from '../../shared/app/drafts.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
 import { numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';

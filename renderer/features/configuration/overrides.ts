@@ -3,7 +3,7 @@ import { CircleX, Undo2 } from 'lucide-react';
 import type { ConfigValue } from '../../../electron/contract/configuration.ts';
 import { isSectionName, optionAt, sections } from '../../../member/config/schema.ts';
 import { useMemberApi, type ApiChange } from '../../shared/api/member-api.ts';
-import { useAddress } from '../../shared/lab-context.tsx';
+import { useAddress } from '../../shared/app/lab-context.tsx';
 import { postCommand } from '../../state/selectors/commands.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import { shownValue } from './option-words.ts';

@@ -6,8 +6,8 @@ import { useState } from 'react';
 import { tomlChanges, withTomlChange } from '../../../member/base/toml-text.ts';
 import { configFile } from '../../shared/api/use-configs.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
-import { draftSaved } from '../../shared/drafts.ts';
-import { useLab } from '../../shared/lab-context.tsx';
+import { draftSaved } from '../../shared/app/drafts.ts';
+import { useLab } from '../../shared/app/lab-context.tsx';
 import { inWords, listed } from '../../state/selectors/words.ts';
 import { showNote } from '../../ui/toasts.tsx';
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { ConfigCheck } from '../../../electron/contract/configuration.ts';
-import { useLab } from '../../shared/lab-context.tsx';
+import { useLab } from '../../shared/app/lab-context.tsx';
 
 const pauseMs = 100;
 

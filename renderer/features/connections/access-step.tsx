@@ -5,7 +5,7 @@
 import { useState, type ReactElement } from 'react';
 import type { ConnectionSettings, TunnelSettings } from '../../../electron/contract/connections.ts';
 import type { ConnectionState } from '../../../electron/contract/state.ts';
-import { readChosenFile } from '../../shared/chosen-file.ts';
+import { readChosenFile } from '../../shared/files/chosen-file.ts';
 import { Button } from '../../ui/button.tsx';
 import { CheckField, SelectField, TextField } from '../../ui/fields.tsx';
 import { freshTunnel, type Draft } from './draft.ts';

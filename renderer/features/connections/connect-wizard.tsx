@@ -6,7 +6,7 @@ import { Check, KeyRound, TriangleAlert } from 'lucide-react';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { HostError, RequestOutput } from '../../../electron/contract/requests.ts';
-import { useTabs, type ClusterTabs } from '../../shared/cluster-tabs.ts';
+import { useTabs, type ClusterTabs } from '../../shared/app/cluster-tabs.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -15,7 +15,7 @@ import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { AccessStep } from './access-step.tsx';
 import { freshDraft, furthestReport, isReached, withAddresses, type Draft } from './draft.ts';
-import { GuardStep } from './guard-step.tsx';
+import { SafetyStep } from './safety-step.tsx';
 
 const steps = ['Address', 'Access', 'Members and safeguards'] as const;
 type Step = (typeof steps)[number];
@@ -81,7 +81,7 @@ export function ConnectWizard({ edited, onClose }: WizardProps): ReactElement {
           <AccessStep draft={draft} onDraft={wizard.setDraft} failure={probed?.state.tunnel ?? null} />
         )}
         {step === 'Members and safeguards' && probed !== null && (
-          <GuardStep draft={draft} onDraft={wizard.setDraft} probed={probed} />
+          <SafetyStep draft={draft} onDraft={wizard.setDraft} probed={probed} />
         )}
         {problem !== null && <Problem problem={problem} />}
       </div>

@@ -6,11 +6,11 @@ import { AppWindow, CircleX, FlaskConical, Pencil, RefreshCw, Trash2, TriangleAl
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { ConnectionState, HostState, LabMember } from '../../../electron/contract/state.ts';
-import { useTabs } from '../../shared/cluster-tabs.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { LabProvider, useLab, useWorld } from '../../shared/lab-context.tsx';
-import { RatesChart } from '../../shared/rates-chart.tsx';
-import { connectTo } from '../../shared/session.ts';
+import { useTabs } from '../../shared/app/cluster-tabs.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { LabProvider, useLab, useWorld } from '../../shared/app/lab-context.tsx';
+import { RatesChart } from '../../shared/screen/rates-chart.tsx';
+import { connectTo } from '../../shared/app/session.ts';
 import { remoteStory } from '../../state/selectors/remote-story.ts';
 import { age, measured } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -20,12 +20,12 @@ import { Icon } from '../../ui/icon.tsx';
 import { LoadingPanel } from '../../ui/panels.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { GuardChips } from '../../shared/guard-chips.tsx';
+import { SafetyChips } from '../../shared/connections/safety-chips.tsx';
 import { ConnectionTopics } from './connection-topics.tsx';
 import { CopyDialog } from './copy-dialog.tsx';
-import { Guard } from './guard-step.tsx';
+import { SettingSwitch } from './safety-step.tsx';
 import { ReachInspector } from './reach-inspector.tsx';
-import { Ladder, reportMs, stepNames } from '../../shared/ladder.tsx';
+import { Ladder, reportMs, stepNames } from '../../shared/connections/ladder.tsx';
 
 interface DetailProps {
   readonly settings: ConnectionSettings;
@@ -55,7 +55,7 @@ function Head({ settings }: DetailProps): ReactElement {
       <span className="h-9 w-1 rounded-xs" style={{ background: `var(--kl-hue-${hue})` }} />
       <div className="min-w-0">
         <h1 className="flex items-center gap-2 text-lg font-semibold tracking-[-.016em] whitespace-nowrap">
-          {name} <GuardChips settings={settings} />
+          {name} <SafetyChips settings={settings} />
         </h1>
         <p className="mono overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">{urls.join(' ')}</p>
       </div>
@@ -249,16 +249,16 @@ function Behaviour({ settings }: DetailProps): ReactElement {
   return (
     <section aria-label="Connection settings" className="grid gap-3 px-5 py-4">
       <div className="grid grid-cols-2 gap-3">
-        <Guard label="Read-only" on={isReadOnly} onChange={(on) => save({ isReadOnly: on })}>
+        <SettingSwitch label="Read-only" on={isReadOnly} onChange={(on) => save({ isReadOnly: on })}>
           Nothing in this app can change the cluster until you switch this off.
-        </Guard>
-        <Guard label="Production" on={isProduction} onChange={(on) => save({ isProduction: on })}>
+        </SettingSwitch>
+        <SettingSwitch label="Production" on={isProduction} onChange={(on) => save({ isProduction: on })}>
           You must type {name} before each change.
-        </Guard>
+        </SettingSwitch>
         {window.desktop !== undefined && (
-          <Guard label="Notifications" on={notifies} onChange={(on) => save({ notifies: on })}>
+          <SettingSwitch label="Notifications" on={notifies} onChange={(on) => save({ notifies: on })}>
             A notification appears when an alert becomes WARNING or CRITICAL. Click it to see the alert here.
-          </Guard>
+          </SettingSwitch>
         )}
       </div>
       <p className="flex items-center gap-2 text-xs text-ink-3">

@@ -4,10 +4,10 @@ import { useState, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { ClusterSummary } from '../../../electron/contract/state.ts';
-import { hueOf, useTabs, useTabsState, type ClusterTab } from '../../shared/cluster-tabs.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { LoadingColumns } from '../../shared/loading-columns.tsx';
-import { connectTo, session, useSession } from '../../shared/session.ts';
+import { hueOf, useTabs, useTabsState, type ClusterTab } from '../../shared/app/cluster-tabs.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
+import { connectTo, session, useSession } from '../../shared/app/session.ts';
 import { answers } from '../../state/selectors/sides.ts';
 import { counted, dayAndTime } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -18,9 +18,9 @@ import { SearchField } from '../../ui/search-field.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { ConnectWizard } from './connect-wizard.tsx';
 import { ConnectionDetail } from './connection-detail.tsx';
-import { GuardChips } from '../../shared/guard-chips.tsx';
-import { OpenFilm } from '../../shared/open-film.tsx';
-import { OpenProfile } from '../../shared/open-profile.tsx';
+import { SafetyChips } from '../../shared/connections/safety-chips.tsx';
+import { OpenFilm } from '../../shared/history/open-film.tsx';
+import { OpenProfile } from '../../shared/files/open-profile.tsx';
 import { Transfer } from './transfer.tsx';
 
 export function ConnectionsScreen(): ReactElement {
@@ -157,7 +157,7 @@ function ClusterRow({
           </span>
           {connection !== null && (
             <span className="mt-1 flex gap-1.5">
-              <GuardChips settings={connection} />
+              <SafetyChips settings={connection} />
             </span>
           )}
         </span>

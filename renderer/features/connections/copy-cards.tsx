@@ -1,8 +1,8 @@
 /** The two cards at the top of the copy dialog: the source cluster and the destination lab. */
 import { ArrowRight, ChevronsUpDown } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import { useTabsState } from '../../shared/cluster-tabs.ts';
-import { useWorld } from '../../shared/lab-context.tsx';
+import { useTabsState } from '../../shared/app/cluster-tabs.ts';
+import { useWorld } from '../../shared/app/lab-context.tsx';
 import { counted, listed } from '../../state/selectors/words.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

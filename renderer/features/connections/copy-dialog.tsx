@@ -5,7 +5,7 @@ import { BellOff, Check, KeyRound, Minus } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
 import type { ClusterContents, CopyResult, CopyName } from '../../../electron/contract/connections.ts';
 import { shellWord } from '../../../electron/contract/shell-word.ts';
-import { useTabs } from '../../shared/cluster-tabs.ts';
+import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { counted, duration } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { CommandLine } from '../../ui/copy-button.tsx';

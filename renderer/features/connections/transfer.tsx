@@ -3,10 +3,10 @@ import { CircleX, Download, Upload } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
-import { readChosenFile } from '../../shared/chosen-file.ts';
-import { useTabs, useTabsState } from '../../shared/cluster-tabs.ts';
-import { download } from '../../shared/download.ts';
-import { GuardChips } from '../../shared/guard-chips.tsx';
+import { readChosenFile } from '../../shared/files/chosen-file.ts';
+import { useTabs, useTabsState } from '../../shared/app/cluster-tabs.ts';
+import { download } from '../../shared/files/download.ts';
+import { SafetyChips } from '../../shared/connections/safety-chips.tsx';
 import { counted, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -101,7 +101,7 @@ function NewConnection({ settings }: { readonly settings: ConnectionSettings }):
     <li className="flex flex-col gap-1 rounded-md px-3 py-2.5 text-xs shadow-line">
       <span className="flex items-center gap-1.5">
         <b className="mr-auto text-sm font-semibold text-ink-1">{name}</b>
-        <GuardChips settings={settings} />
+        <SafetyChips settings={settings} />
       </span>
       <span className="mono break-all">{urls.join(' ')}</span>
       {tunnel !== null && <span>Connects through the SSH host {tunnel.host}.</span>}

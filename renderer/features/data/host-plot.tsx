@@ -1,6 +1,6 @@
 import { useId, useMemo, useRef, type MouseEvent, type ReactElement } from 'react';
 import type { AlertRecord, DataSource } from '../../../electron/contract/state.ts';
-import { openAlert } from '../../shared/session.ts';
+import { openAlert } from '../../shared/app/session.ts';
 import { clock } from '../../state/selectors/words.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { useSize } from '../../ui/use-size.ts';

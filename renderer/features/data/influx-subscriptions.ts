@@ -4,7 +4,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { HostError, RequestOutput, ShownSubscription } from '../../../electron/contract/requests.ts';
-import type { LabHandle } from '../../shared/lab-context.tsx';
+import type { LabHandle } from '../../shared/app/lab-context.tsx';
 import { counted, inWords, capital } from '../../state/selectors/words.ts';
 
 export interface InfluxState {

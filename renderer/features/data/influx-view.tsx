@@ -14,10 +14,10 @@ import {
 import { useEffect, useState, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import type { ShownSubscription, SubscriptionState } from '../../../electron/contract/requests.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useCanChange, useHost, useIsLost, useLab } from '../../shared/lab-context.tsx';
-import { RatesChart } from '../../shared/rates-chart.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useCanChange, useHost, useIsLost, useLab } from '../../shared/app/lab-context.tsx';
+import { RatesChart } from '../../shared/screen/rates-chart.tsx';
+import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { counted, duration, figure, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, RoundFigure, type ChipTone } from '../../ui/chip.tsx';

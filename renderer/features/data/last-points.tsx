@@ -1,8 +1,8 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { memo, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type RefObject } from 'react';
 import { cpuFields, hosts, idleAt, isIn } from '../../../electron/contract/sample-data.ts';
-import { useHost } from '../../shared/lab-context.tsx';
-import { Time } from '../../shared/time.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
+import { Time } from '../../shared/text/time.tsx';
 import { clock, numberOf } from '../../state/selectors/words.ts';
 import { SwitchButton } from '../../ui/button.tsx';
 import { RoundFigure } from '../../ui/chip.tsx';

@@ -4,7 +4,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { RequestOutput } from '../../../electron/contract/requests.ts';
-import type { LabHandle } from '../../shared/lab-context.tsx';
+import type { LabHandle } from '../../shared/app/lab-context.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { timedLines, type CheckedLine } from './check-lines.ts';
 

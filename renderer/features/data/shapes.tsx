@@ -1,6 +1,6 @@
 import type { KeyboardEvent, ReactElement } from 'react';
 import { shape as shapes, type Shape } from '../../../electron/contract/sample-data.ts';
-import { useIsLost } from '../../shared/lab-context.tsx';
+import { useIsLost } from '../../shared/app/lab-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 
 const drawings: Readonly<Record<Shape, string>> = {

@@ -4,8 +4,8 @@
  */
 import { PanelRightClose, PanelRightOpen } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { setInspector, useInspectorOpen } from '../../shared/use-inspector.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 

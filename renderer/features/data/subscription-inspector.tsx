@@ -1,8 +1,8 @@
 import { Trash2, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ShownSubscription, SubscriptionState } from '../../../electron/contract/requests.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useCanChange, useIsLost, useLab } from '../../shared/lab-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useCanChange, useIsLost, useLab } from '../../shared/app/lab-context.tsx';
 import { capital, counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { RequestOutput } from '../../../electron/contract/requests.ts';
 import type { LabProcess, ProcessState } from '../../../electron/contract/state.ts';
-import { useHost, useLab } from '../../shared/lab-context.tsx';
+import { useHost, useLab } from '../../shared/app/lab-context.tsx';
 
 export interface Receiver {
   readonly name: string;

@@ -11,7 +11,7 @@ import {
 import { Fragment, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { Cell } from '../../../electron/contract/alignment.ts';
 import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
 import { clock, numberOf } from '../../state/selectors/words.ts';
 import { SwitchButton } from '../../ui/button.tsx';
 import { RoundFigure } from '../../ui/chip.tsx';

@@ -2,10 +2,10 @@
 import { Equal, RefreshCw } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { Comparison } from '../../../electron/contract/configuration.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useCanChange, useHost, useIsLab } from '../../shared/lab-context.tsx';
-import { LoadingColumns } from '../../shared/loading-columns.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useCanChange, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
+import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';

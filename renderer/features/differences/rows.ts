@@ -4,7 +4,7 @@ import type { ComparedItem, Comparison } from '../../../electron/contract/config
 import { commandLine, curl, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { defineCommand } from '../../shared/api/define-command.ts';
-import { optionSecrets } from '../../shared/secrets.ts';
+import { optionSecrets } from '../../shared/text/secrets.ts';
 import { listed } from '../../state/selectors/words.ts';
 
 export interface Row {

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { alignCommand, itemName } from '../../../electron/contract/alignment.ts';
-import { useHost, useIsLab } from '../../shared/lab-context.tsx';
+import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { measured } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';

@@ -6,7 +6,7 @@ import type { Answer } from '../../../electron/contract/bridge.ts';
 import type { RequestOutput } from '../../../electron/contract/requests.ts';
 import { confirmation } from '../../shared/api/confirm-change.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
-import { useLab } from '../../shared/lab-context.tsx';
+import { useLab } from '../../shared/app/lab-context.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import { itemCommand, type Choice, type Row, type Step } from './rows.ts';

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Comparison } from '../../../electron/contract/configuration.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
-import { useLab } from '../../shared/lab-context.tsx';
+import { useLab } from '../../shared/app/lab-context.tsx';
 import { wallNow } from '../../ui/clock.ts';
 
 export interface Compared {

@@ -1,5 +1,5 @@
 import { useEffect, useState, type ReactElement } from 'react';
-import { useLab } from '../../shared/lab-context.tsx';
+import { useLab } from '../../shared/app/lab-context.tsx';
 
 const keptLines = 40;
 

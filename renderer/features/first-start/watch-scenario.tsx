@@ -1,8 +1,8 @@
 import { Clapperboard } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useHost, useLab, type LabHandle } from '../../shared/lab-context.tsx';
-import { goTo } from '../../shared/session.ts';
-import { actionsOf } from '../../shared/use-actions.tsx';
+import { useHost, useLab, type LabHandle } from '../../shared/app/lab-context.tsx';
+import { goTo } from '../../shared/app/session.ts';
+import { actionsOf } from '../../shared/app/use-actions.tsx';
 import { Button } from '../../ui/button.tsx';
 
 /** Starts the lab, and plays the first scenario as soon as the lab runs. */

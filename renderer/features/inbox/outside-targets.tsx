@@ -3,8 +3,8 @@ import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import { textOf } from '../../../member/handlers/json-parts.ts';
 import { useHandlers } from '../../shared/api/topics.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
-import { useHost } from '../../shared/lab-context.tsx';
-import { Fact } from '../../shared/screen-header.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
+import { Fact } from '../../shared/screen/screen-header.tsx';
 import { counted } from '../../state/selectors/words.ts';
 
 /** Shown while alerts are allowed to leave this computer. Counts the topic handlers that send to external targets. */

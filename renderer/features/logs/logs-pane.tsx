@@ -4,9 +4,9 @@ import { memo, useEffect, useRef, useState, type KeyboardEvent, type ReactElemen
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { LogLine } from '../../../electron/contract/notices.ts';
-import { useHost, useIsPast, useLab, useMoment } from '../../shared/lab-context.tsx';
-import { session, useSession } from '../../shared/session.ts';
-import { Time } from '../../shared/time.tsx';
+import { useHost, useIsPast, useLab, useMoment } from '../../shared/app/lab-context.tsx';
+import { session, useSession } from '../../shared/app/session.ts';
+import { Time } from '../../shared/text/time.tsx';
 import { countUntil } from '../../state/film.ts';
 import { clock, figure, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

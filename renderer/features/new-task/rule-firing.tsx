@@ -1,8 +1,8 @@
 import { CircleX } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { PreviewOutcome } from '../../../member/pipeline/preview/outcome.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { amountOf, withAmount } from '../../shared/rules/rule.ts';
 import { OutcomeLine } from '../../shared/try/outcome-line.tsx';
 import { trySentence, type TrySentence } from '../../shared/try/try-words.ts';

@@ -9,7 +9,7 @@ import {
   type Rule,
   type RuleLevel,
 } from '../../shared/rules/rule.ts';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { counted, listed } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, Field, SelectField, TextField } from '../../ui/fields.tsx';

@@ -1,11 +1,11 @@
 import { Bell, SquarePen, TriangleAlert, Undo2 } from 'lucide-react';
 import { useMemo, useRef, type ReactElement, type RefObject } from 'react';
 import type { EditorView } from '@codemirror/view';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { keyText } from '../../shared/keys.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { keyText } from '../../shared/app/keys.ts';
 import type { NewTask } from '../../shared/rules/new-task.ts';
 import { missingIn, type Rule } from '../../shared/rules/rule.ts';
-import { Sentence } from '../../shared/sentence.tsx';
+import { Sentence } from '../../shared/text/sentence.tsx';
 import { useTry } from '../../shared/try/use-try.ts';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
 import { Button } from '../../ui/button.tsx';

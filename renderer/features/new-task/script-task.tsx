@@ -1,6 +1,6 @@
 import { WandSparkles } from 'lucide-react';
 import { useId, type ReactElement } from 'react';
-import { keyText } from '../../shared/keys.ts';
+import { keyText } from '../../shared/app/keys.ts';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { useDataNames } from '../../shared/tickscript/data-names.ts';

@@ -6,7 +6,7 @@ import { useEffect, useMemo, useState } from 'react';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import type { Rule } from '../../shared/rules/rule.ts';
 import { ruleOf, scriptOf } from '../../shared/rules/rule-script.ts';
 import { useTryData } from '../../shared/try/try-data.ts';

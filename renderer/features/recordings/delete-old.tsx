@@ -2,8 +2,8 @@
 import { Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useMemberApi } from '../../shared/api/member-api.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useCanChange, useHost, useLab } from '../../shared/lab-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useCanChange, useHost, useLab } from '../../shared/app/lab-context.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { bytes, counted, dayAndTime } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

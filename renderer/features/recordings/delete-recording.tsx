@@ -2,7 +2,7 @@ import { Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { kapacitorCommand, withoutSecret } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { showNote } from '../../ui/toasts.tsx';

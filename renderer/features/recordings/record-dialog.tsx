@@ -2,7 +2,7 @@ import { useState, type ReactElement } from 'react';
 import { taskList, tasksPath } from '../../shared/api/tasks.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

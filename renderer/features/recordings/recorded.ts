@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { z } from 'zod';
 import { useEachLive, useLive, type Live } from '../../shared/api/use-live.ts';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { duration } from '../../state/selectors/words.ts';
 
 const recording = z.object({

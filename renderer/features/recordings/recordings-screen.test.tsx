@@ -3,7 +3,7 @@ import { act, fireEvent, renderHook, screen, within } from '@testing-library/rea
 import { expect, test } from 'vitest';
 // This screen is lazy-loaded. Importing it here makes it open immediately.
 import './recordings-screen.tsx';
-import { useDraft } from '../../shared/drafts.ts';
+import { useDraft } from '../../shared/app/drafts.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 
 /** Edits cpu_high, and returns a function that discards the draft. */

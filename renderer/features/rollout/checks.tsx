@@ -4,7 +4,7 @@
 import { Check, TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { checkSummary } from './check-summary.ts';
 

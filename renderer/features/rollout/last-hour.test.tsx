@@ -1,6 +1,6 @@
 import { render, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { LabProvider } from '../../shared/lab-context.tsx';
+import { LabProvider } from '../../shared/app/lab-context.tsx';
 import { renderLab } from '../../testing/render-lab.tsx';
 import { LastHour } from './last-hour.tsx';
 

@@ -5,8 +5,8 @@
 import { History } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';
-import { useHost, useLab } from '../../shared/lab-context.tsx';
-import { Sentence } from '../../shared/sentence.tsx';
+import { useHost, useLab } from '../../shared/app/lab-context.tsx';
+import { Sentence } from '../../shared/text/sentence.tsx';
 import { readTryData, type TryData } from '../../shared/try/try-data.ts';
 import { tryScript } from '../../shared/try/try-script.ts';
 import { counted } from '../../state/selectors/words.ts';

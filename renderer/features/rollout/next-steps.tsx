@@ -2,8 +2,8 @@
 import { Download, GitCompare } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { oldFileName, type RolloutState } from '../../../electron/contract/connections.ts';
-import { download } from '../../shared/download.ts';
-import { goTo } from '../../shared/session.ts';
+import { download } from '../../shared/files/download.ts';
+import { goTo } from '../../shared/app/session.ts';
 import { Button } from '../../ui/button.tsx';
 
 export function NextSteps({ oldFiles }: Pick<RolloutState, 'oldFiles'>): ReactElement {

@@ -2,7 +2,7 @@
 import { Bell, Check, FileCode2, LayoutTemplate, Undo2, X, type LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { DefinitionName, RolloutState } from '../../../electron/contract/connections.ts';
-import { useLacks } from '../../shared/lab-context.tsx';
+import { useLacks } from '../../shared/app/lab-context.tsx';
 import { Icon } from '../../ui/icon.tsx';
 
 type MemberState = RolloutState['members'][number]['state'];

@@ -2,7 +2,7 @@ import { screen, within } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 // This view is lazy-loaded. Importing it here makes it open immediately.
 import './rollout-view.tsx';
-import { session } from '../../shared/session.ts';
+import { session } from '../../shared/app/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 import { openScene } from '../../testing/scenes.ts';
 import { wallNow } from '../../ui/clock.ts';

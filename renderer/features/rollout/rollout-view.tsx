@@ -2,12 +2,12 @@
 import { GitCompare, RefreshCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { canRollOut, type RolloutChange, type RolloutState } from '../../../electron/contract/connections.ts';
-import { useTabsState } from '../../shared/cluster-tabs.ts';
-import { languageOf } from '../../shared/definition-language.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useCanChange, useHost } from '../../shared/lab-context.tsx';
-import { LoadingColumns } from '../../shared/loading-columns.tsx';
-import { ScreenHeader } from '../../shared/screen-header.tsx';
+import { useTabsState } from '../../shared/app/cluster-tabs.ts';
+import { languageOf } from '../../shared/text/definition-language.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useCanChange, useHost } from '../../shared/app/lab-context.tsx';
+import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
+import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { canRollOut, type DefinitionName, type RolloutChange } from '../../../electron/contract/connections.ts';
 import { confirmation } from '../../shared/api/confirm-change.ts';
 import { defineCommand } from '../../shared/api/define-command.ts';
-import { presentHost, useLab } from '../../shared/lab-context.tsx';
+import { presentHost, useLab } from '../../shared/app/lab-context.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 
 /** How long an updated member must stay healthy before the next one is updated. */

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { numberOf } from '../../state/selectors/words.ts';
 import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

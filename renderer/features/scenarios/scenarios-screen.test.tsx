@@ -1,7 +1,7 @@
 import { act, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { present } from '../../../member/base/assert.ts';
-import { session } from '../../shared/session.ts';
+import { session } from '../../shared/app/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 const player = () => screen.getByRole('application', { name: 'Scenario player' });

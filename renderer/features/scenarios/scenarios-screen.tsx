@@ -1,10 +1,10 @@
 import { Check, Clapperboard, LogOut, Play, Presentation, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ScenarioResult, ScenarioSummary } from '../../../electron/contract/state.ts';
-import { useHost } from '../../shared/lab-context.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
-import { goTo, session } from '../../shared/session.ts';
-import { useActions } from '../../shared/use-actions.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
+import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { goTo, session } from '../../shared/app/session.ts';
+import { useActions } from '../../shared/app/use-actions.tsx';
 import { scenarioCommand } from '../../state/selectors/commands.ts';
 import { coarseAge, counted, duration } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

@@ -13,11 +13,11 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import { createContext, useContext, useRef, useState, type ReactElement, type ReactNode } from 'react';
-import { useTabs, useTabsState } from '../../shared/cluster-tabs.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { GuardChips } from '../../shared/guard-chips.tsx';
-import { useHost, useIsLab } from '../../shared/lab-context.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
+import { useTabs, useTabsState } from '../../shared/app/cluster-tabs.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { SafetyChips } from '../../shared/connections/safety-chips.tsx';
+import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import {
   connectTo,
   goTo,
@@ -29,7 +29,7 @@ import {
   type TextSize,
   type ThemeChoice,
   type TimeStyle,
-} from '../../shared/session.ts';
+} from '../../shared/app/session.ts';
 import { counted, localZone } from '../../state/selectors/words.ts';
 import { Button, SwitchButton } from '../../ui/button.tsx';
 import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';
@@ -272,7 +272,7 @@ function Clusters(): ReactElement | null {
         {connections.map((settings) => (
           <Line key={settings.name} title={settings.name} text={settings.urls.join(', ')}>
             <span className="flex items-center gap-2">
-              <GuardChips settings={settings} />
+              <SafetyChips settings={settings} />
               <Button spokenName={`Edit ${settings.name}`} onClick={() => connectTo(settings)}>
                 Edit
               </Button>

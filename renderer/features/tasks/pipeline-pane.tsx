@@ -1,8 +1,8 @@
 import { Clock, PanelRightClose } from 'lucide-react';
 import { useMemo, useRef, type ReactElement } from 'react';
-import { useFrame } from '../../shared/frame-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
 import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
-import { setInspector } from '../../shared/use-inspector.ts';
+import { setInspector } from '../../shared/app/use-inspector.ts';
 import { age, counted, figure, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';

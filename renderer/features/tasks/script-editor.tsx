@@ -1,14 +1,14 @@
 import { ChevronDown, Undo2, WandSparkles } from 'lucide-react';
 import type { ComponentProps, ReactElement, ReactNode } from 'react';
-import { keyText } from '../../shared/keys.ts';
-import { useCanChange } from '../../shared/lab-context.tsx';
+import { keyText } from '../../shared/app/keys.ts';
+import { useCanChange } from '../../shared/app/lab-context.tsx';
 import type { TaskContent } from '../../shared/tasks/task-changes.ts';
 import { useDefine } from '../../shared/tasks/use-define.tsx';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
 import { formatScript } from '../../shared/tickscript/tickscript.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, Kbd } from '../../ui/chip.tsx';
-import type { DraftState } from '../../shared/drafts.ts';
+import type { DraftState } from '../../shared/app/drafts.ts';
 
 type Figures = Pick<ComponentProps<typeof TickEditor>, 'notes' | 'marked' | 'vars' | 'isTemplate' | 'isReadOnly'>;
 

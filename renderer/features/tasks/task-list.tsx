@@ -1,8 +1,8 @@
 import { useMemo, useRef, type KeyboardEvent, type ReactElement } from 'react';
 import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { numberOf } from '../../state/selectors/words.ts';
-import { useHost } from '../../shared/lab-context.tsx';
-import { templateKey } from '../../shared/session.ts';
+import { useHost } from '../../shared/app/lab-context.tsx';
+import { templateKey } from '../../shared/app/session.ts';
 import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Spoken } from '../../ui/spoken.tsx';

@@ -1,6 +1,6 @@
 import { Ellipsis, Form, Pause, Play, RotateCw, Trash2 } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
-import { useAddress } from '../../shared/lab-context.tsx';
+import { useAddress } from '../../shared/app/lab-context.tsx';
 import { isRule, openAsForm, openVariables } from '../../shared/rules/new-task.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';

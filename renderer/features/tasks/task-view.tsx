@@ -1,12 +1,12 @@
 import { useDeferredValue, useMemo, useState, type ReactElement } from 'react';
-import { useFrame } from '../../shared/frame-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
 import type { Dbrp } from '../../shared/api/tasks.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { varsOf } from '../../shared/tickscript/script-vars.ts';
 import { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
 import { TryPanel } from '../../shared/try/try-panel.tsx';
-import { setInspector, useInspectorOpen } from '../../shared/use-inspector.ts';
-import { useDraft } from '../../shared/drafts.ts';
+import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
+import { useDraft } from '../../shared/app/drafts.ts';
 import { lineFigures } from './line-figures.ts';
 import { PipelinePane } from './pipeline-pane.tsx';
 import { ScriptEditor } from './script-editor.tsx';

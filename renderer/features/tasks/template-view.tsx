@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { Chip } from '../../ui/chip.tsx';
-import { useDraft } from '../../shared/drafts.ts';
+import { useDraft } from '../../shared/app/drafts.ts';
 import { ScriptEditor } from './script-editor.tsx';
 import { TemplateMenu } from './task-menu.tsx';
 import type { TemplateRow } from './task-rows.ts';

@@ -1,6 +1,6 @@
 import { Columns2, Eraser, RotateCcw, X } from 'lucide-react';
 import { useEffect, useRef, useState, useSyncExternalStore, type ReactElement } from 'react';
-import { useHost, useWorld } from '../../shared/lab-context.tsx';
+import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
 import { useTerminals, useTerminalState } from './terminal-store.ts';
 import type { TerminalSession } from './terminal-session.ts';
 import { withoutSecret } from '../../state/selectors/commands.ts';

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
-import { useLab } from '../../shared/lab-context.tsx';
+import { useLab } from '../../shared/app/lab-context.tsx';
 import { TerminalSession } from './terminal-session.ts';
 
 export interface TerminalState {

@@ -5,9 +5,9 @@
 import '@xterm/xterm/css/xterm.css';
 import { Keyboard, LayoutPanelLeft, Square, SquareTerminal } from 'lucide-react';
 import { useEffect, type ReactElement } from 'react';
-import { useHost } from '../../shared/lab-context.tsx';
-import { session, useSession } from '../../shared/session.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
+import { session, useSession } from '../../shared/app/session.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';

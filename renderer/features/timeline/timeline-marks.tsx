@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { openAlert } from '../../shared/session.ts';
+import { openAlert } from '../../shared/app/session.ts';
 import type { SpanLook, TimelineMark } from '../../state/layout/timeline.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 

@@ -2,9 +2,9 @@
  * The live timeline. Past events are to the left of the current-time marker, and upcoming deadlines are to the right.
  */
 import { useEffect, useMemo, useRef, useState, type ReactElement, type RefObject } from 'react';
-import { isMotionReduced } from '../../shared/appearance.ts';
-import { useIsPast, useLab, useWorld } from '../../shared/lab-context.tsx';
-import { useSession } from '../../shared/session.ts';
+import { isMotionReduced } from '../../shared/app/appearance.ts';
+import { useIsPast, useLab, useWorld } from '../../shared/app/lab-context.tsx';
+import { useSession } from '../../shared/app/session.ts';
 import { isDisconnected } from '../../state/selectors/remote-story.ts';
 import { timelineScene, type TimelineFrame, type TimelineScene } from '../../state/layout/timeline.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';

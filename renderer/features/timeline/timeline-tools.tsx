@@ -1,12 +1,12 @@
 import { Film, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useIsLab, useIsPast, useLab, useMoment } from '../../shared/lab-context.tsx';
-import { useFilmSaver } from '../../shared/save-film.ts';
+import { useIsLab, useIsPast, useLab, useMoment } from '../../shared/app/lab-context.tsx';
+import { useFilmSaver } from '../../shared/history/save-film.ts';
 import type { Speed } from '../../state/replay.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { Segmented } from '../../ui/segmented.tsx';
-import { useFrame } from '../../shared/frame-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
 import { AddMark, MarkMenu } from './mark-tools.tsx';
 import { rangeNames, rangeStore, useRange, type RangeName } from './range.ts';
 

@@ -1,5 +1,5 @@
 import { useEffect, type PointerEvent, type RefObject } from 'react';
-import { useLab } from '../../shared/lab-context.tsx';
+import { useLab } from '../../shared/app/lab-context.tsx';
 import { rangeNames, ranges, rangeStore } from './range.ts';
 import { labelColumn } from './timeline-grid.tsx';
 

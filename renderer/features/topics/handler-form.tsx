@@ -10,7 +10,7 @@ import { handlerKind, handlerKinds } from '../../../member/handlers/registry.ts'
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, LongTextField, SelectField, TextField } from '../../ui/fields.tsx';
-import { Time } from '../../shared/time.tsx';
+import { Time } from '../../shared/text/time.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { doesMatch, matcherOf, type EventColumn } from './who-gets-it.ts';

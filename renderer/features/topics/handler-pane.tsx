@@ -2,9 +2,9 @@
 import { Info, Trash2 } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { keyText } from '../../shared/keys.ts';
-import { useCanChange } from '../../shared/lab-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { keyText } from '../../shared/app/keys.ts';
+import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, Kbd } from '../../ui/chip.tsx';

@@ -1,8 +1,8 @@
 import { Play } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { HostState } from '../../../electron/contract/state.ts';
-import { useHost, useIsLab } from '../../shared/lab-context.tsx';
-import { useActions } from '../../shared/use-actions.tsx';
+import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { useActions } from '../../shared/app/use-actions.tsx';
 import { memberFacts } from '../../state/selectors/members.ts';
 import { age } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

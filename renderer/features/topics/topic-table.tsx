@@ -1,7 +1,7 @@
 import { Split } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { memberFacts } from '../../state/selectors/members.ts';
 import { memberOf, nameOf } from '../../state/selectors/names.ts';
 import { figure, listed, numberOf } from '../../state/selectors/words.ts';

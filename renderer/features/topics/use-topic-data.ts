@@ -5,7 +5,7 @@ import type { AlertRecord, HostState, TopicOwners } from '../../../electron/cont
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import { topicList, topicsPath, useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
 import { useAnswering, useEachLive, useLive } from '../../shared/api/use-live.ts';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { feeds } from './who-gets-it.ts';
 
 const scripts = z.object({ tasks: z.array(z.object({ id: z.string(), script: z.string() })) });

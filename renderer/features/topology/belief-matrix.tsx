@@ -1,12 +1,12 @@
 import type { ReactElement } from 'react';
-import { useWorld } from '../../shared/lab-context.tsx';
+import { useWorld } from '../../shared/app/lab-context.tsx';
 import { beliefMatrix, type Cell, type Matrix } from '../../state/selectors/members.ts';
 import { age, numberOf, span } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { Section } from '../../shared/inspector-parts.tsx';
+import { Section } from '../../shared/screen/inspector-parts.tsx';
 
 /**
  * Shows each member's view of the other members, with a row per observer and a column per member.

@@ -1,9 +1,9 @@
 import { Unlink } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { clusterIdOf } from '../../../electron/contract/state.ts';
-import { useHost, useIsLab, useLacks, useWorld } from '../../shared/lab-context.tsx';
+import { useHost, useIsLab, useLacks, useWorld } from '../../shared/app/lab-context.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
-import { select, useSession } from '../../shared/session.ts';
+import { select, useSession } from '../../shared/app/session.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { countAlerts } from '../../state/selectors/alerts.ts';
@@ -17,7 +17,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { BeliefSection } from './belief-matrix.tsx';
 import { DoubledSection, DownSections, HealSection, SplitFoot } from './cluster-states.tsx';
-import { InspectorHead, Section } from '../../shared/inspector-parts.tsx';
+import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { UnreachableSections } from './unreachable-sections.tsx';
 
 export function ClusterInspector(): ReactElement {

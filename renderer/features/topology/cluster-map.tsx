@@ -3,11 +3,11 @@
  * layout is computed for the available space instead of being scaled.
  */
 import { useCallback, useLayoutEffect, useRef, useState, type PointerEvent, type ReactElement } from 'react';
-import { useFrame } from '../../shared/frame-context.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
 import { DeliveryLines } from '../../shared/map/delivery-lines.tsx';
 import { glideFromPlaces } from '../../shared/map/glide.ts';
 import { PulseLayer } from '../../shared/map/pulse-layer.tsx';
-import { select, useSession } from '../../shared/session.ts';
+import { select, useSession } from '../../shared/app/session.ts';
 import type { LinkFacts } from '../../state/selectors/links.ts';
 import { PictureDefs } from '../../ui/glyphs.tsx';
 import type { Size } from '../../ui/use-size.ts';

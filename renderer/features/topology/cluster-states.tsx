@@ -2,17 +2,17 @@
 import { Check, Minus, Play, ScrollText, Undo2 } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import type { HostState } from '../../../electron/contract/state.ts';
-import { useCanBreak, useHost, useWorld } from '../../shared/lab-context.tsx';
+import { useCanBreak, useHost, useWorld } from '../../shared/app/lab-context.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
-import { openAlert, openLog } from '../../shared/session.ts';
-import { useActions } from '../../shared/use-actions.tsx';
+import { openAlert, openLog } from '../../shared/app/session.ts';
+import { useActions } from '../../shared/app/use-actions.tsx';
 import { nameOf } from '../../state/selectors/names.ts';
 import { shortEvent } from '../../state/selectors/topics.ts';
 import { age, counted, figure, inWords, listed, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { Section } from '../../shared/inspector-parts.tsx';
+import { Section } from '../../shared/screen/inspector-parts.tsx';
 
 /** Shows the most recent alert that was delivered by more than one side of a split, and explains why. */
 export function DoubledSection(): ReactElement | null {

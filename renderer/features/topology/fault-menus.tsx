@@ -17,8 +17,8 @@ import {
   Zap,
 } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useHost } from '../../shared/lab-context.tsx';
-import { cutFault, useActions, type Actions } from '../../shared/use-actions.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
+import { cutFault, useActions, type Actions } from '../../shared/app/use-actions.tsx';
 import { linkCommand } from '../../../electron/contract/link-faults.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
 import { isolateCommand, processCommand, removeCommand } from '../../state/selectors/commands.ts';

@@ -1,8 +1,8 @@
 /** The pane beside the map that describes the selection. In a narrow window it is a drawer over the map. */
 import type { ReactElement } from 'react';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useHost, useIsPast } from '../../shared/lab-context.tsx';
-import { useSession } from '../../shared/session.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useHost, useIsPast } from '../../shared/app/lab-context.tsx';
+import { useSession } from '../../shared/app/session.ts';
 import { classes } from '../../ui/class-names.ts';
 import { ClusterInspector } from './cluster-inspector.tsx';
 import { JournalPanel } from './journal-panel.tsx';

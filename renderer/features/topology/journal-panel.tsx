@@ -4,8 +4,8 @@
  */
 import { Flag, Inbox, ListFilter, Undo2 } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
-import { faultIcons } from '../../shared/fault-icons.ts';
-import { useLab, useMoment, useWorldNow } from '../../shared/lab-context.tsx';
+import { faultIcons } from '../../shared/icons/fault-icons.ts';
+import { useLab, useMoment, useWorldNow } from '../../shared/app/lab-context.tsx';
 import { journalAround, type JournalLine } from '../../state/selectors/journal.ts';
 import { minuteClock, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

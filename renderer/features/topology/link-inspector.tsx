@@ -1,7 +1,7 @@
 import { CircleDotDashed, Timer, Undo2, Unlink } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import { useCanBreak, useWorld } from '../../shared/lab-context.tsx';
-import { cutFault, useActions } from '../../shared/use-actions.tsx';
+import { useCanBreak, useWorld } from '../../shared/app/lab-context.tsx';
+import { cutFault, useActions } from '../../shared/app/use-actions.tsx';
 import { linkCommand, linkFaultKind, type LinkFaultKind } from '../../../electron/contract/link-faults.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
 import { faultWord, isLinkFault, linkFaultWords } from '../../state/selectors/link-faults.ts';
@@ -11,7 +11,7 @@ import { Button } from '../../ui/button.tsx';
 import { Chip, type ChipTone } from '../../ui/chip.tsx';
 import { CommandLine } from '../../ui/copy-button.tsx';
 import { faultDefaults } from './fault-menus.tsx';
-import { InspectorHead, Section } from '../../shared/inspector-parts.tsx';
+import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { classes } from '../../ui/class-names.ts';
 
 const words: Readonly<Record<Exclude<LaneState, LinkFaultKind>, string>> = {

@@ -1,9 +1,9 @@
 import { Activity, Inbox, Plus, Send, type LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { HostState } from '../../../electron/contract/state.ts';
-import { useCanBreak, useHost, useIsLab } from '../../shared/lab-context.tsx';
-import { useActions } from '../../shared/use-actions.tsx';
-import { goTo } from '../../shared/session.ts';
+import { useCanBreak, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { useActions } from '../../shared/app/use-actions.tsx';
+import { goTo } from '../../shared/app/session.ts';
 import type { Point } from '../../state/layout/map-geometry.ts';
 import { mapCard } from '../../state/layout/map-places.ts';
 import { nameOf } from '../../state/selectors/names.ts';

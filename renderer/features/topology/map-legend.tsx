@@ -1,6 +1,6 @@
 import { Minus, Plus, Scan } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useWorld } from '../../shared/lab-context.tsx';
+import { useWorld } from '../../shared/app/lab-context.tsx';
 import { answers } from '../../state/selectors/sides.ts';
 import { Button } from '../../ui/button.tsx';
 import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';

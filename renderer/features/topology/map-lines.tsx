@@ -4,7 +4,7 @@
  */
 import { Unlink } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { faultIcons } from '../../shared/fault-icons.ts';
+import { faultIcons } from '../../shared/icons/fault-icons.ts';
 import type { Area } from '../../state/layout/map-geometry.ts';
 import { mapCard } from '../../state/layout/map-places.ts';
 import type { MemberFacts } from '../../state/selectors/members.ts';

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import type { RingHandlers } from '../../shared/map/member-ring.tsx';
-import { select, useSession } from '../../shared/session.ts';
+import { select, useSession } from '../../shared/app/session.ts';
 import type { MapFocus } from './use-map-focus.ts';
 import type { MapDrag } from './use-map-drag.ts';
 import type { OpenAt } from './map-menu.tsx';

@@ -1,5 +1,5 @@
 import { useCallback, useState, type MouseEvent, type ReactElement } from 'react';
-import { useCanBreak } from '../../shared/lab-context.tsx';
+import { useCanBreak } from '../../shared/app/lab-context.tsx';
 import type { MenuPoint } from '../../ui/menu.tsx';
 import { LinkFaultMenu, MemberFaultMenu } from './fault-menus.tsx';
 import type { MapModel } from './use-map-model.ts';

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { useWorld } from '../../shared/lab-context.tsx';
+import { useWorld } from '../../shared/app/lab-context.tsx';
 import { MapLabel } from '../../shared/map/map-labels.tsx';
 import { staleness } from '../../state/selectors/member-words.ts';
 import { memberOf } from '../../state/selectors/names.ts';

@@ -1,11 +1,11 @@
 import { Ellipsis, Play, Route, ScrollText, SquareTerminal } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { LabMember, TopicOwners } from '../../../electron/contract/state.ts';
-import { useHost, useIsLab, useWorld } from '../../shared/lab-context.tsx';
+import { useHost, useIsLab, useWorld } from '../../shared/app/lab-context.tsx';
 import { badgeIcons } from '../../shared/map/member-ring.tsx';
-import { openAlert, openLog, openTerminal, useSession } from '../../shared/session.ts';
-import { Time } from '../../shared/time.tsx';
-import { useActions } from '../../shared/use-actions.tsx';
+import { openAlert, openLog, openTerminal, useSession } from '../../shared/app/session.ts';
+import { Time } from '../../shared/text/time.tsx';
+import { useActions } from '../../shared/app/use-actions.tsx';
 import { withoutSecret } from '../../state/selectors/commands.ts';
 import { statusWord } from '../../state/selectors/member-words.ts';
 import { memberFacts, type MemberFacts } from '../../state/selectors/members.ts';
@@ -21,7 +21,7 @@ import type { MenuPoint } from '../../ui/menu.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { BeliefSection } from './belief-matrix.tsx';
 import { MemberFaultMenu } from './fault-menus.tsx';
-import { InspectorHead, Section } from '../../shared/inspector-parts.tsx';
+import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { OwnerSections, useHeldAlert } from './owner-sections.tsx';
 
 export function MemberInspector({ name }: { readonly name: string }): ReactElement | null {

@@ -3,9 +3,9 @@
  * takeover step by step.
  */
 import type { ReactElement } from 'react';
-import { useWorld } from '../../shared/lab-context.tsx';
+import { useWorld } from '../../shared/app/lab-context.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
-import { Time } from '../../shared/time.tsx';
+import { Time } from '../../shared/text/time.tsx';
 import type { AlertRecord } from '../../../electron/contract/state.ts';
 import { ownerWord, takeoverSteps } from '../../state/selectors/takeover-steps.ts';
 import { shortEvent, type Waiting } from '../../state/selectors/topics.ts';
@@ -13,7 +13,7 @@ import { countdown, measured, minuteClock, timesWord } from '../../state/selecto
 import { Bar } from '../../ui/bar.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { useNow } from '../../ui/use-now.ts';
-import { Section } from '../../shared/inspector-parts.tsx';
+import { Section } from '../../shared/screen/inspector-parts.tsx';
 import { TopicSection } from './cluster-inspector.tsx';
 
 /** The alert that this owner is waiting to take over, or has just taken over. */

@@ -4,8 +4,8 @@
  */
 import { ChevronDown, Split } from 'lucide-react';
 import { useEffect, type ReactElement } from 'react';
-import { useWorld } from '../../shared/lab-context.tsx';
-import { session, useSession } from '../../shared/session.ts';
+import { useWorld } from '../../shared/app/lab-context.tsx';
+import { session, useSession } from '../../shared/app/session.ts';
 import type { Point } from '../../state/layout/map-geometry.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { classes } from '../../ui/class-names.ts';

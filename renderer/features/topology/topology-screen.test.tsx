@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import { aTopic } from '../../../electron/contract/testing/states.ts';
-import { goTo } from '../../shared/session.ts';
+import { goTo } from '../../shared/app/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 const story = () => screen.getByRole('status', { name: 'What is happening' }).textContent;

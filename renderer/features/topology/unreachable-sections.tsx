@@ -1,13 +1,13 @@
 /** What the inspector shows when no member of a connected cluster responds. The members may still be running. */
 import { RefreshCw } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useHost, useLab } from '../../shared/lab-context.tsx';
-import { Ladder, reportText } from '../../shared/ladder.tsx';
+import { useHost, useLab } from '../../shared/app/lab-context.tsx';
+import { Ladder, reportText } from '../../shared/connections/ladder.tsx';
 import { age } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { Section } from '../../shared/inspector-parts.tsx';
+import { Section } from '../../shared/screen/inspector-parts.tsx';
 
 export function UnreachableSections(): ReactElement {
   const { bridge } = useLab();

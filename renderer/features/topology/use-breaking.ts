@@ -1,5 +1,5 @@
-import { useCanBreak } from '../../shared/lab-context.tsx';
-import { cutFault, useActions } from '../../shared/use-actions.tsx';
+import { useCanBreak } from '../../shared/app/lab-context.tsx';
+import { cutFault, useActions } from '../../shared/app/use-actions.tsx';
 import type { Point } from '../../state/layout/map-geometry.ts';
 import type { Size } from '../../ui/use-size.ts';
 import { useMapDrag, type MapDrag } from './use-map-drag.ts';

@@ -1,5 +1,5 @@
 import { useMemo, useState, type KeyboardEvent, type RefObject } from 'react';
-import { select, useSession, type Selection } from '../../shared/session.ts';
+import { select, useSession, type Selection } from '../../shared/app/session.ts';
 import { linkKey, type LinkFacts } from '../../state/selectors/links.ts';
 import { nearestTowards, type Point } from '../../state/layout/map-geometry.ts';
 import type { MenuPoint } from '../../ui/menu.tsx';

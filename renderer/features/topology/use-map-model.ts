@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { useWorld } from '../../shared/lab-context.tsx';
-import { useSession } from '../../shared/session.ts';
+import { useWorld } from '../../shared/app/lab-context.tsx';
+import { useSession } from '../../shared/app/session.ts';
 import { deliveryRoutes, signPlace, topicLines, type DeliveryRoute } from '../../state/layout/delivery-routes.ts';
 import type { Owner, TopicScene } from '../../state/selectors/deliveries.ts';
 import { allLinks, isCut, type LinkFacts } from '../../state/selectors/links.ts';

@@ -1,7 +1,7 @@
 import { Save } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
 import type { HostError } from '../../../electron/contract/requests.ts';
-import { useLab } from '../../shared/lab-context.tsx';
+import { useLab } from '../../shared/app/lab-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

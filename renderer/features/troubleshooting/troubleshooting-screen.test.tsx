@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 // The app lazy-loads this screen. Importing it here makes it open immediately.
 import './troubleshooting-screen.tsx';
 import { present } from '../../../member/base/assert.ts';
-import { goTo } from '../../shared/session.ts';
+import { goTo } from '../../shared/app/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 test('shows the topology at the moment of an event, or says that the moment was not recorded', async () => {

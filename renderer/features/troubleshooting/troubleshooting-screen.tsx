@@ -2,12 +2,12 @@ import { Check, CircleX, FileText, Info, Play, RefreshCw, Square, TriangleAlert,
 import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import type { Answer } from '../../../electron/contract/bridge.ts';
 import type { HostError, TroubleFacts } from '../../../electron/contract/requests.ts';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { useHost, useLab } from '../../shared/lab-context.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
-import { goTo, openLog } from '../../shared/session.ts';
-import { showMoment } from '../../shared/show-moment.ts';
-import { Time } from '../../shared/time.tsx';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useHost, useLab } from '../../shared/app/lab-context.tsx';
+import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { goTo, openLog } from '../../shared/app/session.ts';
+import { showMoment } from '../../shared/history/show-moment.ts';
+import { Time } from '../../shared/text/time.tsx';
 import { age, bytes, clock, duration, figure, finePercent } from '../../state/selectors/words.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';

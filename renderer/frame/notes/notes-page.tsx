@@ -5,9 +5,9 @@
 import { Pause, Play, RotateCcw, StepForward } from 'lucide-react';
 import { useLayoutEffect, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
-import { followAppearance } from '../../shared/appearance.ts';
-import { LabProvider, useWorld, type LabHandle } from '../../shared/lab-context.tsx';
-import { LostBanner } from '../../shared/lost-banner.tsx';
+import { followAppearance } from '../../shared/app/appearance.ts';
+import { LabProvider, useWorld, type LabHandle } from '../../shared/app/lab-context.tsx';
+import { LostBanner } from '../../shared/screen/lost-banner.tsx';
 import { LeaveDialog } from '../../shared/player/leave-dialog.tsx';
 import { usePlayer, WaitLine } from '../../shared/player/player-card.tsx';
 import { RunScenario } from '../../shared/player/run-scenario.tsx';

@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react';
 import { linkTo, windowLink, type HostLinks } from '../../../electron/contract/bridge.ts';
-import { session } from '../../shared/session.ts';
+import { session } from '../../shared/app/session.ts';
 import { feedWorld } from '../../state/store.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { takeKept } from '../kept-settings.ts';
+import { restoreSaved } from '../saved-settings.ts';
 import { NotesPage } from './notes-page.tsx';
 
 /** Opens the speaker's notes for one lab. The notes window reads the saved appearance settings, but saves nothing. */
@@ -13,7 +13,7 @@ export function openNotes(links: HostLinks, cluster: string): ReactElement {
   bridge.watch((isConnected) => feed.setConnected(isConnected));
   links.show(cluster);
   void links.request(windowLink, 'settings.read', null).then((answer) => {
-    if (answer.ok) takeKept(answer.value, window.innerHeight);
+    if (answer.ok) restoreSaved(answer.value, window.innerHeight);
   });
   // Set `isPresenting`, so that the buttons of a presentation clicker also work in the notes window.
   session.setState({ cluster, isPresenting: true });

@@ -47,13 +47,13 @@ import {
   select,
   session,
   type Selection,
-} from '../../shared/session.ts';
+} from '../../shared/app/session.ts';
 import type { Replay } from '../../state/replay.ts';
-import type { ClusterTabs } from '../../shared/cluster-tabs.ts';
+import type { ClusterTabs } from '../../shared/app/cluster-tabs.ts';
 import { linkCommand } from '../../../electron/contract/link-faults.ts';
 import { showNotes } from '../../shared/player/notes-button.tsx';
-import { actionsOf, cutFault, type Actions } from '../../shared/use-actions.tsx';
-import { presentHost, type LabHandle } from '../../shared/lab-context.tsx';
+import { actionsOf, cutFault, type Actions } from '../../shared/app/use-actions.tsx';
+import { presentHost, type LabHandle } from '../../shared/app/lab-context.tsx';
 import { dockTabsFor, mainScreens, screensFor, viewsOf } from '../places.tsx';
 import { linkEntries, settingEntries, windowEntries } from './window-entries.ts';
 

@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { session } from '../../shared/session.ts';
+import { session } from '../../shared/app/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 const palette = () => screen.getByRole('dialog', { name: 'Command palette' });

@@ -8,10 +8,10 @@ import { classes } from '../../ui/class-names.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { FocusReturn } from '../../ui/focus-return.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { useTabs } from '../../shared/cluster-tabs.ts';
-import { keyText } from '../../shared/keys.ts';
-import { useLab } from '../../shared/lab-context.tsx';
-import { session, useSession } from '../../shared/session.ts';
+import { useTabs } from '../../shared/app/cluster-tabs.ts';
+import { keyText } from '../../shared/app/keys.ts';
+import { useLab } from '../../shared/app/lab-context.tsx';
+import { session, useSession } from '../../shared/app/session.ts';
 import { groupOrder, matchEntries, paletteEntries, paletteSources, type PaletteEntry } from './palette-entries.ts';
 import { useTaskEntries } from './use-task-entries.ts';
 

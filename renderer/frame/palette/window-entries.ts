@@ -1,8 +1,8 @@
 /** Command palette entries that affect only the UI, not a cluster. */
 import { Clock, Keyboard, Link2, PanelBottom, PanelRight, Presentation, Settings, SunMoon } from 'lucide-react';
 import { appLink } from '../../../electron/contract/app-link.ts';
-import { session, toggleDock, togglePresenter, type Session } from '../../shared/session.ts';
-import { toggleInspector } from '../../shared/use-inspector.ts';
+import { session, toggleDock, togglePresenter, type Session } from '../../shared/app/session.ts';
+import { toggleInspector } from '../../shared/app/use-inspector.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';

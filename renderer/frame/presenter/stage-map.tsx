@@ -28,8 +28,8 @@ import { MapLabel } from '../../shared/map/map-labels.tsx';
 import { MemberRing, type RingHandlers } from '../../shared/map/member-ring.tsx';
 import { PulseLayer } from '../../shared/map/pulse-layer.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
-import { useHost, useWorld } from '../../shared/lab-context.tsx';
-import { useSession } from '../../shared/session.ts';
+import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
+import { useSession } from '../../shared/app/session.ts';
 
 export function StageMap({ isSmall }: { readonly isSmall: boolean }): ReactElement {
   const box = useRef<HTMLDivElement>(null);

@@ -9,8 +9,8 @@ import type { ApiAnswer, HostError, RequestInput } from '../../../electron/contr
 import type { HostState } from '../../../electron/contract/state.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
-import { useLab } from '../lab-context.tsx';
-import { session } from '../session.ts';
+import { useLab } from '../app/lab-context.tsx';
+import { session } from '../app/session.ts';
 import { confirmation } from './confirm-change.ts';
 import { readAgain } from './read-again.ts';
 

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { useLab } from '../lab-context.tsx';
+import { useLab } from '../app/lab-context.tsx';
 import { onChange } from './read-again.ts';
 import type { Live } from './use-live.ts';
 

@@ -7,7 +7,7 @@ import { FakeHost } from '../../testing/fake-host.ts';
 import { FakeApiError } from '../../testing/fake-api.ts';
 import { feedWorld } from '../../state/store.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { LabProvider } from '../lab-context.tsx';
+import { LabProvider } from '../app/lab-context.tsx';
 import { memberApi } from './member-api.ts';
 import { useEachLive } from './use-live.ts';
 

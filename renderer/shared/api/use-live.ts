@@ -7,7 +7,7 @@ import type { z } from 'zod';
 import type { Answer, LabBridge } from '../../../electron/contract/bridge.ts';
 import type { ApiAnswer, HostError } from '../../../electron/contract/requests.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { useHost, useLab } from '../lab-context.tsx';
+import { useHost, useLab } from '../app/lab-context.tsx';
 import { checkedAnswer } from './member-api.ts';
 import { onChange } from './read-again.ts';
 import { useStable } from '../../ui/use-stable.ts';

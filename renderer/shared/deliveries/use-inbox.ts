@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { InboxDelivery, InboxPage } from '../../../electron/contract/inbox.ts';
 import { onChange } from '../api/read-again.ts';
-import { useIsLab, useLab } from '../lab-context.tsx';
+import { useIsLab, useLab } from '../app/lab-context.tsx';
 
 const everyMs = 1_000;
 const kept = 1_000;

@@ -2,7 +2,7 @@
  * When one map replaces another, animates the members to their new positions. The old map records where its members
  * were on the page, and the new map starts the animation from there.
  */
-import { isMotionReduced } from '../appearance.ts';
+import { isMotionReduced } from '../app/appearance.ts';
 import type { Point } from '../../state/layout/map-geometry.ts';
 
 const moveMs = 240;

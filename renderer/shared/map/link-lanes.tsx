@@ -6,7 +6,7 @@ import { Unlink } from 'lucide-react';
 import type { PointerEventHandler, ReactElement } from 'react';
 import { laneBetween, midpoint, type Point } from '../../state/layout/map-geometry.ts';
 import type { LinkFaultKind } from '../../../electron/contract/link-faults.ts';
-import { faultIcons } from '../fault-icons.ts';
+import { faultIcons } from '../icons/fault-icons.ts';
 import { isLinkFault } from '../../state/selectors/link-faults.ts';
 import type { Lane, LinkFacts } from '../../state/selectors/links.ts';
 import { Icon } from '../../ui/icon.tsx';

@@ -14,7 +14,7 @@ import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph, StatusGlyph, statusInk } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { useHost } from '../lab-context.tsx';
+import { useHost } from '../app/lab-context.tsx';
 import { badgeIcons } from './member-ring.tsx';
 
 /** The label size: for the regular map, or for presenter mode on a large or small screen. */

@@ -9,8 +9,8 @@ import type { ObservationNotice } from '../../../electron/contract/notices.ts';
 import { readText, readTexts } from '../../state/observation-fields.ts';
 import { nameOf } from '../../state/selectors/names.ts';
 import { laneBetween, type Point } from '../../state/layout/map-geometry.ts';
-import { isMotionReduced } from '../appearance.ts';
-import { presentHost, useLab } from '../lab-context.tsx';
+import { isMotionReduced } from '../app/appearance.ts';
+import { presentHost, useLab } from '../app/lab-context.tsx';
 
 const flightMs = 600;
 const glowMs = 400;

@@ -1,5 +1,5 @@
 import { useLayoutEffect, type RefObject } from 'react';
-import { isMotionReduced } from '../appearance.ts';
+import { isMotionReduced } from '../app/appearance.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { useHeldTime } from '../../ui/use-now.ts';
 

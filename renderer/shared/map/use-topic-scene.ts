@@ -2,8 +2,8 @@ import { useMemo } from 'react';
 import { topicScene, type TopicScene } from '../../state/selectors/deliveries.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { useNow } from '../../ui/use-now.ts';
-import { useWorld } from '../lab-context.tsx';
-import { useSession } from '../session.ts';
+import { useWorld } from '../app/lab-context.tsx';
+import { useSession } from '../app/session.ts';
 import { useStable } from '../../ui/use-stable.ts';
 
 const noScene: TopicScene = { owners: [], arrival: null, mayDouble: false, doubled: null };

@@ -2,8 +2,8 @@ import type { ReactElement } from 'react';
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { useHost } from '../lab-context.tsx';
-import { useActions } from '../use-actions.tsx';
+import { useHost } from '../app/lab-context.tsx';
+import { useActions } from '../app/use-actions.tsx';
 
 /** Asks whether to heal the faults that are still active. */
 export function LeaveDialog({

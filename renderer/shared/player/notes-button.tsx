@@ -1,7 +1,7 @@
 import { NotebookText } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { Button } from '../../ui/button.tsx';
-import { session } from '../session.ts';
+import { session } from '../app/session.ts';
 
 /** The URL parameter that tells the speaker's notes window which lab to show. */
 export const notesKey = 'notes';

@@ -12,11 +12,11 @@ import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { useFrame } from '../frame-context.tsx';
-import { isTyping } from '../keys.ts';
-import { useHost } from '../lab-context.tsx';
-import { session, useSession } from '../session.ts';
-import { useActions } from '../use-actions.tsx';
+import { useFrame } from '../app/frame-context.tsx';
+import { isTyping } from '../app/keys.ts';
+import { useHost } from '../app/lab-context.tsx';
+import { session, useSession } from '../app/session.ts';
+import { useActions } from '../app/use-actions.tsx';
 import { LeaveDialog } from './leave-dialog.tsx';
 import { NotesButton } from './notes-button.tsx';
 

@@ -2,9 +2,9 @@ import { Play } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { Button } from '../../ui/button.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
-import { useHost } from '../lab-context.tsx';
-import { goTo, session } from '../session.ts';
-import { useActions } from '../use-actions.tsx';
+import { useHost } from '../app/lab-context.tsx';
+import { goTo, session } from '../app/session.ts';
+import { useActions } from '../app/use-actions.tsx';
 
 /** If there is only one scenario, starts it immediately. Otherwise the user chooses one. */
 export function RunScenario({ isLarge = false }: { readonly isLarge?: boolean }): ReactElement | null {

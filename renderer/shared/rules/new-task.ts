@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import { showNote } from '../../ui/toasts.tsx';
 import type { ListedTask } from '../api/tasks.ts';
-import { goTo, session, useSession } from '../session.ts';
+import { goTo, session, useSession } from '../app/session.ts';
 import { freshRule, type Rule } from './rule.ts';
 import { ruleOf } from './rule-script.ts';
 import { textOf } from './template-vars.ts';

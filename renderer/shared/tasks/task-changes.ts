@@ -10,7 +10,7 @@ import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { useMemberApi, type ApiChange, type MemberApi } from '../api/member-api.ts';
 import { taskDetail, taskPath, type Dbrp, type ListedTask, type TaskDetail } from '../api/tasks.ts';
-import { presentHost, useLab, type LabHandle } from '../lab-context.tsx';
+import { presentHost, useLab, type LabHandle } from '../app/lab-context.tsx';
 
 export interface TaskContent {
   readonly id: string;

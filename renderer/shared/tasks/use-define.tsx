@@ -18,8 +18,8 @@ import { Icon } from '../../ui/icon.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { isCancelled } from '../api/member-api.ts';
 import type { ListedTask } from '../api/tasks.ts';
-import { useHost, useIsLab } from '../lab-context.tsx';
-import { useActions } from '../use-actions.tsx';
+import { useHost, useIsLab } from '../app/lab-context.tsx';
+import { useActions } from '../app/use-actions.tsx';
 import { definedAndEnabled, defineWords, useTaskChanges, type TaskContent } from './task-changes.ts';
 
 interface Order {

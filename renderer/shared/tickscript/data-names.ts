@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { RecentWrite } from '../../../electron/contract/requests.ts';
 import { scanLine, type ScannedLine } from '../../../member/influx/line-protocol/scan-line.ts';
-import { useLab } from '../lab-context.tsx';
+import { useLab } from '../app/lab-context.tsx';
 
 export interface DataNames {
   readonly databases: readonly string[];

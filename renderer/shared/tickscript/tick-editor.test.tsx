@@ -5,7 +5,7 @@ import { FakeHost } from '../../testing/fake-host.ts';
 import { giveLayout } from '../../testing/layout-stand-in.ts';
 import { feedWorld } from '../../state/store.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { LabProvider } from '../lab-context.tsx';
+import { LabProvider } from '../app/lab-context.tsx';
 import { TickEditor } from './tick-editor.tsx';
 
 beforeEach(() => {

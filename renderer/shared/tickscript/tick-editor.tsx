@@ -2,7 +2,7 @@ import { useMemo, useState, type ComponentProps, type ReactElement } from 'react
 import { CodeEditor } from '../../ui/editor/code-editor.tsx';
 import type { Problem } from '../../ui/editor/problems.ts';
 import type { ListedTask } from '../api/tasks.ts';
-import { useCursorWords } from '../editing.ts';
+import { useCursorWords } from '../app/editing.ts';
 import { useDataNames } from './data-names.ts';
 import { varsOf } from './script-vars.ts';
 import { tickscript } from './tickscript.ts';

@@ -4,7 +4,7 @@ import { aHost } from '../../../electron/contract/testing/states.ts';
 import { feedWorld } from '../../state/store.ts';
 import { FakeHost } from '../../testing/fake-host.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { LabProvider } from '../lab-context.tsx';
+import { LabProvider } from '../app/lab-context.tsx';
 import { RunTests } from './run-tests.tsx';
 
 afterEach(cleanup);

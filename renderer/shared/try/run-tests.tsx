@@ -13,8 +13,8 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { SeverityGlyph, type SeverityShape } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { ErrorPanel } from '../../ui/panels.tsx';
-import { useFrame } from '../frame-context.tsx';
-import { useHost, useLab } from '../lab-context.tsx';
+import { useFrame } from '../app/frame-context.tsx';
+import { useHost, useLab } from '../app/lab-context.tsx';
 
 /**
  * A button that runs all tests and shows the results in a dialog. Hidden for remote clusters, which have no test

@@ -9,7 +9,7 @@ import { figure } from '../../state/selectors/words.ts';
 import type { Dbrp } from '../api/tasks.ts';
 import { memberApi } from '../api/member-api.ts';
 import { onChange } from '../api/read-again.ts';
-import { useLab } from '../lab-context.tsx';
+import { useLab } from '../app/lab-context.tsx';
 
 export type TrySource =
   | { readonly kind: 'recent'; readonly seconds: number }

@@ -4,7 +4,7 @@ import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
 import type { PreviewAlert, PreviewEffect, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
 import { figure } from '../../state/selectors/words.ts';
 import { SeverityChip } from '../../ui/chip.tsx';
-import { Time } from '../time.tsx';
+import { Time } from '../text/time.tsx';
 import { msOf } from './try-chart.ts';
 import { valueText } from './try-words.ts';
 

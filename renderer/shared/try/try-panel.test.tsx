@@ -6,7 +6,7 @@ import { FakeHost, type FakeHostOptions } from '../../testing/fake-host.ts';
 import { giveLayout } from '../../testing/layout-stand-in.ts';
 import { WorkerStandIn } from '../../testing/worker-stand-in.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { LabProvider } from '../lab-context.tsx';
+import { LabProvider } from '../app/lab-context.tsx';
 import { TryPanel, useTryChoice } from './try-panel.tsx';
 
 const script = `var warn = 20.0

@@ -3,7 +3,7 @@ import { useState, type ReactElement } from 'react';
 import type { PreviewNode, PreviewPoint } from '../../../member/pipeline/preview/outcome.ts';
 import { clock, figure } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
-import { Time } from '../time.tsx';
+import { Time } from '../text/time.tsx';
 import { msOf } from './try-chart.ts';
 import { valueText } from './try-words.ts';
 

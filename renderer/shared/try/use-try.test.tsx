@@ -6,7 +6,7 @@ import { feedWorld } from '../../state/store.ts';
 import { FakeHost } from '../../testing/fake-host.ts';
 import { WorkerStandIn } from '../../testing/worker-stand-in.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { LabProvider } from '../lab-context.tsx';
+import { LabProvider } from '../app/lab-context.tsx';
 import { useTryData } from './try-data.ts';
 import { useTry } from './use-try.ts';
 

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { useFrame } from '../../../shared/frame-context.tsx';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { counted } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { settingPaths, type ClusterSettings, type SettingName } from './predictions.ts';

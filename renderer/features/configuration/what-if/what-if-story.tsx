@@ -1,6 +1,6 @@
 import { Timer } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import { useHost } from '../../../shared/lab-context.tsx';
+import { useHost } from '../../../shared/app/lab-context.tsx';
 import { duration, inWords } from '../../../state/selectors/words.ts';
 import { StatusGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';

@@ -9,12 +9,12 @@ import { measureCommand } from '../../../../electron/contract/config-command.ts'
 import { withTomlChange, type TomlChange } from '../../../../member/base/toml-text.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { configFile, useConfigs } from '../../../shared/api/use-configs.ts';
-import { changeDraft } from '../../../shared/drafts.ts';
-import { useFrame } from '../../../shared/frame-context.tsx';
-import { useCanChange, useHost, useLab } from '../../../shared/lab-context.tsx';
-import { LoadingColumns } from '../../../shared/loading-columns.tsx';
-import { Fact, ScreenHeader } from '../../../shared/screen-header.tsx';
-import { goTo } from '../../../shared/session.ts';
+import { changeDraft } from '../../../shared/app/drafts.ts';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { useCanChange, useHost, useLab } from '../../../shared/app/lab-context.tsx';
+import { LoadingColumns } from '../../../shared/screen/loading-columns.tsx';
+import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { goTo } from '../../../shared/app/session.ts';
 import { figure, goDuration, hourMinute } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';

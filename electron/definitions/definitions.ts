@@ -1,0 +1,145 @@
+/** Reads the templates, tasks and topic handlers from a running Kapacitor. Sends only GET requests. */
+import { z } from 'zod';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import type { KapacitorApi } from './kapacitor-api.ts';
+
+const vars = z
+  .record(z.string(), z.looseObject({ type: z.string() }))
+  .nullish()
+  .transform((given) => given ?? {});
+
+export const templateSchema = z.object({ id: z.string(), type: z.string(), script: z.string() });
+export const taskSchema = z.object({
+  id: z.string(),
+  /** The template's ID, or empty if the task has its own script. If set, `script` contains the template's script. */
+  'template-id': z.string().default(''),
+  type: z.string(),
+  dbrps: z.array(z.object({ db: z.string(), rp: z.string() })),
+  script: z.string(),
+  status: z.enum(['enabled', 'disabled']),
+  vars,
+});
+export const handlerSchema = z.object({
+  id: z.string(),
+  kind: z.string(),
+  match: z.string().default(''),
+  options: z
+    .record(z.string(), z.unknown())
+    .nullish()
+    .transform((given) => given ?? null),
+});
+
+export type TemplateDefinition = z.infer<typeof templateSchema>;
+export type TaskDefinition = z.infer<typeof taskSchema>;
+export type HandlerDefinition = z.infer<typeof handlerSchema> & { readonly topic: string };
+
+/** Identifies one definition, in both human-readable and `--json` output. */
+export interface ItemName {
+  readonly kind: 'template' | 'task' | 'handler';
+  readonly id: string;
+  /** The handler's topic. Null for tasks and templates. */
+  readonly topic: string | null;
+}
+
+export interface Definitions {
+  readonly templates: readonly TemplateDefinition[];
+  readonly tasks: readonly TaskDefinition[];
+  readonly handlers: readonly HandlerDefinition[];
+  /** Definitions that the source lists but does not return, and why. */
+  readonly unreadable: readonly (ItemName & { readonly reason: string })[];
+}
+
+/** Lists are read in pages of 100, which is also the limit in Kapacitor 1.5.4. */
+const pageSize = 100;
+
+/**
+ * Returns a one-line error if the source is unreachable, stops responding or rejects a list request. There is no
+ * partial result.
+ */
+export async function readDefinitions(source: KapacitorApi, signal: AbortSignal): Promise<Result<Definitions, string>> {
+  const reader = new Reader(source, signal);
+  try {
+    const templates = await reader.all('templates', 'template', templateSchema);
+    const tasks = await reader.all('tasks', 'task', taskSchema);
+    const handlers = await reader.handlers();
+    return ok({ templates, tasks, handlers, unreadable: reader.unreadable });
+  } catch (error) {
+    if (error instanceof SourceFailure) return err(error.message);
+    throw error;
+  }
+}
+
+/** Thrown if the server being imported from can't be used at all. The message says why. */
+class SourceFailure extends Error {}
+
+class Reader {
+  readonly unreadable: (ItemName & { reason: string })[] = [];
+  private readonly source: KapacitorApi;
+  private readonly signal: AbortSignal;
+
+  constructor(source: KapacitorApi, signal: AbortSignal) {
+    this.source = source;
+    this.signal = signal;
+  }
+
+  /** Fetches each object separately, because list responses do not say which template a task uses. */
+  async all<T>(list: 'templates' | 'tasks', kind: ItemName['kind'], schema: z.ZodType<T>): Promise<T[]> {
+    const found: T[] = [];
+    for (const id of await this.ids(list)) {
+      const { status, body } = await this.get(`/${list}/${encodeURIComponent(id)}`, { 'script-format': 'raw' });
+      // The definition was deleted after it had been listed.
+      if (status === 404) continue;
+      const parsed = schema.safeParse(body.ok ? body.value : null);
+      if (parsed.success) found.push(parsed.data);
+      else this.unreadable.push({ kind, id, topic: null, reason: body.ok ? issueOf(parsed.error) : body.error });
+    }
+    return found;
+  }
+
+  async handlers(): Promise<HandlerDefinition[]> {
+    const topics = z.object({ topics: z.array(z.object({ id: z.string() })) });
+    const found: HandlerDefinition[] = [];
+    for (const { id: topic } of (await this.list('/alerts/topics', {}, topics)).topics) {
+      const path = `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
+      const { handlers } = await this.list(path, {}, z.object({ handlers: z.array(z.unknown()) }));
+      for (const handler of handlers) {
+        const parsed = handlerSchema.safeParse(handler);
+        if (parsed.success) found.push({ ...parsed.data, topic });
+        else this.unreadable.push({ kind: 'handler', id: '?', topic, reason: issueOf(parsed.error) });
+      }
+    }
+    return found;
+  }
+
+  private async ids(list: 'templates' | 'tasks'): Promise<ReadonlySet<string>> {
+    const ids = new Set<string>();
+    const schema = z.object({ [list]: z.array(z.object({ id: z.string() })) });
+    for (let offset = 0; ; offset += pageSize) {
+      const query = { fields: 'link', offset: String(offset), limit: String(pageSize) };
+      const page = (await this.list(`/${list}`, query, schema))[list] ?? [];
+      for (const { id } of page) ids.add(id);
+      if (page.length < pageSize) return ids;
+    }
+  }
+
+  private async list<T>(path: string, query: Readonly<Record<string, string>>, schema: z.ZodType<T>): Promise<T> {
+    const { status, body } = await this.get(path, query);
+    if (!body.ok) throw new SourceFailure(`${this.source.shown} refused to list ${path}: ${body.error} (${status})`);
+    const parsed = schema.safeParse(body.value);
+    if (parsed.success) return parsed.data;
+    throw new SourceFailure(
+      `${this.source.shown} does not respond like a Kapacitor server: ${path}: ${issueOf(parsed.error)}`,
+    );
+  }
+
+  private async get(path: string, query: Readonly<Record<string, string>>) {
+    if (this.signal.aborted) throw new SourceFailure('interrupted; nothing has been copied');
+    const answer = await this.source.call('GET', path, { query });
+    if (answer.ok) return answer.value;
+    throw new SourceFailure(answer.error);
+  }
+}
+
+export function issueOf({ issues: [issue] }: z.ZodError, whole = 'the response'): string {
+  return `${issue?.path.join('.') || whole}: ${issue?.message ?? 'is unexpected'}`;
+}

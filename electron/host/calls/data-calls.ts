@@ -1,0 +1,66 @@
+/** Host calls for the lab's data: generated sample data, data that the user writes, and InfluxDB subscriptions. */
+import { ok, type Result } from '../../../member/base/result.ts';
+import type { RecentWrite, RequestInput, RequestOutput } from '../../contract/requests.ts';
+import { shellWord, commandLine, curl } from '../../contract/shell-word.ts';
+import { dropSubscriptions, readSubscriptions } from '../../lab/data/influx-subscriptions.ts';
+import { recentInInflux } from '../../lab/data/influx-recent.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { failure, type LabError } from '../../lab/lab-error.ts';
+import { apiOf } from '../../lab/lab-context.ts';
+import type { CallGroup } from './call-group.ts';
+import { valueOf } from '../host-failure.ts';
+
+export function dataCalls(lab: Lab): CallGroup<'data'> {
+  return {
+    'data.incident': async ({ host, incident }) => {
+      valueOf(await lab.incident(host, incident));
+      return null;
+    },
+    'data.shape': async ({ host, shape, afterSeconds }) => {
+      const after = afterSeconds === 0 ? '' : ` --after ${afterSeconds}`;
+      const line = `kapacitor-lab data ${shellWord(host)} ${shape}${after}`;
+      valueOf(await lab.act(line, async ({ data }) => data.shape(host, shape, afterSeconds)));
+      return null;
+    },
+    'data.pause': async ({ paused }) => {
+      const line = `kapacitor-lab data ${paused ? 'pause' : 'resume'}`;
+      valueOf(await lab.act(line, async ({ data }) => data.pause(paused)));
+      return null;
+    },
+    'data.taken': async () => lab.data?.taken ?? [],
+    'data.write': (input) => write(lab, input),
+    'data.recent': async ({ seconds }) => ({ writes: valueOf(await recentWrites(lab, seconds)) }),
+    'data.subscriptions': async ({ url }) => valueOf(await readSubscriptions(lab, url)),
+    'data.dropSubscriptions': async (input) => ({ dropped: valueOf(await dropSubscriptions(lab, input)) }),
+    'data.unsubscribe': async ({ destination }) => ({ dropped: valueOf(await lab.unsubscribe(destination)) }),
+  };
+}
+
+/**
+ * If the lab uses the user's own InfluxDB, the host can't see what that server sends to the members, so it queries
+ * InfluxDB for recent data.
+ */
+async function recentWrites({ data, plan }: Lab, seconds: number): Promise<Result<RecentWrite[], LabError>> {
+  const own = data?.recent.since(Date.now() - seconds * 1_000) ?? [];
+  if (data === null || plan.data.kind !== 'url') return ok([...own]);
+  const found = await recentInInflux(plan.data.url, seconds);
+  return found.ok ? ok([...found.value, ...own]) : failure('unreachable', found.error);
+}
+
+const shownLineLength = 2_000;
+
+async function write(lab: Lab, input: RequestInput<'data.write'>): Promise<RequestOutput<'data.write'>> {
+  const { members, db, rp, lines } = input;
+  const place = new URLSearchParams({ db, rp }).toString();
+  const body = lines.length > shownLineLength ? '@lines.txt' : lines.trimEnd();
+  const command = lab.plan.members
+    .filter(({ name }) => members.includes(name))
+    .map((member) => commandLine(curl, `${apiOf(member)}/kapacitor/v1/write?${place}`, '--data-binary', body))
+    .join(' && ');
+  const sent = await lab.act(
+    command,
+    async ({ data }) => ok(await data.write(input)),
+    (results) => results.find(({ error }) => error !== null)?.error ?? null,
+  );
+  return valueOf(sent);
+}

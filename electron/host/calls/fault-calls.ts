@@ -1,0 +1,18 @@
+import type { Lab } from '../../lab/lab.ts';
+import type { CallGroup } from './call-group.ts';
+import { valueOf } from '../host-failure.ts';
+
+export function faultCalls(lab: Lab): CallGroup<'link'> & CallGroup<'faults'> & CallGroup<'alerts'> {
+  return {
+    'link.fault': async ({ links, fault }) => {
+      valueOf(await lab.linkFault(links, fault));
+      return null;
+    },
+    'faults.undo': async () => ({ undone: valueOf(await lab.undo()) }),
+    'faults.heal': async () => ({ healed: valueOf(await lab.heal()) }),
+    'alerts.test': async ({ topic, member }) => {
+      valueOf(await lab.testAlert(topic, member));
+      return null;
+    },
+  };
+}

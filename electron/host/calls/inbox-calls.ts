@@ -1,0 +1,17 @@
+import type { Lab } from '../../lab/lab.ts';
+import type { CallGroup } from './call-group.ts';
+import { valueOf } from '../host-failure.ts';
+
+export function inboxCalls(lab: Lab): CallGroup<'inbox'> {
+  return {
+    'inbox.read': ({ after }) => Promise.resolve(lab.inboxAfter(after)),
+    'inbox.catch': async ({ isOn }) => {
+      valueOf(await lab.catchAlerts(isOn));
+      return null;
+    },
+    'inbox.empty': async ({ isEmpty }) => {
+      valueOf(await lab.emptyInbox(isEmpty));
+      return null;
+    },
+  };
+}

@@ -1,0 +1,150 @@
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { ok } from '../../../member/base/result.ts';
+import type { Answer } from '../../contract/bridge.ts';
+import { decode, encode } from '../../contract/codec.ts';
+import type { ConnectionSettings } from '../../contract/connections.ts';
+import { requests } from '../../contract/requests.ts';
+import { aConnection } from '../../contract/testing/states.ts';
+import { KapacitorApi } from '../../definitions/kapacitor-api.ts';
+import { fakeKapacitor } from '../../definitions/testing/fake-kapacitor.ts';
+import { healthOf } from '../../remote/rollout/health.ts';
+import { changesOf } from '../../remote/rollout/merge.ts';
+import { prepareRollout } from '../../remote/rollout/prepare.ts';
+import { shownChange } from '../../remote/rollout/review.ts';
+import { someMember, type SomeMember } from '../../remote/testing/some-member.ts';
+import { ConnectionGateway } from './connection-gateway.ts';
+
+// Tests replace `prepareRollout`, because the real one needs a running lab.
+vi.mock('../../remote/rollout/prepare.ts', { spy: true });
+
+let folder = '';
+let member: SomeMember;
+const gateways: ConnectionGateway[] = [];
+
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'kl-gateway-'));
+  member = await someMember('a', () => [member]);
+});
+afterEach(async () => {
+  for (const gateway of gateways.splice(0)) await gateway.close();
+  await member.stop();
+  await rm(folder, { recursive: true });
+});
+
+/** Connects a page through a ConnectionGateway. Resolves as soon as the member responds. */
+async function page(part: Partial<ConnectionSettings>) {
+  const gateway = new ConnectionGateway({
+    settings: aConnection({ urls: [member.url], ...part }),
+    secrets: () => Promise.resolve({}),
+    host: 'browser',
+    version: '',
+    changesFile: join(folder, 'changes.jsonl'),
+    labOf: (name) => ({ name, dir: folder }),
+    programs: { resources: '', checkScripts: '' },
+    checksOutputs: true,
+    onTrouble: (message) => expect.unreachable(message),
+  });
+  gateways.push(gateway);
+  const waiting = new Map<number, (answer: Answer<unknown>) => void>();
+  const connection = gateway.connect(
+    (text) => {
+      const message = decode(text) as { kind: string; id: number; answer: Answer<unknown> };
+      if (message.kind === 'answer') waiting.get(message.id)?.(message.answer);
+    },
+    () => undefined,
+  );
+  expect(await gateway.store.until(({ members }) => members[0]?.process === 'running', 20_000)).toBe(true);
+  let id = 0;
+  const ask = (name: string, input: unknown): Promise<Answer<unknown>> =>
+    new Promise((resolve) => {
+      waiting.set(++id, resolve);
+      connection.receive(encode({ kind: 'request', id, name, input }));
+    });
+  return { ask, gateway, leave: () => connection.close() };
+}
+
+const change = {
+  member: '127.0.0.1',
+  method: 'DELETE',
+  path: '/tasks/cpu',
+  body: null,
+  command: 'kapacitor delete tasks cpu',
+};
+
+describe('a connection', () => {
+  it('refuses every call that changes something while it is read-only, also one sent by hand', async () => {
+    const { ask } = await page({});
+    const changing = Object.entries(requests).filter(([, { changes }]) => changes);
+    expect(changing.length).toBeGreaterThan(20);
+    const codes: [string, string][] = [];
+    for (const [name] of changing) {
+      const answer = await ask(name, change);
+      codes.push([name, answer.ok ? 'done' : answer.error.code]);
+    }
+    expect(codes).toEqual(changing.map(([name]) => [name, 'refused']));
+    expect(member.asked.filter((request) => !request.startsWith('GET '))).toEqual([]);
+  });
+
+  it('changes production only if the name was typed, and records what was changed', async () => {
+    const { ask } = await page({ isReadOnly: false });
+    expect(await ask('api.change', change)).toMatchObject({ ok: false, error: { code: 'refused' } });
+    expect(await ask('api.change', { ...change, confirmed: 'prod-us' })).toMatchObject({ ok: false });
+    expect(member.asked.some((request) => request.startsWith('DELETE '))).toBe(false);
+
+    expect(await ask('api.change', { ...change, confirmed: 'prod-eu' })).toMatchObject({ ok: true });
+    expect(member.asked).toContain('DELETE /kapacitor/v1/tasks/cpu');
+    expect(JSON.parse(await readFile(join(folder, 'changes.jsonl'), 'utf8'))).toMatchObject({
+      cluster: 'prod-eu',
+      member: '127.0.0.1',
+      command: 'kapacitor delete tasks cpu',
+    });
+  });
+});
+
+/** Prepares a rollout that adds one template to one member. */
+async function pageWithRollout() {
+  const target = await fakeKapacitor();
+  onTestFinished(() => target.close());
+  const api = KapacitorApi.at(target.url);
+  if (!api.ok) throw new Error(api.error);
+  const before = { templates: [], tasks: [], handlers: [], unreadable: [] };
+  const lab = { ...before, templates: [{ id: 'limit', type: 'stream', script: 'stream|from()' }] };
+  const members = [{ name: 'a', api: api.value, before, health: healthOf('a', api.value, Date.now), earlier: null }];
+  const changes = changesOf({ copied: before, lab, members, logins: [] });
+  vi.mocked(prepareRollout).mockResolvedValue(ok({ members, changes, record: async () => ok(undefined) }));
+  const opened = await page({ isReadOnly: false, isProduction: false });
+  await opened.gateway.store.until(() => opened.gateway.isKnown, 10_000);
+  const items = changes.map(shownChange);
+  return {
+    ...opened,
+    target,
+    start: (watchMs: number) => opened.ask('rollout.start', { lab: 'copy', items, watchMs }),
+  };
+}
+
+describe('a running rollout', () => {
+  it('keeps the connection open after the last page has left, until it ends', async () => {
+    const { gateway, leave, start } = await pageWithRollout();
+    await start(1_000);
+    leave();
+    expect(gateway.isKnown).toBe(true);
+    await expect.poll(() => gateway.isKnown, { timeout: 10_000 }).toBe(false);
+    expect(gateway.store.state.connection?.rollout?.status).toBe('done');
+  });
+
+  it('is rolled back before the app quits', async () => {
+    const { gateway, target, start } = await pageWithRollout();
+    await start(60_000);
+    await expect.poll(() => target.definitions.size, { timeout: 10_000 }).toBe(1);
+    await gateway.close();
+    expect(target.definitions.size).toBe(0);
+  });
+
+  it('blocks a second rollout that starts at the same moment', async () => {
+    const { start } = await pageWithRollout();
+    expect(await Promise.all([start(60_000), start(60_000)])).toMatchObject([{ ok: true }, { ok: false }]);
+  });
+});

@@ -1,0 +1,287 @@
+/**
+ * Gives this process's pages access to one remote cluster. The cluster is watched while a page shows it or a rollout is
+ * running. A read-only connection rejects every call that would change the cluster, regardless of the caller.
+ */
+import { appendFile } from 'node:fs/promises';
+import { formatVersions } from '../../../member/base/format-version.ts';
+import type { Noticed } from '../../clusters/cluster-watch.ts';
+import { jsonOf } from '../../clusters/http-call.ts';
+import { StateStore } from '../../clusters/state-store.ts';
+import type { ConnectionSecrets, ConnectionSettings } from '../../contract/connections.ts';
+import { requests, type ClusterCalls, type RequestInput, type RequestOutput } from '../../contract/requests.ts';
+import type { HostState } from '../../contract/state.ts';
+import type { SentChange } from '../../definitions/kapacitor-api.ts';
+import type { LabFolder } from '../../lab/folder/lab-folder.ts';
+import { realNetwork, type ProbeNetwork } from '../../remote/probe/probe-network.ts';
+import { recentElsewhere } from '../../remote/recent-data.ts';
+import { alignRemote, compareRemote, valuesOf, type RemoteMembers } from '../../remote/remote-comparison.ts';
+import { RemoteCluster } from '../../remote/remote-cluster.ts';
+import { RemoteLogs } from '../../remote/remote-logs.ts';
+import { HostFailure } from '../host-failure.ts';
+import { Rollouts, type RolloutPrograms } from './rollouts.ts';
+import { serveContract } from '../transport/serve-contract.ts';
+import { clusterStreams } from '../streams.ts';
+import { wireServer, type WireConnection, type WireServer } from '../transport/wire-server.ts';
+
+export interface ConnectionGatewayOptions {
+  readonly settings: ConnectionSettings;
+  readonly secrets: () => Promise<ConnectionSecrets>;
+  readonly host: HostState['host'];
+  readonly version: string;
+  /** The file that logs every change sent to the remote cluster. */
+  readonly changesFile: string;
+  readonly checksOutputs: boolean;
+  readonly onTrouble: (message: string) => void;
+  readonly network?: ProbeNetwork;
+  /** Returns the folder of the lab with this name, or null if the name is invalid. */
+  readonly labOf: (name: string) => LabFolder | null;
+  readonly programs: RolloutPrograms;
+}
+
+export class ConnectionGateway implements WireServer {
+  readonly store: StateStore;
+  private readonly options: ConnectionGatewayOptions;
+  private readonly wire: WireServer;
+  private readonly listeners = new Set<(noticed: readonly Noticed[]) => void>();
+  private readonly pages = new Set<() => void>();
+  private readonly rollouts: Rollouts;
+  private readonly logs = new RemoteLogs();
+  private cluster: RemoteCluster | null = null;
+
+  constructor(options: ConnectionGatewayOptions) {
+    const { settings, host, version, labOf, programs, checksOutputs, onTrouble } = options;
+    this.options = options;
+    this.store = new StateStore(connectionHost(settings, host, version));
+    this.rollouts = new Rollouts({
+      store: this.store,
+      name: settings.name,
+      labOf,
+      programs,
+      members: () => this.reached(),
+      onIdle: () => this.stopIfUnused(),
+    });
+    const served = serveContract(
+      this.calls(),
+      clusterStreams(
+        this.store,
+        (listener) => this.follow(listener),
+        (member, listener) => this.logs.follow(member, listener),
+      ),
+      {
+        checksOutputs,
+        onTrouble,
+        refusalOf: (name) =>
+          settings.isReadOnly && requests[name].changes
+            ? `${settings.name} is read-only, so nothing was changed`
+            : null,
+      },
+    );
+    this.wire = wireServer(served);
+  }
+
+  /**
+   * True once every member has either responded or turned out to be unreachable. Always false while the cluster is not
+   * being watched.
+   */
+  get isKnown(): boolean {
+    return this.cluster?.isKnown === true;
+  }
+
+  get isRollingOut(): boolean {
+    return this.rollouts.isBusy;
+  }
+
+  connect(send: (text: string) => void, hangUp: () => void): WireConnection {
+    if (this.pages.size === 0) void this.open();
+    this.pages.add(hangUp);
+    const connection = this.wire.connect(send, hangUp);
+    return {
+      receive: (text) => connection.receive(text),
+      close: () => {
+        connection.close();
+        this.pages.delete(hangUp);
+        this.stopIfUnused();
+      },
+    };
+  }
+
+  /**
+   * Rolls back any unfinished rollout, then disconnects all pages. When they reconnect, they get the connection's new
+   * settings, or find that the user has removed the connection.
+   */
+  async close(): Promise<void> {
+    const { settings, onTrouble } = this.options;
+    const stuck = await this.rollouts.close();
+    if (stuck !== null) onTrouble(`The rollout to ${settings.name} was not fully rolled back. ${stuck}`);
+    for (const hangUp of this.pages) hangUp();
+    this.pages.clear();
+    this.stopIfUnused();
+  }
+
+  private async open(): Promise<void> {
+    const secrets = await this.options.secrets();
+    if (this.pages.size === 0 || this.cluster !== null) return;
+    const { settings, network = realNetwork } = this.options;
+    const onNoticed = (noticed: readonly Noticed[]): void => this.listeners.forEach((listener) => listener(noticed));
+    this.cluster = new RemoteCluster({ settings, secrets, store: this.store, network, logs: this.logs, onNoticed });
+  }
+
+  private stopIfUnused(): void {
+    if (this.pages.size > 0 || this.isRollingOut) return;
+    this.cluster?.close();
+    this.cluster = null;
+  }
+
+  private follow(listener: (noticed: readonly Noticed[]) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  private calls(): Partial<ClusterCalls> {
+    return {
+      'lab.past': async () => [],
+      'api.read': async ({ member, path }) => {
+        const answer = await this.member(member).request(path, { timeoutMs: 10_000 });
+        if (!answer.ok) throw new HostFailure('unreachable', answer.error);
+        return answer.value;
+      },
+      'api.change': (change) => this.change(change),
+      'data.recent': async ({ seconds }) => {
+        const [first] = this.reached().reached;
+        if (first === undefined) throw new HostFailure('unreachable', 'no member of this cluster is responding');
+        const writes = await recentElsewhere(first.api, seconds);
+        if (!writes.ok) throw new HostFailure('unreachable', writes.error);
+        return { writes: writes.value };
+      },
+      'config.read': async ({ name }) => {
+        const member = this.reached().reached.find((one) => one.name === name);
+        if (member === undefined) throw new HostFailure('unreachable', `${name} is not responding`);
+        const values = await valuesOf(member.api);
+        if (values === null) throw new HostFailure('refused', `${name} does not show its options`);
+        return { file: '', running: '', values, locked: [] };
+      },
+      'align.compare': () => compareRemote(this.reached()),
+      'align.run': async (order) => {
+        this.confirm(order.confirmed);
+        const aligned = await alignRemote(this.reached(), order);
+        if (!aligned.ok) throw new HostFailure('unreachable', aligned.error);
+        return { items: aligned.value };
+      },
+      'rollout.compare': async ({ lab }) => ({ changes: [...(await this.rollouts.compare(lab))] }),
+      'rollout.start': async (order) => {
+        this.confirm(order.confirmed);
+        await this.rollouts.start(order);
+        return null;
+      },
+      'rollout.control': async ({ order }) => {
+        this.rollouts.control(order);
+        return null;
+      },
+      'connection.probe': async () => {
+        await this.cluster?.probeNow();
+        return null;
+      },
+    };
+  }
+
+  private reached(): RemoteMembers {
+    const onChange = (member: string, change: SentChange): void => void this.record({ member, ...change });
+    return this.cluster?.reached(onChange) ?? { reached: [], away: [], isCluster: false };
+  }
+
+  private member(name: string): NonNullable<ReturnType<RemoteCluster['client']>> {
+    const client = this.cluster?.client(name) ?? null;
+    if (client === null) throw new HostFailure('not-found', `${this.options.settings.name} has no member ${name}`);
+    return client;
+  }
+
+  private confirm(typed: string | undefined): void {
+    const { name, isProduction } = this.options.settings;
+    if (isProduction && typed !== name)
+      throw new HostFailure('refused', `type ${name} to confirm this change, because it is a production cluster`);
+  }
+
+  private async change(change: RequestInput<'api.change'>): Promise<RequestOutput<'api.change'>> {
+    const { member, method, path, body, command: line, confirmed } = change;
+    this.confirm(confirmed);
+    const client = this.member(member);
+    const at = Date.now();
+    this.store.change({ part: 'command', value: { at, line, outcome: 'running', error: null } });
+    const answer = await client.request(path, { method, timeoutMs: 30_000, ...(body === null ? {} : { body }) });
+    const read = answer.ok ? jsonOf(answer.value) : answer;
+    const error = read.ok ? null : read.error;
+    this.store.change({ part: 'command', value: { at, line, outcome: error === null ? 'done' : 'failed', error } });
+    await this.record({ member, method, path, command: line, error });
+    if (!answer.ok) throw new HostFailure('unreachable', answer.error);
+    return answer.value;
+  }
+
+  /**
+   * Logs a change sent to the remote cluster in `changesFile`. Called for every change, whichever part of the host sent
+   * it.
+   */
+  private async record(change: SentChange & { readonly member: string; readonly command?: string }): Promise<void> {
+    const { settings, changesFile } = this.options;
+    const line = JSON.stringify({
+      version: formatVersions.changeLog,
+      at: new Date().toISOString(),
+      cluster: settings.name,
+      ...change,
+    });
+    await appendFile(changesFile, `${line}\n`, { mode: 0o600 });
+  }
+}
+
+/**
+ * Builds the host state for a connection. Lab-only fields are left empty, so the screens don't offer those features.
+ */
+export function connectionHost(
+  settings: ConnectionSettings,
+  host: HostState['host'] = 'browser',
+  version = '',
+): HostState {
+  return {
+    host,
+    version,
+    connection: { settings, reach: [], lacks: [], rollout: null, tunnel: null },
+    lab: {
+      status: 'running',
+      plan: {
+        name: settings.name,
+        dir: '',
+        members: [],
+        inboxPort: 0,
+        redundancy: 0,
+        delayPerMemberMs: 10_000,
+        data: 'none',
+        isBundled: false,
+        keepsAlerts: false,
+        catchesAlerts: false,
+        portNotes: [],
+      },
+      steps: [],
+      error: null,
+      inbox: null,
+      deliveries: 0,
+    },
+    members: [],
+    processes: [],
+    topics: [],
+    links: [],
+    faults: [],
+    alerts: [],
+    data: {
+      kind: 'none',
+      state: 'off',
+      title: '',
+      url: null,
+      pointsPerSecond: 0,
+      hosts: [],
+      writing: [],
+      lastPointAt: null,
+    },
+    scenarios: [],
+    scenario: null,
+    commands: [],
+  };
+}

@@ -1,0 +1,140 @@
+/**
+ * Manages rollouts for one connection. Compares a lab with the connected cluster, runs one rollout at a time, and
+ * reports its progress.
+ */
+import type { StateStore } from '../../clusters/state-store.ts';
+import type { RolloutChange, RolloutState } from '../../contract/connections.ts';
+import type { RequestInput } from '../../contract/requests.ts';
+import type { LabFolder } from '../../lab/folder/lab-folder.ts';
+import type { Programs } from '../../lab/processes/programs.ts';
+import type { RemoteMembers } from '../../remote/remote-comparison.ts';
+import { prepareRollout } from '../../remote/rollout/prepare.ts';
+import type { MemberCounts } from '../../remote/rollout/figures.ts';
+import { reviewedChanges, shownChange } from '../../remote/rollout/review.ts';
+import { Rollout } from '../../remote/rollout/rollout.ts';
+import { HostFailure } from '../host-failure.ts';
+
+/**
+ * `resources` is the folder with the app's sample tasks and handlers, which are excluded from rollouts. `checkScripts`
+ * compiles the changed scripts.
+ */
+export type RolloutPrograms = Pick<Programs, 'resources' | 'checkScripts'>;
+
+interface RolloutsOptions {
+  readonly store: StateStore;
+  /** The name of the connection. */
+  readonly name: string;
+  /** Returns the named lab's folder, or null if the name is not valid. */
+  readonly labOf: (name: string) => LabFolder | null;
+  readonly programs: RolloutPrograms;
+  readonly members: () => RemoteMembers;
+  /** Called when a rollout has ended or has failed to start. */
+  readonly onIdle: () => void;
+}
+
+export class Rollouts {
+  private readonly options: RolloutsOptions;
+  private current: Rollout | null = null;
+  /**
+   * Settles when the rollout has ended. This field is set before the initial checks finish, so that a second rollout
+   * can't start while they are running.
+   */
+  private work: Promise<void> | null = null;
+  private isClosed = false;
+  /**
+   * Each member's counters, as read when a lab was first compared with this cluster. They are the baseline for
+   * computing the member's load before a rollout. The oldest reading is kept, because a longer period gives more
+   * reliable averages.
+   */
+  private readonly earlier = new Map<string, MemberCounts>();
+
+  constructor(options: RolloutsOptions) {
+    this.options = options;
+  }
+
+  async compare(lab: string): Promise<readonly RolloutChange[]> {
+    const { members, changes } = await this.prepare(lab);
+    for (const { name, earlier } of members)
+      if (earlier !== null && !this.earlier.has(name)) this.earlier.set(name, earlier);
+    return changes.map(shownChange);
+  }
+
+  get isBusy(): boolean {
+    return this.work !== null;
+  }
+
+  async start(order: RequestInput<'rollout.start'>): Promise<void> {
+    if (this.isBusy) throw new HostFailure('wrong-state', 'another rollout is not finished yet');
+    const created = this.create(order);
+    this.work = created
+      .then(
+        (rollout) => rollout.run(),
+        // Ignored here, because `await created` below throws the same error to the caller.
+        () => undefined,
+      )
+      .finally(() => {
+        this.work = null;
+        this.current = null;
+        this.options.onIdle();
+      });
+    await created;
+  }
+
+  /**
+   * Rolls back any unfinished rollout, because it would otherwise be left unmonitored. Returns a description of
+   * anything that could not be restored, or null.
+   */
+  async close(): Promise<string | null> {
+    const { current } = this;
+    this.isClosed = true;
+    current?.rollBack('The connection was closed.');
+    await this.work;
+    return current?.state.status === 'stuck' ? current.state.reason : null;
+  }
+
+  control(order: RequestInput<'rollout.control'>['order']): void {
+    const { current } = this;
+    if (current === null) throw new HostFailure('wrong-state', 'no rollout is running');
+    if (order === 'skip-wait') current.skipWait();
+    else if (order === 'roll-back') current.rollBack();
+    else current.pause(order === 'pause');
+  }
+
+  private async create({ lab, items, watchMs }: RequestInput<'rollout.start'>): Promise<Rollout> {
+    const { members, changes, record } = await this.prepare(lab);
+    if (this.isClosed) throw new HostFailure('wrong-state', 'the connection was closed, so nothing was changed');
+    const away = this.options.store.state.members.filter(({ process }) => process !== 'running');
+    if (away.length > 0)
+      throw new HostFailure('wrong-state', `${away[0]?.name ?? ''} is not responding, so nothing was changed`);
+    const chosen = reviewedChanges(changes, items);
+    if (!chosen.ok) throw new HostFailure('refused', chosen.error);
+    this.current = new Rollout({
+      lab,
+      members: members.map((member) => ({ ...member, earlier: this.earlier.get(member.name) ?? member.earlier })),
+      changes: chosen.value,
+      record,
+      sharesHandlers: this.options.members().isCluster,
+      watchMs,
+      now: Date.now,
+      wait: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+      onState: (state) => this.show(state),
+    });
+    this.show(this.current.state);
+    return this.current;
+  }
+
+  private async prepare(name: string) {
+    const { labOf, programs, members } = this.options;
+    const lab = labOf(name);
+    if (lab === null) throw new HostFailure('not-found', `there is no lab ${name}`);
+    const prepared = await prepareRollout(lab, programs, this.options.name, members().reached);
+    if (!prepared.ok) throw new HostFailure('wrong-state', prepared.error);
+    return prepared.value;
+  }
+
+  private show(rollout: RolloutState): void {
+    const { store } = this.options;
+    const { connection } = store.state;
+    if (connection !== null) store.change({ part: 'connection', value: { ...connection, rollout } });
+  }
+}

@@ -1,0 +1,249 @@
+/**
+ * The UI state: screen, selection, panes and appearance. Part of it is saved in the host's settings. The lab's state is
+ * in `renderer/state/world.ts`.
+ */
+import { createStore } from 'zustand/vanilla';
+import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
+import { useStore } from 'zustand';
+import { chooseUtc, clockParts } from '../../state/selectors/words.ts';
+import { setClockFace } from '../../ui/clock.ts';
+
+export type Screen =
+  'topology' | 'alerts' | 'tasks' | 'topics' | 'data' | 'configuration' | 'scenarios' | 'settings' | 'troubleshooting';
+export type DockTab = 'timeline' | 'terminals' | 'logs' | 'commands';
+export type ThemeChoice = 'system' | 'dark' | 'light';
+export type MotionChoice = 'system' | 'on' | 'off';
+export type Density = 'comfortable' | 'compact';
+export type ClockZone = 'local' | 'utc';
+export type TimeStyle = 'absolute' | 'relative';
+export type TextSize = 90 | 100 | 115 | 130;
+
+export type Selection =
+  | { readonly kind: 'cluster' }
+  | { readonly kind: 'member'; readonly name: string }
+  | { readonly kind: 'link'; readonly a: string; readonly b: string };
+
+export interface Panes {
+  readonly isInspectorOpen: boolean;
+  readonly isDockOpen: boolean;
+}
+
+export interface Session {
+  /** Name of the cluster in the active tab. Empty until the first cluster is known. */
+  readonly cluster: string;
+  /** Whether the list of all clusters is shown instead of a single cluster. */
+  readonly isListShown: boolean;
+  /** The connection that is being created or edited in the dialog on top of the cluster list. */
+  readonly connecting: ConnectionSettings | 'new' | null;
+  readonly screen: Screen;
+  /** For each screen with several views, the view that was last open. */
+  readonly views: Readonly<Partial<Record<Screen, string>>>;
+  readonly selection: Selection;
+  readonly alertKey: string | null;
+  readonly topic: string | null;
+  /** The ID of the task that the Tasks screen shows, or a template's key (see `templateKey`). */
+  readonly task: string | null;
+  readonly dockTab: DockTab;
+  /** The height of the open dock, per dock tab. The Terminals tab takes all the height that the map does not need. */
+  readonly dockHeights: Readonly<Record<DockTab, number>>;
+  readonly isDockMaximised: boolean;
+  readonly panes: Readonly<Record<Screen, Panes>>;
+  /** Whether the inspector drawer is open. In a narrow window, the inspector is a drawer that starts closed. */
+  readonly isDrawerOpen: boolean;
+  /** True if a scenario has closed the inspector. The inspector reopens when the scenario ends. */
+  readonly isInspectorAside: boolean;
+  readonly isGossipShown: boolean;
+  readonly theme: ThemeChoice;
+  readonly textSize: TextSize;
+  readonly reduceMotion: MotionChoice;
+  readonly density: Density;
+  readonly clockZone: ClockZone;
+  /** The time format used in lists. Holding Alt shows the other format. */
+  readonly timeStyle: TimeStyle;
+  /** If false, the app asks for confirmation before it disables or deletes a task, template or handler. */
+  readonly prefersUndo: boolean;
+  readonly isAltHeld: boolean;
+  readonly isPresenting: boolean;
+  readonly isPaletteOpen: boolean;
+  readonly isKeyTableOpen: boolean;
+  /** Member whose terminal should take the focus next. */
+  readonly wantedTerminal: string | null;
+  /** The member that the log tab is filtered to; null shows all. */
+  readonly logMember: string | null;
+  /** The member that will be removed from the cluster once the user confirms. */
+  readonly removing: string | null;
+}
+
+export const dockLimits = { closed: 37, smallest: 120, largest: 4_000 } as const;
+
+export const freshSession: Session = {
+  cluster: '',
+  isListShown: false,
+  connecting: null,
+  screen: 'topology',
+  views: {},
+  selection: { kind: 'cluster' },
+  alertKey: null,
+  topic: null,
+  task: null,
+  dockTab: 'timeline',
+  dockHeights: { timeline: 213, terminals: dockLimits.largest, logs: 300, commands: 213 },
+  isDockMaximised: false,
+  panes: {
+    topology: { isInspectorOpen: true, isDockOpen: true },
+    alerts: { isInspectorOpen: false, isDockOpen: false },
+    tasks: { isInspectorOpen: true, isDockOpen: false },
+    topics: { isInspectorOpen: false, isDockOpen: false },
+    data: { isInspectorOpen: false, isDockOpen: false },
+    configuration: { isInspectorOpen: true, isDockOpen: false },
+    scenarios: { isInspectorOpen: false, isDockOpen: false },
+    settings: { isInspectorOpen: false, isDockOpen: false },
+    troubleshooting: { isInspectorOpen: false, isDockOpen: false },
+  },
+  isDrawerOpen: false,
+  isInspectorAside: false,
+  isGossipShown: true,
+  theme: 'system',
+  textSize: 100,
+  reduceMotion: 'system',
+  density: 'comfortable',
+  clockZone: 'local',
+  timeStyle: 'absolute',
+  prefersUndo: true,
+  isAltHeld: false,
+  isPresenting: false,
+  isPaletteOpen: false,
+  isKeyTableOpen: false,
+  wantedTerminal: null,
+  logMember: null,
+  removing: null,
+};
+
+export const session = createStore<Session>(() => freshSession);
+
+chooseUtc(() => session.getState().clockZone === 'utc');
+setClockFace(clockParts);
+
+export function useSession<T>(select: (session: Session) => T): T {
+  return useStore(session, select);
+}
+
+export function isScreen(id: string): id is Screen {
+  return Object.hasOwn(freshSession.panes, id);
+}
+
+/** Opens a screen. If no view is given, the last open view is shown. */
+export function goTo(screen: Screen, view?: string): void {
+  const { screen: before, views } = session.getState();
+  if (before !== screen) session.setState({ screen, isDockMaximised: false, isDrawerOpen: false });
+  if (view !== undefined) session.setState({ views: { ...views, [screen]: view } });
+}
+
+/** Opens the list of all labs and connections, with a dialog to create a connection or edit the given one. */
+export function connectTo(connecting: ConnectionSettings | 'new'): void {
+  session.setState({ isListShown: true, connecting });
+}
+
+export function setPane(part: Partial<Panes>): void {
+  const { panes, screen } = session.getState();
+  session.setState({ panes: { ...panes, [screen]: { ...panes[screen], ...part } } });
+}
+
+export function toggleDock(): void {
+  const { panes, screen } = session.getState();
+  setPane({ isDockOpen: !panes[screen].isDockOpen });
+}
+
+export function togglePresenter(): void {
+  session.setState({ isPresenting: !session.getState().isPresenting });
+}
+
+/** Shows the selection in the inspector (a drawer in a narrow window). */
+export function select(selection: Selection): void {
+  session.setState({ selection, isDrawerOpen: selection.kind !== 'cluster' });
+  if (session.getState().screen === 'topology') setPane({ isInspectorOpen: true });
+}
+
+/** Opens the given tab in the current screen's dock. */
+export function openDock(dockTab: DockTab): void {
+  session.setState({ dockTab });
+  setPane({ isDockOpen: true });
+}
+
+export function openTerminal(member: string): void {
+  session.setState({ wantedTerminal: member });
+  openDock('terminals');
+}
+
+export function openLog(member: string | null): void {
+  session.setState({ logMember: member });
+  openDock('logs');
+}
+
+export function openAlert(alertKey: string): void {
+  session.setState({ alertKey });
+  goTo('alerts', 'events');
+}
+
+export function openTask(task: string): void {
+  session.setState({ task });
+  goTo('tasks', 'scripts');
+}
+
+/** The key for a template in the task list. IDs contain no colons, so the key can't collide with a task ID. */
+export function templateKey(id: string): string {
+  return `template:${id}`;
+}
+
+/** The session properties that are stored separately for each cluster's tab. */
+const tabKeys = [
+  'screen',
+  'views',
+  'selection',
+  'alertKey',
+  'topic',
+  'task',
+  'dockTab',
+  'isDockMaximised',
+  'panes',
+  'isDrawerOpen',
+  'isInspectorAside',
+  'isPresenting',
+  'wantedTerminal',
+  'logMember',
+  'removing',
+] as const;
+
+export type TabPart = Pick<Session, (typeof tabKeys)[number]>;
+
+export function tabPart(state: Session): TabPart {
+  return Object.fromEntries(tabKeys.map((key) => [key, state[key]])) as unknown as TabPart;
+}
+
+/** A new tab copies the layout of the previous one and has nothing selected. */
+export function freshTab(): TabPart {
+  const { dockTab, panes } = session.getState();
+  return { ...tabPart(freshSession), dockTab, panes };
+}
+
+/** The session properties that are saved in the settings. */
+const keptKeys = [
+  'screen',
+  'views',
+  'topic',
+  'dockTab',
+  'dockHeights',
+  'panes',
+  'isGossipShown',
+  'theme',
+  'textSize',
+  'reduceMotion',
+  'density',
+  'clockZone',
+  'timeStyle',
+  'prefersUndo',
+] as const;
+
+export function savedPart(state: Session): Readonly<Record<string, unknown>> {
+  return Object.fromEntries(keptKeys.map((key) => [key, state[key]]));
+}

@@ -1,0 +1,439 @@
+/**
+ * All actions that the UI can perform on a lab. Each calls the host and shows a toast. On success, the toast says what
+ * was done and offers Undo. On failure, it shows the original error and what to do next.
+ */
+import {
+  CircleX,
+  Eraser,
+  Inbox,
+  Save,
+  Send,
+  Snowflake,
+  Square,
+  Undo2,
+  Unlink,
+  Zap,
+  Play,
+  Plus,
+  LogOut,
+  type LucideIcon,
+} from 'lucide-react';
+import type { HostError, RequestInput, RequestName, RequestOutput } from '../../../electron/contract/requests.ts';
+import type { Shape } from '../../../electron/contract/sample-data.ts';
+import { linkFaultKind, type LinkFaultKind } from '../../../electron/contract/link-faults.ts';
+import { healthyLink, type LinkSettings } from '../../../member/api/link-settings.ts';
+import { linkFaultWords } from '../../state/selectors/link-faults.ts';
+import { faultIcons } from '../icons/fault-icons.ts';
+import type { HostState } from '../../../electron/contract/state.ts';
+import type { ProcessAction } from '../../state/selectors/commands.ts';
+import { counted, numberOf } from '../../state/selectors/words.ts';
+import { Kbd } from '../../ui/chip.tsx';
+import { wallNow } from '../../ui/clock.ts';
+import { showNote, type Note } from '../../ui/toasts.tsx';
+import { presentHost, useLab, type LabHandle } from './lab-context.tsx';
+import { readAgain } from '../api/read-again.ts';
+import { download } from '../files/download.ts';
+import { session } from './session.ts';
+import { keyText } from './keys.ts';
+
+export const cutFault: LinkSettings = { ...healthyLink, cut: true };
+
+export interface Actions {
+  /** Resolves with false if the request failed. */
+  readonly startLab: () => Promise<boolean>;
+  readonly planLab: () => Promise<void>;
+  readonly cancelStart: () => Promise<void>;
+  readonly stopLab: () => Promise<void>;
+  readonly saveProfile: () => Promise<void>;
+  readonly addMember: () => Promise<void>;
+  /** Asks for confirmation first. The dialog then calls `confirmRemoval`. */
+  readonly removeMember: (name: string) => void;
+  readonly confirmRemoval: (name: string) => Promise<void>;
+  readonly process: (action: ProcessAction, name: string) => Promise<void>;
+  readonly isolate: (name: string) => Promise<void>;
+  /** Sets a fault in both directions, or only from `a` to `b` if `isOneWay` is true. */
+  readonly faultLink: (a: string, b: string, fault: LinkSettings, isOneWay?: boolean) => Promise<void>;
+  readonly faultLinks: (pairs: readonly (readonly [string, string])[], fault: LinkSettings) => Promise<void>;
+  readonly healLink: (a: string, b: string) => Promise<void>;
+  /** Restores every link that is cut. Slow and lossy links stay as they are. */
+  readonly healCuts: () => Promise<void>;
+  readonly healMember: (name: string) => Promise<void>;
+  readonly undo: () => Promise<void>;
+  readonly healAll: () => Promise<void>;
+  readonly incident: (host: string, incident: 'hot' | 'gap' | 'flapping' | null) => Promise<void>;
+  /**
+   * Changes the pattern of the sample data (such as a spike or a gap) for one host, or for `all`. The change takes
+   * effect after `afterSeconds`.
+   */
+  readonly shape: (host: string, shape: Shape, afterSeconds?: number) => Promise<void>;
+  readonly pauseData: (paused: boolean) => Promise<void>;
+  readonly testAlert: (topic: string, member: string) => Promise<void>;
+  /** Sets whether alerts bound for external targets are redirected to the inbox. */
+  readonly catchAlerts: (isOn: boolean) => Promise<void>;
+  readonly emptyInbox: () => Promise<void>;
+  readonly startScenario: (name: string) => Promise<void>;
+  readonly scenarioStep: (step: 'scenario.next' | 'scenario.repeat') => Promise<void>;
+  readonly pauseScenario: (paused: boolean) => Promise<void>;
+  readonly leaveScenario: (heal: boolean) => Promise<void>;
+}
+
+const nextSteps: Readonly<Record<HostError['code'], string>> = {
+  'invalid-input': 'Change the input, then try again.',
+  'not-found': 'It may have been removed in the meantime.',
+  'wrong-state': 'Fix the problem, then try again.',
+  'port-taken': 'Free the port or choose other ports.',
+  'member-failed': "See the member's log for the cause.",
+  refused: 'Nothing was changed.',
+  timeout: 'The change may still take effect.',
+  unreachable: 'Try again once the connection is restored.',
+  unknown: "See the host's log for the cause.",
+};
+
+function errorNote(title: string, error: HostError): Note {
+  const original = error.details === null ? error.message : `${error.message}\n${error.details}`;
+  return { title, original, text: nextSteps[error.code], icon: CircleX, tone: 'bad', durationMs: 20_000 };
+}
+
+const shortNoteMs = 4_000;
+
+const processDone: Readonly<Record<ProcessAction, string>> = {
+  crash: 'You crashed',
+  freeze: 'You froze',
+  thaw: 'You thawed',
+  stop: 'You stopped',
+  start: 'You started',
+};
+const processIcon: Readonly<Record<ProcessAction, LucideIcon>> = {
+  crash: Zap,
+  freeze: Snowflake,
+  thaw: Play,
+  stop: Square,
+  start: Play,
+};
+
+export function useActions(): Actions {
+  return actionsOf(useLab());
+}
+
+const made = new WeakMap<LabHandle, Actions>();
+
+/**
+ * Returns the lab's actions. All callers share one set per lab, so a call that is still running is not sent again, even
+ * from another component.
+ */
+export function actionsOf(lab: LabHandle): Actions {
+  const known = made.get(lab) ?? makeActions(lab);
+  made.set(lab, known);
+  return known;
+}
+
+function makeActions(lab: LabHandle): Actions {
+  const tools = makeTools(lab);
+  return {
+    ...labActions(tools),
+    ...memberActions(tools),
+    ...linkActions(tools),
+    ...scenarioActions(tools),
+    healMember: (name) => healMember(tools, name),
+    saveProfile: () => saveProfile(tools),
+    undo: tools.undo,
+    healAll: tools.healAll,
+  };
+}
+
+interface Tools {
+  readonly host: () => HostState;
+  /**
+   * Calls the host. Returns null if the call failed (a toast reports the error) or if the same call is still running.
+   */
+  readonly ask: <R extends RequestName>(
+    name: R,
+    input: RequestInput<R>,
+    failure: string,
+  ) => Promise<Answered<R> | null>;
+  readonly undo: () => Promise<void>;
+  readonly healAll: () => Promise<void>;
+  /** Shows a toast that describes the injected fault and offers Undo. */
+  readonly faultNote: (title: string, icon: LucideIcon, text?: string, undo?: () => Promise<void>) => void;
+}
+
+interface Answered<R extends RequestName> {
+  readonly value: RequestOutput<R>;
+}
+
+function makeTools({ bridge, feed }: LabHandle): Tools {
+  /**
+   * Calls that are still running. A repeated call is ignored, for example after a double click or while a key is held.
+   */
+  const pending = new Set<string>();
+  const ask: Tools['ask'] = async (name, input, failure) => {
+    const call = `${name} ${JSON.stringify(input)}`;
+    if (pending.has(call)) return null;
+    pending.add(call);
+    const answer = await bridge.request(name, input);
+    pending.delete(call);
+    if (answer.ok) return { value: answer.value };
+    showNote(errorNote(failure, answer.error));
+    return null;
+  };
+  const undo = async (): Promise<void> => {
+    const done = await ask('faults.undo', null, 'Could not undo the last fault.');
+    if (done === null) return;
+    showNote({ title: done.value.undone ?? 'Nothing to undo.', icon: Undo2, durationMs: shortNoteMs });
+  };
+  const healAll = async (): Promise<void> => {
+    const done = await ask('faults.heal', null, 'Could not heal the faults.');
+    if (done === null) return;
+    showNote({ title: `${counted(done.value.healed, 'fault')} healed.`, icon: Undo2, durationMs: shortNoteMs });
+  };
+  const faultNote: Tools['faultNote'] = (title, icon, text, undoIt = undo) =>
+    showNote({
+      title,
+      text,
+      icon,
+      tone: 'fault',
+      actions: [
+        { label: 'Undo', hint: <Kbd isHint>{keyText('Ctrl Z')}</Kbd>, run: () => void undoIt() },
+        { label: 'Heal all', look: 'fault', run: () => void healAll() },
+      ],
+    });
+  return { host: () => presentHost(feed.store.getState()), ask, undo, healAll, faultNote };
+}
+
+type LabActions = Pick<
+  Actions,
+  | 'startLab'
+  | 'planLab'
+  | 'cancelStart'
+  | 'stopLab'
+  | 'addMember'
+  | 'removeMember'
+  | 'confirmRemoval'
+  | 'incident'
+  | 'shape'
+  | 'pauseData'
+  | 'testAlert'
+  | 'catchAlerts'
+  | 'emptyInbox'
+>;
+
+function labActions({ ask }: Tools): LabActions {
+  const unsubscribe = async (name: string, destination: string): Promise<void> => {
+    const done = await ask('data.unsubscribe', { destination }, `Could not drop the subscription for ${name}.`);
+    if (done === null) return;
+    const { dropped } = done.value;
+    const title =
+      dropped === 0
+        ? `InfluxDB no longer has a subscription for ${name}.`
+        : `${counted(dropped, 'subscription')} for ${name} dropped.`;
+    showNote({ title, icon: LogOut, durationMs: shortNoteMs });
+  };
+  return {
+    catchAlerts: async (isOn) => {
+      if ((await ask('inbox.catch', { isOn }, 'Could not change the setting.')) === null) return;
+      showNote(
+        isOn
+          ? {
+              title: 'Alerts meant for other computers now go to the inbox.',
+              icon: Inbox,
+              durationMs: shortNoteMs,
+            }
+          : { title: 'Alerts now go to their real destinations.', icon: Send },
+      );
+    },
+    emptyInbox: async () => {
+      if ((await ask('inbox.empty', { isEmpty: true }, 'Could not empty the inbox.')) === null) return;
+      const undo = async (): Promise<void> => {
+        await ask('inbox.empty', { isEmpty: false }, 'Could not restore the inbox.');
+        readAgain();
+      };
+      showNote({ title: 'Inbox emptied.', icon: Eraser, actions: [{ label: 'Undo', run: () => void undo() }] });
+    },
+    startLab: async () => (await ask('lab.start', null, 'Could not start the lab.')) !== null,
+    planLab: async () => void (await ask('lab.plan', { freshPorts: true }, 'Could not choose other ports.')),
+    cancelStart: async () => void (await ask('lab.cancel', null, 'Could not cancel startup.')),
+    stopLab: async () => void (await ask('lab.stop', null, 'Could not stop the lab.')),
+    addMember: async () => {
+      const done = await ask('member.add', null, 'Could not add a member.');
+      if (done === null) return;
+      const text = 'Topic owners are reassigned. In production, decide the cluster size before you set it up.';
+      showNote({ title: `${done.value.name} has joined.`, text, icon: Plus });
+    },
+    removeMember: (name) => session.setState({ removing: name }),
+    confirmRemoval: async (name) => {
+      const done = await ask('member.remove', { name }, `Could not remove ${name}.`);
+      if (done === null) return;
+      const { selection } = session.getState();
+      if (selection.kind === 'member' && selection.name === name) session.setState({ selection: { kind: 'cluster' } });
+      const { left } = done.value;
+      const title = `${name} has been removed from the cluster.`;
+      if (left === null) return showNote({ title, text: 'The other members no longer list it.', icon: LogOut });
+      const drop = { label: 'Drop subscription', run: () => void unsubscribe(name, left.destination) };
+      // This toast asks the user to act, so it stays until dismissed.
+      showNote({ title, text: left.hint, icon: LogOut, durationMs: Infinity, actions: [drop] });
+    },
+    incident: async (name, incident) =>
+      void (await ask('data.incident', { host: name, incident }, `Could not change the sample data for ${name}.`)),
+    shape: async (name, shape, afterSeconds = 0) =>
+      void (await ask(
+        'data.shape',
+        { host: name, shape, afterSeconds },
+        `Could not change the sample data for ${name}.`,
+      )),
+    pauseData: async (paused) =>
+      void (await ask('data.pause', { paused }, `Could not ${paused ? 'pause' : 'resume'} the sample data.`)),
+    testAlert: async (topic, member) => {
+      if ((await ask('alerts.test', { topic, member }, 'Could not send the test alert.')) === null) return;
+      showNote({ title: 'Test alert sent.', text: `To ${topic}, from ${member}.`, durationMs: shortNoteMs });
+    },
+  };
+}
+
+async function saveProfile({ host, ask }: Tools): Promise<void> {
+  const done = await ask('lab.profile', null, 'Could not save the profile.');
+  if (done === null) return;
+  const { text, notes } = done.value;
+  const file = `${host().lab.plan.name}.kaplab`;
+  download(file, text);
+  // `notes` lists the ways in which the saved profile differs from the lab. If there are any notes, the toast stays
+  // until the user dismisses it.
+  const rest =
+    notes.length === 0
+      ? { text: 'Open the file on any computer to recreate this lab.' }
+      : { text: notes.join(' '), durationMs: Infinity };
+  showNote({ title: `Saved ${file}.`, icon: Save, ...rest });
+}
+
+/** Faults of the same kind within this period share one toast, such as `You crashed 3 members.` */
+const oneNoteMs = 10_000;
+
+function memberActions({ ask, faultNote, undo }: Tools): Pick<Actions, 'process'> {
+  let last: { readonly action: ProcessAction; readonly names: readonly string[]; readonly at: number } | null = null;
+  return {
+    process: async (action, name) => {
+      const done = await ask(`member.${action}`, { name }, `Could not ${action} ${name}.`);
+      if (done === null) return;
+      if (action === 'thaw' || action === 'start') {
+        showNote({ title: `${processDone[action]} ${name}.`, icon: processIcon[action], durationMs: shortNoteMs });
+        return;
+      }
+      const at = wallNow();
+      const before = last?.action === action && at - last.at < oneNoteMs ? last.names : [];
+      const names = [...before.filter((other) => other !== name), name];
+      last = { action, names, at };
+      const who = names.length === 1 ? name : `${names.length} members`;
+      const back = action === 'freeze' ? 'thaws' : 'restarts';
+      const text = `Undo ${back} ${names.length === 1 ? 'it' : 'them'}.`;
+      const undoAll = async (): Promise<void> => {
+        for (const _name of names) await undo();
+      };
+      faultNote(`${processDone[action]} ${who}.`, processIcon[action], text, undoAll);
+    },
+  };
+}
+
+type LinkActions = Pick<Actions, 'isolate' | 'faultLink' | 'faultLinks' | 'healLink' | 'healCuts'>;
+
+function linkActions({ host, ask, faultNote }: Tools): LinkActions {
+  const setLinks = async (links: Directions, fault: LinkSettings | null, failure: string): Promise<boolean> =>
+    (await ask('link.fault', { links: [...links], fault }, failure)) !== null;
+  const unchanged = (a: string, b: string): string =>
+    `Could not change the link between ${numberOf(a)} and ${numberOf(b)}.`;
+  return {
+    isolate: async (name) => {
+      const others = host().members.filter((member) => member.name !== name);
+      const links = others.flatMap((other) => bothWays(name, other.name));
+      if (await setLinks(links, cutFault, `Could not isolate ${name}.`))
+        faultNote(`You isolated ${name} from the other members.`, Unlink);
+    },
+    faultLink: async (a, b, fault, isOneWay = false) => {
+      const links = isOneWay ? [{ from: a, to: b }] : bothWays(a, b);
+      if (await setLinks(links, fault, unchanged(a, b)))
+        faultNote(linkSentence(a, b, fault, isOneWay), faultIcons[kindOf(fault)]);
+    },
+    faultLinks: async (pairs, fault) => {
+      const [first] = pairs;
+      if (first === undefined) return;
+      const links = pairs.flatMap(([a, b]) => bothWays(a, b));
+      if (!(await setLinks(links, fault, unchanged(...first)))) return;
+      const title =
+        pairs.length === 1 ? linkSentence(...first, fault, false) : `You cut ${counted(pairs.length, 'link')}.`;
+      faultNote(title, faultIcons[kindOf(fault)]);
+    },
+    healCuts: async () => {
+      const cut = host().links.flatMap(({ from, to, cut: isCut }) => (isCut ? { from, to } : []));
+      if (await setLinks(cut, null, 'Could not restore the cut links.'))
+        showNote({ title: 'All cut links are restored.', icon: Undo2, durationMs: shortNoteMs });
+    },
+    healLink: async (a, b) => {
+      if (!(await setLinks(bothWays(a, b), null, unchanged(a, b)))) return;
+      const title = `The link between ${numberOf(a)} and ${numberOf(b)} is restored.`;
+      showNote({ title, icon: Undo2, durationMs: shortNoteMs });
+    },
+  };
+}
+
+type Directions = RequestInput<'link.fault'>['links'];
+
+function bothWays(a: string, b: string): Directions {
+  return [
+    { from: a, to: b },
+    { from: b, to: a },
+  ];
+}
+
+/** Heals a member's links, then thaws or starts its process. */
+async function healMember({ host, ask }: Tools, name: string): Promise<void> {
+  const links = host().links.filter(({ from, to }) => from === name || to === name);
+  const failure = `Could not heal ${name}.`;
+  if (links.length > 0) {
+    const input = { links: links.map(({ from, to }) => ({ from, to })), fault: null };
+    if ((await ask('link.fault', input, failure)) === null) return;
+  }
+  const process = host().members.find((member) => member.name === name)?.process;
+  if (process === 'frozen') await ask('member.thaw', { name }, `Could not thaw ${name}.`);
+  else if (process === 'crashed' || process === 'stopped' || process === 'failed') {
+    await ask('member.start', { name }, `Could not start ${name}.`);
+  }
+}
+
+type ScenarioActions = Pick<Actions, 'startScenario' | 'scenarioStep' | 'pauseScenario' | 'leaveScenario'>;
+
+function scenarioActions({ ask }: Tools): ScenarioActions {
+  const stuck = 'Could not continue the scenario.';
+  return {
+    startScenario: async (name) => {
+      if ((await ask('scenario.start', { name }, 'Could not start the scenario.')) === null) return;
+      // Close the inspector to make room for the scenario player.
+      const { panes, isInspectorAside } = session.getState();
+      session.setState({
+        panes: { ...panes, topology: { ...panes.topology, isInspectorOpen: false } },
+        isInspectorAside: isInspectorAside || panes.topology.isInspectorOpen,
+      });
+    },
+    scenarioStep: async (step) => void (await ask(step, null, stuck)),
+    pauseScenario: async (paused) =>
+      void (await ask('scenario.pause', { paused }, paused ? 'Could not pause the scenario.' : stuck)),
+    leaveScenario: async (heal) => {
+      if ((await ask('scenario.leave', { heal }, 'Could not leave the scenario.')) === null) return;
+      const { panes, isInspectorAside } = session.getState();
+      const isInspectorOpen = isInspectorAside || panes.topology.isInspectorOpen;
+      session.setState({
+        isPresenting: false,
+        isInspectorAside: false,
+        panes: { ...panes, topology: { ...panes.topology, isInspectorOpen } },
+      });
+    },
+  };
+}
+
+function linkSentence(a: string, b: string, fault: LinkSettings, isOneWay: boolean): string {
+  const [from, to] = [numberOf(a), numberOf(b)];
+  if (isOneWay) return `${from} can't reach ${to}.`;
+  return `The link between ${from} and ${to} ${linkFaultWords[kindOf(fault)].sentence(fault)}`;
+}
+
+/** A fault whose values are all zero is treated as a delay of 0 ms. */
+function kindOf(fault: LinkSettings): LinkFaultKind {
+  return linkFaultKind(fault) ?? 'delay';
+}

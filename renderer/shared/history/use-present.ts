@@ -1,0 +1,9 @@
+import { useWallNow } from '../../ui/use-now.ts';
+import { useLab } from '../app/lab-context.tsx';
+
+/** The current time, even in history view. For a saved history file (`.kapfilm`), returns the time at which it ends. */
+export function usePresent(): number {
+  const { replay } = useLab().feed;
+  const now = useWallNow(1000);
+  return replay.isFilm ? replay.range().to : now;
+}

@@ -1,0 +1,11 @@
+import { CircleDotDashed, Snowflake, Square, Timer, Unlink, Zap, type LucideIcon } from 'lucide-react';
+import type { ActiveFault } from '../../../electron/contract/state.ts';
+
+export const faultIcons: Readonly<Record<ActiveFault['kind'], LucideIcon>> = {
+  crash: Zap,
+  freeze: Snowflake,
+  stop: Square,
+  cut: Unlink,
+  delay: Timer,
+  loss: CircleDotDashed,
+};

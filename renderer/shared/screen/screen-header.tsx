@@ -1,0 +1,239 @@
+/**
+ * The header above every screen: the title, two or three facts (a label with a value), and actions. While an injected
+ * fault is active, it also has an Undo button and a menu that lists the faults.
+ */
+import { Undo2, Zap } from 'lucide-react';
+import {
+  createContext,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  type ReactElement,
+  type ReactNode,
+  type RefObject,
+} from 'react';
+import type { ActiveFault } from '../../../electron/contract/state.ts';
+import { shortLink } from '../../state/selectors/links.ts';
+import { nameOf } from '../../state/selectors/names.ts';
+import { age, counted, figure } from '../../state/selectors/words.ts';
+import { Button } from '../../ui/button.tsx';
+import { Icon } from '../../ui/icon.tsx';
+import { ButtonMenu } from '../../ui/menu.tsx';
+import { Segmented } from '../../ui/segmented.tsx';
+import { useNow } from '../../ui/use-now.ts';
+import { useFrame } from '../app/frame-context.tsx';
+import { keyText } from '../app/keys.ts';
+import { useHost, useIsPast } from '../app/lab-context.tsx';
+import { PastActions } from '../history/past-actions.tsx';
+import { goTo, select, useSession } from '../app/session.ts';
+import { faultIcons } from '../icons/fault-icons.ts';
+import { faultWord } from '../../state/selectors/link-faults.ts';
+import { useActions } from '../app/use-actions.tsx';
+import { classes } from '../../ui/class-names.ts';
+
+/** The current screen's views. Empty if it has only one. */
+export const ViewsContext = createContext<readonly { readonly id: string; readonly name: string }[]>([]);
+
+export function ScreenHeader({
+  title,
+  lead,
+  choice,
+  counts,
+  facts,
+  actions,
+}: {
+  readonly title: string;
+  /** Shown before the title, for example a back button. */
+  readonly lead?: ReactNode;
+  /** A control shown instead of the screen's view tabs. */
+  readonly choice?: ReactNode;
+  /** Counts shown beside the view names, by view ID. Null reserves space for a count that is not known yet. */
+  readonly counts?: Readonly<Record<string, number | null>>;
+  readonly facts?: ReactNode;
+  readonly actions?: ReactNode;
+}): ReactElement {
+  const isPast = useIsPast();
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    // The button that opened this screen may have disappeared with the previous screen. If so, focus the heading so
+    // that Tab continues from there.
+    if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
+  }, []);
+  return (
+    <header
+      data-region="header"
+      className="flex h-(--kl-h-header) shrink-0 items-center gap-2.5 border-b border-line-1 pr-4 pl-5"
+    >
+      {lead}
+      <h1
+        ref={heading}
+        tabIndex={-1}
+        className="text-lg font-semibold tracking-[-.016em] whitespace-nowrap outline-none"
+      >
+        {title}
+      </h1>
+      {choice ?? <Views counts={counts ?? {}} />}
+      <div
+        className={classes(
+          'flex h-7 min-w-0 flex-1 flex-wrap content-start items-center gap-x-2 gap-y-3 overflow-hidden',
+          'pl-1.5 text-xs whitespace-nowrap text-ink-3 [&>*]:h-7 [&>*]:leading-7',
+          // A `Fact` that doesn't fit wraps onto a second, hidden line. The first item of a flex row never wraps, so an
+          // empty pseudo-element comes first. That lets even the first `Fact` wrap.
+          "before:-mr-2 before:h-7 before:w-0 before:content-['']",
+        )}
+      >
+        {facts}
+      </div>
+      <div className="ml-auto flex min-w-0 items-center gap-2">
+        {isPast ? (
+          <PastActions />
+        ) : (
+          <>
+            <FaultButtons />
+            {actions}
+          </>
+        )}
+      </div>
+    </header>
+  );
+}
+
+let didViewsHaveFocus = false;
+
+/**
+ * Keeps the focus on the view tabs when they are remounted, so that the arrow keys keep working. Each view renders its
+ * own header, so the tabs are remounted whenever the view changes or finishes loading.
+ */
+function useFocusAcrossViews(): RefObject<HTMLSpanElement | null> {
+  const box = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    const tabs = box.current;
+    if (didViewsHaveFocus) tabs?.querySelector<HTMLElement>('[aria-selected=true]')?.focus({ preventScroll: true });
+    didViewsHaveFocus = false;
+    return () => {
+      didViewsHaveFocus = tabs?.contains(document.activeElement) ?? false;
+    };
+  }, []);
+  return box;
+}
+
+/** The views of one screen, as tabs after its title. */
+function Views({ counts }: { readonly counts: Readonly<Record<string, number | null>> }): ReactElement | null {
+  const views = useContext(ViewsContext);
+  const { isNarrow } = useFrame();
+  const screen = useSession((state) => state.screen);
+  const chosen = useSession((state) => state.views[state.screen]);
+  const box = useFocusAcrossViews();
+  if (views.length === 0) return null;
+  const shown = views.find(({ id }) => id === chosen) ?? views[0];
+  return (
+    <span ref={box} className="contents">
+      <Segmented
+        label="Views"
+        areTabs
+        isTight={isNarrow}
+        value={shown?.id ?? ''}
+        onChange={(view) => goTo(screen, view)}
+        segments={views.map(({ id, name }) => {
+          const count = counts[id];
+          if (count === undefined) return { value: id, label: name };
+          const label = (
+            <>
+              {name}{' '}
+              <span className={classes('num text-ink-3', count === null && 'invisible')}>{figure(count ?? 0)}</span>
+            </>
+          );
+          return { value: id, name: count === null ? name : `${name} ${count}`, label };
+        })}
+      />
+    </span>
+  );
+}
+
+/** A fact in the header: a label and its value. Facts that don't fit are hidden completely, never cut off. */
+export function Fact({ children }: { readonly children: ReactNode }): ReactElement {
+  return (
+    <span
+      className={classes(
+        '[&_b]:font-medium [&_b]:text-ink-1 [&+&]:before:mr-3 [&+&]:before:ml-1',
+        '[&+&]:before:inline-block [&+&]:before:h-3 [&+&]:before:w-px [&+&]:before:bg-line-2',
+        '[&+&]:before:align-[-1px]',
+      )}
+    >
+      {children}
+    </span>
+  );
+}
+
+/** Returns text such as `crash kapacitor-2` or `cut 1–3`. */
+function faultTitle(kind: ActiveFault['kind'], members: readonly string[]): string {
+  const [a = '', b] = members;
+  return b === undefined ? `${faultWord(kind)} ${a}` : `${faultWord(kind)} ${shortLink(a, b)}`;
+}
+
+function FaultButtons(): ReactElement | null {
+  const faults = useHost((host) => host.faults);
+  const members = useHost((host) => host.members);
+  const actions = useActions();
+  const { isNarrow } = useFrame();
+  const now = useNow(1000);
+  if (faults.length === 0) return null;
+  const items = faults.toReversed().map((fault) => {
+    const [a = '', b] = fault.members.map((member) => nameOf(members, member));
+    return {
+      name: faultTitle(fault.kind, b === undefined ? [a] : [a, b]),
+      icon: faultIcons[fault.kind],
+      detail: age(now - fault.since),
+      isFault: true,
+      run: () => {
+        goTo('topology');
+        select(b === undefined ? { kind: 'member', name: a } : { kind: 'link', a, b });
+      },
+    };
+  });
+  return (
+    <>
+      <Button
+        look="ghost"
+        icon={Undo2}
+        iconSize={15}
+        bare={isNarrow}
+        aria-label="Undo last fault"
+        title={keyText('Ctrl Z')}
+        onClick={() => actions.undo()}
+      >
+        {isNarrow ? null : 'Undo'}
+      </Button>
+      <span className="inline-flex h-7 shrink-0 rounded-sm bg-fault-soft font-medium text-fault shadow-fault">
+        <ButtonMenu
+          label="Active faults"
+          groups={[items]}
+          width={240}
+          trigger={
+            <button
+              type="button"
+              aria-label={`${counted(faults.length, 'fault')}, list`}
+              className="flex items-center gap-[7px] rounded-l-sm pr-2 pl-[11px] hover:bg-fault-soft"
+            >
+              <Icon of={Zap} size={14} />
+              {counted(faults.length, 'fault')}
+            </button>
+          }
+        />
+        <span aria-hidden="true" className="self-center opacity-50">
+          |
+        </span>
+        <button
+          type="button"
+          aria-label="Heal all faults"
+          title={keyText('Ctrl Shift H')}
+          onClick={() => void actions.healAll()}
+          className="rounded-r-sm pr-[11px] pl-2 hover:bg-fault-soft"
+        >
+          Heal all
+        </button>
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+/**
+ * One sentence that says what is happening now. Screen readers announce changes to it, but not every tick of a
+ * countdown.
+ */
+import { History, Timer, Unlink, type LucideIcon } from 'lucide-react';
+import { useMemo, type ReactElement } from 'react';
+import { storyLine, type Story } from '../../state/selectors/story.ts';
+import { clock, span } from '../../state/selectors/words.ts';
+import type { World } from '../../state/world.ts';
+import { classes } from '../../ui/class-names.ts';
+import { StatusGlyph, TakeoverGlyph } from '../../ui/glyphs.tsx';
+import { Icon } from '../../ui/icon.tsx';
+import { useNow } from '../../ui/use-now.ts';
+import { useFrame } from '../app/frame-context.tsx';
+import { useIsPast, useMoment, useWorld } from '../app/lab-context.tsx';
+import { FolderBanner, StartAgain } from './lost-banner.tsx';
+import { Sentence } from '../text/sentence.tsx';
+import { useSession } from '../app/session.ts';
+import { usePresent } from '../history/use-present.ts';
+
+export function useStory(isShort: boolean): Story {
+  const world = useWorld((each) => each);
+  const topic = useSession((state) => state.topic);
+  const isPast = useIsPast();
+  const alertKey = useSession((state) => (isPast ? state.alertKey : null));
+  // Updates every tenth of a second during a countdown, otherwise once a second.
+  const now = useNow(useWorld(hasCountdown) ? 100 : 1000);
+  return useMemo(() => storyLine(world, now, { topic, alertKey, isShort }), [world, now, topic, alertKey, isShort]);
+}
+
+export function StoryLine(): ReactElement {
+  const { isNarrow } = useFrame();
+  const story = useStory(isNarrow);
+  const isPast = useIsPast();
+  return (
+    <>
+      <FolderBanner />
+      <div
+        role="status"
+        aria-label={isPast ? 'What was happening' : 'What is happening'}
+        className={classes(
+          'flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 px-5 py-1.5 text-md tracking-[-.006em]',
+          isPast && 'bg-focus-soft',
+          !isPast && story.tone === 'wrong' && 'bg-linear-to-r from-suspect-soft to-transparent to-70%',
+        )}
+      >
+        {isPast ? <Icon of={History} size={17} className="text-focus" /> : <StoryGlyph of={story.glyph} />}
+        <span className="min-w-0">
+          {isPast && <PastMoment />}
+          <Sentence parts={story.parts} />
+        </span>
+        <StartAgain />
+      </div>
+    </>
+  );
+}
+
+/** Shows the time selected in history view, such as `14:32:10.4, 1 min 52 s ago.` */
+function PastMoment(): ReactElement {
+  const at = useMoment((moment) => moment.at) ?? 0;
+  const isReading = useMoment((moment) => moment.isReading);
+  const present = usePresent();
+  return (
+    <>
+      <b className="num font-semibold">{clock(at, 1)}</b>
+      {isReading ? ', reading the journal. ' : `, ${span(present - at)} ago. `}
+    </>
+  );
+}
+
+const storyIcons: Readonly<Record<'split' | 'cut' | 'slow', readonly [LucideIcon, string]>> = {
+  split: [Unlink, 'text-suspect'],
+  cut: [Unlink, 'text-fault'],
+  slow: [Timer, 'text-fault'],
+};
+
+function StoryGlyph({ of: glyph }: { readonly of: Story['glyph'] }): ReactElement {
+  if (glyph === 'took-over') return <TakeoverGlyph />;
+  if (glyph === 'split' || glyph === 'cut' || glyph === 'slow') {
+    const [icon, ink] = storyIcons[glyph];
+    return <Icon of={icon} size={16} className={ink} />;
+  }
+  return <StatusGlyph of={glyph} size={14} />;
+}
+
+function hasCountdown({ host }: World): boolean {
+  if (host === null) return false;
+  const isSuspected = host.members.some((member) => member.views.some((view) => view.deadAt !== null));
+  return isSuspected || host.alerts.some((alert) => alert.outcome === 'pending');
+}

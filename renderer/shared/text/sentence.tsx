@@ -1,0 +1,28 @@
+import type { ReactElement } from 'react';
+import type { StoryPart } from '../../state/selectors/story.ts';
+import { classes } from '../../ui/class-names.ts';
+
+/** Text with bold parts. All digits have the same width, so the text doesn't shift when numbers change. */
+export function Sentence({ parts }: { readonly parts: readonly StoryPart[] }): ReactElement {
+  return (
+    <>
+      {parts.map((part, index) =>
+        typeof part === 'string' ? (
+          <span key={index}>{part}</span>
+        ) : (
+          <b
+            key={index}
+            className={classes(
+              'font-semibold',
+              /^[\d.]+ (ms|s|min)/.test(part.strong) && 'num',
+              // Keep short text on one line, so that a name such as `kapacitor-2` never breaks at its hyphen.
+              part.strong.length < 32 && 'whitespace-nowrap',
+            )}
+          >
+            {part.strong}
+          </b>
+        ),
+      )}
+    </>
+  );
+}
