@@ -10,7 +10,7 @@ import { Journal } from '../electron/lab/folder/journal.ts';
 import { readPlan } from '../electron/lab/folder/lab-files.ts';
 import { readPast } from '../electron/lab/folder/past.ts';
 import { pastMeasurements } from '../electron/lab/measurement.ts';
-import type { Plan } from '../electron/lab/plan/plan.ts';
+import { type Plan, storedPlan } from '../electron/lab/plan/plan.ts';
 import { readProfile } from '../electron/lab/profile/profile-file.ts';
 import { readScenario } from '../electron/lab/scenarios/scenario-file.ts';
 import { ConnectionBook } from '../electron/remote/connection-book.ts';
@@ -49,7 +49,7 @@ const settings = () => settingsCalls(at('settings.json'));
 
 test.each(['ee50bb58', '5304132d'])('the plan from %s opens whole', async (release) => {
   cpSync(join(released, release, 'lab/plan.json'), at('lab/plan.json'));
-  expect(await plan()).toMatchObject({ ...JSON.parse(textOf('lab/plan.json')), dir: at('lab') });
+  expect(storedPlan(await plan())).toMatchObject({ ...JSON.parse(textOf('lab/plan.json')), dir: at('lab') });
 });
 
 describe('files from 5304132d', () => {

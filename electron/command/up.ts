@@ -9,7 +9,7 @@ import { PageHost } from '../host/page-host.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
 import { defaultFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
 import { foreignFolder, labFiles } from '../lab/folder/lab-files.ts';
-import type { PlanOptions } from '../lab/plan/plan.ts';
+import { type PlanOptions, storedPlan } from '../lab/plan/plan.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import type { UpCommand } from './arguments.ts';
 import { EventLines, labFacts, type EventLine } from './event-lines.ts';
@@ -81,7 +81,7 @@ async function supervise(command: UpCommand, folder: LabFolder, surroundings: Up
   }
   if (command.isDryRun) {
     output.text(planText(lab.store.state));
-    const { secret: _, ...plan } = lab.plan;
+    const { secret: _, ...plan } = storedPlan(lab.plan);
     output.event({ event: 'plan', plan });
     return 0;
   }

@@ -156,9 +156,9 @@ export const labPlan = z.object({
    * inbox.
    */
   isBundled: z.boolean(),
-  /** If true, all alerts go to the inbox, regardless of their handlers. */
+  /** The plan's `isSandboxed`, under the name that films store: all alerts go to the inbox, whatever their handlers. */
   keepsAlerts: z.boolean(),
-  /** If true, alerts that would leave this computer go to the inbox instead. */
+  /** The plan's `redirectsOutsideAlerts`: alerts that would leave this computer go to the inbox instead. */
   catchesAlerts: z.boolean(),
   portNotes: z.array(portNote),
 });

@@ -44,13 +44,15 @@ export function labStreams(lab: Lab, terminals: Terminals): Omit<StreamSources, 
   return {
     ...clusterStreams(
       lab.store,
-      (listener) => lab.followObservations(listener),
-      (member, listener) => lab.followLog(member, listener),
+      (listener) => lab.history.followObservations(listener),
+      (member, listener) => lab.history.followLog(member, listener),
     ),
     terminal: (id, listener) => terminals.follow(id, listener),
     film: (_nothing, listener) => {
       const batch = new Batch<string>((texts) => listener(texts.join('')));
-      return batch.endedWith(followFilm(lab, (text) => batch.add(text)));
+      return batch.endedWith(
+        followFilm({ plan: lab.plan, listeners: lab.history.listeners }, (text) => batch.add(text)),
+      );
     },
   };
 }

@@ -104,7 +104,7 @@ export function emptyMember(planned: PlannedMember, api: string): LabMember {
 
 export function planShown(plan: Plan): LabPlan {
   const { name, dir, members, inboxPort, redundancy, delayPerMemberMs, portNotes } = plan;
-  const { data, engine, keepsAlerts, catchesAlerts } = plan;
+  const { data, engine, isSandboxed, redirectsOutsideAlerts } = plan;
   const isBundled = engine.kind === 'bundled';
   return {
     name,
@@ -115,8 +115,8 @@ export function planShown(plan: Plan): LabPlan {
     delayPerMemberMs,
     data: data.kind,
     isBundled,
-    keepsAlerts,
-    catchesAlerts,
+    keepsAlerts: isSandboxed,
+    catchesAlerts: redirectsOutsideAlerts,
     portNotes,
   };
 }

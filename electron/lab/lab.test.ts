@@ -100,18 +100,18 @@ describe('a lab with fake members', () => {
         members[2]?.views.some((view) => view.member === 'kapacitor-2' && view.status === 'dead') ?? false,
       15_000,
     );
-    await lab.crash('kapacitor-2');
+    await lab.faults.crash('kapacitor-2');
     expect(lab.store.state.faults).toMatchObject([{ kind: 'crash', members: ['kapacitor-2'] }]);
     expect(await Promise.all([suspect, dead])).toEqual([true, true]);
-    expect(await lab.undo()).toEqual({ ok: true, value: 'kapacitor-2 has been restarted.' });
+    expect(await lab.faults.undo()).toEqual({ ok: true, value: 'kapacitor-2 has been restarted.' });
     expect(memberState(lab, 'kapacitor-2')).toMatchObject({ id, process: 'running' });
     expect(lab.store.state.faults).toEqual([]);
 
-    expect(await lab.addMember()).toEqual({ ok: true, value: 'kapacitor-4' });
+    expect(await lab.members.add()).toEqual({ ok: true, value: 'kapacitor-4' });
     expect(await lab.store.until(({ members }) => members.every((member) => member.views.length === 4), 20_000)).toBe(
       true,
     );
-    expect(await lab.removeMember('kapacitor-4')).toEqual({ ok: true, value: { left: null } });
+    expect(await lab.members.remove('kapacitor-4')).toEqual({ ok: true, value: { left: null } });
     expect(
       await lab.store.until(
         ({ members }) => members.length === 3 && members.every((member) => member.views.length === 3),
@@ -120,7 +120,7 @@ describe('a lab with fake members', () => {
     ).toBe(true);
 
     const pids = lab.store.state.members.map(({ pid }) => present(pid, 'pid'));
-    await lab.freeze('kapacitor-3');
+    await lab.faults.freeze('kapacitor-3');
     await lab.stop();
     expect(lab.store.state.lab.status).toBe('stopped');
     expect(pids.map(processLetter).filter((letter) => letter !== '' && letter !== 'Z')).toEqual([]);
@@ -135,7 +135,7 @@ describe('a lab with fake members', () => {
 
   test('notices a deleted folder; a member then says why it cannot start, and the lab can be started again', async () => {
     await lab.start();
-    await lab.crash('kapacitor-2');
+    await lab.faults.crash('kapacitor-2');
     rmSync(dir, { recursive: true });
     expect(await lab.store.until((state) => state.lab.error !== null, 20_000)).toBe(true);
     expect(lab.store.state.lab).toMatchObject({
@@ -144,7 +144,7 @@ describe('a lab with fake members', () => {
         message: `The folder of this lab, ${dir}, was deleted. Stop the lab and start it again to get a new one.`,
       },
     });
-    expect(await lab.startMember('kapacitor-2')).toMatchObject({
+    expect(await lab.faults.startMember('kapacitor-2')).toMatchObject({
       ok: false,
       error: {
         message: `kapacitor-2 did not start: its folder ${join(dir, 'kapacitor-2')} was deleted. Stop the lab and start it again.`,
@@ -161,7 +161,7 @@ describe('a lab with fake members', () => {
     const owners = present(lab.store.state.topics[0], 'topic').owners.map(
       (id) => lab.store.state.members.find((one) => one.id === id)?.name,
     );
-    await lab.incident('web-03', 'hot');
+    await lab.faults.incident('web-03', 'hot');
     expect(
       await alertWith(
         ({ outcome, level, deliveries }) => outcome === 'once' && level === 'CRITICAL' && deliveries.length === 1,
@@ -172,11 +172,11 @@ describe('a lab with fake members', () => {
       deliveries: [{ member: owners[0] }],
       latencyMs: expect.any(Number),
     });
-    await lab.incident('web-03', null);
+    await lab.faults.incident('web-03', null);
     await alertWith(({ level, deliveries }) => level === 'OK' && deliveries.length === 1);
 
-    await lab.crash(present(owners[0], 'first owner'));
-    await lab.incident('web-05', 'hot');
+    await lab.faults.crash(present(owners[0], 'first owner'));
+    await lab.faults.incident('web-05', 'hot');
     expect(await alertWith(({ event, deliveries }) => event === 'cpu_high:web-05' && deliveries.length === 1)).toBe(
       true,
     );
@@ -203,26 +203,28 @@ describe('a lab with fake members', () => {
     await lab.start();
     expect(outcomes()).toEqual(before);
     expect(lab.store.state.lab.deliveries).toBe(before.reduce((sum, [, , sent]) => sum + sent.length, 0));
-    const faults = (await lab.past()).changes.flatMap(({ change }) => (change.part === 'faults' ? change.value : []));
+    const faults = (await lab.history.past()).changes.flatMap(({ change }) =>
+      change.part === 'faults' ? change.value : [],
+    );
     expect(faults).toMatchObject([{ kind: 'crash', members: [owners[0]] }]);
   });
 
   test('link faults reach the member that sends, survive its restart, and are healed together', async () => {
     await lab.start();
     const lines: string[] = [];
-    lab.followLog('kapacitor-1', ({ text }) => lines.push(text));
+    lab.history.followLog('kapacitor-1', ({ text }) => lines.push(text));
     const cut = { ...healthyLink, cut: true };
     const both = [
       { from: 'kapacitor-1', to: 'kapacitor-2' },
       { from: 'kapacitor-2', to: 'kapacitor-1' },
     ];
-    await lab.linkFault(both, cut);
+    await lab.faults.linkFault(both, cut);
     expect(lab.store.state.faults).toMatchObject([{ kind: 'cut', members: ['kapacitor-1', 'kapacitor-2'] }]);
-    await lab.stopMember('kapacitor-1');
-    await lab.startMember('kapacitor-1');
+    await lab.faults.stopMember('kapacitor-1');
+    await lab.faults.startMember('kapacitor-1');
     const told = () => lines.filter((line) => line.includes('kind=link-faults') && line.includes('"cut":true')).length;
     await until(() => told() >= 2);
-    expect(await lab.heal()).toEqual({ ok: true, value: 1 });
+    expect(await lab.faults.heal()).toEqual({ ok: true, value: 1 });
     expect([lab.store.state.faults, lab.store.state.links]).toEqual([[], []]);
     expect(lab.store.state.commands.map(({ line, outcome }) => `${line}: ${outcome}`)).toEqual([
       'kapacitor-lab fault cut kapacitor-1 kapacitor-2: done',
@@ -235,21 +237,21 @@ describe('a lab with fake members', () => {
   test('once prepared for an import, a lab keeps alerts inside the lab, even after a restart or a change of ports', async () => {
     await lab.start();
     const lines: string[] = [];
-    lab.followLog('kapacitor-2', ({ text }) => lines.push(text));
-    await lab.stopMember('kapacitor-1');
-    expect(await lab.prepareImport('http://h:9092')).toMatchObject({
+    lab.history.followLog('kapacitor-2', ({ text }) => lines.push(text));
+    await lab.faults.stopMember('kapacitor-1');
+    expect(await lab.inbox.prepareImport('http://h:9092')).toMatchObject({
       ok: false,
       error: { message: 'kapacitor-1 is stopped; kapacitor-lab fault heal brings it back' },
     });
-    expect(lab.plan.keepsAlerts).toBe(false);
-    await lab.startMember('kapacitor-1');
+    expect(lab.plan.isSandboxed).toBe(false);
+    await lab.faults.startMember('kapacitor-1');
     // The addresses contain the lab's secret as a password. The importing process may run in a container, where the
     // operating system can't tell the member which user is calling.
     const members = lab.store.state.members.map(({ name, api }) => ({
       name,
       api: expect.stringMatching(new RegExp(`^${api.replace('http://', 'http://lab:[\\w-]{43}@')}$`)),
     }));
-    expect(await lab.prepareImport('http://h:9092')).toEqual({ ok: true, value: { members } });
+    expect(await lab.inbox.prepareImport('http://h:9092')).toEqual({ ok: true, value: { members } });
     const inbox = lab.store.state.lab.inbox ?? '';
     await until(() =>
       lines.some((line) => line.includes('kind=redirect-alerts') && line.includes('"onlyOutside":false')),
@@ -262,14 +264,14 @@ describe('a lab with fake members', () => {
     expect([lab.store.state.lab.plan.keepsAlerts, config().includes('redirect-to')]).toEqual([true, true]);
     await lab.stop();
     lab = await openLab();
-    expect(lab.plan.keepsAlerts).toBe(true);
+    expect(lab.plan.isSandboxed).toBe(true);
   });
 
   test('a lab without data starts sample data on request and remembers that setting; its processes are measured', async () => {
     lab = await openLab({ members: 1, data: { kind: 'none' } });
     await lab.start();
     expect(lab.store.state.data.hosts).toEqual([]);
-    const { data } = lab;
+    const data = lab.running?.data;
     expect(await data?.pause(false)).toEqual({ ok: true, value: undefined });
     expect(await lab.store.until((state) => state.data.pointsPerSecond === 30, 10_000)).toBe(true);
     await lab.store.until(() => data?.taken.some(({ taken }) => taken.length > 0) === true, 10_000);
@@ -289,9 +291,9 @@ describe('a lab with fake members', () => {
     async () => {
       lab = await openLab({ members: 2 });
       await lab.start();
-      expect(await lab.addMember()).toEqual({ ok: true, value: 'kapacitor-3' });
+      expect(await lab.members.add()).toEqual({ ok: true, value: 'kapacitor-3' });
       const [first, , removed] = lab.plan.members.map(apiOf);
-      expect((await lab.removeMember('kapacitor-3')).ok).toBe(true);
+      expect((await lab.members.remove('kapacitor-3')).ok).toBe(true);
       const influx = await startInfluxd();
       onTestFinished(() => influx.dispose());
       await influx.query('CREATE DATABASE telegraf');
@@ -328,16 +330,16 @@ describe('a lab with fake members', () => {
     const file = () => readFileSync(join(dir, 'kapacitor-2', 'kapacitor.conf'), 'utf8');
     const pid = memberState(lab, 'kapacitor-2')?.pid;
     const changed = `${file().replace('level = "INFO"', 'level = "DEBUG"')}# mine\n`;
-    expect(await lab.applyConfig('kapacitor-2', changed)).toEqual({ ok: true, value: { isRunning: true } });
+    expect(await lab.config.apply('kapacitor-2', changed)).toEqual({ ok: true, value: { isRunning: true } });
     expect([file(), memberState(lab, 'kapacitor-2')?.process]).toEqual([changed, 'running']);
     expect(memberState(lab, 'kapacitor-2')?.pid).not.toBe(pid);
     expect(lab.store.state.commands.at(-1)).toMatchObject({
       line: 'kapacitor-lab config kapacitor-2 logging.level=DEBUG',
       outcome: 'done',
     });
-    await lab.stopMember('kapacitor-3');
+    await lab.faults.stopMember('kapacitor-3');
     const third = `${readFileSync(join(dir, 'kapacitor-3', 'kapacitor.conf'), 'utf8')}# mine\n`;
-    expect(await lab.applyConfig('kapacitor-3', third)).toEqual({ ok: true, value: { isRunning: false } });
+    expect(await lab.config.apply('kapacitor-3', third)).toEqual({ ok: true, value: { isRunning: false } });
     const { api } = present(lab.plan.members[1], 'member');
     await lab.stop();
     const squatter = createServer().listen(api, '127.0.0.1');
@@ -353,8 +355,8 @@ describe('a lab with fake members', () => {
     await lab.start();
     const file = () => readFileSync(join(dir, 'kapacitor-2', 'kapacitor.conf'), 'utf8');
     const edited = `${file()}# mine\n`;
-    await lab.applyConfig('kapacitor-2', edited);
-    expect(await lab.setRedundancy(3)).toEqual({ ok: true, value: undefined });
+    await lab.config.apply('kapacitor-2', edited);
+    expect(await lab.config.setRedundancy(3)).toEqual({ ok: true, value: undefined });
     expect(file()).toBe(edited.replace('redundancy = 2', 'redundancy = 3'));
   });
 
@@ -362,7 +364,7 @@ describe('a lab with fake members', () => {
     await lab.start();
     const file = readFileSync(join(dir, 'kapacitor-1', 'kapacitor.conf'), 'utf8');
     const refusal = async (text: string) => {
-      const applied = await lab.applyConfig('kapacitor-1', text);
+      const applied = await lab.config.apply('kapacitor-1', text);
       return applied.ok ? null : applied.error.message;
     };
     const { api } = present(lab.plan.members[0], 'member');
@@ -378,27 +380,27 @@ describe('a lab with fake members', () => {
   test('the inbox switch applies to running members and survives a restart', async () => {
     await lab.start();
     const lines: string[] = [];
-    lab.followLog('kapacitor-2', ({ text }) => lines.push(text));
+    lab.history.followLog('kapacitor-2', ({ text }) => lines.push(text));
     const config = () => readFileSync(join(dir, 'kapacitor-2', 'kapacitor.conf'), 'utf8');
-    expect([lab.plan.catchesAlerts, config().includes('redirect-only-outside = true')]).toEqual([true, true]);
-    expect(await lab.catchAlerts(false)).toEqual({ ok: true, value: undefined });
+    expect([lab.plan.redirectsOutsideAlerts, config().includes('redirect-only-outside = true')]).toEqual([true, true]);
+    expect(await lab.inbox.redirectOutsideAlerts(false)).toEqual({ ok: true, value: undefined });
     await until(() => lines.some((line) => line.includes('kind=redirect-alerts')));
     expect(config()).not.toContain('redirect-to');
     await lab.stop();
     lab = await openLab();
-    expect(lab.plan.catchesAlerts).toBe(false);
+    expect(lab.plan.redirectsOutsideAlerts).toBe(false);
     await lab.start();
     expect(config()).not.toContain('redirect-to');
-    expect(await lab.prepareImport('http://h:9092')).toMatchObject({ ok: true });
-    expect(await lab.catchAlerts(false)).toMatchObject({ ok: false, error: { code: 'refused' } });
+    expect(await lab.inbox.prepareImport('http://h:9092')).toMatchObject({ ok: true });
+    expect(await lab.inbox.redirectOutsideAlerts(false)).toMatchObject({ ok: false, error: { code: 'refused' } });
   });
 
   test('actions on missing members are refused with a code and change nothing', async () => {
-    expect(await lab.crash('kapacitor-1')).toMatchObject({ ok: false, error: { code: 'wrong-state' } });
+    expect(await lab.faults.crash('kapacitor-1')).toMatchObject({ ok: false, error: { code: 'wrong-state' } });
     await lab.start();
-    expect(await lab.crash('kapacitor-9')).toMatchObject({ ok: false, error: { code: 'not-found' } });
-    expect(await lab.incident('web-99', 'hot')).toMatchObject({ ok: false, error: { code: 'not-found' } });
-    expect(await lab.linkFault([{ from: 'kapacitor-1', to: 'kapacitor-1' }], null)).toMatchObject({
+    expect(await lab.faults.crash('kapacitor-9')).toMatchObject({ ok: false, error: { code: 'not-found' } });
+    expect(await lab.faults.incident('web-99', 'hot')).toMatchObject({ ok: false, error: { code: 'not-found' } });
+    expect(await lab.faults.linkFault([{ from: 'kapacitor-1', to: 'kapacitor-1' }], null)).toMatchObject({
       ok: false,
       error: { code: 'invalid-input' },
     });
@@ -410,12 +412,12 @@ describe('a lab with fake members', () => {
     await lab.start();
     const twice = async (act: () => Promise<{ ok: boolean }>) =>
       (await Promise.all([act(), act()])).map(({ ok }) => ok);
-    expect(await twice(() => lab.crash('kapacitor-2'))).toEqual([true, true]);
-    expect(await lab.crash('kapacitor-2')).toMatchObject({ ok: true });
-    expect(await twice(() => lab.startMember('kapacitor-2'))).toEqual([true, true]);
-    expect(await lab.thaw('kapacitor-2')).toMatchObject({ ok: true });
-    expect([lab.store.state.faults, await lab.undo()]).toEqual([[], { ok: true, value: null }]);
-    const added = await Promise.all([lab.addMember(), lab.addMember()]);
+    expect(await twice(() => lab.faults.crash('kapacitor-2'))).toEqual([true, true]);
+    expect(await lab.faults.crash('kapacitor-2')).toMatchObject({ ok: true });
+    expect(await twice(() => lab.faults.startMember('kapacitor-2'))).toEqual([true, true]);
+    expect(await lab.faults.thaw('kapacitor-2')).toMatchObject({ ok: true });
+    expect([lab.store.state.faults, await lab.faults.undo()]).toEqual([[], { ok: true, value: null }]);
+    const added = await Promise.all([lab.members.add(), lab.members.add()]);
     expect(added.map((result) => result.ok && result.value)).toEqual(['kapacitor-4', 'kapacitor-5']);
     const player = new ScenarioPlayer(lab, await bundledScenarios(programs.resources));
     const failover = present(player.find('failover'), 'the failover scenario');

@@ -279,7 +279,9 @@ export class RunningLab {
    * Changes which alerts go to the inbox. The change is saved for later restarts. It is also sent to the running
    * members right away, so that it takes effect before any definitions are copied into the lab.
    */
-  async redirectAlerts(part: Partial<Pick<Plan, 'keepsAlerts' | 'catchesAlerts'>>): Promise<Result<void, LabError>> {
+  async redirectAlerts(
+    part: Partial<Pick<Plan, 'isSandboxed' | 'redirectsOutsideAlerts'>>,
+  ): Promise<Result<void, LabError>> {
     const plan: Plan = { ...this.context.plan, ...part };
     const changed = await this.changePlan(plan);
     if (!changed.ok) return changed;

@@ -4,7 +4,7 @@ import { valueOf } from '../host-failure.ts';
 
 export function alignCalls(lab: Lab): CallGroup<'align'> {
   return {
-    'align.compare': async () => valueOf(await lab.compare()),
-    'align.run': async (order) => ({ items: valueOf(await lab.align(order)) }),
+    'align.compare': async () => valueOf(await lab.config.compare()),
+    'align.run': async (order) => ({ items: valueOf(await lab.config.align(order)) }),
   };
 }

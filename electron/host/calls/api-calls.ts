@@ -10,9 +10,11 @@ import { valueOf } from '../host-failure.ts';
 
 export function apiCalls(lab: Lab): CallGroup<'api'> {
   return {
-    'api.read': async ({ member, path }) => plainAnswer(valueOf(await lab.readApi(member, path))),
+    'api.read': async ({ member, path }) => plainAnswer(valueOf(await lab.members.readApi(member, path))),
     'api.change': async ({ member, method, path, body, command }) =>
-      plainAnswer(valueOf(await lab.changeApi(member, path, { method, ...(body === null ? {} : { body }) }, command))),
+      plainAnswer(
+        valueOf(await lab.members.changeApi(member, path, { method, ...(body === null ? {} : { body }) }, command)),
+      ),
   };
 }
 

@@ -4,8 +4,8 @@ import { valueOf } from '../host-failure.ts';
 
 export function configCalls(lab: Lab): CallGroup<'config'> {
   return {
-    'config.read': async ({ name }) => valueOf(await lab.readConfig(name)),
-    'config.check': async ({ name, text }) => valueOf(await lab.checkConfig(name, text)),
-    'config.apply': async ({ name, text }) => valueOf(await lab.applyConfig(name, text)),
+    'config.read': async ({ name }) => valueOf(await lab.config.read(name)),
+    'config.check': async ({ name, text }) => valueOf(await lab.config.check(name, text)),
+    'config.apply': async ({ name, text }) => valueOf(await lab.config.apply(name, text)),
   };
 }

@@ -9,11 +9,12 @@ import { failure, type LabError } from '../../lab/lab-error.ts';
 import { apiOf } from '../../lab/lab-context.ts';
 import type { CallGroup } from './call-group.ts';
 import { valueOf } from '../host-failure.ts';
+import { unsubscribe } from '../../lab/data/unsubscribe.ts';
 
 export function dataCalls(lab: Lab): CallGroup<'data'> {
   return {
     'data.incident': async ({ host, incident }) => {
-      valueOf(await lab.incident(host, incident));
+      valueOf(await lab.faults.incident(host, incident));
       return null;
     },
     'data.shape': async ({ host, shape, afterSeconds }) => {
@@ -27,12 +28,12 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
       valueOf(await lab.act(line, async ({ data }) => data.pause(paused)));
       return null;
     },
-    'data.taken': async () => lab.data?.taken ?? [],
+    'data.taken': async () => lab.running?.data.taken ?? [],
     'data.write': (input) => write(lab, input),
     'data.recent': async ({ seconds }) => ({ writes: valueOf(await recentWrites(lab, seconds)) }),
     'data.subscriptions': async ({ url }) => valueOf(await readSubscriptions(lab, url)),
     'data.dropSubscriptions': async (input) => ({ dropped: valueOf(await dropSubscriptions(lab, input)) }),
-    'data.unsubscribe': async ({ destination }) => ({ dropped: valueOf(await lab.unsubscribe(destination)) }),
+    'data.unsubscribe': async ({ destination }) => ({ dropped: valueOf(await unsubscribe(lab, destination)) }),
   };
 }
 
@@ -40,9 +41,9 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
  * If the lab uses the user's own InfluxDB, the host can't see what that server sends to the members, so it queries
  * InfluxDB for recent data.
  */
-async function recentWrites({ data, plan }: Lab, seconds: number): Promise<Result<RecentWrite[], LabError>> {
-  const own = data?.recent.since(Date.now() - seconds * 1_000) ?? [];
-  if (data === null || plan.data.kind !== 'url') return ok([...own]);
+async function recentWrites({ running, plan }: Lab, seconds: number): Promise<Result<RecentWrite[], LabError>> {
+  const own = running?.data.recent.since(Date.now() - seconds * 1_000) ?? [];
+  if (running === null || plan.data.kind !== 'url') return ok([...own]);
   const found = await recentInInflux(plan.data.url, seconds);
   return found.ok ? ok([...found.value, ...own]) : failure('unreachable', found.error);
 }

@@ -5,13 +5,13 @@ import { valueOf } from '../host-failure.ts';
 export function faultCalls(lab: Lab): CallGroup<'link'> & CallGroup<'faults'> & CallGroup<'alerts'> {
   return {
     'link.fault': async ({ links, fault }) => {
-      valueOf(await lab.linkFault(links, fault));
+      valueOf(await lab.faults.linkFault(links, fault));
       return null;
     },
-    'faults.undo': async () => ({ undone: valueOf(await lab.undo()) }),
-    'faults.heal': async () => ({ healed: valueOf(await lab.heal()) }),
+    'faults.undo': async () => ({ undone: valueOf(await lab.faults.undo()) }),
+    'faults.heal': async () => ({ healed: valueOf(await lab.faults.heal()) }),
     'alerts.test': async ({ topic, member }) => {
-      valueOf(await lab.testAlert(topic, member));
+      valueOf(await lab.faults.testAlert(topic, member));
       return null;
     },
   };

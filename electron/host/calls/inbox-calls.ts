@@ -4,13 +4,13 @@ import { valueOf } from '../host-failure.ts';
 
 export function inboxCalls(lab: Lab): CallGroup<'inbox'> {
   return {
-    'inbox.read': ({ after }) => Promise.resolve(lab.inboxAfter(after)),
+    'inbox.read': ({ after }) => Promise.resolve(lab.inbox.after(after)),
     'inbox.catch': async ({ isOn }) => {
-      valueOf(await lab.catchAlerts(isOn));
+      valueOf(await lab.inbox.redirectOutsideAlerts(isOn));
       return null;
     },
     'inbox.empty': async ({ isEmpty }) => {
-      valueOf(await lab.emptyInbox(isEmpty));
+      valueOf(await lab.inbox.empty(isEmpty));
       return null;
     },
   };

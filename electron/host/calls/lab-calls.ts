@@ -22,7 +22,7 @@ export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
       valueOf(await lab.replan(options, freshPorts ?? false));
       return null;
     },
-    'lab.past': async () => [...(await lab.past()).changes],
+    'lab.past': async () => [...(await lab.history.past()).changes],
     'lab.start': async () => {
       // No need to await: a startup error is reported in the state, along with the step that failed.
       void lab.start();
@@ -46,6 +46,6 @@ export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
       });
       return valueOf(marked);
     },
-    'lab.prepareImport': async ({ from }) => valueOf(await lab.prepareImport(from)),
+    'lab.prepareImport': async ({ from }) => valueOf(await lab.inbox.prepareImport(from)),
   };
 }

@@ -4,7 +4,7 @@ import { valueOf } from '../host-failure.ts';
 
 export function measureCalls(lab: Lab): CallGroup<'measure'> {
   return {
-    'measure.run': async (order) => valueOf(await lab.measure(order)),
-    'measure.past': () => lab.pastMeasurements(),
+    'measure.run': async (order) => valueOf(await lab.config.measure(order)),
+    'measure.past': () => lab.config.pastMeasurements(),
   };
 }

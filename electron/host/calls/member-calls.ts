@@ -10,12 +10,12 @@ export function memberCalls(lab: Lab): CallGroup<'member'> {
       return null;
     };
   return {
-    'member.add': async () => ({ name: valueOf(await lab.addMember()) }),
-    'member.remove': async ({ name }) => valueOf(await lab.removeMember(name)),
-    'member.crash': nothing((name) => lab.crash(name)),
-    'member.freeze': nothing((name) => lab.freeze(name)),
-    'member.thaw': nothing((name) => lab.thaw(name)),
-    'member.stop': nothing((name) => lab.stopMember(name)),
-    'member.start': nothing((name) => lab.startMember(name)),
+    'member.add': async () => ({ name: valueOf(await lab.members.add()) }),
+    'member.remove': async ({ name }) => valueOf(await lab.members.remove(name)),
+    'member.crash': nothing((name) => lab.faults.crash(name)),
+    'member.freeze': nothing((name) => lab.faults.freeze(name)),
+    'member.thaw': nothing((name) => lab.faults.thaw(name)),
+    'member.stop': nothing((name) => lab.faults.stopMember(name)),
+    'member.start': nothing((name) => lab.faults.startMember(name)),
   };
 }

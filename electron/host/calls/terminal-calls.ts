@@ -10,8 +10,8 @@ export function terminalCalls(lab: Lab, terminals: Terminals): CallGroup<'termin
     'terminal.open': async ({ member, columns, rows }) => {
       const planned = lab.plan.members.find(({ name }) => name === member);
       if (planned === undefined) throw new HostFailure('not-found', `there is no ${member} in this lab`);
-      const { watchdog } = lab;
-      if (watchdog === null) throw new HostFailure('wrong-state', 'terminals open once the lab has started');
+      const watchdog = lab.running?.context.watchdog;
+      if (watchdog === undefined) throw new HostFailure('wrong-state', 'terminals open once the lab has started');
       const { dir } = lab.plan;
       const id = terminals.open({
         member,

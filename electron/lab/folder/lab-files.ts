@@ -5,7 +5,7 @@ import { chmod, mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { planSchema, type Plan } from '../plan/plan.ts';
+import { storedPlan, storedPlanSchema, type Plan } from '../plan/plan.ts';
 import { rename } from './rename.ts';
 import { newerLines, savedJson } from './saved-file.ts';
 
@@ -72,7 +72,7 @@ export async function readPlan(dir: string): Promise<Result<Plan | null, string>
   const newer =
     (await newerLines(labFiles.journal(dir), 'journal')) ?? (await newerLines(labFiles.inbox(dir), 'inbox'));
   if (newer !== undefined) return err(newer);
-  const plan = planSchema.safeParse(json.value);
+  const plan = storedPlanSchema.safeParse(json.value);
   if (plan.success) return ok({ ...plan.data, dir });
   const [issue] = plan.error.issues;
   return err(
@@ -85,7 +85,7 @@ export async function savePlan(plan: Plan): Promise<void> {
   // Earlier versions may have left the folder accessible to other users. Only change its permissions if it contains a
   // plan, which shows that it is a lab's folder.
   if (existsSync(labFiles.plan(plan.dir))) await chmod(plan.dir, 0o700);
-  await writeWhole(labFiles.plan(plan.dir), `${JSON.stringify(plan, null, 2)}\n`);
+  await writeWhole(labFiles.plan(plan.dir), `${JSON.stringify(storedPlan(plan), null, 2)}\n`);
 }
 
 /**

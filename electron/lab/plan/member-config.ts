@@ -27,7 +27,7 @@ export function memberConfig(plan: Plan, member: PlannedMember): Result<string, 
     if (problem !== null) return err(`--set ${setting.member}.${setting.key}: ${problem}`);
   }
   // Apply this after the user's settings, so that no setting can make copied tasks send alerts to their real targets.
-  if (plan.keepsAlerts) {
+  if (plan.isSandboxed) {
     apply(config, { member: member.name, key: 'alert.redirect-to', value: inboxUrl(plan) });
     apply(config, { member: member.name, key: 'alert.redirect-only-outside', value: false });
   }
@@ -47,7 +47,7 @@ export function memberConfig(plan: Plan, member: PlannedMember): Result<string, 
  * two kinds of option are overwritten: those that the lab must control, and those that differ between `plan` and
  * `before`, the plan from the previous start.
  */
-export function keptConfig(
+export function configToStartWith(
   plan: Plan,
   member: PlannedMember,
   before: Plan | null,
@@ -137,7 +137,7 @@ function labConfig(plan: Plan, member: PlannedMember): Table {
     alert: {
       redundancy: plan.redundancy,
       'delay-per-member': formatGoDuration(BigInt(plan.delayPerMemberMs) * 1_000_000n),
-      ...(plan.catchesAlerts ? { 'redirect-to': inboxUrl(plan), 'redirect-only-outside': true } : {}),
+      ...(plan.redirectsOutsideAlerts ? { 'redirect-to': inboxUrl(plan), 'redirect-only-outside': true } : {}),
     },
     // The supervisor captures each member's standard error, which includes its last messages before a crash.
     logging: { file: 'STDERR', level: 'INFO' },
@@ -171,8 +171,8 @@ function influxConfig(plan: Plan): Table {
 
 /** The inbox settings that are sent to running members. Their configuration files contain the same settings. */
 export function alertRedirect(plan: Plan): AlertRedirect {
-  const isOn = plan.keepsAlerts || plan.catchesAlerts;
-  return { inbox: isOn ? inboxUrl(plan) : '', onlyOutside: !plan.keepsAlerts };
+  const isOn = plan.isSandboxed || plan.redirectsOutsideAlerts;
+  return { inbox: isOn ? inboxUrl(plan) : '', onlyOutside: !plan.isSandboxed };
 }
 
 export function inboxUrl(plan: Plan): string {

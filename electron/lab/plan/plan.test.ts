@@ -4,7 +4,7 @@ import toml from '@iarna/toml';
 import { present } from '../../../member/base/assert.ts';
 import { memberConfig } from './member-config.ts';
 import { parseMemberSetting } from './member-setting.ts';
-import { addMember, makePlan, planSchema, portsOf, type Plan, type PlanOptions } from './plan.ts';
+import { addMember, makePlan, portsOf, storedPlan, storedPlanSchema, type Plan, type PlanOptions } from './plan.ts';
 
 const options: PlanOptions = { name: 'triangle-mon', dir: '/labs/triangle-mon' };
 const plan = (extra: Partial<PlanOptions> = {}, saved: Plan | null = null, taken: [number, string][] = []): Plan => {
@@ -31,8 +31,8 @@ describe('plan', () => {
       data: { kind: 'generator' },
       engine: { kind: 'bundled' },
       settings: [],
-      keepsAlerts: false,
-      catchesAlerts: true,
+      isSandboxed: false,
+      redirectsOutsideAlerts: true,
       secret: 'secret',
       portNotes: [],
     });
@@ -68,8 +68,8 @@ describe('plan', () => {
   });
 
   test('a lab with copied definitions keeps alerts inside the lab and refuses other engines', () => {
-    const saved = plan({ keepsAlerts: true });
-    expect(plan({ keepsAlerts: false }, saved).keepsAlerts).toBe(true);
+    const saved = plan({ isSandboxed: true });
+    expect(plan({ isSandboxed: false }, saved).isSandboxed).toBe(true);
     const engine = { kind: 'path', path: '/usr/bin/kapacitord' } as const;
     expect(makePlan({ ...options, engine }, saved, new Map(), 'secret')).toMatchObject({
       ok: false,
@@ -77,12 +77,18 @@ describe('plan', () => {
     });
   });
 
+  test('the two safety switches are stored under their released names', () => {
+    const made = plan({ isSandboxed: true, redirectsOutsideAlerts: false });
+    expect(storedPlan(made)).toMatchObject({ keepsAlerts: true, catchesAlerts: false });
+    expect(storedPlanSchema.parse(storedPlan(made))).toEqual(made);
+  });
+
   test('a plan saved by an earlier version still opens', () => {
-    const { keepsAlerts: _, catchesAlerts: __, secret: ___, ...earlier } = plan();
-    const opened = planSchema.parse(earlier);
+    const { keepsAlerts: _, catchesAlerts: __, secret: ___, ...earlier } = storedPlan(plan());
+    const opened = storedPlanSchema.parse(earlier);
     // A lab created by an earlier version does not redirect alerts to the inbox, because its handlers may be sending to
     // real targets on purpose.
-    expect(plan({}, opened)).toEqual({ ...plan(), catchesAlerts: false });
+    expect(plan({}, opened)).toEqual({ ...plan(), redirectsOutsideAlerts: false });
   });
 
   test('whatever ports are in use, the planned ones are distinct, free and unchanged after saving', () => {
@@ -97,7 +103,7 @@ describe('plan', () => {
           const ports = portsOf(made).map(({ port }) => port);
           expect(new Set(ports).size).toBe(ports.length);
           expect(ports.filter((port) => busy.includes(port))).toEqual([]);
-          expect(plan({}, planSchema.parse(JSON.parse(JSON.stringify(made))), taken)).toMatchObject({
+          expect(plan({}, storedPlanSchema.parse(JSON.parse(JSON.stringify(storedPlan(made)))), taken)).toMatchObject({
             members: made.members,
             inboxPort: made.inboxPort,
           });
@@ -139,10 +145,10 @@ describe("a member's configuration", () => {
     const inbox = 'http://127.0.0.1:19080';
     const alertOf = (part: Parameters<typeof plan>[0]): unknown => parsed(plan(part))['alert'];
     expect(alertOf({})).toMatchObject({ 'redirect-to': inbox, 'redirect-only-outside': true });
-    expect(alertOf({ catchesAlerts: false })).not.toHaveProperty('redirect-to');
+    expect(alertOf({ redirectsOutsideAlerts: false })).not.toHaveProperty('redirect-to');
     const settings = set('all.alert.redirect-to=""', 'all.alert.redirect-only-outside=true');
     const kept = { 'redirect-to': inbox, 'redirect-only-outside': false };
-    expect(alertOf({ keepsAlerts: true, settings })).toMatchObject(kept);
+    expect(alertOf({ isSandboxed: true, settings })).toMatchObject(kept);
   });
 
   test("with the lab's own influxd, members subscribe in server mode", () => {

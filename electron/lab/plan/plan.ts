@@ -49,14 +49,11 @@ export const planSchema = z.object({
   settings: z.array(memberSetting),
   /**
    * True if the lab contains definitions copied from another Kapacitor. All its alerts then go to the inbox, regardless
-   * of their handlers. Once set, this flag is never cleared. Missing from plans saved by earlier versions.
+   * of their handlers. Once set, this flag is never cleared.
    */
-  keepsAlerts: z.boolean().default(false),
-  /**
-   * If true, alerts that would leave this computer go to the inbox instead. The user can change this at any time.
-   * Missing from plans saved by earlier versions, whose labs send alerts to the real targets.
-   */
-  catchesAlerts: z.boolean().default(false),
+  isSandboxed: z.boolean(),
+  /** If true, alerts that would leave this computer go to the inbox instead. The user can change this at any time. */
+  redirectsOutsideAlerts: z.boolean(),
   /**
    * The password for the members' API. It is needed if the operating system can't identify the calling user. Missing
    * from plans saved by earlier versions.
@@ -64,6 +61,27 @@ export const planSchema = z.object({
   secret: z.string().default(''),
   portNotes: z.array(z.object({ port, holder: z.string(), instead: port })),
 });
+
+/** The plan as plan.json and `up --dry-run --json` have it. Their format has its own names for two switches. */
+export function storedPlan({
+  isSandboxed,
+  redirectsOutsideAlerts,
+  secret,
+  portNotes,
+  ...plan
+}: Plan): z.input<typeof storedPlanSchema> {
+  return { ...plan, keepsAlerts: isSandboxed, catchesAlerts: redirectsOutsideAlerts, secret, portNotes };
+}
+
+export const storedPlanSchema = planSchema
+  .omit({ isSandboxed: true, redirectsOutsideAlerts: true })
+  // Plans saved by earlier versions have neither switch. Their labs send alerts to the real targets.
+  .extend({ keepsAlerts: z.boolean().default(false), catchesAlerts: z.boolean().default(false) })
+  .transform(({ keepsAlerts, catchesAlerts, ...plan }): Plan => ({
+    ...plan,
+    isSandboxed: keepsAlerts,
+    redirectsOutsideAlerts: catchesAlerts,
+  }));
 
 export type Plan = z.infer<typeof planSchema>;
 export type PlannedMember = z.infer<typeof plannedMember>;
@@ -80,9 +98,9 @@ export interface PlanOptions {
   readonly data?: DataChoice | undefined;
   readonly engine?: Engine | undefined;
   readonly settings?: readonly MemberSetting[] | undefined;
-  readonly keepsAlerts?: boolean | undefined;
+  readonly isSandboxed?: boolean | undefined;
   /** Only used if there is no saved plan. */
-  readonly catchesAlerts?: boolean | undefined;
+  readonly redirectsOutsideAlerts?: boolean | undefined;
 }
 
 /** Maps a port to a description of the program that uses it ("kafka (pid 2114)", "unknown process"). */
@@ -117,9 +135,10 @@ export function makePlan(
   while (members.length < count) members.push({ name: nextName(members), ...ports.forMember(null) });
   const data = options.data ?? saved?.data ?? { kind: 'generator' };
   const engine = options.engine ?? saved?.engine ?? { kind: 'bundled' };
-  const keepsAlerts = options.keepsAlerts === true || saved?.keepsAlerts === true;
-  if (keepsAlerts && engine.kind === 'path') return err(foreignEngineSends(options.dir));
-  const catchesAlerts = engine.kind === 'bundled' && (saved?.catchesAlerts ?? options.catchesAlerts ?? true);
+  const isSandboxed = options.isSandboxed === true || saved?.isSandboxed === true;
+  if (isSandboxed && engine.kind === 'path') return err(foreignEngineSends(options.dir));
+  const redirectsOutsideAlerts =
+    engine.kind === 'bundled' && (saved?.redirectsOutsideAlerts ?? options.redirectsOutsideAlerts ?? true);
   const plan: Plan = {
     version: formatVersions.plan,
     name: options.name,
@@ -138,8 +157,8 @@ export function makePlan(
     data,
     engine,
     settings: [...(options.settings ?? saved?.settings ?? [])],
-    keepsAlerts,
-    catchesAlerts,
+    isSandboxed,
+    redirectsOutsideAlerts,
     secret: saved === null || saved.secret === '' ? secret : saved.secret,
     portNotes: ports.notes,
   };
@@ -207,8 +226,8 @@ function portAllocator(saved: Plan | null, taken: TakenPorts, offset: number) {
   const notes: Plan['portNotes'] = [];
   const used = new Set<number>(saved === null ? [] : portsOf(saved).map(({ port }) => port));
   /**
-   * Returns the first free port, starting at `first` plus the offset. Adds a note for each port that was skipped because another
-   * program uses it.
+   * Returns the first free port, starting at `first` plus the offset. Adds a note for each port that was skipped
+   * because another program uses it.
    */
   const choose = (first: number): number => {
     const inTheWay: number[] = [];

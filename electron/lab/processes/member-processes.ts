@@ -8,7 +8,7 @@ import { childEnvironment } from './child-environment.ts';
 import { influxConfigText } from '../data/influx-process.ts';
 import { clientOf } from '../lab-context.ts';
 import { labFiles, readPlan, savePlan, writeWhole } from '../folder/lab-files.ts';
-import { keptConfig, memberDir } from '../plan/member-config.ts';
+import { configToStartWith, memberDir } from '../plan/member-config.ts';
 import type { Plan, PlannedMember } from '../plan/plan.ts';
 import { launchersFor } from './launchers.ts';
 import type { Programs } from './programs.ts';
@@ -67,7 +67,7 @@ async function writeFolder(plan: Plan, name: string, config: string): Promise<vo
 
 async function nextConfig(plan: Plan, member: PlannedMember): Promise<Result<string, string>> {
   const saved = await readPlan(plan.dir);
-  return keptConfig(plan, member, saved.ok ? saved.value : null, await readMemberConfig(plan, member.name));
+  return configToStartWith(plan, member, saved.ok ? saved.value : null, await readMemberConfig(plan, member.name));
 }
 
 /** Null if there is no file yet. */

@@ -22,9 +22,9 @@ export async function applyProfile(running: RunningLab): Promise<Result<string, 
   const file = labFiles.pendingProfile(plan.dir);
   const read = readProfile(readTextFile(fs, file).text);
   if (!read.ok) return err(`${file}: ${read.error}`);
-  // A profile is untrusted, and its handlers could run programs. Continue only if `keepsAlerts` is set, which sends all
+  // A profile is untrusted, and its handlers could run programs. Continue only if `isSandboxed` is set, which sends all
   // alerts to the inbox instead of running the handlers.
-  if (!plan.keepsAlerts) return err(`this lab was not opened from a profile; delete ${file}`);
+  if (!plan.isSandboxed) return err(`this lab was not opened from a profile; delete ${file}`);
   const profile = withReplaced(read.value, inboxPlaceholder, inboxUrl(plan));
   const refused = await define(plan, profile);
   if (!refused.ok) return refused;

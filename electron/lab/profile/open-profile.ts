@@ -25,8 +25,8 @@ export async function openProfile(
   if (!profile.ok) return profile;
   const { members, redundancy, delayPerMemberMs, data } = profile.value;
   const folder = newFolder(home, taken, parse(file.name).name.slice(0, 40).match(/\w+/g)?.join('-'));
-  // Profiles are untrusted. Setting `keepsAlerts` prevents their handlers from running programs or paging anyone.
-  const wanted = { members: members.length, redundancy, delayPerMemberMs, keepsAlerts: true };
+  // Profiles are untrusted. Setting `isSandboxed` prevents their handlers from running programs or paging anyone.
+  const wanted = { members: members.length, redundancy, delayPerMemberMs, isSandboxed: true };
   const planned = await soundPlan({ ...folder, ...wanted, data: { kind: data.source } }, null);
   if (!planned.ok) return planned;
   const named = planned.value.members.map((member, index) => ({ ...member, name: members[index]?.name ?? '' }));

@@ -35,7 +35,7 @@ test('creates a lab that is named after the file and keeps alerts inside the lab
   const opened = await openProfile({ name: '../my talk.kaplab', text: `\uFEFF${aProfile()}\r\n` }, home, ['my-talk']);
   expect(opened).toEqual({ ok: true, value: { name: 'my-talk-2', dir: join(home, 'my-talk-2') } });
   expect(await readPlan(join(home, 'my-talk-2'))).toMatchObject({
-    value: { members: [{ name: 'kapacitor-1' }, { name: 'kapacitor-4' }], delayPerMemberMs: 700, keepsAlerts: true },
+    value: { members: [{ name: 'kapacitor-1' }, { name: 'kapacitor-4' }], delayPerMemberMs: 700, isSandboxed: true },
   });
 });
 

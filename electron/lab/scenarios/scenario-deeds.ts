@@ -28,21 +28,21 @@ export class ScenarioDeeds {
     if ('heal' in deed) return deed.heal === 'all' ? this.healAll() : this.healLinks();
     if ('incident' in deed) {
       const { host, kind } = deed.incident;
-      return lab.incident(host, kind === 'none' ? null : kind);
+      return lab.faults.incident(host, kind === 'none' ? null : kind);
     }
-    if ('crash' in deed) return lab.crash(deed.crash);
-    if ('freeze' in deed) return lab.freeze(deed.freeze);
-    if ('thaw' in deed) return lab.thaw(deed.thaw);
-    if ('stop' in deed) return lab.stopMember(deed.stop);
-    if ('start' in deed) return lab.startMember(deed.start);
+    if ('crash' in deed) return lab.faults.crash(deed.crash);
+    if ('freeze' in deed) return lab.faults.freeze(deed.freeze);
+    if ('thaw' in deed) return lab.faults.thaw(deed.thaw);
+    if ('stop' in deed) return lab.faults.stopMember(deed.stop);
+    if ('start' in deed) return lab.faults.startMember(deed.start);
     if ('cut' in deed) return this.cut([deed.cut]);
     if ('isolate' in deed) return this.cut(this.others(deed.isolate).map((other) => [deed.isolate, other]));
     if ('links' in deed) return this.setLinks(deed.links);
     if ('add' in deed) return this.add();
-    if ('remove' in deed) return lab.removeMember(deed.remove);
+    if ('remove' in deed) return lab.members.remove(deed.remove);
     if ('redundancy' in deed) {
       this.redundancy ??= lab.plan.redundancy;
-      return lab.setRedundancy(deed.redundancy);
+      return lab.config.setRedundancy(deed.redundancy);
     }
     return 'enable' in deed ? this.switchTask(deed.enable, true) : this.switchTask(deed.disable, false);
   }
@@ -52,8 +52,8 @@ export class ScenarioDeeds {
     const there = (name: string): boolean => this.lab.store.state.members.some((member) => member.name === name);
     const steps: (() => Done)[] = [
       () => this.healAll(),
-      ...[...this.added].filter(there).map((name) => () => this.lab.removeMember(name)),
-      () => (this.redundancy === null ? nothing : this.lab.setRedundancy(this.redundancy)),
+      ...[...this.added].filter(there).map((name) => () => this.lab.members.remove(name)),
+      () => (this.redundancy === null ? nothing : this.lab.config.setRedundancy(this.redundancy)),
       ...[...this.tasks].map(
         ([task, wasEnabled]) =>
           () =>
@@ -71,15 +71,15 @@ export class ScenarioDeeds {
       ...hot.map(
         ({ host }) =>
           () =>
-            this.lab.incident(host, null),
+            this.lab.faults.incident(host, null),
       ),
-      () => (isWhole ? nothing : this.lab.heal()),
+      () => (isWhole ? nothing : this.lab.faults.heal()),
     ]);
   }
 
   private healLinks(): Done {
     const { links } = this.lab.store.state;
-    return links.length === 0 ? nothing : this.lab.linkFault(links, null);
+    return links.length === 0 ? nothing : this.lab.faults.linkFault(links, null);
   }
 
   private others(name: string): string[] {
@@ -91,7 +91,7 @@ export class ScenarioDeeds {
       { from: a, to: b },
       { from: b, to: a },
     ]);
-    return this.lab.linkFault(links, { ...healthyLink, cut: true });
+    return this.lab.faults.linkFault(links, { ...healthyLink, cut: true });
   }
 
   private setLinks(links: Extract<Deed, { links: unknown }>['links']): Done {
@@ -99,13 +99,13 @@ export class ScenarioDeeds {
       links.map(
         ({ from, to, ...settings }) =>
           () =>
-            this.lab.linkFault([{ from, to }], settings),
+            this.lab.faults.linkFault([{ from, to }], settings),
       ),
     );
   }
 
   private async add(): Done {
-    const added = await this.lab.addMember();
+    const added = await this.lab.members.add();
     if (added.ok) this.added.add(added.value);
     return added;
   }
@@ -115,7 +115,7 @@ export class ScenarioDeeds {
     const status = isEnabled ? 'enabled' : 'disabled';
     for (const { name, process } of this.lab.store.state.members) {
       if (process !== 'running') continue;
-      const known = await this.lab.readApi(name, `${path}?fields=status`);
+      const known = await this.lab.members.readApi(name, `${path}?fields=status`);
       if (!known.ok) return known;
       const read = jsonOf(known.value);
       if (!read.ok) return failure('refused', `${name}: ${read.error}`);
@@ -124,7 +124,7 @@ export class ScenarioDeeds {
       if (before === status) continue;
       const command = `kapacitor ${isEnabled ? 'enable' : 'disable'} ${shellWord(task)}`;
       const call = { method: 'PATCH', body: JSON.stringify({ status }) } as const;
-      const changed = await this.lab.changeApi(name, path, call, command);
+      const changed = await this.lab.members.changeApi(name, path, call, command);
       if (!changed.ok) return changed;
       const answer = jsonOf(changed.value);
       if (!answer.ok) return failure('refused', `${name}: ${answer.error}`);

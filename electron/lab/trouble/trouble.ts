@@ -29,7 +29,7 @@ export async function readTrouble(lab: Lab): Promise<TroubleFacts> {
     ),
     versionsOf(lab),
   ]);
-  const data = lab.data?.waiting ?? { value: 0, limit: 0 };
+  const data = lab.running?.data.waiting ?? { value: 0, limit: 0 };
   const lines = logLines(lab);
   return {
     tookMs: performance.now() - startedAt,
@@ -47,7 +47,7 @@ export async function readTrouble(lab: Lab): Promise<TroubleFacts> {
 
 /** Errors that members logged, commands that failed, and processes that exited or restarted. */
 async function lastEvents(lab: Lab): Promise<Event[]> {
-  const { changes } = await lab.past();
+  const { changes } = await lab.history.past();
   const states = new Map<string, string>();
   const exits: Event[] = [];
   for (const { at, change } of changes) {
@@ -76,7 +76,7 @@ async function lastEvents(lab: Lab): Promise<Event[]> {
 
 function logLines(lab: Lab): readonly { readonly at: number; readonly member: string; readonly text: string }[] {
   return [...lab.plan.members.map(({ name }) => name), 'influxd'].flatMap((member) =>
-    lab.recentLog(member).map(({ at, text }) => ({ at, member, text })),
+    lab.history.recentLog(member).map(({ at, text }) => ({ at, member, text })),
   );
 }
 

@@ -81,11 +81,11 @@ function DeliveryFact({
 
 function InboxActions({ isEmpty }: { readonly isEmpty: boolean }): ReactElement {
   const actions = useActions();
-  const { isBundled, keepsAlerts, catchesAlerts } = useHost((host) => host.lab.plan);
+  const { isBundled, keepsAlerts: isSandboxed, catchesAlerts: redirectsOutside } = useHost((host) => host.lab.plan);
   const label = 'Redirect this lab’s alerts to the inbox';
   const why = !isBundled
     ? 'This lab runs a custom kapacitord, which always sends to the real targets.'
-    : keepsAlerts
+    : isSandboxed
       ? 'Always on, so that this lab’s imported tasks don’t alert the real targets.'
       : 'Applies only to alerts sent to other computers. Local programs still get their alerts.';
   return (
@@ -93,8 +93,8 @@ function InboxActions({ isEmpty }: { readonly isEmpty: boolean }): ReactElement 
       <SwitchButton
         label={label}
         title={why}
-        on={keepsAlerts || catchesAlerts}
-        isOff={!isBundled || keepsAlerts}
+        on={isSandboxed || redirectsOutside}
+        isOff={!isBundled || isSandboxed}
         onChange={(isOn) => void actions.catchAlerts(isOn)}
       >
         {label}

@@ -1,0 +1,28 @@
+import { ok, type Result } from '../../../member/base/result.ts';
+import { shellWord } from '../../contract/shell-word.ts';
+import { apiOf } from '../lab-context.ts';
+import { failure, type LabError } from '../lab-error.ts';
+import { influxUrl } from '../plan/member-config.ts';
+import { dropStatement, dropSubscription, subscriptionsTo } from './subscriptions.ts';
+import type { LabCore } from '../lab-core.ts';
+
+/**
+ * Drops the InfluxDB subscriptions whose only destination is this address, and returns how many were dropped. Fails
+ * if the address belongs to one of the lab's members.
+ */
+export async function unsubscribe(lab: LabCore, destination: string): Promise<Result<number, LabError>> {
+  const influx = influxUrl(lab.plan);
+  if (influx === null) return failure('wrong-state', 'this lab has no InfluxDB');
+  const member = lab.plan.members.find((one) => apiOf(one) === destination);
+  if (member !== undefined) return failure('refused', `${destination} belongs to ${member.name}, a member of this lab`);
+  const found = await subscriptionsTo(influx, destination);
+  if (!found.ok) return failure('unreachable', found.error);
+  for (const subscription of found.value) {
+    const dropped = await lab.act(`influx -execute ${shellWord(dropStatement(subscription))}`, async () => {
+      const done = await dropSubscription(influx, subscription);
+      return done.ok ? done : failure('refused', done.error);
+    });
+    if (!dropped.ok) return dropped;
+  }
+  return ok(found.value.length);
+}

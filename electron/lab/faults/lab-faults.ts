@@ -1,0 +1,137 @@
+/** Causes and heals faults in a lab's processes, links and data. */
+import { ok, type Result } from '../../../member/base/result.ts';
+import { shellWord } from '../../contract/shell-word.ts';
+import type { LabMember } from '../../contract/state.ts';
+import type { Incident } from '../../contract/sample-data.ts';
+import type { LinkSettings } from '../../../member/api/link-settings.ts';
+import { linkCommands, processAfter, restoredText, type Direction, type ProcessFault } from './fault-book.ts';
+import { causeFault } from './process-faults.ts';
+import { clientOf } from '../lab-context.ts';
+import { failure, type LabError } from '../lab-error.ts';
+import { memberState } from '../../clusters/member-state.ts';
+import { sendTestAlert } from '../alerts/test-alert.ts';
+import type { LabCore } from '../lab-core.ts';
+
+export class LabFaults {
+  private readonly lab: LabCore;
+
+  constructor(lab: LabCore) {
+    this.lab = lab;
+  }
+
+  startMember(name: string): Promise<Result<void, LabError>> {
+    return this.lab.act(`kapacitor-lab fault start ${name}`, (running) => running.startMember(name));
+  }
+
+  crash(name: string): Promise<Result<void, LabError>> {
+    return this.fault('crash', name);
+  }
+
+  freeze(name: string): Promise<Result<void, LabError>> {
+    return this.fault('freeze', name);
+  }
+
+  stopMember(name: string): Promise<Result<void, LabError>> {
+    return this.fault('stop', name);
+  }
+
+  thaw(name: string): Promise<Result<void, LabError>> {
+    return (
+      this.isAlready(name, 'running') ??
+      this.lab.act(`kapacitor-lab fault thaw ${name}`, (running) => {
+        const thawed = running.context.supervisor.thaw(name);
+        return Promise.resolve(thawed.ok ? thawed : failure(this.wrongMember(name), thawed.error));
+      })
+    );
+  }
+
+  linkFault(links: readonly Direction[], settings: LinkSettings | null): Promise<Result<void, LabError>> {
+    return this.lab.act(linkCommands(links, settings), (running) => {
+      const stranger = links
+        .flatMap(({ from, to }) => [from, to])
+        .find((name) => memberState(this.lab, name) === undefined);
+      if (stranger !== undefined) return Promise.resolve(failure('not-found', `there is no ${stranger} in this lab`));
+      const loop = links.find(({ from, to }) => from === to);
+      if (loop !== undefined) return Promise.resolve(failure('invalid-input', `${loop.from} has no link to itself`));
+      if (this.lab.plan.engine.kind === 'path')
+        return Promise.resolve(failure('refused', 'link faults work only with the bundled member'));
+      running.context.faults.setLinks(links, settings, Date.now());
+      running.linksChanged();
+      return Promise.resolve(ok(undefined));
+    });
+  }
+
+  /** Undoes the most recent active fault. Returns a description of what was undone, or null if no fault is active. */
+  async undo(): Promise<Result<string | null, LabError>> {
+    const { running } = this.lab;
+    if (running === null) return ok(null);
+    const undo = running.context.faults.takeLast();
+    if (undo === null) return ok(null);
+    if (undo.kind === 'links') {
+      running.context.faults.restoreLinks(undo.links, Date.now());
+      running.linksChanged();
+      return ok(restoredText(undo.links));
+    }
+    const healed = await this.healMember(undo.name);
+    return healed.ok
+      ? ok(`${undo.name} ${undo.fault === 'freeze' ? 'has been thawed' : 'has been restarted'}.`)
+      : healed;
+  }
+
+  /** Heals all links, thaws frozen members and starts members that are down. Returns the number of faults healed. */
+  async heal(): Promise<Result<number, LabError>> {
+    return this.lab.act('kapacitor-lab fault heal', async (running) => {
+      const healed = this.lab.store.state.faults.length;
+      running.context.faults.clearLinks();
+      running.linksChanged();
+      const { supervisor } = running.context;
+      const names = [...this.lab.store.state.members.map(({ name }) => name), 'influxd'];
+      const down = names.filter((name) => /^(frozen|crashed|stopped|failed)$/.test(supervisor.info(name)?.state ?? ''));
+      const results = await Promise.all(down.map((name) => this.healMember(name)));
+      const failed = results.find((result) => !result.ok);
+      return failed === undefined || failed.ok ? ok(healed) : failed;
+    });
+  }
+
+  incident(host: string, incident: Incident | null): Promise<Result<void, LabError>> {
+    return this.lab.act(`kapacitor-lab fault incident ${shellWord(host)} ${incident ?? 'none'}`, (running) =>
+      Promise.resolve(running.data.incident(host, incident)),
+    );
+  }
+
+  testAlert(topic: string, name: string): Promise<Result<void, LabError>> {
+    return this.lab.act(`kapacitor-lab fault alert ${shellWord(topic)} ${name}`, async (running) => {
+      const member = running.context.plan.members.find((one) => one.name === name);
+      if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
+      const sent = await sendTestAlert(clientOf(running.context.plan, member), topic, BigInt(Date.now()) * 1_000_000n);
+      return sent.ok ? sent : failure('refused', sent.error);
+    });
+  }
+
+  private healMember(name: string): Promise<Result<void, LabError>> {
+    const state = this.lab.running?.context.supervisor.info(name)?.state;
+    return state === 'frozen' ? this.thaw(name) : this.startMember(name);
+  }
+
+  /**
+   * Returns a successful result if the member's process is already in the requested state, for example because the user
+   * double-clicked a button. Otherwise returns null.
+   */
+  private isAlready(name: string, process: LabMember['process']): Promise<Result<void, LabError>> | null {
+    return this.lab.isUp && memberState(this.lab, name)?.process === process ? Promise.resolve(ok(undefined)) : null;
+  }
+
+  private fault(fault: ProcessFault, name: string): Promise<Result<void, LabError>> {
+    return (
+      this.isAlready(name, processAfter[fault]) ??
+      this.lab.act(`kapacitor-lab fault ${fault} ${name}`, async ({ context }) => {
+        const done = await causeFault(context, name, fault);
+        return done.ok ? done : failure(this.wrongMember(name), done.error);
+      })
+    );
+  }
+
+  private wrongMember(name: string): LabError['code'] {
+    return memberState(this.lab, name) === undefined ? 'not-found' : 'wrong-state';
+  }
+}

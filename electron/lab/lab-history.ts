@@ -1,0 +1,67 @@
+/** What happens in a lab and what has happened: its journal, logs and observations. */
+import type { ScenarioResult } from '../contract/state.ts';
+import type { LogLine } from '../contract/notices.ts';
+import { labFiles } from './folder/lab-files.ts';
+import type { Noticed } from '../clusters/cluster-watch.ts';
+import { logLine } from './processes/log-level.ts';
+import type { KeptLine } from './processes/log-file.ts';
+import type { FilmListeners } from './folder/film.ts';
+import { type Past, readPast } from './folder/past.ts';
+import type { LabCore } from './lab-core.ts';
+
+export class LabHistory {
+  private readonly lab: LabCore;
+  readonly listeners: FilmListeners = { journal: new Set(), log: new Set() };
+  private readonly noticeListeners = new Set<(noticed: readonly Noticed[]) => void>();
+
+  constructor(lab: LabCore) {
+    this.lab = lab;
+  }
+
+  /** Reads the history of this lab's earlier runs from the journal. */
+  past(): Promise<Past> {
+    return readPast(labFiles.journal(this.lab.plan.dir));
+  }
+
+  /** One process's most recent log lines, oldest first. */
+  recentLog(name: string): readonly KeptLine[] {
+    return this.lab.running?.context.supervisor.recentLog(name) ?? [];
+  }
+
+  /** Follows one member's log, or all members' logs with `*`. Begins with the recent lines, oldest first. */
+  followLog(member: string, listener: (line: LogLine) => void): () => void {
+    const wants = (name: string): boolean => member === '*' || member === name;
+    const names = [...this.lab.plan.members.map(({ name }) => name), 'influxd'].filter(wants);
+    const recent = names.flatMap((name) => this.recentLog(name).map((line) => logLine(name, line)));
+    for (const line of recent.sort((a, b) => a.at - b.at)) listener(line);
+    const wanting = (line: LogLine): void => {
+      if (wants(line.member)) listener(line);
+    };
+    this.listeners.log.add(wanting);
+    return () => this.listeners.log.delete(wanting);
+  }
+
+  followObservations(listener: (noticed: readonly Noticed[]) => void): () => void {
+    this.noticeListeners.add(listener);
+    return () => this.noticeListeners.delete(listener);
+  }
+
+  scenarioEnded(name: string, result: ScenarioResult): void {
+    const value = this.lab.store.state.scenarios.map((one) => (one.name === name ? { ...one, last: result } : one));
+    this.lab.store.change({ part: 'scenarios', value });
+    this.lab.running?.context.journal.write({ kind: 'scenario', name, result });
+  }
+
+  logged(name: string, line: KeptLine): void {
+    const shown = logLine(name, line);
+    for (const listener of this.listeners.log) listener(shown);
+  }
+
+  noticed(noticed: readonly Noticed[]): void {
+    for (const listener of this.noticeListeners) listener(noticed);
+  }
+
+  journaled(line: string): void {
+    for (const listener of this.listeners.journal) listener(line);
+  }
+}

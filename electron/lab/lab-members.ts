@@ -1,0 +1,64 @@
+/** Adds and removes a lab's members, and calls their HTTP API. */
+import type { Result } from '../../member/base/result.ts';
+import type { LeftSubscription } from '../contract/requests.ts';
+import { clientOf } from './lab-context.ts';
+import { failure, type LabError } from './lab-error.ts';
+import { memberOnFreePorts } from './plan/port-probe.ts';
+import type { RunningLab } from './running-lab.ts';
+import { type HttpAnswer, type HttpCall, jsonOf } from '../clusters/http-call.ts';
+import { memberState } from '../clusters/member-state.ts';
+import type { LabCore } from './lab-core.ts';
+
+export class LabMembers {
+  private readonly lab: LabCore;
+  private adding: Promise<unknown> = Promise.resolve();
+
+  constructor(lab: LabCore) {
+    this.lab = lab;
+  }
+
+  /** Adds one member at a time, because a new member's name and ports depend on the existing ones. */
+  add(): Promise<Result<string, LabError>> {
+    const added = this.adding.then(() => this.addNextMember());
+    this.adding = added;
+    return added;
+  }
+
+  private async addNextMember(): Promise<Result<string, LabError>> {
+    const planned = await memberOnFreePorts(this.lab.plan);
+    if (!planned.ok) return failure('wrong-state', planned.error);
+    const { member } = planned.value;
+    return this.lab.act(`kapacitorctl member add 127.0.0.1:${member.rpc}`, (running) => running.addMember(member));
+  }
+
+  remove(name: string): Promise<Result<{ left: LeftSubscription | null }, LabError>> {
+    return this.lab.act(`kapacitorctl member remove ${memberState(this.lab, name)?.id ?? name}`, (running) =>
+      running.removeMember(name),
+    );
+  }
+
+  /** A GET request to a member's HTTP API. The path is relative to `/kapacitor/v1`. */
+  async readApi(name: string, path: string): Promise<Result<HttpAnswer, LabError>> {
+    const member = this.lab.plan.members.find((one) => one.name === name);
+    if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
+    const answer = await clientOf(this.lab.plan, member).request(path, { timeoutMs: 10_000 });
+    return answer.ok ? answer : failure('unreachable', answer.error);
+  }
+
+  /**
+   * Calls a member's HTTP API with a request that may change something, and records `command` as the equivalent command
+   * line. An HTTP error status is returned as a normal response.
+   */
+  async changeApi(name: string, path: string, call: HttpCall, command: string): Promise<Result<HttpAnswer, LabError>> {
+    const send = async ({ context: { plan } }: RunningLab): Promise<Result<HttpAnswer, LabError>> => {
+      const member = plan.members.find((one) => one.name === name);
+      if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
+      const sent = await clientOf(plan, member).request(path, { ...call, timeoutMs: 30_000 });
+      return sent.ok ? sent : failure('unreachable', sent.error);
+    };
+    return this.lab.act(command, send, (answer) => {
+      const read = jsonOf(answer);
+      return read.ok ? null : read.error;
+    });
+  }
+}
