@@ -1,0 +1,31 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { emptyEvent } from '../../member/alerts/event.ts';
+import { utc } from '../../member/base/time-zone.ts';
+import { loadConfig } from '../../member/config/load.ts';
+import { handlerKinds } from '../../member/handlers/registry.ts';
+import { definePipeline } from '../../member/pipeline/define.ts';
+import { exampleFiles } from './handler-examples.ts';
+import { generatedPages } from './pages.ts';
+
+test.each(Object.entries(generatedPages))('%s is up to date', (path, text) => {
+  expect(readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'), 'run `npm run docs`').toBe(text());
+});
+
+function valueOf(result) {
+  expect(result.error).toBeUndefined();
+  return result.value;
+}
+
+test.each(handlerKinds)('the example of $kind works', (kind) => {
+  const example = exampleFiles(kind);
+  const file = `data_dir = "/data"\n${example.config ?? ''}`;
+  const { config, warnings } = valueOf(loadConfig({ file, dataDirWithoutFile: '/data', environment: {}, flags: {} }));
+  expect(warnings).toEqual([]);
+  const environment = { config, endpoints: [], apiUrl: '', memberId: null, zone: utc, inbox: null };
+  const handler = valueOf(kind.prepare({ options: null, match: '', ...parse(example.handler) }, environment));
+  const event = { ...emptyEvent, id: 'cpu', level: 'CRITICAL', message: 'hot', tags: { host: 'web-01' } };
+  if (handler.effect.kind === 'send') expect(valueOf(handler.render(event, environment))).not.toBeNull();
+  if (example.script !== null) valueOf(definePipeline(example.script));
+});
