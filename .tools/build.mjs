@@ -89,6 +89,9 @@ const parts = {
   },
   renderer: {
     sources: [
+      'README.md',
+      'resources/docs',
+      'resources/samples/README.md',
       'renderer',
       'electron/contract',
       'member/api',

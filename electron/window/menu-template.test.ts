@@ -17,6 +17,7 @@ const actions = [
   action('Screens', 'Alerts', 'Ctrl 2'),
   action('Settings', 'Theme: dark'),
   action('Labs', 'New lab'),
+  action('Help', 'Manual', 'F1'),
   action('Topics', 'cpu & disk'),
 ];
 
@@ -72,6 +73,7 @@ test("shows the page's actions with their keyboard shortcuts", () => {
     '    Theme: dark',
     'windowMenu',
     'Help',
+    '  Manual (F1)',
     '  about',
   ]);
 });
@@ -80,6 +82,10 @@ test("on macOS, the app's own entries are in its own menu", () => {
   const menu = template({ isMac: true, actions: [] });
   expect(menu.map(({ label, role }) => label ?? role)).toEqual(['Kapacitor Lab', 'File', 'editMenu', 'windowMenu']);
   expect(outline(menu.slice(0, 1))).toContain('  Add command-line tools to PATH');
+});
+
+test('on macOS, the Help menu has the manual too', () => {
+  expect(outline(template({ isMac: true })).slice(-2)).toEqual(['Help', '  Manual (F1)']);
 });
 
 test('each entry does what it says', () => {

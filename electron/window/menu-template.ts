@@ -40,6 +40,7 @@ export function menuTemplate(facts: MenuFacts, on: MenuHandlers): MenuItemConstr
   const { isMac, actions } = facts;
   const own = ownEntries(facts, on);
   const open = entriesOf(actions, 'Labs', on);
+  const help = [...entriesOf(actions, 'Help', on), ...(isMac ? [] : [{ role: 'about' as const }])];
   const separator: MenuItemConstructorOptions = { type: 'separator' };
   const first: MenuItemConstructorOptions[] = isMac
     ? [
@@ -74,7 +75,7 @@ export function menuTemplate(facts: MenuFacts, on: MenuHandlers): MenuItemConstr
       return submenu.length === 0 ? [] : [{ label, submenu }];
     }),
     { role: 'windowMenu' },
-    ...(isMac ? [] : [{ label: 'Help', submenu: [{ role: 'about' as const }] }]),
+    ...(help.length === 0 ? [] : [{ label: 'Help', role: 'help' as const, submenu: help }]),
   ];
 }
 

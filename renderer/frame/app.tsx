@@ -3,6 +3,7 @@ import { Tooltip } from 'radix-ui';
 import { useInsertionEffect, useMemo, useRef, type ReactElement } from 'react';
 import { FirstStartScreen } from '../features/first-start/first-start-screen.tsx';
 import { ConnectionsScreen } from '../features/connections/connections-screen.tsx';
+import { Manual } from '../features/manual/manual.tsx';
 import { LoadingPanel } from '../ui/panels.tsx';
 import { Notes } from '../ui/toasts.tsx';
 import { useNow } from '../ui/use-now.ts';
@@ -106,6 +107,7 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
         <Presenter />
         <Palette />
         <KeyTable />
+        <Manual />
         <RemoveDialog />
         <ConfirmDialog />
       </>
@@ -129,6 +131,7 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
       <Notes edge="bottom" />
       <Palette />
       <KeyTable />
+      <Manual />
       <RemoveDialog />
       <ConfirmDialog />
     </div>

@@ -3,7 +3,7 @@ import type { HostState } from '../../electron/contract/state.ts';
 import { useTabs, type ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import { isInTerminal, isTyping } from '../shared/app/keys.ts';
 import { presentHost, useLab } from '../shared/app/lab-context.tsx';
-import { goTo, openTerminal, session, toggleDock, togglePresenter } from '../shared/app/session.ts';
+import { goTo, openManual, openTerminal, session, toggleDock, togglePresenter } from '../shared/app/session.ts';
 import { mainScreens, viewsOf, type ScreenPlace } from './places.tsx';
 import type { Replay } from '../state/replay.ts';
 import { actionsOf, type Actions } from '../shared/app/use-actions.tsx';
@@ -42,6 +42,7 @@ function everywhere(event: KeyboardEvent, tabs: ClusterTabs): Run | null {
   if (event.key === '?' && !isTyping(event.target) && !isMod(event))
     return () => session.setState({ isKeyTableOpen: true });
   if (event.ctrlKey && event.key === 'Tab') return () => tabs.openNext(event.shiftKey ? -1 : 1);
+  if (event.key === 'F1' && !isInTerminal(event.target)) return () => openManual();
   if (event.key === 'F6') return () => nextRegion(event.shiftKey ? -1 : 1);
   return null;
 }

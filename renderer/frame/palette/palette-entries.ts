@@ -55,7 +55,7 @@ import { showNotes } from '../../shared/player/notes-button.tsx';
 import { actionsOf, cutFault, type Actions } from '../../shared/app/use-actions.tsx';
 import { presentHost, type LabHandle } from '../../shared/app/lab-context.tsx';
 import { dockTabsFor, mainScreens, screensFor, viewsOf } from '../places.tsx';
-import { linkEntries, settingEntries, windowEntries } from './window-entries.ts';
+import { helpEntries, linkEntries, settingEntries, windowEntries } from './window-entries.ts';
 
 export type PaletteGroup =
   | 'Selection'
@@ -68,6 +68,7 @@ export type PaletteGroup =
   | 'Alerts'
   | 'Scenarios'
   | 'Settings'
+  | 'Help'
   | 'Tasks';
 
 export const groupOrder: readonly PaletteGroup[] = [
@@ -81,6 +82,7 @@ export const groupOrder: readonly PaletteGroup[] = [
   'Scenarios',
   'Labs',
   'Settings',
+  'Help',
   // Tasks load after the palette has opened. They are listed last so that they don't shift the other rows.
   'Tasks',
 ];
@@ -119,7 +121,7 @@ export function paletteSources(lab: LabHandle, tabs: ClusterTabs): Sources {
 const alertRows = 20;
 
 export function paletteEntries(sources: Sources): readonly PaletteEntry[] {
-  const always = [...tabEntries(sources), ...settingEntries()];
+  const always = [...tabEntries(sources), ...settingEntries(), ...helpEntries()];
   if (session.getState().isListShown) return always;
   if (sources.replay.isPast) return [...pastEntries(sources), ...always];
   if (sources.host.lab.status !== 'running') return [...startEntries(sources), ...always];

@@ -1,7 +1,17 @@
 /** Command palette entries that affect only the UI, not a cluster. */
-import { Clock, Keyboard, Link2, PanelBottom, PanelRight, Presentation, Settings, SunMoon } from 'lucide-react';
+import {
+  BookOpen,
+  Clock,
+  Keyboard,
+  Link2,
+  PanelBottom,
+  PanelRight,
+  Presentation,
+  Settings,
+  SunMoon,
+} from 'lucide-react';
 import { appLink } from '../../../electron/contract/app-link.ts';
-import { session, toggleDock, togglePresenter, type Session } from '../../shared/app/session.ts';
+import { openManual, session, toggleDock, togglePresenter, type Session } from '../../shared/app/session.ts';
 import { toggleInspector } from '../../shared/app/use-inspector.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { wallNow } from '../../ui/clock.ts';
@@ -89,5 +99,23 @@ export function settingEntries(): readonly PaletteEntry[] {
       keys: '?',
       run: set({ isKeyTableOpen: true }),
     },
+  ];
+}
+
+export function helpEntries(): readonly PaletteEntry[] {
+  const entry = (title: string, page?: string): PaletteEntry => ({
+    id: `manual.${page ?? 'start'}`,
+    group: 'Help',
+    icon: BookOpen,
+    title,
+    detail: 'help',
+    run: () => openManual(page),
+  });
+  return [
+    { ...entry('Manual'), detail: 'help, documentation', keys: 'F1' },
+    entry('Manual: TICKscript nodes', 'reference/nodes.md'),
+    entry('Manual: alert handlers', 'reference/handlers.md'),
+    entry('Manual: configuration options', 'reference/configuration.md'),
+    entry('Manual: commands', 'reference/commands.md'),
   ];
 }

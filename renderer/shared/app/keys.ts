@@ -13,6 +13,7 @@ export interface KeyLine {
 
 export const keyTable: readonly KeyLine[] = [
   { keys: 'Ctrl K', does: 'command palette, also in a terminal (or Ctrl Shift P)' },
+  { keys: 'F1', does: 'the manual' },
   { keys: 'Ctrl 1 … 7', does: 'go to a screen, in sidebar order' },
   { keys: 'Ctrl Tab', does: 'next lab (in the desktop window)' },
   { keys: 'Ctrl J', does: 'open or close the dock' },

@@ -66,6 +66,8 @@ export interface Session {
   readonly isPresenting: boolean;
   readonly isPaletteOpen: boolean;
   readonly isKeyTableOpen: boolean;
+  /** The open page of the manual, as its path in the repository with an optional `#heading`. Null if it is closed. */
+  readonly manualPlace: string | null;
   /** Member whose terminal should take the focus next. */
   readonly wantedTerminal: string | null;
   /** The member that the log tab is filtered to; null shows all. */
@@ -114,6 +116,7 @@ export const freshSession: Session = {
   isPresenting: false,
   isPaletteOpen: false,
   isKeyTableOpen: false,
+  manualPlace: null,
   wantedTerminal: null,
   logMember: null,
   removing: null,
@@ -246,4 +249,9 @@ const keptKeys = [
 
 export function savedPart(state: Session): Readonly<Record<string, unknown>> {
   return Object.fromEntries(keptKeys.map((key) => [key, state[key]]));
+}
+
+/** `page` is a path inside `resources/docs`. */
+export function openManual(page = 'guides/first-steps.md'): void {
+  session.setState({ manualPlace: `resources/docs/${page}` });
 }

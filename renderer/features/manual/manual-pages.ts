@@ -1,0 +1,85 @@
+/** The pages of the manual, parsed. A *place* is a page's path in the repository, with an optional `#heading`. */
+import { lexer, type MarkedToken } from 'marked';
+
+/** A heading and everything up to the next one. */
+export interface Section {
+  readonly title: string;
+  readonly anchor: string;
+  readonly tokens: readonly MarkedToken[];
+  /** The source in lower case, for searching. */
+  readonly text: string;
+}
+
+export interface Page {
+  readonly path: string;
+  readonly title: string;
+  readonly sections: readonly Section[];
+}
+
+const sources = import.meta.glob<string>(
+  ['../../../README.md', '../../../resources/docs/**/*.md', '../../../resources/samples/README.md'],
+  { query: '?raw', import: 'default', eager: true },
+);
+
+/** The same anchor as on GitHub. */
+const anchorOf = (title: string): string =>
+  title
+    .toLowerCase()
+    .replaceAll(/[^\w\s-]/g, '')
+    .replaceAll(' ', '-');
+
+function parse(path: string, source: string): Page {
+  // Without extensions, the lexer returns only its own kinds of tokens.
+  const all = lexer(source) as MarkedToken[];
+  const headings = all.flatMap((token, at) =>
+    token.type === 'heading' ? [{ at, title: token.text.replaceAll('`', '') }] : [],
+  );
+  const sections = headings.map(({ at, title }, index) => {
+    const tokens = all.slice(at, headings[index + 1]?.at);
+    return { title, anchor: anchorOf(title), tokens, text: tokens.map(({ raw }) => raw.toLowerCase()).join('') };
+  });
+  return { path, title: sections[0]?.title ?? path, sections };
+}
+
+export const pages: readonly Page[] = Object.entries(sources).map(([path, source]) =>
+  parse(path.replace('../../../', ''), source),
+);
+
+export function pageAt(place: string): Page | undefined {
+  return pages.find(({ path }) => path === place.split('#')[0]);
+}
+
+/** The place to which a relative link on the page at `path` leads. */
+export function resolveLink(path: string, href: string): string {
+  const { pathname, hash } = new URL(href, `https://manual/${path}`);
+  return pathname.slice(1) + hash;
+}
+
+const firstPages = ['README.md', 'resources/docs/guides/first-steps.md'];
+const inFolder = (name: string): readonly Page[] =>
+  pages
+    .filter(({ path }) => path.includes(`/${name}/`) && !firstPages.includes(path))
+    .toSorted((a, b) => a.title.localeCompare(b.title, 'en'));
+
+export const chapters: Readonly<Record<string, readonly Page[]>> = {
+  Start: firstPages.flatMap((path) => pageAt(path) ?? []),
+  Guides: [...inFolder('guides'), ...inFolder('samples')],
+  Reference: inFolder('reference'),
+  Internals: inFolder('internals'),
+};
+
+export interface Match {
+  readonly page: Page;
+  readonly section: Section;
+}
+
+/** The sections that contain every word. Those with the words in their heading come first. */
+export function search(query: string): readonly Match[] {
+  const words = query.toLowerCase().trim().split(/\s+/);
+  const hasAll = (text: string): boolean => words.every((word) => text.includes(word));
+  const rank = ({ section }: Match): number => (hasAll(section.title.toLowerCase()) ? 0 : 1);
+  return Object.values(chapters)
+    .flat()
+    .flatMap((page) => page.sections.filter(({ text }) => hasAll(text)).map((section) => ({ page, section })))
+    .toSorted((a, b) => rank(a) - rank(b));
+}

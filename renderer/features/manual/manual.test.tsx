@@ -1,0 +1,40 @@
+import { act, cleanup, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { openManual, session } from '../../shared/app/session.ts';
+import { chapters, pages } from './manual-pages.ts';
+import { Manual } from './manual.tsx';
+
+afterEach(() => {
+  cleanup();
+  session.setState({ manualPlace: null });
+});
+
+async function open(page: string): Promise<HTMLElement> {
+  render(<Manual />);
+  act(() => openManual(page));
+  return screen.findByRole('article', {}, { timeout: 60_000 });
+}
+
+test('the contents list every page once', () => {
+  const listed = Object.values(chapters).flat();
+  expect(listed.map(({ path }) => path).toSorted()).toEqual(pages.map(({ path }) => path).toSorted());
+});
+
+test('a link opens its page, and Back returns', async () => {
+  const article = await open('reference/commands.md');
+  expect(article.textContent).not.toContain('<!--');
+  await userEvent.click(within(article).getByText('Command lines'));
+  expect(session.getState().manualPlace).toBe('resources/docs/reference/command-lines.md');
+  expect(article.querySelector('h3')?.textContent).toBe('Command lines');
+  await userEvent.click(screen.getByLabelText('Back'));
+  expect(article.querySelector('h3')?.textContent).toBe('Commands');
+});
+
+test('the search lists a matching heading first, and opens it', async () => {
+  const article = await open('reference/limits.md');
+  await userEvent.type(screen.getByLabelText('Search the manual'), 'stateDuration');
+  await userEvent.click(screen.getByLabelText('Pages').querySelectorAll('[data-place]')[0]);
+  expect(session.getState().manualPlace).toBe('resources/docs/reference/nodes.md#stateduration');
+  expect(article.querySelector('[data-anchor="stateduration"]')?.textContent).toContain('|stateDuration(lambda)');
+});
