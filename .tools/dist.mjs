@@ -9,7 +9,7 @@
 // distribution on this machine. The app is then packed into a folder instead.
 //
 // The installers are signed if CSC_LINK (macOS) or WIN_CSC_LINK (Windows) names a certificate; see
-// resources/docs/guides/desktop.md.
+// CONTRIBUTING.md#installers.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';

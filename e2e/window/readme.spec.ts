@@ -1,4 +1,4 @@
-/** Follows the README's instructions for the app, with the exact names and commands printed there. */
+/** Follows the first steps, to which the README leads, with the exact names and commands printed there. */
 import { until } from '../../member/shell/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { readmeSection } from '../fixtures/readme.ts';
@@ -7,7 +7,7 @@ import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 import type { MemberAct } from '../pages/topology.ts';
 
-test('the steps in the README lead to a first alert and a failover', async ({ fresh }) => {
+test('the first steps lead to a first alert and a failover', async ({ fresh }) => {
   const [start = '', hot = '', crash = '', cool = '', scenario = ''] = readmeSection(
     'Your first alert, and a failover',
   ).names;
@@ -42,7 +42,7 @@ test('the steps in the README lead to a first alert and a failover', async ({ fr
 });
 
 for (const [title, file] of [
-  ['Your own scripts', 'README.md'],
+  ['Your own scripts', 'resources/docs/guides/first-steps.md'],
   ['Sample set-ups', 'resources/samples/README.md'],
 ] as const) {
   test(`the commands in ${file} work in a terminal of the window`, async ({ lab }) => {
@@ -52,7 +52,7 @@ for (const [title, file] of [
     await lab.terminals.front('kapacitor-1');
     await lab.terminals.expectPrompt('kapacitor-1');
     let printed: readonly string[] = [];
-    for (const command of readmeSection(title, file).commands.filter((line) => !line.includes(' import '))) {
+    for (const command of readmeSection(title, file).commands) {
       printed = await lab.terminals.type('kapacitor-1', command);
       if (!command.startsWith('kapacitor show-topic')) expect(printed, command).toEqual([]);
     }

@@ -40,6 +40,25 @@ test.each([
   expect(await levelIs('OK')).toContain(event);
 });
 
+test('backlog reports a receiver that stays down, and each alert that a handler gives up', async () => {
+  await define(api, 'backlog');
+  const write = (fields: string, second: number): Promise<void> =>
+    api.write(`handler_backlogs,host=a,topic=cpu,handler=pager,kind=post ${fields} ${second}000000000`, {
+      db: '_kapacitor',
+      rp: 'autogen',
+    });
+  const shows = (what: string, text: RegExp): Promise<string> =>
+    api.shows(
+      `/alerts/topics/cluster/events?min-level=OK`,
+      new RegExp(`"id": "${what} of cpu:pager on a",[^}]*${text.source}`),
+    );
+  await write('waiting=3i,oldest_ms=300001i,given_up=0i', 1);
+  expect(await shows('backlog', /"level": "CRITICAL"/)).not.toContain('lost alerts');
+  await write('waiting=0i,oldest_ms=0i,given_up=3i', 2);
+  await shows('backlog', /"level": "OK"/);
+  expect(await shows('lost alerts', /"level": "CRITICAL"/)).toContain('3 since the member started');
+});
+
 test('a member that has just started waits before reporting all members alive, since others may still consider it dead', async () => {
   const { api: started } = await members.startNew();
   await define(started, 'members');

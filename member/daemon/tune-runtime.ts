@@ -1,4 +1,8 @@
-/** Configures V8 at startup. `performance.md` has the measurements behind each flag. */
+/**
+ * Configures V8 at startup. Run the benchmark before you add a flag, because most help one workload and hurt another:
+ * `--interrupt-budget`, `--heap-growing-percent` and `--no-lazy-feedback-allocation` all do. Node 20 crashes with
+ * `--no-parallel-marking`, and `--no-memory-reducer-for-small-heaps` makes V8 reject all cached bytecode.
+ */
 import { setFlagsFromString } from 'node:v8';
 
 /**
