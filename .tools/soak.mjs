@@ -4,6 +4,9 @@
 //
 // Passes if, after the warm-up, resident memory grows by less than 1 MB per 10 minutes, no task or node reports
 // an error, and every task has counted every written point. Linux only, because it reads /proc.
+//
+// If memory swings, look for objects that survive minor collections and are dropped soon afterwards, because only full
+// collections free them. The inspector's `HeapProfiler.startSampling` with `includeObjectsCollectedByMajorGC` finds them.
 import { createServer } from 'node:http';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -47,7 +47,7 @@ test.each(pages)('every link in %s leads to a file and a heading', (page) => {
 /** A source file may be named by the end of its path, such as `owners.ts`. */
 test.each(pages)('every source file and folder that %s names exists', (page) => {
   const isPath = (text) =>
-    /^\w[\w./-]*\.(tsx?|[cm]js)$/.test(text) ||
+    /^(?!dist\/)\w[\w./-]*\.(tsx?|[cm]js)$/.test(text) ||
     (/^[\w./-]+\/[\w./-]*$/.test(text) && folders.includes(text.split('/')[0]));
   const named = tokensOf(page, 'codespan')
     .map(({ text }) => text)

@@ -34,8 +34,8 @@ export class TagSet {
  * from the same measurement share a table. IDs are valid only within one table, so anything cached by ID must be
  * dropped when a block with a different table arrives.
  *
- * The sets are stored in an open-addressing hash table. A `Map` would need a string key for each set, and when we used
- * one, resizing it took a seventh of the time spent on points from new series.
+ * The sets are stored in an open-addressing hash table. A `Map` would need a string key for each set, and resizing it
+ * would take a seventh of the time spent on points from new series.
  */
 export class TagTable {
   /** Keys and values, indexed by tag set ID. Sets with the same keys share one key list. */

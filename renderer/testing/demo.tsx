@@ -16,7 +16,7 @@ import { openScene } from './scenes.ts';
 
 const query = new URLSearchParams(location.search);
 const isStill = query.get('still') !== null;
-/** The frozen time: 14:36:04 on the date used in the UI design, in this computer's time zone. */
+/** The frozen time: 14:36:04 on a fixed date, in this computer's time zone. */
 const stillAt = new Date(2026, 10, 25, 14, 36, 4).getTime();
 if (isStill) holdClock(() => stillAt);
 document.documentElement.dataset['still'] = isStill ? 'yes' : 'no';

@@ -2,7 +2,7 @@ import type { LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
 
 /**
- * A lucide icon with the stroke width that the design specifies for its size. It is decorative: the control around it
+ * A lucide icon with a stroke width that suits its size. It is decorative: the control around it
  * has the accessible name.
  */
 export function Icon({

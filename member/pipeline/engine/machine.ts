@@ -3,6 +3,10 @@
  * immediately passes its results to its outputs. There are no queues or promises, and nothing is allocated per point. A
  * machine never throws because of bad data or a failing external system. Instead, it passes expected errors to
  * `report`, which counts them, and calls `fail` if the task can't continue.
+ *
+ * In a short run, V8's optimizing compiler uses half of the CPU time. So hot code loops with an index, and avoids
+ * spreads, destructured pairs and recursion, which are much slower to compile (`--trace-opt` prints the times). A closure
+ * inside a loop allocates a context in each iteration even if it is never created, so it belongs in a separate method.
  */
 import { never } from '../../base/deadline.ts';
 import type { Millis } from '../../base/deadline.ts';

@@ -29,7 +29,9 @@ export default function ManualReader({ place, onOpen }: ReaderProps): ReactEleme
     onOpen(next);
     setReturned(null);
   };
-  const goBack = (visit: Visit): void => {
+  const goBack = (): void => {
+    const visit = earlier.at(-1);
+    if (visit === undefined) return;
     setEarlier(earlier.slice(0, -1));
     onOpen(visit.place);
     setReturned(visit);
@@ -47,18 +49,10 @@ export default function ManualReader({ place, onOpen }: ReaderProps): ReactEleme
     event.preventDefault();
     open(target);
   };
-  const last = earlier.at(-1);
   return (
     <div className="flex min-h-0 flex-1 border-t border-line-2" onClick={followLink}>
       <Contents current={page}>
-        <Button
-          look="ghost"
-          bare
-          icon={ArrowLeft}
-          aria-label="Back"
-          disabled={last === undefined}
-          onClick={() => last !== undefined && goBack(last)}
-        />
+        <Button look="ghost" bare icon={ArrowLeft} aria-label="Back" isOff={earlier.length === 0} onClick={goBack} />
       </Contents>
       <article
         ref={article}

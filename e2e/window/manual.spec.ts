@@ -1,0 +1,22 @@
+/** The manual opens before any lab runs, from the app's own files. */
+import { expect, test } from '../fixtures/window-test.ts';
+import { FirstStart } from '../pages/first-start.ts';
+import { LabWindow } from '../pages/lab-window.ts';
+
+test('the palette opens the manual, and its links lead to headings on other pages', async ({ fresh }) => {
+  const { page, home } = await fresh();
+  await expect(new FirstStart(page).plan).toBeVisible();
+  const address = page.url();
+  await new LabWindow(page, home).runFromPalette('manual handlers', 'Manual: alert handlers');
+  const manual = page.getByRole('dialog', { name: 'Manual' });
+  await manual.getByRole('link', { name: '[[slack]]' }).click();
+  await expect(manual.getByRole('heading', { name: '[[slack]]' })).toBeInViewport();
+  await manual.getByRole('button', { name: 'Back' }).click();
+  await expect(manual.getByRole('link', { name: '[[slack]]' })).toBeInViewport();
+  expect(page.url()).toBe(address);
+
+  await page.keyboard.press('Escape');
+  await expect(manual).toBeHidden();
+  await page.keyboard.press('F1');
+  await expect(manual.getByRole('heading', { name: 'First steps' })).toBeVisible();
+});
