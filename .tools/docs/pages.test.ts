@@ -26,6 +26,7 @@ test.each(handlerKinds)('the example of $kind works', (kind) => {
   const environment = { config, endpoints: [], apiUrl: '', memberId: null, zone: utc, inbox: null };
   const handler = valueOf(kind.prepare({ options: null, match: '', ...parse(example.handler) }, environment));
   const event = { ...emptyEvent, id: 'cpu', level: 'CRITICAL', message: 'hot', tags: { host: 'web-01' } };
-  if (handler.effect.kind === 'send') expect(valueOf(handler.render(event, environment))).not.toBeNull();
+  const request = handler.effect.kind === 'send' ? valueOf(handler.render(event, environment)) : handler.effect;
+  expect(request).not.toBeNull();
   if (example.script !== null) valueOf(definePipeline(example.script));
 });

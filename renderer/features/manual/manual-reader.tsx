@@ -19,29 +19,33 @@ interface Visit {
   readonly scrollTop: number;
 }
 
+interface Trail {
+  readonly earlier: readonly Visit[];
+  /** The visit to which Back has just returned. */
+  readonly returned: Visit | null;
+}
+
 export default function ManualReader({ place, onOpen }: ReaderProps): ReactElement {
   const page = present(pageAt(place), `the page ${place}`);
   const article = useRef<HTMLElement>(null);
-  const [earlier, setEarlier] = useState<readonly Visit[]>([]);
-  const [returned, setReturned] = useState<Visit | null>(null);
+  const [trail, setTrail] = useState<Trail>({ earlier: [], returned: null });
+  const { earlier } = trail;
   const open = (next: string): void => {
-    setEarlier([...earlier, { place, scrollTop: article.current?.scrollTop ?? 0 }]);
+    setTrail({ earlier: [...earlier, { place, scrollTop: article.current?.scrollTop ?? 0 }], returned: null });
     onOpen(next);
-    setReturned(null);
   };
   const goBack = (): void => {
-    const visit = earlier.at(-1);
-    if (visit === undefined) return;
-    setEarlier(earlier.slice(0, -1));
-    onOpen(visit.place);
-    setReturned(visit);
+    const returned = earlier.at(-1);
+    if (returned === undefined) return;
+    setTrail({ earlier: earlier.slice(0, -1), returned });
+    onOpen(returned.place);
   };
-  // `earlier` is a dependency so that a second click on the same link scrolls again.
   useLayoutEffect(() => {
     if (article.current === null) return;
     const section = article.current.querySelector<HTMLElement>(`[data-anchor="${place.split('#')[1] ?? ''}"]`);
+    const { returned } = trail;
     article.current.scrollTop = returned?.place === place ? returned.scrollTop : (section?.offsetTop ?? 0);
-  }, [place, earlier, returned]);
+  }, [place, trail]);
   const followLink = (event: MouseEvent): void => {
     const target =
       event.target instanceof Element ? event.target.closest<HTMLElement>('[data-place]')?.dataset['place'] : undefined;

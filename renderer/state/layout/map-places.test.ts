@@ -196,7 +196,7 @@ test('on a circle, no member is ever between the topic and the inbox', () => {
   expect(inTheWay).toEqual([]);
 });
 
-test('at 887 × 525 rings have their full size', () => {
+test('at 887 × 525 rings shrink only with more than five members', () => {
   const radius = (count: number): number => placeMap(whole(count), { width: 887, height: 525 }).radius;
   expect([3, 4, 5, 7, 12, 20].map(radius)).toEqual([44, 44, 44, 35, 32, 21]);
 });
