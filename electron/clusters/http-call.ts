@@ -3,6 +3,7 @@ import { type Agent, type IncomingHttpHeaders, request } from 'node:http';
 import { request as secureRequest } from 'node:https';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { systemAuthorities } from './authorities.ts';
 
 export interface HttpAnswer {
   readonly status: number;
@@ -28,13 +29,16 @@ export interface HttpCall extends Access {
 export function httpCall(url: string, call: HttpCall = {}): Promise<Result<HttpAnswer, string>> {
   const timeoutMs = call.timeoutMs ?? 5_000;
   return new Promise((resolve) => {
-    const open = url.startsWith('https:') ? secureRequest : request;
+    const isSecure = url.startsWith('https:');
+    const open = isSecure ? secureRequest : request;
+    const tls = { rejectUnauthorized: call.skipVerify !== true };
     const asked = open(
       url,
       {
         method: call.method ?? 'GET',
         agent: call.agent,
-        rejectUnauthorized: call.skipVerify !== true,
+        // An agent has its own certificates.
+        ...(isSecure && call.agent === undefined ? systemAuthorities.addedTo(tls) : tls),
         headers: {
           ...call.headers,
           ...(call.body === undefined ? {} : { 'Content-Length': Buffer.byteLength(call.body) }),

@@ -1,6 +1,7 @@
 /** Connection and authentication settings for requests to a member: certificates, credentials and tunnel routing. */
 import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
+import { systemAuthorities } from '../clusters/authorities.ts';
 import type { Access } from '../clusters/http-call.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
 
@@ -26,11 +27,11 @@ export function accessTo(
 }
 
 export function tlsOptions({ ca, certificate, skipVerify, clientKey }: Certificates) {
-  return {
+  return systemAuthorities.addedTo({
     rejectUnauthorized: !skipVerify,
     ...(ca === null ? {} : { ca }),
     ...(certificate !== null && typeof clientKey === 'string' ? { cert: certificate, key: clientKey } : {}),
-  };
+  });
 }
 
 export function loginHeaders(

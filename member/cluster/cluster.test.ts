@@ -4,7 +4,7 @@ import { seededRandom } from '../base/random.ts';
 import type { StoreRows } from '../base/store.ts';
 import { createCluster } from './cluster.ts';
 import type { ClusterOptions, ClusterTable } from './cluster-io.ts';
-import { digest } from './digest.ts';
+import { digest } from '../base/digest.ts';
 import { isHostPort } from './host-port.ts';
 import { CoreWorld } from './testing/core-world.ts';
 import { ownVersionRanges } from './versions.ts';

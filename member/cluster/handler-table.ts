@@ -2,7 +2,7 @@
  * The standalone handlers (those defined on a topic, not in a TICKscript), replicated to every member. If changes are
  * concurrent, the one with the latest timestamp wins. Deleted handlers leave tombstones (rule D12).
  */
-import { digest } from './digest.ts';
+import { digest } from '../base/digest.ts';
 import {
   isLaterEntry,
   type HandlerDefinition,

@@ -5,7 +5,7 @@ import { isObject } from '../base/shape.ts';
 import type { JsonValue, StoreRows, StoreWrite } from '../base/store.ts';
 import type { ClusterTable } from './cluster-io.ts';
 import { originalKeyId, type ClusterKey } from './cluster-key.ts';
-import { digest } from './digest.ts';
+import { digest } from '../base/digest.ts';
 import type { HandlerEntry } from './handler-entry.ts';
 import type { MemberRecord, RemovedRecord } from './member-record.ts';
 import type { ClusterState } from './messages.ts';

@@ -4,6 +4,7 @@ import type { Section, SectionValue } from '../base/config-section.ts';
 import { parseGoDuration } from '../base/duration.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { parseRfc3339 } from '../base/rfc3339.ts';
+import { isObject } from '../base/shape.ts';
 import type { JsonValue } from '../base/store.ts';
 import { emptyEvent, type AlertEvent } from '../alerts/event.ts';
 import type { HandlerEnvironment } from './environment.ts';
@@ -203,19 +204,22 @@ function check(section: string, options: readonly string[]): string {
   return options.length === 0 ? '' : `; check ${options.join(' and ')} in [${section}] of the configuration`;
 }
 
-/** Services put the error message under one of these keys. */
+/** Services put their error message under these keys. Some have a general `message`, and the cause in `errors`. */
 const reasons = ['message', 'error', 'description', 'errors'];
 
 function reasonOf({ body }: HttpAnswer): string {
   try {
     const told: unknown = JSON.parse(body);
-    for (const name of reasons) {
-      const reason: unknown = Reflect.get(Object(told), name);
-      if (typeof reason === 'string' && reason !== '') return reason;
-      if (Array.isArray(reason) && reason.length > 0) return reason.join(', ');
-    }
+    const parts = reasons.map((name) => wordsOf(Reflect.get(Object(told), name))).filter((part) => part !== '');
+    if (parts.length > 0) return [...new Set(parts)].join(': ');
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
   }
   return body.trim();
+}
+
+function wordsOf(reason: unknown): string {
+  if (Array.isArray(reason)) return reason.map(wordsOf).join(', ');
+  if (typeof reason === 'string') return reason;
+  return isObject(reason) && Object.keys(reason).length > 0 ? JSON.stringify(reason) : '';
 }

@@ -19,6 +19,11 @@ export function failureOf(answer: Answer, message: string): AttemptFailure {
   return { kind: 'refused', message };
 }
 
+export function isTooLarge(answer: Answer): boolean {
+  if (answer === null) return false;
+  return 'status' in answer ? answer.status === 413 : 'refusal' in answer && answer.isTooLarge === true;
+}
+
 function kindOfStatus(status: number): FailureKind {
   if (status === 429) return 'throttled';
   if (status === 408 || status >= 500) return 'unavailable';

@@ -73,6 +73,8 @@ export interface Verdict {
 
 export interface Delivery extends Verdict {
   readonly request: OutgoingRequest;
+  /** Renders the request again with little data, for a receiver that finds it too large. */
+  readonly smaller?: () => Result<OutgoingRequest | null, string>;
 }
 
 export interface RunnableHandler extends Verdict {

@@ -14,11 +14,12 @@ import { isObject } from '../base/shape.ts';
 import { goQuote } from '../base/go-quote.ts';
 import type { HandlerEnvironment } from './environment.ts';
 import type { AlertService, Delivery, RunnableHandler, TestOptions } from './handler-kind.ts';
-import { failureOf } from './failure.ts';
+import { failureOf, isTooLarge } from './failure.ts';
 import { hideSecrets } from './hide-secrets.ts';
 import { testToInbox, toInbox, wayOf, withExamples } from './inbox.ts';
-import type { HandlerPorts } from './ports.ts';
+import type { Answer, HandlerPorts, OutgoingRequest } from './ports.ts';
 import { handlerKind } from './registry.ts';
+import { smallEvent } from './shorten.ts';
 
 /** Compiles a `match` expression. The caller provides this function, because handlers must not depend on TICKscript. */
 export type CompileMatch = (text: string) => Result<Matcher, string>;
@@ -163,16 +164,29 @@ export class HandlerRunner {
     return failure?.message ?? null;
   }
 
-  async #deliver(
-    { request, judge, failed, secrets }: Delivery,
-    limitMs: number | null,
-  ): Promise<AttemptFailure | null> {
+  async #deliver(delivery: Delivery, limitMs: number | null): Promise<AttemptFailure | null> {
+    const { judge, failed, secrets } = delivery;
     // The cast is safe because `request.port` names the function that accepts this type of request.
-    const answer = await this.#ports[request.port](request as never, limitMs);
+    const send = (request: OutgoingRequest) => this.#ports[request.port](request as never, limitMs);
+    const first = await send(delivery.request);
+    const simpler = first.ok ? simplerRequest(delivery, first.value) : null;
+    const answer = simpler === null ? first : await send(simpler);
     if (!answer.ok) return { kind: answer.error.kind, message: shown(failed(answer.error.reason), secrets) };
     const problem = judge(answer.value);
     return problem === null ? null : failureOf(answer.value, shown(problem, secrets));
   }
+}
+
+/** The request that may still get the alert through, if the receiver has refused only its size or its markup. */
+function simplerRequest({ request, smaller }: Delivery, answer: Answer): OutgoingRequest | null {
+  if (isTooLarge(answer)) {
+    const small = smaller?.();
+    return small?.ok === true ? small.value : null;
+  }
+  if (request.port !== 'http' || request.withoutMarkup === undefined) return null;
+  const { body, refusal } = request.withoutMarkup;
+  const isRefused = answer !== null && 'status' in answer && answer.status === 400 && refusal.test(answer.body);
+  return isRefused ? { ...request, body } : null;
 }
 
 const longestProblem = 1_000;
@@ -199,7 +213,8 @@ class Preparation {
     if (!runnable.ok) return runnable;
     const request = contained(() => runnable.value.render(event, this.environment));
     if (!request.ok) return request;
-    return ok(request.value === null ? null : { ...runnable.value, request: request.value });
+    const smaller = () => contained(() => runnable.value.render(smallEvent(event), this.environment));
+    return ok(request.value === null ? null : { ...runnable.value, request: request.value, smaller });
   }
 }
 

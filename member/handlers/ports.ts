@@ -34,6 +34,8 @@ export interface HttpRequest {
   /** The handler's own timeout. Null if it has none. */
   readonly timeoutMs: number | null;
   readonly tls?: TlsOptions;
+  /** The body to send instead, if the service answers with status 400 and a text that matches `refusal`. */
+  readonly withoutMarkup?: { readonly body: string; readonly refusal: RegExp };
 }
 
 export interface HttpAnswer {
@@ -109,6 +111,8 @@ export interface MqttRequest {
     /** The broker's URL, beginning with `tcp://`, `ssl://` or `ws://`. */
     readonly url: string;
     readonly clientId: string;
+    /** An ID that no other member has. It replaces `clientId` if that turns out to be shared. */
+    readonly ownClientId: string;
     /** Empty means no login. */
     readonly username: string;
     readonly password: string;
@@ -153,6 +157,8 @@ export interface DeliveryAnswer {
   readonly refusal: string | null;
   /** True if the server has said that it may accept the message later. */
   readonly isTemporary?: boolean;
+  /** True if the server has refused the message because of its size. */
+  readonly isTooLarge?: boolean;
 }
 
 /** Why a request got no response. */

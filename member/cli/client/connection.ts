@@ -5,6 +5,7 @@
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { errorText } from '../../base/error-text.ts';
+import { systemAuthorities } from '../../shell/outgoing/authorities.ts';
 import { exit, failed, Failure } from './failure.ts';
 import { objectOf, objectsOf, type JsonObject } from './shape.ts';
 
@@ -90,8 +91,10 @@ export class Connection {
       Object.assign(headers, { 'content-type': 'application/json', 'content-length': String(body.length) });
     const { username, password } = this.#url;
     const auth = username === '' ? undefined : `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
-    const options = { method: call.method, headers, auth, rejectUnauthorized: !this.#options.skipVerify, signal };
-    const send = url.protocol === 'https:' ? httpsRequest : httpRequest;
+    const isSecure = url.protocol === 'https:';
+    const tls = isSecure ? systemAuthorities.addedTo({ rejectUnauthorized: !this.#options.skipVerify }) : {};
+    const options = { method: call.method, headers, auth, signal, ...tls };
+    const send = isSecure ? httpsRequest : httpRequest;
     return new Promise((resolve, reject) => {
       const request = send(url, options, resolve);
       request.on('error', (error) => {

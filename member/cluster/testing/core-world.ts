@@ -10,7 +10,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { noVersions } from '../../gossip/versions.ts';
 import { createCluster, type Cluster } from '../cluster.ts';
-import { digest } from '../digest.ts';
+import { digest } from '../../base/digest.ts';
 import type {
   ClusterCommand,
   ClusterError,

@@ -8,11 +8,12 @@ import { jsonPost, tlsOf } from '../http-request.ts';
 import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { shortText } from '../shorten.ts';
 import { enabled, globalWithState, overridable, urlWhenEnabled, workspace } from '../section-fields.ts';
 import { workspaceOf } from '../workspaces.ts';
 
 /** Discord rejects longer messages. */
-const longest = { title: 256, description: 4096 } as const;
+const longest = { title: 256, description: 4096, username: 80 } as const;
 
 export const discord = alertService({
   kind: 'discord',
@@ -77,14 +78,14 @@ export const discord = alertService({
       const { message, level, timeNs } = event;
       const embed = {
         // If one of the handler's options is empty, the value from the workspace's configuration is used.
-        title: (rendered.embedTitle || workspace['embed-title']).slice(0, longest.title),
-        description: message.slice(0, longest.description),
+        title: shortText(rendered.embedTitle || workspace['embed-title'], longest.title),
+        description: shortText(message, longest.description),
         color: level === 'CRITICAL' ? 0xf9_5f_53 : level === 'WARNING' ? 0xf4_8d_38 : 0x7a_65_f2,
         timestamp: workspace.timestamp ? formatRfc3339(timeNs) : undefined,
       };
       const body = {
         // Discord rejects empty values. If they are omitted, it shows the webhook's own name and avatar.
-        username: options.username || workspace.username || undefined,
+        username: shortText(options.username || workspace.username, longest.username) || undefined,
         avatar_url: options['avatar-url'] || workspace['avatar-url'] || undefined,
         embeds: [embed],
       };

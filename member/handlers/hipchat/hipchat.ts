@@ -6,7 +6,10 @@ import { jsonPost, withPath } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { shortText } from '../shorten.ts';
 import { globalWithState, serviceSection, urlWhenEnabled } from '../section-fields.ts';
+
+const longestMessage = 10_000;
 
 export const hipchat = alertService({
   kind: 'hipchat',
@@ -40,7 +43,8 @@ export const hipchat = alertService({
       const color = level === 'CRITICAL' ? 'red' : level === 'WARNING' ? 'yellow' : 'green';
       const query = `auth_token=${encodeURIComponent(options.token || service.token)}`;
       const url = withPath(service.url, [options.room || service.room, 'notification'], query);
-      return ok(jsonPost(url, JSON.stringify({ from: 'kapacitor', color, message, notify: true })));
+      const body = { from: 'kapacitor', color, message: shortText(message, longestMessage), notify: true };
+      return ok(jsonPost(url, JSON.stringify(body)));
     }),
   testOptions: ({ room }) => ({ room, message: 'test hipchat message', level: 'CRITICAL' }),
   accepted: [200, 204],

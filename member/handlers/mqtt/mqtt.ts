@@ -20,7 +20,7 @@ export const mqtt = alertService({
       default: bool('Alerts that do not specify a broker go to this one.'),
       url: text('The address of the broker, such as `tcp://broker:1883`.', '', urlWhenEnabled),
       ...tlsClient,
-      'client-id': text('The name under which this member logs in. Each member needs its own.'),
+      'client-id': text('The name under which this member logs in. Empty gives each member its own.'),
       username: text('The user for the broker.'),
       password: secret('The password of that user.'),
     },
@@ -65,13 +65,16 @@ export const mqtt = alertService({
     },
   },
   prepare: (options, { zone }) =>
-    withTemplates({ topic: options.topic }, zone, ({ topic }, event, brokers) => {
+    withTemplates({ topic: options.topic }, zone, ({ topic }, event, brokers, { memberId }) => {
       if (topic === '') return err('missing MQTT topic');
       const { 'broker-name': broker, qos, retained: isRetained } = options;
       const element = broker === '' ? usualBroker(brokers) : brokers.find(({ name }) => name === broker);
       if (element?.enabled !== true) return err(`unknown MQTT broker ${goQuote(broker || (element?.name ?? ''))}`);
       const { url, username, password, name } = element;
-      const server = { url, username, password, clientId: element['client-id'] || name, tls: tlsOf(element) };
+      // A broker disconnects the older of two clients with one ID, and members usually share their configuration.
+      const ownClientId = `${element['client-id'] || name}${memberId === null ? '' : `-${memberId.slice(0, 8)}`}`;
+      const clientId = element['client-id'] || ownClientId;
+      const server = { url, username, password, clientId, ownClientId, tls: tlsOf(element) };
       return ok({ port: 'mqtt', server, message: { topic, payload: event.message, qos, isRetained } });
     }),
   testOptions: (brokers) => ({

@@ -1,12 +1,13 @@
 /** `opsgenie`: creates an alert through version 1 of OpsGenie's API. */
 import { list, needed, secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
-import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
 import { listed } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { seriesJsonWithin, shortId, shortText } from '../shorten.ts';
+import { longest } from './limits.ts';
 import { alwaysUrl, global, serviceSection } from '../section-fields.ts';
 
 export const opsgenie = alertService({
@@ -39,17 +40,17 @@ export const opsgenie = alertService({
   },
   prepare: (options) =>
     ok(({ level, message, id, series }, service) => {
-      const description = seriesJson(series);
+      const description = seriesJsonWithin(series, longest.description);
       if (!description.ok) return description;
       const isRecovery = level === 'OK';
       const teams = options['teams-list'].length === 0 ? service.teams : options['teams-list'];
       const recipients = options['recipients-list'].length === 0 ? service.recipients : options['recipients-list'];
       const body = {
         apiKey: service['api-key'],
-        entity: id,
-        alias: id,
-        message,
-        note: isRecovery ? message : '',
+        entity: shortText(id, longest.entity),
+        alias: shortId(id, longest.alias),
+        message: shortText(message, longest.message),
+        note: isRecovery ? shortText(message, longest.note) : '',
         monitoring_tool: 'kapacitor',
         details: { Level: isRecovery ? 'RECOVERY' : level, 'Monitoring Tool': 'Kapacitor' },
         description: description.value,

@@ -5,12 +5,13 @@
 import { encodeBase64 } from '../../base/base64.ts';
 import { list, needed, secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
-import { seriesJson } from '../event-json.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
 import { jsonPost, withHeader, withPath } from '../http-request.ts';
 import { listed } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { seriesJsonWithin, shortId, shortText } from '../shorten.ts';
+import { longest } from '../opsgenie/limits.ts';
 import { always, alwaysUrl, global, serviceSection } from '../section-fields.ts';
 
 export const opsgenie2 = alertService({
@@ -39,13 +40,16 @@ export const opsgenie2 = alertService({
   },
   prepare: (options) =>
     ok(({ level, message, id, series }, service) => {
-      const description = seriesJson(series);
+      const description = seriesJsonWithin(series, longest.description);
       if (!description.ok) return description;
-      const alias = encodeBase64(new TextEncoder().encode(id)).replaceAll('+', '-').replaceAll('/', '_');
+      const encoded = encodeBase64(new TextEncoder().encode(id)).replaceAll('+', '-').replaceAll('/', '_');
+      const alias = shortId(encoded, longest.alias);
       const post = (url: string, body: object) =>
         ok(withHeader(jsonPost(url, JSON.stringify(body)), 'Authorization', `GenieKey ${service['api-key']}`));
       if (level === 'OK')
-        return post(withPath(service.url, [alias, service.recovery_action], 'identifierType=alias'), { note: message });
+        return post(withPath(service.url, [alias, service.recovery_action], 'identifierType=alias'), {
+          note: shortText(message, longest.note),
+        });
       const teams = options['teams-list'].length === 0 ? service.teams : options['teams-list'];
       const recipients = options['recipients-list'].length === 0 ? service.recipients : options['recipients-list'];
       const responders = [
@@ -55,13 +59,13 @@ export const opsgenie2 = alertService({
       const [first] = series;
       const details = first === undefined ? {} : { ...first.tags, 'Kapacitor Task Name': first.name };
       return post(service.url, {
-        entity: id,
+        entity: shortText(id, longest.entity),
         alias,
-        message,
+        message: shortText(message, longest.message),
         note: '',
         priority: priorities.get(level),
         description: description.value,
-        details: { 'Monitoring Tool': 'Kapacitor', Level: level, ...details },
+        details: fittingDetails({ 'Monitoring Tool': 'Kapacitor', Level: level, ...details }),
         ...(responders.length === 0 ? {} : { responders }),
       });
     }),
@@ -81,6 +85,18 @@ export const opsgenie2 = alertService({
   notEnabled: `failed to prepare API request: ${notEnabled}`,
   accepted: [202],
 });
+
+/** Leaves out the details that would exceed the limit for all names and values together. */
+function fittingDetails(details: Readonly<Record<string, string>>): Record<string, string> {
+  let room = longest.details;
+  const fitting = Object.entries(details).filter(([name, value]) => {
+    const length = name.length + value.length;
+    if (length > room) return false;
+    room -= length;
+    return true;
+  });
+  return Object.fromEntries(fitting);
+}
 
 const priorities: ReadonlyMap<string, string> = new Map([
   ['INFO', 'P5'],

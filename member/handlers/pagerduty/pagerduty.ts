@@ -5,7 +5,11 @@ import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { shortId, shortText, textWithin } from '../shorten.ts';
 import { alwaysUrl, global, serviceSection } from '../section-fields.ts';
+
+/** PagerDuty refuses longer fields, and a body of more than 512 KB. */
+const longest = { description: 1024, key: 255, detailsBytes: 500_000 } as const;
 
 export const pagerduty = alertService({
   kind: 'pagerduty',
@@ -43,11 +47,11 @@ export const pagerduty = alertService({
       const body = {
         service_key: serviceKey || service['service-key'],
         event_type: level === 'OK' ? 'resolve' : 'trigger',
-        description: message,
-        incident_key: id,
+        description: shortText(message, longest.description),
+        incident_key: shortId(id, longest.key),
         client: 'kapacitor',
         client_url: apiUrl,
-        details,
+        details: textWithin(details, longest.detailsBytes),
       };
       return ok(jsonPost(service.url, JSON.stringify(body)));
     }),

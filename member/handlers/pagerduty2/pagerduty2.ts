@@ -2,14 +2,18 @@
 import { secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
-import { seriesJson } from '../event-json.ts';
+import { utf8Length } from '../../base/utf8.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withHeader } from '../http-request.ts';
 import { listOf, recordOf, textOf } from '../json-parts.ts';
 import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { seriesJsonWithin, shortId, shortText } from '../shorten.ts';
 import { alwaysUrl, global, serviceSection } from '../section-fields.ts';
+
+/** PagerDuty refuses longer fields, and a body of more than 512 KB. */
+const longest = { summary: 1024, key: 255, source: 255, bodyBytes: 510_000 } as const;
 
 export const pagerduty2 = alertService({
   kind: 'pagerduty2',
@@ -55,15 +59,13 @@ export const pagerduty2 = alertService({
   prepare: ({ 'routing-key': routingKey, links }, { zone }) => {
     const templates = { href: links.map(({ href }) => href), text: links.map((link) => link.text) };
     return withTemplates(templates, zone, ({ href: addresses, text: labels }, event, service, { apiUrl }) => {
-      const result = seriesJson(event.series);
-      if (!result.ok) return result;
       const post = (body: string) =>
         ok(withHeader(jsonPost(service.url, body), 'Accept', 'application/vnd.pagerduty+json;version=2'));
-      const head = { routing_key: routingKey || service['routing-key'], dedup_key: event.id };
+      const head = { routing_key: routingKey || service['routing-key'], dedup_key: shortId(event.id, longest.key) };
       if (event.level === 'OK') return post(JSON.stringify({ ...head, event_action: 'resolve' }));
       const payload = JSON.stringify({
-        summary: event.message,
-        source: event.tags['host'] ?? 'unknown',
+        summary: shortText(event.message, longest.summary),
+        source: shortText(event.tags['host'] ?? 'unknown', longest.source),
         severity: event.level.toLowerCase(),
         timestamp: withNanoseconds(event.timeNs),
         class: event.task,
@@ -79,6 +81,8 @@ export const pagerduty2 = alertService({
         client: 'kapacitor',
         client_url: apiUrl,
       });
+      const result = seriesJsonWithin(event.series, longest.bodyBytes - utf8Length(payload + rest));
+      if (!result.ok) return result;
       return post(`{"payload":${payload.slice(0, -1)},"custom_details":{"result":${result.value}}},${rest.slice(1)}`);
     });
   },

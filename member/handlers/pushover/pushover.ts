@@ -6,7 +6,10 @@ import { formPost } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { shortText } from '../shorten.ts';
 import { serviceSection, urlWhenEnabled } from '../section-fields.ts';
+
+const longest = { message: 1024, title: 250, url: 512, urlTitle: 100 } as const;
 
 export const pushover = alertService({
   kind: 'pushover',
@@ -60,7 +63,18 @@ export const pushover = alertService({
     ok(({ message, level }, service) => {
       const priority = priorities.get(level) ?? '0';
       const { token, 'user-key': user } = service;
-      const form = { token, user, message, device, title, url, url_title: urlTitle, priority, sound };
+      const form = {
+        token,
+        user,
+        message: shortText(message, longest.message),
+        device,
+        title: shortText(title, longest.title),
+        // A shortened link would lead nowhere.
+        url: url.length > longest.url ? '' : url,
+        url_title: shortText(urlTitle, longest.urlTitle),
+        priority,
+        sound,
+      };
       return ok(formPost(service.url, form));
     }),
   testOptions: () => ({

@@ -7,8 +7,11 @@ import { jsonPost, tlsOf } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { shortText } from '../shorten.ts';
 import { enabled, globalWithState, overridable, urlWhenEnabled, workspace } from '../section-fields.ts';
 import { workspaceOf } from '../workspaces.ts';
+
+const longestMessage = 40_000;
 
 export const slack = alertService({
   kind: 'slack',
@@ -74,9 +77,10 @@ export const slack = alertService({
       if (workspace === undefined) return err('workspace id not found');
       if (!workspace.enabled) return err(notEnabled);
       const color = level === 'CRITICAL' ? 'danger' : level === 'WARNING' ? 'warning' : 'good';
+      const shown = shortText(message, longestMessage);
       const body = {
         as_user: false,
-        attachments: [{ fallback: message, color, text: message, mrkdwn_in: ['text'] }],
+        attachments: [{ fallback: shown, color, text: shown, mrkdwn_in: ['text'] }],
         // If an option is empty, the configured value is used.
         channel: options.channel || workspace.channel,
         icon_emoji: options['icon-emoji'] || workspace['icon-emoji'],

@@ -15,11 +15,15 @@ import { alertService } from '../alert-service.ts';
 import { listed, listOf, textOf } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { shortText } from '../shorten.ts';
 import { always, globalWithState, serviceSection } from '../section-fields.ts';
 
 const address: Check<string> = (value) => (value === '' || value.includes('@') ? null : 'an email address');
 const addresses: Check<readonly string[]> = (values) =>
   values.every((value) => value.includes('@')) ? null : 'a list of email addresses';
+
+/** A header line has at most 998 characters, and a long word can't be folded (RFC 5322). */
+const longestSubject = 900;
 
 export const smtp = alertService({
   kind: 'smtp',
@@ -65,7 +69,11 @@ export const smtp = alertService({
       const { host, port, username, password, 'no-verify': isInsecure } = service;
       const idleMs = Number(service['idle-timeout'] / 1_000_000n);
       const server = { host, port, username, password, isInsecure, idleMs };
-      return ok({ port: 'mail', server, message: { subject, html, from: service.from, to } });
+      return ok({
+        port: 'mail',
+        server,
+        message: { subject: shortText(subject, longestSubject), html, from: service.from, to },
+      });
     }),
   testOptions: ({ to }) => ({ to: listed(to), subject: 'test subject', body: 'test body' }),
   testNames: { subject: 'message', body: 'details' },

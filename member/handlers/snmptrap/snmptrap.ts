@@ -2,12 +2,14 @@
 import { int, needed, secret, text } from '../../base/config-fields.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
+import { utf8Length } from '../../base/utf8.ts';
 import { alertService } from '../alert-service.ts';
 import { listOf, recordOf, textOf, type JsonObject } from '../json-parts.ts';
 import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import type { TrapVariable } from '../ports.ts';
 import * as script from '../script.ts';
+import { textWithin } from '../shorten.ts';
 import { serviceSection } from '../section-fields.ts';
 
 interface TrapData {
@@ -55,9 +57,10 @@ export const snmptrap = alertService({
   prepare: ({ 'trap-oid': oid, 'data-list': list }, { zone }) =>
     withTemplates({ data: list.map(({ value }) => value) }, zone, ({ data }, _event, { addr: address, community }) => {
       if (!isOid(oid)) return err(`invalid trap Oid ${goQuote(oid)}`);
+      const values = withinOnePacket(data);
       const variables: TrapVariable[] = [];
       for (const [index, one] of list.entries()) {
-        const variable = variableOf({ ...one, value: data[index] ?? '' });
+        const variable = variableOf({ ...one, value: values[index] ?? '' });
         if (!variable.ok) return variable;
         variables.push(variable.value);
       }
@@ -92,6 +95,14 @@ function variableOf({ oid, type, value }: TrapData): Result<TrapVariable, string
   if (number === undefined || number < lowest || number > highest)
     return err(`the value of ${oid} must be a whole number from ${lowest} to ${highest}, not ${goQuote(value)}`);
   return ok({ oid, type: known.type, value: String(number) });
+}
+
+/** A trap is one UDP packet of at most 65,507 bytes, including its names. */
+const mostValueBytes = 60_000;
+
+function withinOnePacket(values: readonly string[]): readonly string[] {
+  if (utf8Length(values.join('')) <= mostValueBytes) return values;
+  return values.map((value) => textWithin(value, Math.floor(mostValueBytes / values.length)));
 }
 
 function isOid(text: string): boolean {

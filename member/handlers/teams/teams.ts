@@ -9,7 +9,11 @@ import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { textWithin } from '../shorten.ts';
 import { globalWithState, serviceSection, urlWhenEnabled } from '../section-fields.ts';
+
+/** Teams drops a card of more than 28 KB, even after the workflow has accepted it. */
+const mostBytes = { name: 1_000, text: 25_000 } as const;
 
 export const teams = alertService({
   kind: 'teams',
@@ -39,7 +43,7 @@ export const teams = alertService({
   },
   prepare: ({ 'channel-url': url }) =>
     ok(({ topic, id, message: text, level }, service) => {
-      const name = id || topic;
+      const name = textWithin(id || topic, mostBytes.name);
       const title = name === '' ? level : `${level}: [${name}]`;
       const content = {
         $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
@@ -47,7 +51,7 @@ export const teams = alertService({
         version: '1.4',
         body: [
           { type: 'TextBlock', text: title, weight: 'Bolder', size: 'Medium', color: colors.get(level), wrap: true },
-          { type: 'TextBlock', text, wrap: true },
+          { type: 'TextBlock', text: textWithin(text, mostBytes.text), wrap: true },
         ],
       };
       const attachments = [{ contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content }];

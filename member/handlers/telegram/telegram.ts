@@ -6,7 +6,10 @@ import { jsonPost } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { shortText } from '../shorten.ts';
 import { globalWithState, serviceSection, urlWhenEnabled } from '../section-fields.ts';
+
+const longestMessage = 4096;
 
 export const telegram = alertService({
   kind: 'telegram',
@@ -73,11 +76,13 @@ export const telegram = alertService({
         options[name] || service[name];
       const body = {
         chat_id: options['chat-id'] || service['chat-id'],
-        text,
-        ...(parseMode === '' ? {} : { parse_mode: parseMode }),
+        text: shortText(text, longestMessage),
         ...(isSet('disable-web-page-preview') ? { disable_web_page_preview: true } : {}),
         ...(isSet('disable-notification') ? { disable_notification: true } : {}),
       };
-      return ok(jsonPost(`${service.url}${service.token}/sendMessage`, JSON.stringify(body)));
+      const plain = jsonPost(`${service.url}${service.token}/sendMessage`, JSON.stringify(body));
+      if (parseMode === '') return ok(plain);
+      const withoutMarkup = { body: plain.body, refusal: /can't parse entities/i };
+      return ok({ ...plain, body: JSON.stringify({ ...body, parse_mode: parseMode }), withoutMarkup });
     }),
 });

@@ -8,7 +8,10 @@ import { jsonPost, withPath } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
+import { shortText } from '../shorten.ts';
 import { alwaysUrl, global, serviceSection } from '../section-fields.ts';
+
+const longestMessage = 20_480;
 
 export const victorops = alertService({
   kind: 'victorops',
@@ -48,7 +51,7 @@ export const victorops = alertService({
         entity_id: id,
         message_type: level === 'OK' ? 'RECOVERY' : level,
         monitoring_tool: 'kapacitor',
-        state_message: message,
+        state_message: shortText(message, longestMessage),
         timestamp: Number(timeNs / 1_000_000_000n),
       });
       const shown = service['json-data'] ? data.value : jsonText(data.value);

@@ -1,4 +1,4 @@
-/** Reads the chunked response to a query line by line, from the first URL that responds. */
+/** Reads the chunked response to a query line by line, from the first URL that works. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { AnswerReceiver } from '../../pipeline/environment.ts';
 import type { HttpSender, OutgoingRequest } from '../outgoing/http-sender.ts';
@@ -33,10 +33,10 @@ export function streamAnswer(options: AnswerStreamOptions): () => void {
     };
     sender.send({ ...options.request(), onBody, signal: abort.signal }, (outcome) => {
       if (abort.signal.aborted) return;
-      if (outcome.kind === 'failed') {
+      if (outcome.kind === 'failed' || outcome.status >= 500) {
         options.nextUrl();
         if (attempt < options.attempts && !cutter.hasBegun) send(attempt + 1);
-        else lines.done(outcome.reason);
+        else lines.done(outcome.kind === 'failed' ? outcome.reason : options.errorOf(outcome.status, outcome.body));
         return;
       }
       if (outcome.status !== 200) {

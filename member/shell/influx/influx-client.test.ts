@@ -34,3 +34,33 @@ test('queries are sent in the URL, with an empty body', async () => {
     ['POST', 'http://i:8086/query?db=&q=SELECT+v+FROM+m&chunked=true', ''],
   ]);
 });
+
+test.each(['query', 'write', 'select'])(
+  '%s tries the next URL after a 5xx, also when several fail together',
+  async (kind) => {
+    const hosts: string[] = [];
+    const exchange = async ({ url, onBody }: OutgoingRequest) => {
+      const { hostname } = new URL(url);
+      hosts.push(hostname);
+      const status = hostname === 'down' ? 503 : 200;
+      if (status === 200) await onBody?.('{"results":[]}');
+      return { kind: 'answer', status, headers: {}, body: '{"results":[]}' } as const;
+    };
+    const sender = { exchange, send: (request, done) => void exchange(request).then(done) } as HttpSender;
+    const tls = { ca: '', cert: '', key: '', isInsecure: false };
+    const made = createInfluxClient(
+      { urls: ['http://down', 'http://up'], username: '', password: '', timeoutMs: null, tls },
+      sender,
+    );
+    if (!made.ok) throw new Error(made.error);
+    const client = made.value;
+    const failure = () =>
+      new Promise((done) => {
+        if (kind === 'write') client.write({}, 'm v=1', done);
+        else if (kind === 'select') client.select('SELECT 1', { line: () => undefined, done });
+        else client.execute('SHOW DATABASES', done);
+      });
+    expect([...(await Promise.all([failure(), failure()])), await failure()]).toEqual([null, null, null]);
+    expect(hosts).toEqual(['down', 'down', 'up', 'up', 'up']);
+  },
+);

@@ -1,4 +1,4 @@
-/** Sends queries and writes to one InfluxDB 1.x installation, using the first of its URLs that responds. */
+/** Sends queries and writes to one InfluxDB 1.x installation, using the first of its URLs that works. */
 import type { AnswerReceiver, InfluxFailure } from '../../pipeline/environment.ts';
 import { streamAnswer } from './answer-stream.ts';
 import { isObject } from '../../base/shape.ts';
@@ -46,14 +46,28 @@ export interface InfluxClient {
 export function createInfluxClient(settings: InfluxSettings, sender: HttpSender): Result<InfluxClient, string> {
   const tls = readTls(settings.tls);
   if (!tls.ok) return tls;
+  const { length: attempts } = settings.urls;
+  /** The index of the URL that requests try first. */
   let current = 0;
-  const requestOf = (request: Asked): OutgoingRequest => outgoing(settings, tls.value, current, request);
+  /** Each request walks the URLs by itself, so that requests that fail together don't skip the one that works. */
+  const walk = (asked: Asked) => {
+    let index = current;
+    return {
+      request: (): OutgoingRequest => outgoing(settings, tls.value, index, asked),
+      nextUrl(): void {
+        const next = (index + 1) % attempts;
+        if (current === index) current = next;
+        index = next;
+      },
+    };
+  };
   const request = async (asked: Asked): Promise<OutgoingOutcome> => {
+    const urls = walk(asked);
     let outcome: OutgoingOutcome = { kind: 'failed', reason: 'no URL is configured' };
-    for (let attempt = 0; attempt < settings.urls.length; attempt++) {
-      outcome = await sender.exchange(requestOf(asked));
-      if (outcome.kind === 'answer') return outcome;
-      current++;
+    for (let attempt = 0; attempt < attempts; attempt++) {
+      outcome = await sender.exchange(urls.request());
+      if (outcome.kind === 'answer' && outcome.status < 500) return outcome;
+      urls.nextUrl();
     }
     return outcome;
   };
@@ -63,9 +77,8 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
       const asked = queryRequest({ q: statement, chunked: 'true' });
       return streamAnswer({
         sender,
-        attempts: settings.urls.length,
-        request: () => requestOf(asked),
-        nextUrl: () => current++,
+        attempts,
+        ...walk(asked),
         lines,
         errorOf,
       });
@@ -125,7 +138,7 @@ interface Asked {
 function outgoing(
   { urls, username, password, timeoutMs }: InfluxSettings,
   tls: ClientTls | undefined,
-  current: number,
+  index: number,
   { method, path, contentType, body, timeoutMs: ownTimeoutMs }: Asked,
 ): OutgoingRequest {
   const headers: Record<string, string> = { 'User-Agent': 'KapacitorInfluxDBClient' };
@@ -133,7 +146,7 @@ function outgoing(
   if (contentType !== undefined) headers['Content-Type'] = contentType;
   return {
     method,
-    url: (urls[current % urls.length] ?? '').replace(/\/$/, '') + path,
+    url: (urls[index] ?? '').replace(/\/$/, '') + path,
     headers,
     body,
     timeoutMs: ownTimeoutMs ?? timeoutMs,

@@ -2,18 +2,14 @@
  * The member's outgoing HTTP requests: posts from handlers and `httpPost` nodes, and InfluxDB writes and queries.
  * Connections are kept alive and reused. Every request gets exactly one result.
  */
-import {
-  Agent as HttpAgent,
-  request as httpRequest,
-  type ClientRequest,
-  type IncomingMessage,
-  type RequestOptions,
-} from 'node:http';
-import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
+import { Agent as HttpAgent, request as httpRequest, type ClientRequest, type IncomingMessage } from 'node:http';
+import { Agent as HttpsAgent, request as httpsRequest, type RequestOptions } from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { urlToHttpOptions } from 'node:url';
 import { errorText } from '../../base/error-text.ts';
-import { proxyFor, proxyHeaders, TunnelAgent, type Environment, type Proxy } from './proxy.ts';
+import { authoritiesOf, systemAuthorities } from './authorities.ts';
+import { followingRedirects } from './redirects.ts';
+import { proxyFor, proxyHeaders, serverNameOf, TunnelAgent, type Environment, type Proxy } from './proxy.ts';
 import { hidePasswords } from '../../base/hide-passwords.ts';
 
 export interface OutgoingRequest {
@@ -78,6 +74,8 @@ interface Target extends RequestOptions {
   readonly proxyHeaders: Readonly<Record<string, string>>;
   /** The proxy to tunnel through. Used for encrypted requests, which a proxy can't forward itself. */
   readonly tunnel: Proxy | null;
+  /** True if the request goes to a proxy that forwards it. The request's TLS settings are not meant for the proxy. */
+  readonly isForwarded: boolean;
 }
 
 /**
@@ -95,18 +93,22 @@ function createTargets(environment: Environment): (url: string) => Target | stri
       return `unsupported protocol scheme ${JSON.stringify(parsed.protocol.slice(0, -1))}`;
     const { protocol, hostname, port, path, auth } = urlToHttpOptions(parsed);
     const proxy = proxyFor(parsed, environment);
+    if (proxy !== null && proxy.protocol !== 'http:' && proxy.protocol !== 'https:')
+      return `the proxy's URL must begin with http:// or https://, not ${proxy.protocol}//`;
     const target: Target =
       proxy !== null && protocol === 'http:'
         ? {
-            protocol,
+            protocol: proxy.protocol,
             hostname: proxy.hostname,
+            servername: serverNameOf(proxy),
             port: proxy.port,
             auth,
             tunnel: null,
+            isForwarded: true,
             path: `http://${parsed.host}${path ?? '/'}`,
             proxyHeaders: { Host: parsed.host, ...proxyHeaders(proxy) },
           }
-        : { protocol, hostname, port, path, auth, proxyHeaders: {}, tunnel: proxy };
+        : { protocol, hostname, port, path, auth, proxyHeaders: {}, tunnel: proxy, isForwarded: false };
     if (kept.size === keptTargets) kept = new Map();
     kept.set(url, target);
     return target;
@@ -125,26 +127,28 @@ function optionsOf(request: OutgoingRequest, target: Target, agent: HttpAgent): 
     ...Object.entries(request.headers),
     ['Content-Length', typeof body === 'string' ? Buffer.byteLength(body) : body.length],
   ]);
-  const { protocol, hostname, port, path, auth } = target;
-  return { protocol, hostname, port, path, auth, method: request.method, headers, agent };
+  const { protocol, hostname, port, path, auth, servername } = target;
+  return { protocol, hostname, servername, port, path, auth, method: request.method, headers, agent };
 }
 
 const usualKeptBytes = 16 * 1024 * 1024;
 
-/** Creates an HTTP sender that takes its proxy settings from `environment`. */
+/** Creates an HTTP sender that takes its proxy settings and the system's certificate authorities from `environment`. */
 export function createHttpSender(environment: Environment = process.env): HttpSender {
   const plain = new HttpAgent({ keepAlive: true });
   const targetOf = createTargets(environment);
+  const authorities = environment === process.env ? systemAuthorities : authoritiesOf(environment);
   const secure = new Map<string, HttpsAgent>();
   const newAgent = (tls: ClientTls | undefined, tunnel: Proxy | null, keepAlive: boolean): HttpsAgent => {
-    const options = {
+    const options = authorities.addedTo({
       keepAlive,
       rejectUnauthorized: tls?.isInsecure !== true,
       ca: tls?.ca,
       cert: tls?.cert,
       key: tls?.key,
-    };
-    return tunnel === null ? new HttpsAgent(options) : new TunnelAgent(tunnel, options);
+    });
+    if (tunnel === null) return new HttpsAgent(options);
+    return new TunnelAgent(tunnel, options, authorities.addedTo({ rejectUnauthorized: true }));
   };
   const agentOf = (tls: ClientTls | undefined, { protocol, tunnel }: Target, isRetry: boolean): HttpAgent => {
     if (protocol === 'http:') return isRetry ? new HttpAgent() : plain;
@@ -166,7 +170,11 @@ export function createHttpSender(environment: Environment = process.env): HttpSe
     }
     let outgoing: ClientRequest;
     try {
-      const options = optionsOf(request, target, agentOf(request.tls, target, isRetry));
+      const options = optionsOf(
+        request,
+        target,
+        agentOf(target.isForwarded ? undefined : request.tls, target, isRetry),
+      );
       outgoing = target.protocol === 'http:' ? httpRequest(options) : httpsRequest(options);
     } catch (error) {
       // The runtime rejected a header, so the request was never sent.
@@ -177,11 +185,12 @@ export function createHttpSender(environment: Environment = process.env): HttpSe
     outgoing.end(request.body);
   };
 
+  const follow = followingRedirects(send);
   let openCount = 0;
   const isBusy = (): boolean => openCount > 0;
   const counted: HttpSender['send'] = (request, done) => {
     openCount++;
-    send(request, (outcome) => {
+    follow(request, (outcome) => {
       openCount--;
       done(outcome);
     });

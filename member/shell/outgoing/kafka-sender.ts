@@ -57,6 +57,10 @@ async function open({ brokers, timeoutMs, tls }: KafkaRequest['server']): Promis
 function refusalOf(error: unknown): DeliveryAnswer | undefined {
   for (let cause = error; cause instanceof Error; cause = cause.cause)
     if (cause.name === 'KafkaJSProtocolError')
-      return { refusal: cause.message, isTemporary: Reflect.get(cause, 'retriable') === true };
+      return {
+        refusal: cause.message,
+        isTemporary: Reflect.get(cause, 'retriable') === true,
+        isTooLarge: Reflect.get(cause, 'type') === 'MESSAGE_TOO_LARGE',
+      };
   return undefined;
 }

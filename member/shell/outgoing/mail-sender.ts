@@ -1,8 +1,10 @@
 /** Sends mail over SMTP. The library is loaded when the first message is sent. */
 import type { MailRequest } from '../../handlers/ports.ts';
+import { systemAuthorities } from './authorities.ts';
 import { KeptConnections, type KeptSender } from './kept-connections.ts';
 
 const implicitTlsPort = 465;
+const tooLargeCode = 552;
 const dialLimitMs = 30_000;
 
 type Server = Omit<MailRequest['server'], 'idleMs'>;
@@ -27,8 +29,9 @@ export function createMailSender(): KeptSender<MailRequest> {
           });
           return { refusal: null };
         } catch (error) {
-          if (isRefusal(error)) return { refusal: error.message, isTemporary: error.responseCode < 500 };
-          throw error;
+          if (!isRefusal(error)) throw error;
+          const { message: refusal, responseCode: code } = error;
+          return { refusal, isTemporary: code < 500, isTooLarge: code === tooLargeCode };
         }
       }),
     close: () => connections.close(),
@@ -46,7 +49,7 @@ async function open({ host, port, username, password, isInsecure }: Server) {
     // As in 1.5.4, a password is only sent unencrypted if the server is on this machine.
     requireTLS: username !== '' && !/^(?:localhost|127\.[\d.]+|::1)$/.test(host),
     ...(username === '' ? {} : { auth: { user: username, pass: password } }),
-    tls: { rejectUnauthorized: !isInsecure },
+    tls: systemAuthorities.listedIn({ rejectUnauthorized: !isInsecure }),
     connectionTimeout: dialLimitMs,
     greetingTimeout: dialLimitMs,
     socketTimeout: dialLimitMs,

@@ -6,6 +6,7 @@ import { tlsSettings } from './read-tls.ts';
 
 const dialLimitMs = 30_000;
 const idleMs = 5 * 60_000;
+const takeoverMs = 60_000;
 const protocol311 = 4;
 const serverUnavailable = 3;
 
@@ -17,8 +18,43 @@ interface Broker {
   readonly lost: Promise<never>;
 }
 
+type Server = MqttRequest['server'];
+
+/**
+ * Chooses the client ID. The configured one comes first, because the broker's permissions may depend on it. A broker that
+ * drops it twice within a minute has most likely given it to another member, so this member switches to its own.
+ */
+class ClientIds {
+  readonly #lastDropMs = new Map<string, number>();
+  readonly #shared = new Set<string>();
+
+  of(server: Server): string {
+    return this.#shared.has(keyOf(server)) ? server.ownClientId : server.clientId;
+  }
+
+  dropped(server: Server): void {
+    const key = keyOf(server);
+    const nowMs = performance.now();
+    if (nowMs - (this.#lastDropMs.get(key) ?? -Infinity) < takeoverMs) this.#shared.add(key);
+    this.#lastDropMs.set(key, nowMs);
+  }
+
+  /** Returns true if the broker has not let in the member's own ID. The configured one is then used again. */
+  notAccepted(server: Server): boolean {
+    return this.#shared.delete(keyOf(server));
+  }
+}
+
+function keyOf({ url, clientId }: Server): string {
+  return `${url} ${clientId}`;
+}
+
 export function createMqttSender(): KeptSender<MqttRequest> {
-  const connections = new KeptConnections<MqttRequest['server'], Broker>(open, ({ client }) => client.end(true));
+  const ids = new ClientIds();
+  const connections = new KeptConnections<Server, Broker>(
+    (server, gone) => open(server, ids, gone),
+    ({ client }) => client.end(true),
+  );
   return {
     send: ({ server, message }, limitMs) =>
       connections.use(server, { limitMs, idleMs }, async ({ client, accepted, lost }) => {
@@ -33,13 +69,11 @@ export function createMqttSender(): KeptSender<MqttRequest> {
   };
 }
 
-async function open(
-  { url, clientId, username, password, tls }: MqttRequest['server'],
-  gone: () => void,
-): Promise<Broker> {
+async function open(server: Server, ids: ClientIds, gone: () => void): Promise<Broker> {
+  const { url, username, password, tls } = server;
   const { connect } = await import('mqtt');
   const client = connect(url, {
-    clientId,
+    clientId: ids.of(server),
     ...(username === '' ? {} : { username, password }),
     clean: true,
     protocolVersion: protocol311,
@@ -50,18 +84,25 @@ async function open(
     ...tlsSettings(tls),
   });
   let failure: Error | undefined;
+  let wasAccepted = false;
   const accepted = new Promise<DeliveryAnswer>((resolve, reject) => {
-    client.once('connect', () => resolve({ refusal: null }));
+    client.once('connect', () => {
+      wasAccepted = true;
+      resolve({ refusal: null });
+    });
     client.on('error', (error) => {
       failure = error;
       // Broker errors have numeric codes, while network errors have string codes.
       const code: unknown = Reflect.get(error, 'code');
-      if (typeof code === 'number') resolve({ refusal: error.message, isTemporary: code === serverUnavailable });
-      else reject(error);
+      if (typeof code !== 'number') return reject(error);
+      gone();
+      resolve({ refusal: error.message, isTemporary: ids.notAccepted(server) || code === serverUnavailable });
     });
   });
   const lost = new Promise<never>((_, reject) => {
     client.once('close', () => {
+      if (!wasAccepted) ids.notAccepted(server);
+      else if (!client.disconnecting) ids.dropped(server);
       gone();
       reject(failure ?? new Error('the broker has closed the connection'));
     });

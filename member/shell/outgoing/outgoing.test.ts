@@ -197,3 +197,35 @@ test('drained() waits for open requests and their follow-up requests, but no lon
   await all;
   expect(isFollowed).toBe(true);
 });
+
+test.each([307, 308])('follows status %i with the body, and keeps credentials from other servers', async (status) => {
+  const seen: unknown[] = [];
+  const serve = (next: (path: string) => string | undefined) =>
+    httpServer((request, response) => {
+      const { authorization, 'x-api-key': key, 'x-a': plain, 'content-length': length } = request.headers;
+      seen.push([request.method, request.url, authorization, key, plain, length]);
+      const location = next(request.url ?? '');
+      request.resume();
+      response.writeHead(location === undefined ? 200 : status, location === undefined ? {} : { location }).end();
+    });
+  const other = await serve(() => undefined);
+  const { url } = await serve((path) => (path === '/old' ? '/new' : `${other.url}/last`));
+  const request = { ...post(`${url.replace('//', '//u:p@')}/old`), headers: { 'X-A': 'b', 'X-Api-Key': 'k' } };
+  expect(await sender().exchange(request)).toMatchObject({ status: 200 });
+  expect(seen).toEqual([
+    ['POST', '/old', 'Basic dTpw', 'k', 'b', '2'],
+    ['POST', '/new', 'Basic dTpw', 'k', 'b', '2'],
+    ['POST', '/last', undefined, undefined, 'b', '2'],
+  ]);
+});
+
+test('a loop of redirects ends, and a 302 is not followed', async () => {
+  const { url } = await httpServer((request, response) => {
+    request.resume();
+    response.writeHead(Number(request.url?.slice(1)), { location: '/307' }).end();
+  });
+  expect(await sender().exchange(post(`${url}/307`))).toMatchObject({
+    reason: `POST ${url}/307: stopped after 10 redirects`,
+  });
+  expect(await sender().exchange(post(`${url}/302`))).toMatchObject({ status: 302 });
+});

@@ -1,7 +1,10 @@
 import { generateKeyPairSync } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { connect, type AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { writeCertificate } from '../rpc/certificate.ts';
 import { createHttpSender } from './http-sender.ts';
@@ -13,7 +16,8 @@ afterEach(() => cleanups.splice(0).forEach((cleanup) => cleanup()));
 const environment = {
   https_proxy: 'http://me:p%40ss@proxy:3128',
   HTTP_PROXY: 'proxy',
-  no_proxy: 'a.org, .b.org,c.org:81',
+  no_proxy:
+    'a.org, .b.org,c.org:81,*.d.org,e.org:443,10.0.0.0/8,fd00::/8,192.0.2.1:80,[2001:db8::1]:81,2001:db8::2,1.2.3.4/99',
 };
 
 test.each([
@@ -25,6 +29,18 @@ test.each([
   ['http://x.b.org/', null],
   ['http://c.org/', 'proxy:80'],
   ['http://c.org:81/', null],
+  ['http://d.org/', 'proxy:80'],
+  ['http://x.d.org/', null],
+  ['https://e.org/', null],
+  ['http://e.org/', 'proxy:80'],
+  ['http://10.1.2.3/', null],
+  ['http://11.1.2.3/', 'proxy:80'],
+  ['http://[fd12::1]/', null],
+  ['http://192.0.2.1/', null],
+  ['http://192.0.2.1:81/', 'proxy:80'],
+  ['http://[2001:db8::1]:81/', null],
+  ['http://[2001:db8:0::2]/', null],
+  ['http://127.example.org/', 'proxy:80'],
   ['http://localhost:9/', null],
   ['http://127.0.0.2/', null],
   ['http://[::1]/', null],
@@ -34,9 +50,13 @@ test.each([
 });
 
 /** A proxy that responds to plain requests itself and connects every tunnel to `target`. */
-async function proxyServer(target: number): Promise<{ url: string; asked: IncomingMessage[] }> {
+async function proxyServer(
+  target: number,
+  tls?: { key: string; cert: string },
+): Promise<{ url: string; asked: IncomingMessage[] }> {
   const asked: IncomingMessage[] = [];
-  const server = createServer((request, response) => {
+  const server = tls === undefined ? createServer() : createTlsServer(tls);
+  server.on('request', (request, response) => {
     asked.push(request);
     request.resume().on('end', () => response.end('through the proxy'));
   });
@@ -53,7 +73,10 @@ async function proxyServer(target: number): Promise<{ url: string; asked: Incomi
     server.closeAllConnections();
     server.close();
   });
-  return { url: `http://me:pw@127.0.0.1:${(server.address() as AddressInfo).port}`, asked };
+  return {
+    url: `${tls === undefined ? 'http://me:pw@127.0.0.1' : 'https://localhost'}:${(server.address() as AddressInfo).port}`,
+    asked,
+  };
 }
 
 const post = { method: 'POST', headers: {}, body: 'x', timeoutMs: 10_000 };
@@ -102,4 +125,35 @@ test('the error names a proxy that refuses a tunnel', async () => {
   const outcome = await sender.exchange({ ...post, url: 'https://slack.example/hook' });
   expect(asked[0]).toMatchObject({ method: 'CONNECT', url: 'slack.example:443' });
   expect(outcome).toMatchObject({ kind: 'failed', reason: expect.stringContaining('status 407 to CONNECT') });
+});
+
+function identityOf(name: string): { key: string; cert: string } {
+  const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const cert = writeCertificate({ name, publicKey, isAuthority: true }, { name, privateKey });
+  return { cert, key: privateKey.export({ format: 'pem', type: 'pkcs8' }).toString() };
+}
+
+test("an https proxy and the server behind it are checked against the system's authorities", async () => {
+  const [ofProxy, ofServer] = [identityOf('localhost'), identityOf('slack.example')];
+  const server = createTlsServer(ofServer, (request, response) =>
+    request.resume().on('end', () => response.end('told')),
+  );
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const folder = mkdtempSync(join(tmpdir(), 'authorities-'));
+  const file = join(folder, 'all.pem');
+  writeFileSync(file, `${ofProxy.cert}\n${ofServer.cert}`);
+  const { url } = await proxyServer((server.address() as AddressInfo).port, ofProxy);
+  const trusting = createHttpSender({ HTTP_PROXY: url, HTTPS_PROXY: url, SSL_CERT_FILE: file });
+  const other = createHttpSender({ HTTPS_PROXY: url });
+  cleanups.push(() => {
+    for (const closed of [trusting, other, server]) closed.close();
+    rmSync(folder, { recursive: true });
+  });
+  expect(await trusting.exchange({ ...post, url: 'http://slack.example/' })).toMatchObject({
+    body: 'through the proxy',
+  });
+  expect(await trusting.exchange({ ...post, url: 'https://slack.example/' })).toMatchObject({ body: 'told' });
+  expect(await other.exchange({ ...post, url: 'https://slack.example/' })).toMatchObject({
+    reason: expect.stringMatching(/proxy localhost.*certificate/),
+  });
 });

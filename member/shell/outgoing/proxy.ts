@@ -1,10 +1,14 @@
 /** Reads proxy settings as 1.5.4 does: from HTTP_PROXY, HTTPS_PROXY and NO_PROXY, following Go's rules. */
 import { request as httpRequest } from 'node:http';
-import { Agent as HttpsAgent, type AgentOptions } from 'node:https';
+import { Agent as HttpsAgent, request as httpsRequest, type AgentOptions } from 'node:https';
+import { BlockList, isIP } from 'node:net';
+import { unescape } from 'node:querystring';
 import type { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 
 export interface Proxy {
+  /** `https:` if the connection to the proxy itself is encrypted. */
+  readonly protocol: string;
   readonly hostname: string;
   readonly port: number;
   /** The value of `Proxy-Authorization`. Null if there are no credentials. */
@@ -13,35 +17,66 @@ export interface Proxy {
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Returns the proxy for a URL, or null for a direct connection. Requests to this machine are never proxied. */
+/** Requests to this machine are never proxied. */
+const loopback = ['127.0.0.0/8', '::1'];
+
+/** Returns the proxy for a URL, or null for a direct connection. */
 export function proxyFor(target: URL, environment: Environment): Proxy | null {
   const read = (name: string): string => environment[name] || environment[name.toLowerCase()] || '';
   const setting = read(target.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY');
-  if (setting === '' || isExcepted(target, read('NO_PROXY'))) return null;
-  const url = setting.includes('://') ? setting : `http://${setting}`;
-  if (!URL.canParse(url)) return null;
-  const { hostname, port, username, password } = new URL(url);
-  const login = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
+  if (setting === '' || target.hostname === 'localhost') return null;
+  const exceptions = [...loopback, ...read('NO_PROXY').toLowerCase().split(',')];
+  if (exceptions.some((entry) => covers(entry.trim(), target))) return null;
+  const text = setting.includes('://') ? setting : `http://${setting}`;
+  if (!URL.canParse(text)) return null;
+  const url = new URL(text);
+  const login = `${unescape(url.username)}:${unescape(url.password)}`;
   return {
-    hostname,
-    port: port === '' ? 80 : Number(port),
-    authorization: username === '' ? null : `Basic ${Buffer.from(login).toString('base64')}`,
+    protocol: url.protocol,
+    hostname: withoutBrackets(url.hostname),
+    port: portOf(url),
+    authorization: url.username === '' ? null : `Basic ${Buffer.from(login).toString('base64')}`,
   };
 }
 
 /**
- * Whether NO_PROXY covers the URL. `example.org` matches the domain and its subdomains, `.example.org` matches only the
- * subdomains, and `*` matches everything.
+ * Whether an entry of NO_PROXY covers the URL. `example.org` matches the domain and its subdomains, `.example.org` and
+ * `*.example.org` only the subdomains, `10.0.0.0/8` a range of addresses, and `*` everything. A name or an address may
+ * have a port.
  */
-function isExcepted({ hostname, port }: URL, exceptions: string): boolean {
-  const host = hostname.replace(/^\[|\]$/g, '').toLowerCase();
-  if (host === 'localhost' || host === '::1' || host.startsWith('127.')) return true;
-  return exceptions.split(',').some((entry) => {
-    const [, name = '', wantedPort] = /^\s*(.*?)(?::(\d+))?\s*$/.exec(entry.toLowerCase()) ?? [];
-    if (name === '' || (wantedPort !== undefined && wantedPort !== port)) return false;
-    if (name === '*' || name === host) return true;
-    return host.endsWith(name.startsWith('.') ? name : `.${name}`);
-  });
+function covers(entry: string, target: URL): boolean {
+  if (entry === '*') return true;
+  const host = withoutBrackets(target.hostname);
+  const [, network, bits] = /^(.+)\/(\d+)$/.exec(entry) ?? [];
+  if (network !== undefined) return isInRange(host, network, Number(bits));
+  const [, named = entry, port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(entry) ?? [];
+  if (named === '' || (port !== undefined && Number(port) !== portOf(target))) return false;
+  const name = withoutBrackets(named).replace(/^\*\./, '.');
+  if (isIP(name) !== 0 || isIP(host) !== 0) return isInRange(host, name);
+  return name === host || host.endsWith(name.startsWith('.') ? name : `.${name}`);
+}
+
+/** Without `bits`, the range is that one address. */
+function isInRange(host: string, network: string, bits?: number): boolean {
+  const allBits = isIP(network) === 4 ? 32 : 128;
+  if (isIP(host) === 0 || isIP(network) === 0 || (bits ?? 0) > allBits) return false;
+  const familyOf = (address: string) => (isIP(address) === 4 ? 'ipv4' : 'ipv6');
+  const range = new BlockList();
+  range.addSubnet(network, bits ?? allBits, familyOf(network));
+  return range.check(host, familyOf(host));
+}
+
+function portOf({ port, protocol }: URL): number {
+  return port !== '' ? Number(port) : protocol === 'https:' ? 443 : 80;
+}
+
+function withoutBrackets(host: string): string {
+  return host.replace(/^\[|\]$/g, '');
+}
+
+/** The name in a proxy's certificate. Node would take it from the `Host` header, which names the target. */
+export function serverNameOf({ hostname }: Proxy): string {
+  return isIP(hostname) === 0 ? hostname : '';
 }
 
 export function proxyHeaders({ authorization }: Proxy): Record<string, string> {
@@ -51,9 +86,12 @@ export function proxyHeaders({ authorization }: Proxy): Record<string, string> {
 /** Tunnels TLS connections through a proxy. The proxy sees only the target's host and port, not the traffic. */
 export class TunnelAgent extends HttpsAgent {
   readonly #proxy: Proxy;
+  readonly #proxyTls: AgentOptions;
 
-  constructor(proxy: Proxy, options: AgentOptions) {
+  /** `options` apply to the target, and `proxyTls` to an encrypted connection to the proxy. */
+  constructor(proxy: Proxy, options: AgentOptions, proxyTls: AgentOptions) {
     super(options);
+    this.#proxyTls = proxyTls;
     this.#proxy = proxy;
   }
 
@@ -61,10 +99,15 @@ export class TunnelAgent extends HttpsAgent {
     options: AgentOptions & { readonly host?: string; readonly servername?: string },
     done?: (error: Error | null, stream: Duplex) => void,
   ): undefined {
-    const { hostname, port } = this.#proxy;
-    const path = `${options.host}:${options.port ?? 443}`;
+    const { protocol, hostname, port } = this.#proxy;
+    const { host = '' } = options;
+    const path = `${isIP(host) === 6 ? `[${host}]` : host}:${options.port ?? 443}`;
     const headers = { Host: path, ...proxyHeaders(this.#proxy) };
-    const asked = httpRequest({ method: 'CONNECT', hostname, port, path, headers, agent: false });
+    const request = { method: 'CONNECT', hostname, port, path, headers, agent: false };
+    const asked =
+      protocol === 'https:'
+        ? httpsRequest({ ...this.#proxyTls, ...request, servername: serverNameOf(this.#proxy) })
+        : httpRequest(request);
     // The signature of `done` requires a stream even on failure. There is none, so pass the request in its place. This
     // is safe, because Node ignores that argument when there is an error.
     const fail = (reason: string): void => done?.(new Error(`proxy ${hostname}:${port}: ${reason}`), asked as never);

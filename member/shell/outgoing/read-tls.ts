@@ -4,6 +4,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { readTextFile } from '../../base/text-file.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import type { TlsOptions } from '../../handlers/ports.ts';
+import { systemAuthorities } from './authorities.ts';
 import type { ClientTls } from './http-sender.ts';
 
 /** The TLS options of an `[[influxdb]]` or `[[swarm]]` element. */
@@ -32,11 +33,9 @@ export function readTls(paths: TlsOptions): Result<ClientTls | undefined, string
  * Reads the certificate files and returns TLS options in the format that Node and the client libraries expect. Throws
  * if a certificate can't be read.
  */
-export function tlsSettings(
-  paths: TlsOptions,
-): Omit<ClientTls, 'isInsecure'> & { readonly rejectUnauthorized: boolean } {
+export function tlsSettings(paths: TlsOptions) {
   const tls = readTls(paths);
   if (!tls.ok) throw new Error(tls.error);
   const { isInsecure = false, ...certificates } = tls.value ?? {};
-  return { rejectUnauthorized: !isInsecure, ...certificates };
+  return systemAuthorities.listedIn({ rejectUnauthorized: !isInsecure, ...certificates });
 }

@@ -92,6 +92,7 @@ describe.skipIf(!existsSync(mosquitto))('an MQTT broker (needs mosquitto)', () =
     server: {
       url: `tcp://127.0.0.1:${port}`,
       clientId: 'kap',
+      ownClientId: 'kap-1',
       username: 'me',
       password,
       tls: { ca: '', cert: '', key: '', isInsecure: false },

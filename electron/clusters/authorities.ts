@@ -1,0 +1,5 @@
+import fs from 'node:fs';
+import tls from 'node:tls';
+import { Authorities } from '../../member/base/authorities.ts';
+
+export const systemAuthorities = new Authorities({ fs, tls, environment: process.env, platform: process.platform });
