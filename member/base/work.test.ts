@@ -36,11 +36,10 @@ test('work spent by a failed part still counts', () => {
   ).toThrow(TooMuchWork);
 });
 
-test('the clock stops work that takes much longer than expected, but not a small amount on a slow machine', () => {
+test('work within its budget is never stopped, however long it takes', () => {
   let nowMs = 0;
-  measureWorkWith(() => (nowMs += 50));
-  expect(() => allow(100 * million, () => work(50 * million))).toThrow(TooMuchWork);
-  expect(() => allow(100 * million, () => work(9 * million))).not.toThrow();
+  measureWorkWith(() => (nowMs += 60_000));
+  expect(() => allow(100 * million, () => work(99 * million))).not.toThrow();
 });
 
 test('a string costs work in proportion to its length, and one that is too long is refused', () => {

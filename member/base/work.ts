@@ -2,7 +2,8 @@
  * Limits the cost of scripts, lambdas and templates. Loops that can do a lot of work for a small input report that work
  * to `spend`, in units of about a nanosecond. Anything that runs user code calls `allow` with a budget. When the budget
  * is exceeded, `spend` throws, so only the task or handler fails, not the whole member. The remaining budget is scoped
- * to the current call stack, so it doesn't have to be passed as an argument.
+ * to the current call stack, so it doesn't have to be passed as an argument. Time plays no part, because a busy host must
+ * not stop a valid task.
  */
 export class TooMuchWork extends Error {}
 
@@ -10,22 +11,10 @@ interface Allowance {
   readonly work: number;
   /** The work done up to the most recent check of the budget (see `lookEvery`). */
   spent: number;
-  /** The time of the first check (see `lookEvery`). The time limit starts then. */
-  startMs: number | undefined;
 }
 
-/** The number of work units between checks of the budget and the clock. */
+/** The number of work units between checks of the budget. */
 const lookEvery = 1_000_000;
-/**
- * A budget also sets a time limit: this many nanoseconds for each of its work units. The time limit stops work whose
- * cost was underestimated.
- */
-const slowestUnitNs = 2;
-/**
- * The time limit applies only once this fraction of the work budget has been spent. If time runs out earlier, the cause
- * is a slow machine, not the script.
- */
-const suspiciousPart = 0.1;
 
 /** Included in the error message of any task that was stopped because memory was nearly full. */
 export const stoppedForMemory = 'stopped, because the memory of this member is nearly full';
@@ -37,15 +26,12 @@ let current: Allowance | undefined;
  */
 const left = new Float64Array([Number.POSITIVE_INFINITY]);
 
-let clock = (): number => 0;
+let cpuMs = (): number => 0;
 let isMemoryFull = (): boolean => false;
 
-/**
- * Sets the monotonic clock (in milliseconds) and the function that checks whether memory is full. Without them, only
- * the amount of work is limited.
- */
-export function measureWorkWith(nowMs: () => number, isFull = (): boolean => false): void {
-  clock = nowMs;
+/** Sets the functions that tell the CPU time used so far, for `timed`, and whether memory is full. */
+export function measureWorkWith(usedCpuMs: () => number, isFull = (): boolean => false): void {
+  cpuMs = usedCpuMs;
   isMemoryFull = isFull;
 }
 
@@ -62,11 +48,7 @@ function look(rest: number): void {
   current.spent += lookEvery - rest;
   if (isMemoryFull())
     throw new TooMuchWork(`${stoppedForMemory}: a single step of the task would use up the remaining memory`);
-  const nowMs = clock();
-  current.startMs ??= nowMs;
-  const { work, spent, startMs } = current;
-  const isSlow = (nowMs - startMs) * 1e6 > slowestUnitNs * work && spent > suspiciousPart * work;
-  if (spent > work || isSlow)
+  if (current.spent > current.work)
     throw new TooMuchWork(
       'stopped, because it took too much work at once: the script creates too many points, groups or strings',
     );
@@ -85,7 +67,7 @@ export function allowPart<T>(work: number, run: () => T): T {
 function within<T>(work: number, run: () => T, isPart: boolean): T {
   const outer = current;
   const outerLeft = left[0] ?? 0;
-  const mine: Allowance = { work, spent: 0, startMs: undefined };
+  const mine: Allowance = { work, spent: 0 };
   current = mine;
   left[0] = lookEvery;
   try {
@@ -97,11 +79,14 @@ function within<T>(work: number, run: () => T, isPart: boolean): T {
   }
 }
 
-/** Times a call and charges that time to the work budget. For calls whose cost is not known in advance. */
+/**
+ * Charges a call's CPU time to the work budget, for a library whose work can't be counted. Unlike the clock, CPU time
+ * stands still while other programs run.
+ */
 export function timed<T>(run: () => T): T {
-  const startMs = clock();
+  const startMs = cpuMs();
   const result = run();
-  spend((clock() - startMs) * 1e6);
+  spend((cpuMs() - startMs) * 1e6);
   return result;
 }
 

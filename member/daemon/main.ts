@@ -30,7 +30,7 @@ const stopLimitMs = 30_000;
 const stayOutStatus = 3;
 
 export async function runDaemon(options: Invocation): Promise<void> {
-  measureWorkWith(systemClock.nowMs, isHeapFull);
+  measureWorkWith(() => process.cpuUsage().user / 1_000, isHeapFull);
   const channel = openLabChannel();
   const started = await start(options, channel);
   if (started.ok) return;

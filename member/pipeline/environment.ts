@@ -36,12 +36,17 @@ export interface PipelineEnvironment {
   readonly autoscale: AutoscalePort;
   /** Omitted if there are no user-defined functions. */
   readonly udf?: UdfPort;
+  /** Omitted if nothing else shares the thread, as in a preview. Long calculations then run in one piece. */
+  readonly nextTurn?: NextTurn;
   readonly log: (entry: LogEntry) => void;
   /** Every Nth execution of a node is timed. N is 1 divided by `[stats] timing-sample-rate`. */
   readonly timingInterval: number;
   /** Default: `generated`. Use `closures` on a web page whose content security policy forbids generated code. */
   readonly lambdaBackEnd?: 'generated' | 'closures';
 }
+
+/** Runs `work` once gossip, requests and other tasks have had their turn. */
+export type NextTurn = (work: () => void) => void;
 
 /** The external dependencies that lambdas need at runtime. */
 export type LambdaWorld = Pick<PipelineEnvironment, 'clock' | 'lambdaBackEnd'>;

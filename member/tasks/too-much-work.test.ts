@@ -2,16 +2,12 @@
  * Scripts whose points, groups or strings grow explosively. Each must fail quickly with an error that names the node,
  * and must not affect other tasks.
  */
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { measureWorkWith } from '../base/work.ts';
+import { expect, test } from 'vitest';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import type { WriteBody } from '../influx/block.ts';
 import { definePipeline } from '../pipeline/define.ts';
 import { FakeWorld } from '../pipeline/testing/fake-world.ts';
 import { TaskRunner } from './task-runner.ts';
-
-beforeAll(() => measureWorkWith(() => performance.now()));
-afterAll(() => measureWorkWith(() => 0));
 
 const source = "stream|from().measurement('m')";
 const times = (count: number, line: (index: number) => string): string =>

@@ -17,6 +17,7 @@ import type { LogField, LogMap } from '../log/log-event.ts';
 import type { Logger } from '../log/log.ts';
 import type { Task } from '../../tasks/task.ts';
 import { systemClock } from '../time/system-clock.ts';
+import { createTurns } from './turns.ts';
 
 export interface PipelinePorts {
   readonly alerts: AlertPort;
@@ -51,6 +52,7 @@ export type EnvironmentOf = (task: Task, replay?: ReplayContext) => PipelineEnvi
 
 export function createEnvironments(ports: PipelinePorts): EnvironmentOf {
   const logger = ports.logger.with(['service', 'kapacitor']);
+  const nextTurn = createTurns();
   return (task, replay) => {
     const act: Act = replay?.act ?? ((work): void => ports.act(task.id, work));
     const taskMaster = replay?.id ?? 'main';
@@ -81,6 +83,7 @@ export function createEnvironments(ports: PipelinePorts): EnvironmentOf {
       sideload: ports.sideload,
       autoscale: autoscalePort(ports.autoscale, act),
       udf: { open: (name, receiver) => ports.udf.open(name, udfReceiver(act, receiver)) },
+      nextTurn: (work) => nextTurn(() => act(work)),
       log: (entry) => writeLog(logger, taskMaster, task.id, entry),
       timingInterval: ports.timingInterval,
     };

@@ -55,7 +55,7 @@ function compile(source: string): Pattern | string {
 const longestProgram = 50_000;
 /**
  * Limits on the cost of one regex match, in steps (text length times pattern length). If a match needs at least
- * `measuredSteps`, its running time is measured. If it needs more than `mostSteps`, it is rejected.
+ * `measuredSteps`, its CPU time is measured. If it needs more than `mostSteps`, it is rejected.
  */
 const measuredSteps = 100_000;
 const mostSteps = 20_000_000;

@@ -39,7 +39,7 @@ export class AggregateMachine extends InfluxqlMachine {
   /** The measurement name of each group's first batch. All of the group's results use this name. */
   private readonly names = new GroupStates<string>();
   private readonly values: FieldValues;
-  private readonly reduced = new Reduced();
+  protected readonly reduced = new Reduced();
   private builder: RowsBuilder | undefined;
   private readonly turn = new RehousingTurn();
 
@@ -151,10 +151,14 @@ export class AggregateMachine extends InfluxqlMachine {
     values.forgetLeftOut();
   }
 
-  private reduce(values: FieldValues, type: ValueType, header: BatchHeader): void {
+  protected reduce(values: FieldValues, type: ValueType, header: BatchHeader): void {
+    this.reduced.reset();
+    this.aggregate.reduce(values, this.reduced);
+    this.emitReduced(values, type, header);
+  }
+
+  protected emitReduced(values: FieldValues, type: ValueType, header: BatchHeader): void {
     const { reduced } = this;
-    reduced.reset();
-    this.aggregate.reduce(values, reduced);
     if (reduced.failure !== undefined) {
       this.report('failed to aggregate batch', reduced.failure);
       return;

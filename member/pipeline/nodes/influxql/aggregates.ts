@@ -22,6 +22,23 @@ export interface Aggregate {
   reduce(values: FieldValues, into: Reduced): void;
 }
 
+/** An aggregate that can take seconds, and can therefore also be calculated in steps. */
+export interface SteppedAggregate extends Aggregate {
+  /**
+   * Copies what it needs from `values`, which is `size` values. Each step yields its work, in the units of `spend`. Only
+   * the last step writes to `into`.
+   */
+  begin(values: FieldValues, into: Reduced): { readonly size: number; readonly steps: Iterator<number, void> };
+}
+
+export function stepped(resultType: ResultType, begin: SteppedAggregate['begin']): SteppedAggregate {
+  const reduce: Reduce = (values, into) => {
+    const { steps } = begin(values, into);
+    while (steps.next().done !== true);
+  };
+  return { ...plain(resultType, reduce), begin };
+}
+
 type Reduce = (values: FieldValues, into: Reduced) => void;
 
 type ResultType = Aggregate['resultType'];

@@ -1,8 +1,9 @@
+import { err, ok, type Result } from '../../../base/result.ts';
 import { timeNs } from '../../../influx/block.ts';
 import { frexp } from '../../../tick/lambda/functions/special.ts';
 import type { FieldValues } from '../../engine/field-values.ts';
-import { plain, toFloat } from './aggregates.ts';
-import type { Aggregate } from './aggregates.ts';
+import { stepped, toFloat } from './aggregates.ts';
+import type { SteppedAggregate } from './aggregates.ts';
 import { minimize } from './nelder-mead.ts';
 import type { Reduced } from './reduced.ts';
 
@@ -21,6 +22,8 @@ export interface HoltWintersOptions {
  * memory if the interval is much shorter than the time between points.
  */
 const valueLimit = 2_000;
+/** The cost of fitting one value once, in the units of `spend`. */
+const valueWork = 40;
 const weight = 0.5;
 const tolerance = 1e-4;
 /**
@@ -29,30 +32,51 @@ const tolerance = 1e-4;
 const guesses: readonly number[] = [0.3, 0.3 + 0.4];
 
 /** Damped Holt-Winters with multiplicative seasonality, fitted by least squares, as in InfluxDB 1.1. */
-export function holtWinters(options: HoltWintersOptions): Aggregate {
-  return plain(toFloat, (values, into) => reduce(values, into, options));
+export function holtWinters(options: HoltWintersOptions): SteppedAggregate {
+  return stepped(toFloat, (values, into) => {
+    const history = historyOf(values, options);
+    return { size: history.ok ? (history.value?.series.length ?? 0) : 0, steps: forecast(history, into, options) };
+  });
 }
 
-function reduce(values: FieldValues, into: Reduced, options: HoltWintersOptions): void {
-  const { forecasts, season, intervalNs, includesFit } = options;
-  const isSeasonal = season >= 2;
+interface History {
+  /** One value per interval. */
+  readonly series: readonly number[];
+  /** The times of the first and the last point. */
+  readonly start: bigint;
+  readonly stop: bigint;
+}
+
+/** Returns null if there is nothing to forecast. */
+function historyOf(values: FieldValues, options: HoltWintersOptions): Result<History | null, string> {
+  const { forecasts, season, intervalNs } = options;
   const length = values.count;
-  if (length < 2 || (isSeasonal && length < season) || forecasts <= 0 || intervalNs <= 0n) return;
+  if (length < 2 || length < season || forecasts <= 0 || intervalNs <= 0n) return ok(null);
   const times = Array.from({ length }, (_, index) => timeNs(values.secondsOf(index), values.nanosOf(index)));
   const slots = times.map((time) => slotOf(time, intervalNs));
   const first = slots[0] ?? 0n;
-  if ((slots.at(-1) ?? 0n) <= first) return;
+  if ((slots.at(-1) ?? 0n) <= first) return ok(null);
   // The points may be out of order, so the last point is not necessarily the latest.
   const span = slots.reduce((furthest, slot) => (slot > furthest ? slot : furthest), first) - first;
-  if (span + BigInt(forecasts) >= valueLimit) {
-    into.failure = `holtWinters can handle at most ${valueLimit} values, but got ${span} intervals between the points and ${forecasts} forecasts`;
-    return;
-  }
-  const series = regular(values, slots);
-  const model = new Model(series, isSeasonal ? season : 0, forecasts);
-  const forecasted = model.forecast(forecasts, model.fit());
-  const start = times[0] ?? 0n;
-  const stop = times[length - 1] ?? 0n;
+  if (span + BigInt(forecasts) >= valueLimit)
+    return err(
+      `holtWinters can handle at most ${valueLimit} values, but got ${span} intervals between the points and ${forecasts} forecasts`,
+    );
+  // The search needs memory in proportion to the square of the season.
+  if (season > valueLimit) return err(`holtWinters can handle a season of at most ${valueLimit} values, not ${season}`);
+  return ok({ series: regular(values, slots), start: times[0] ?? 0n, stop: times[length - 1] ?? 0n });
+}
+
+function* forecast(
+  history: Result<History | null, string>,
+  into: Reduced,
+  { forecasts, season, intervalNs, includesFit }: HoltWintersOptions,
+): Generator<number, void> {
+  if (!history.ok) into.failure = history.error;
+  if (!history.ok || history.value === null) return;
+  const { series, start, stop } = history.value;
+  const model = new Model(series, season >= 2 ? season : 0, forecasts);
+  const forecasted = model.forecast(forecasts, yield* model.fit());
   forecasted.forEach((value, index) => {
     if (Number.isNaN(value)) return;
     if (includesFit) into.addAt(value, start + intervalNs * BigInt(index));
@@ -101,7 +125,8 @@ class Model {
     this.forecasted = new Float64Array(series.length + forecasts);
   }
 
-  fit(): number[] {
+  *fit(): Generator<number, number[]> {
+    const work = valueWork * this.series.length;
     const start = this.startValues();
     let least = Number.POSITIVE_INFINITY;
     let best: number[] | undefined;
@@ -110,7 +135,7 @@ class Model {
         for (const gamma of guesses) {
           for (const phi of guesses) {
             [start[0], start[1], start[2], start[3]] = [alpha, beta, gamma, phi];
-            const found = minimize((parameters) => this.squaredError(parameters), start, tolerance);
+            const found = yield* minimize((parameters) => this.squaredError(parameters), work, start, tolerance);
             if (found.value < least || best === undefined) {
               least = found.value;
               best = found.at;

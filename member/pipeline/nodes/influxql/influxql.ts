@@ -10,8 +10,9 @@ import type { EdgeType } from '../../graph/node.ts';
 import { flag, textField } from '../../graph/own-field.ts';
 import { AggregateMachine } from './aggregate-machine.ts';
 import * as aggregates from './aggregates.ts';
-import type { Aggregate } from './aggregates.ts';
+import type { Aggregate, SteppedAggregate } from './aggregates.ts';
 import { holtWinters } from './holt-winters.ts';
+import { SteppedMachine } from './stepped-machine.ts';
 import { TransformationMachine } from './transformation-machine.ts';
 import { cumulativeSum, differenceOf, elapsed, movingAverage } from './transformations.ts';
 import type { Transformation } from './transformations.ts';
@@ -33,7 +34,7 @@ const influxqlDefinition: ObjectDefinition<InfluxqlNode> = nodeDefinition({
   },
 });
 
-type Work = Aggregate | Transformation;
+type Work = Aggregate | SteppedAggregate | Transformation;
 
 export class InfluxqlNode extends PipelineNode {
   readonly definition = influxqlDefinition;
@@ -62,6 +63,8 @@ export class InfluxqlNode extends PipelineNode {
 
   override createMachine(context: MachineContext) {
     const { work } = this;
+    const { nextTurn } = context.environment;
+    if ('begin' in work && nextTurn !== undefined) return ok(new SteppedMachine(context, this, work, nextTurn));
     return ok(
       'reduce' in work ? new AggregateMachine(context, this, work) : new TransformationMachine(context, this, work),
     );

@@ -1,15 +1,24 @@
 /**
  * Minimizes `objective` with the Nelder-Mead (downhill simplex) method. It takes the same steps in the same order as
  * InfluxDB 1.1, so that both find the same parameters. `objective` may modify its argument.
+ *
+ * It pauses after each step, and yields the step's work. `objectiveWork` is the cost of one call to `objective`.
  */
-export function minimize(
+export function* minimize(
   objective: (at: number[]) => number,
+  objectiveWork: number,
   start: readonly number[],
   tolerance: number,
-): { value: number; at: number[] } {
+): Generator<number, { value: number; at: number[] }> {
   const n = start.length;
   const corners = firstSimplex(start);
-  const values = corners.map(objective);
+  const simplexWork = coordinateWork * n * n;
+  yield simplexWork;
+  const values: number[] = [];
+  for (const corner of corners) {
+    values.push(objective(corner));
+    yield objectiveWork;
+  }
   for (let iteration = 0; iteration < maxIterations; iteration++) {
     const { worst, best, second } = ranks(values);
     const center = Array.from(
@@ -46,6 +55,7 @@ export function minimize(
       }
     }
     if (deviation(values, n) < tolerance) break;
+    yield simplexWork + 2 * objectiveWork;
   }
   const { best } = ranks(values);
   const at = [...(corners[best] ?? [])];
@@ -53,6 +63,8 @@ export function minimize(
 }
 
 const maxIterations = 1000;
+/** The cost of visiting one coordinate of one corner. */
+const coordinateWork = 15;
 const reflection = 1;
 const contraction = 0.5;
 const expansion = 2;
