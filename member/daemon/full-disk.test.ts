@@ -93,3 +93,19 @@ test.runIf(canMount)('a member on a full disk refuses changes that it could not 
   child.kill('SIGTERM');
   expect(await exited).toBe(0);
 });
+
+test.runIf(canMount)('a member on a full disk joins a cluster only once it can save its membership', async () => {
+  const { folder, data } = await startOnSmallDisk();
+  const { api } = await members.startNew();
+  const [{ rpc }] = (await folder.api.get('/cluster'))['members'];
+  fill(join(data, 'fill'));
+  const refused = await api.ask('POST', '/cluster/members', { rpc });
+  expect([refused.status, refused.text]).toEqual([409, expect.stringContaining('free some disk space there')]);
+  expect(await folder.api.get('/cluster')).toMatchObject({ state: 'uninitialized' });
+  expect((await api.get('/cluster'))['members']).toHaveLength(1);
+
+  rmSync(join(data, 'fill'));
+  await until(async () => JSON.stringify((await folder.api.get('/cluster'))['warnings']) === '[]');
+  await api.ask('POST', '/cluster/members', { rpc });
+  expect(await folder.api.get('/cluster')).toMatchObject({ state: 'initialized' });
+});

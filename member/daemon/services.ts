@@ -95,6 +95,8 @@ import { deadmanOf, openUdfs, timingInterval } from './task-settings.ts';
  * below 9 s, because `member add` gives up after that long.
  */
 const subscriptionsLimitMs = 3_000;
+/** Room for the store's own pages when a member saves its membership. */
+const joiningSpareBytes = 128 * 1024;
 /** How long shutdown waits for tasks to process the points that have already arrived. */
 const lastPointsLimitMs = 1_000;
 /** How long shutdown waits for outgoing requests to finish, such as alert deliveries and writes to InfluxDB. */
@@ -226,7 +228,7 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
     now: systemClock.nowMs,
   });
   keepers.restart();
-  followCluster(member, keepers);
+  followCluster(base, keepers);
   live.onChange('influxdb', { problem: (changed) => influxProblem(changed, sender), apply: () => keepers.restart() });
   for (const warning of warningsOf({ ...base, ...running, keepers })) clusterLog.warn(warning);
   const services = servicesOf({ ...base, ...running, keepers, inputs: inputs.value, admitting: admitting.value });
@@ -372,10 +374,15 @@ function deleteInlineTopics(member: Member, task: Task, language: TaskLanguage):
 /**
  * A member that used this address before may have left an InfluxDB subscription that still sends points here. This
  * member would then get every point twice, and in a cluster it would send each alert twice. So it drops that
- * subscription before it joins a cluster.
+ * subscription before it joins a cluster. It joins only if it can save the membership, or a crash would make it
+ * standalone while the others still count on it.
  */
-function followCluster(member: Member, keepers: InfluxKeepers): void {
-  member.beforeJoining(() => Promise.race([keepers.sync(), delay(subscriptionsLimitMs, undefined, { ref: false })]));
+function followCluster({ member, enduring }: Base, keepers: InfluxKeepers): void {
+  member.beforeJoining(async (bytes) => {
+    await Promise.race([keepers.sync(), delay(subscriptionsLimitMs, undefined, { ref: false })]);
+    const problem = await enduring.reserve(2 * bytes + joiningSpareBytes);
+    return problem === undefined ? undefined : `${problem}; free some disk space there, then add it again`;
+  });
   member.observations.watch(({ kind }) => {
     if (kind === 'cluster-state') void keepers.sync();
   });

@@ -120,6 +120,9 @@ export interface ObservationsApi {
   add(observation: Observation): void;
 }
 
+/** Gets the size of the invitation, which the member must store. Resolves to a reason if the member can't join. */
+export type PrepareJoining = (bytes: number) => Promise<string | undefined>;
+
 export interface Member {
   readonly memberId: MemberId;
   /**
@@ -130,7 +133,7 @@ export interface Member {
   clusterId(): ClusterId;
   clusterView(): ClusterView;
   /** Registers a hook to run before this member accepts an invitation to a cluster. */
-  beforeJoining(prepare: () => Promise<void>): void;
+  beforeJoining(prepare: PrepareJoining): void;
   /**
    * Non-fatal problems, such as mismatched settings (rule D6) or a missing join secret (rule D28). Used for the health
    * check and the log.

@@ -22,6 +22,7 @@ import type {
   Member,
   MemberOptions,
   OperationError,
+  PrepareJoining,
   RemovedMember,
   TopicsApi,
 } from './member.ts';
@@ -66,7 +67,7 @@ export class RunningMember implements Member {
   readonly #gossip: GossipLink;
   readonly #alerts: AlertsLink;
   #settle: () => void = () => undefined;
-  #prepareJoining: (() => Promise<void>) | undefined;
+  #prepareJoining: PrepareJoining | undefined;
   #stopping: Promise<void> | undefined;
   #isLeaving = false;
 
@@ -112,7 +113,7 @@ export class RunningMember implements Member {
     return clusterView(this.#cluster.core);
   }
 
-  beforeJoining(prepare: () => Promise<void>): void {
+  beforeJoining(prepare: PrepareJoining): void {
     this.#prepareJoining = prepare;
   }
 
@@ -308,7 +309,12 @@ export class RunningMember implements Member {
           answer(result.ok ? ok({ service: 'cluster', message: result.value }) : result);
         });
       if (message.kind !== 'invite' || !isAdder || this.#prepareJoining === undefined) serve();
-      else void this.#prepareJoining().then(serve);
+      else
+        void this.#prepareJoining(JSON.stringify(message).length).then((reason) => {
+          // A member that has joined in the meantime must say so, because a refusal means that it never will.
+          if (reason === undefined || this.#cluster.core.identity.state === 'initialized') return serve();
+          return answer(ok({ service: 'cluster', message: { kind: 'invite', outcome: { kind: 'refused', reason } } }));
+        });
       return;
     }
     const refusal = this.#cluster.core.admit(credentials, null);

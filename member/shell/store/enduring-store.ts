@@ -51,6 +51,19 @@ export class EnduringStore {
     return this.failure;
   }
 
+  /**
+   * Like `problem`, for a change of this size. It writes such a row and deletes it again, which leaves the space free
+   * inside the store's file, where no other program can take it.
+   */
+  async reserve(bytes: number): Promise<string | undefined> {
+    if (this.failure !== undefined) return this.failure;
+    const row = { table: 'probe', key: 'room' };
+    await this.commit({ durability: 'sync', writes: [{ ...row, value: ' '.repeat(bytes) }] });
+    await this.commit({ durability: 'sync', writes: [{ ...row, value: null }] });
+    // The store reuses freed pages only after another transaction.
+    return this.problem();
+  }
+
   /** Never fails, because data that can't be written stays in memory. */
   async commit(batch: StoreBatch): Promise<Result<void, string>> {
     const number = ++this.batches;
