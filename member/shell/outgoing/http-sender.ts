@@ -133,10 +133,9 @@ function optionsOf(request: OutgoingRequest, target: Target, agent: HttpAgent): 
 
 const usualKeptBytes = 16 * 1024 * 1024;
 
-/** Creates an HTTP sender that takes its proxy settings and the system's certificate authorities from `environment`. */
-export function createHttpSender(environment: Environment = process.env): HttpSender {
+/** Keeps one pool of connections for each combination of TLS settings and proxy. */
+function createAgents(environment: Environment) {
   const plain = new HttpAgent({ keepAlive: true });
-  const targetOf = createTargets(environment);
   const authorities = environment === process.env ? systemAuthorities : authoritiesOf(environment);
   const secure = new Map<string, HttpsAgent>();
   const newAgent = (tls: ClientTls | undefined, tunnel: Proxy | null, keepAlive: boolean): HttpsAgent => {
@@ -161,7 +160,17 @@ export function createHttpSender(environment: Environment = process.env): HttpSe
     }
     return agent;
   };
+  const close = (): void => {
+    plain.destroy();
+    for (const agent of secure.values()) agent.destroy();
+  };
+  return { agentOf, close };
+}
 
+/** Creates an HTTP sender that takes its proxy settings and the system's certificate authorities from `environment`. */
+export function createHttpSender(environment: Environment = process.env): HttpSender {
+  const targetOf = createTargets(environment);
+  const { agentOf, close } = createAgents(environment);
   const send = (request: OutgoingRequest, done: (outcome: OutgoingOutcome) => void, isRetry = false): void => {
     const target = targetOf(request.url);
     if (typeof target === 'string') {
@@ -204,10 +213,7 @@ export function createHttpSender(environment: Environment = process.env): HttpSe
       await new Promise((resolve) => setImmediate(resolve));
       while (isBusy() && performance.now() < end) await sleep(drainPollMs);
     },
-    close() {
-      plain.destroy();
-      for (const agent of secure.values()) agent.destroy();
-    },
+    close,
   };
 }
 
