@@ -10,6 +10,9 @@ const initialCapacity = 16;
 /** The cost of a new column and of each cell, counted against the work limit (see `spend` in base/work.ts). */
 const columnWork = 3_000;
 const cellWork = 50;
+/** A row with more fields than this no longer fits the processor's cache, so each of its cells costs more. */
+const wideRow = 512;
+const wideRowFactor = 6;
 
 /**
  * Builds a block row by row. A row is rejected if its measurement, tag table or any field type differs from the
@@ -58,7 +61,8 @@ export class RowsBuilder {
   }
 
   addRow(seconds: number, nanos: number, tagId: number, group: number): void {
-    spend(cellWork * (1 + this.columns.size));
+    const { size } = this.columns;
+    spend(cellWork * (1 + size) * (size > wideRow ? wideRowFactor : 1));
     const row = this.length;
     this.seconds[row] = seconds;
     this.nanos[row] = nanos;

@@ -105,7 +105,7 @@ function measured<T>(program: RE2JS, text: string, match: () => T): T {
 }
 
 /** The estimated cost of one match and its replacement. It counts against the work limit (see `spend`). */
-const matchWork = 300;
+const matchWork = 1_200;
 
 function replaceMatches(program: RE2JS, text: string, replacement: string): string {
   const matcher = program.matcher(text);
