@@ -5,7 +5,15 @@
 import { amend, type IntendedDifference } from './amend.ts';
 import { readGroup, type Group } from './packs.ts';
 
-export const intendedDifferences: readonly IntendedDifference[] = [];
+export const intendedDifferences: readonly IntendedDifference[] = [
+  {
+    recordings: 'handlers/mqtt/inline',
+    where: { clientId: 'default' },
+    field: 'clientId',
+    value: '@STR@',
+    reason: "Without a client-id, each member adds a part of its ID, so that members don't disconnect each other.",
+  },
+];
 
 /** Reads a group of recordings with the results that we expect from our own code. */
 export function readAmended<Recording>(group: string): Group<Recording> {
