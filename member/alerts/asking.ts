@@ -127,7 +127,8 @@ export function askAnswered(context: StepContext, from: MemberId, { states, regi
     if (register !== undefined) pending.told = newerOf(pending.told ?? undefined, fromWireRegister(register)) ?? null;
     // The other owner has an earlier event with this ID, which is still on its way here and must be sent first.
     if ((missingNs.get(joinKey([topic, event])) ?? timeNs) < timeNs) round.lacksEarlier = true;
-    if (asked.state === 'unknown' && pending.askCount > 1) shareCopy(state, out, pending, [from]);
+    if (asked.state === 'unknown' && (pending.askCount > 1 || pending.askFirst !== null))
+      shareCopy(state, out, pending, [from]);
     if (asked.state === 'waiting' || asked.state === 'handling') hearClaims(context, { pending, round, from }, asked);
     if (round.awaited.size === 0) settle(context, pending, round);
   }

@@ -2,6 +2,7 @@
  * Completes shared events. An event is complete when every handler's receiver has accepted it or refused it for good
  * (rule D18). Only then does it become the stored state of its ID, and the other members are told.
  */
+import { countEvent } from './batching.ts';
 import { rememberCompletion } from './completed-events.ts';
 import type { StepContext } from './context.ts';
 import { unqueue } from './delivery/finishing.ts';
@@ -33,6 +34,7 @@ export function complete(context: StepContext, pending: Pending): void {
   if (outcome === 'handled') noteSend(state, pending);
   const own = ownSendOf(state, pending);
   const register = becomesState(pending, outcome) ? registerFor(state, pending, own) : null;
+  countEvent(state);
   removePending(state, out, pending);
   remember(context, {
     key,

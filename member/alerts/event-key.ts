@@ -7,9 +7,13 @@ import type { Publication } from './publication.ts';
 const longestKeyBytes = 1000;
 const encoder = new TextEncoder();
 
+function escaped(part: string): string {
+  return part.includes('|') || part.includes('\\') ? part.replace(/[\\|]/g, '\\$&') : part;
+}
+
 /** Joins the parts into a key that identifies them uniquely and is short enough to store. */
 export function joinKey(parts: readonly string[]): string {
-  const text = parts.map((part) => part.replace(/[\\|]/g, '\\$&')).join('|');
+  const text = parts.map(escaped).join('|');
   if (text.length * 3 <= longestKeyBytes || encoder.encode(text).length <= longestKeyBytes) return text;
   return `${Array.from(text).slice(0, 150).join('')}#${textHash(text)}${textHash(`${text}|`)}`;
 }

@@ -9,7 +9,7 @@ import { widenCompletion } from './completed-events.ts';
 import type { StepContext } from './context.ts';
 import { eventRef } from './event-key.ts';
 import { holdPending, newPending, wakePending } from './pending.ts';
-import { acknowledged, hasRoom, nextOwn } from './publishing.ts';
+import { acknowledged, hasRoom, nextOwn, noteHeldBy } from './publishing.ts';
 import { queueForHandlers } from './shared-deliveries.ts';
 import { staleness } from './staleness.ts';
 import type { AlertsState, AskReason, EventCopy, Pending } from './state.ts';
@@ -32,6 +32,7 @@ export function receiveCopy(context: StepContext, copy: EventCopy, from: MemberI
   const held = state.pending.get(key);
   if (held !== undefined) {
     out.observe({ kind: 'duplicate-dropped', ...held.ref, from, reason: 'same-event' });
+    noteHeldBy(state, out, key, from);
     const ownerCount = held.union.size;
     for (const id of copy.owners) held.union.add(id);
     if (held.union.size > ownerCount) state.changedPending.add(held);

@@ -1,18 +1,17 @@
 /**
  * Sends queued messages to the other members, in batches and in order, and retries with backoff until they respond.
- * A call costs far more than an entry in it, so calls of one kind keep a short gap: the first entry after a quiet time
- * goes at once, and those that follow share the next call. Completions ("I have handled this event") are sent only once
- * they are on disk (rule D21).
+ * Completions ("I have handled this event") are sent only once they are on disk (rule D21).
  */
 import { ageMs } from './age.ts';
 import type { MemberId } from '../base/ids.ts';
 import { never, type Millis } from '../base/deadline.ts';
 import type { MemberStatus } from '../base/observation.ts';
 import type { AlertsOutput } from './alerts-io.ts';
+import { waitMs } from './batching.ts';
 import type { Completion, CompletionsRequest, EventProgress, PeerRequest, PublicationCopy } from './messages.ts';
 import type { Outgoing } from './outgoing.ts';
 import { noSends } from './sends.ts';
-import type { AlertsState, Call, Peer, Pending, Register } from './state.ts';
+import type { AlertsState, Call, OutboxEntry, Peer, Pending, Register } from './state.ts';
 import { findRegister, registerOf, toWireRegister } from './topics.ts';
 import { toHandlerProgress, toWireCopy } from './wire.ts';
 
@@ -22,13 +21,6 @@ import { toHandlerProgress, toWireCopy } from './wire.ts';
  */
 const batchLimit = 200;
 const batchBytes = 1_000_000;
-/**
- * The shortest time between two calls, as a share of `delayPerMemberMs` and as a limit. Members that don't own a topic
- * only keep its state up to date, so their news can wait longer.
- */
-const publishGap = { share: 1 / 40, limitMs: 50 };
-const ownerTellGap = { share: 1 / 20, limitMs: 100 };
-const otherTellGap = { share: 1 / 4, limitMs: 1_000 };
 const askCallLimit = 4;
 const askBatchLimit = 1_000;
 /**
@@ -46,7 +38,9 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
     id,
     publications: [],
     isPublishing: false,
-    publishedMs: Number.NEGATIVE_INFINITY,
+    publishAtMs: 0,
+    spares: [],
+    spareTopics: new Set(),
     tells: [],
     toldMs: Number.NEGATIVE_INFINITY,
     tellAtMs: never,
@@ -68,6 +62,7 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
 export function flushPeers(state: AlertsState, out: Outgoing): void {
   for (const peer of state.peers.values()) {
     while (peer.asks.size > 0 && peer.askCalls < askCallLimit) sendAsk(state, out, peer);
+    if (peer.spares.length > 0) releaseSpares(state, peer, state.isStopping ? never : state.nowMs);
     if (state.nowMs < peer.retryAtMs) continue;
     while (publishAtMs(state, peer) <= state.nowMs) sendPublications(state, out, peer);
     while (tellAtMs(state, peer) <= state.nowMs) sendCompletions(state, out, peer);
@@ -75,14 +70,39 @@ export function flushPeers(state: AlertsState, out: Outgoing): void {
   }
 }
 
-function gapMs({ view }: AlertsState, { share, limitMs }: typeof publishGap): Millis {
-  return Math.min(limitMs, share * view.delayPerMemberMs);
+/** Queues an outbox entry. A spare is a copy that only matters if the first owner does not complete the event. */
+export function queuePublication(state: AlertsState, peer: Peer, entry: OutboxEntry, isSpare: boolean): void {
+  const {
+    sequence,
+    publication: { topic },
+  } = entry;
+  const spareMs = isSpare ? waitMs(state, 'spare') : 0;
+  if (spareMs > 0) {
+    peer.spares.push({ sequence, atMs: state.nowMs + spareMs });
+    peer.spareTopics.add(topic);
+    return;
+  }
+  // The first owner usually runs the same task. If its copy arrives meanwhile, it needs none (see `noteHeldBy`).
+  const burstMs = waitMs(state, entry.owners[0] === peer.id && !entry.isStored ? 'echo' : 'burst');
+  // A copy must not overtake an earlier one in its topic.
+  if (peer.spareTopics.has(topic)) releaseSpares(state, peer, never);
+  if (peer.publications.length === 0) peer.publishAtMs = Math.max(peer.publishAtMs, state.nowMs + burstMs);
+  peer.publications.push(sequence);
+}
+
+/** Queues the spares that are due, and forgets those at the front whose event is complete. */
+function releaseSpares({ outbox }: AlertsState, { spares, spareTopics, publications }: Peer, upToMs: Millis): void {
+  const waiting = spares.findIndex(({ sequence, atMs }) => atMs > upToMs && outbox.has(sequence));
+  if (waiting === 0) return;
+  for (const { sequence } of spares.splice(0, waiting < 0 ? spares.length : waiting))
+    if (outbox.has(sequence)) publications.push(sequence);
+  if (spares.length === 0) spareTopics.clear();
 }
 
 /** Only one call carries publications at a time, so that a failed one is never overtaken. */
-function publishAtMs(state: AlertsState, { publications, isPublishing, publishedMs }: Peer): Millis {
-  if (publications.length === 0 || isPublishing) return never;
-  return state.isStopping || publications.length >= batchLimit ? 0 : publishedMs + gapMs(state, publishGap);
+function publishAtMs(state: AlertsState, peer: Peer): Millis {
+  if (peer.publications.length === 0 || peer.isPublishing) return never;
+  return state.isStopping || peer.publications.length >= batchLimit ? 0 : peer.publishAtMs;
 }
 
 function tellAtMs(state: AlertsState, peer: Peer): Millis {
@@ -95,7 +115,7 @@ export function peersDeadlineMs(state: AlertsState): Millis {
   let next = never;
   for (const peer of state.peers.values()) {
     const dueMs = peer.deletions.size > 0 ? 0 : Math.min(publishAtMs(state, peer), tellAtMs(state, peer));
-    next = Math.min(next, Math.max(dueMs, peer.retryAtMs));
+    next = Math.min(next, Math.max(dueMs, peer.retryAtMs), peer.spares[0]?.atMs ?? never);
   }
   return next;
 }
@@ -147,7 +167,7 @@ function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
   }
   if (copies.length === 0) return;
   peer.isPublishing = true;
-  peer.publishedMs = state.nowMs;
+  peer.publishAtMs = state.nowMs + waitMs(state, 'publish');
   const message: PeerRequest = { kind: 'publications', sentWallMs: state.wallMs - oldestMs, copies };
   const details: Call = { kind: 'publications', to: peer.id, sequences, halvings: peer.halvings };
   out.now(call(state, details, message, timeoutMs(state, peer, bytes)));
@@ -233,7 +253,7 @@ function sendDeletion(state: AlertsState, out: Outgoing, peer: Peer, topic: stri
 /** Queues the news about an event: its completion or, if it is still pending when the call is made, its progress. */
 export function tell(state: AlertsState, peer: Peer, key: string, isOwner: boolean): void {
   peer.tells.push(key);
-  peer.tellAtMs = Math.min(peer.tellAtMs, peer.toldMs + gapMs(state, isOwner ? ownerTellGap : otherTellGap));
+  peer.tellAtMs = Math.min(peer.tellAtMs, peer.toldMs + waitMs(state, isOwner ? 'tellOwner' : 'tellOther'));
   if (peer.tells.length > tellLimit) peer.tells.shift();
 }
 

@@ -3,10 +3,12 @@
  * event until each owner has acknowledged it or been removed, or until the retention time expires.
  */
 import { ageMs } from './age.ts';
+import { countEvent } from './batching.ts';
 import { ownersIn } from './owners.ts';
 import { eventFacts, eventKey, eventRef } from './event-key.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { Outgoing } from './outgoing.ts';
+import { queuePublication } from './peers.ts';
 import type { Publication } from './publication.ts';
 import type { AlertsState, EventCopy, OutboxEntry, Pending, Trail } from './state.ts';
 import { publicationBytes } from './size.ts';
@@ -43,6 +45,7 @@ export function publishShared(
   const key = eventKey(publication, trail.ordinal);
   const owners = currentOwners(state, publication.topic);
   const { ownersVersion } = state.view;
+  countEvent(state);
   out.observe({ kind: 'published', ...eventRef(key, publication), ...eventFacts(publication), owners });
   const self = state.options.self;
   // If earlier events are still waiting for room in this member's pending queue, this one must wait behind them,
@@ -51,7 +54,8 @@ export function publishShared(
   const targets = takesItNow ? owners.filter((id) => id !== self) : owners;
   const copy = { key, trail, publication, owners, ownersVersion };
   // A member that is slower than the others publishes events that are complete already.
-  if (targets.length > 0 && !state.completed.has(key)) addEntry(state, out, copy, targets, state.wallMs);
+  if (targets.length > 0 && !state.completed.has(key))
+    addEntry(state, out, copy, { targets, publishedWallMs: state.wallMs, isStored: !takesItNow });
   return takesItNow ? copy : null;
 }
 
@@ -59,15 +63,19 @@ export function publishShared(
 export function shareCopy(state: AlertsState, out: Outgoing, pending: Pending, owners: readonly MemberId[]): void {
   const targets = owners.filter((id) => state.outboxKeys.get(pending.key)?.unacknowledged.has(id) !== true);
   // The copy must look stale, so that its receivers ask before they send it (rule D19).
-  if (targets.length > 0) addEntry(state, out, pending, targets, state.wallMs - 2 * state.view.delayPerMemberMs);
+  const publishedWallMs = state.wallMs - 2 * state.view.delayPerMemberMs;
+  if (targets.length > 0) addEntry(state, out, pending, { targets, publishedWallMs, isStored: false });
 }
 
 function addEntry(
   state: AlertsState,
   out: Outgoing,
   { key, trail, publication, owners, ownersVersion }: EventCopy,
-  targets: readonly MemberId[],
-  publishedWallMs: number,
+  {
+    targets,
+    publishedWallMs,
+    isStored,
+  }: Pick<OutboxEntry, 'publishedWallMs' | 'isStored'> & { targets: readonly MemberId[] },
 ): void {
   const entry: OutboxEntry = {
     sequence: state.nextSequence++,
@@ -78,11 +86,12 @@ function addEntry(
     ownersVersion,
     unacknowledged: new Set(targets),
     publishedWallMs,
+    isStored,
     bytes: publicationBytes(publication),
   };
   holdEntry(state, entry);
   persistEntry(out, entry);
-  for (const id of targets) queueFor(state, id, entry.sequence);
+  for (const id of targets) queueFor(state, id, entry);
   dropOldest(state, out);
 }
 
@@ -92,9 +101,16 @@ export function forgetPublished(state: AlertsState, out: Outgoing, key: string):
   if (entry !== undefined) dropEntry(state, out, entry);
 }
 
-function queueFor(state: AlertsState, owner: MemberId, sequence: number): void {
-  const queue = owner === state.options.self ? state.ownPublications : state.peers.get(owner)?.publications;
-  queue?.push(sequence);
+function queueFor(state: AlertsState, owner: MemberId, entry: OutboxEntry): void {
+  const peer = state.peers.get(owner);
+  if (owner === state.options.self) state.ownPublications.push(entry.sequence);
+  else if (peer !== undefined) queuePublication(state, peer, entry, isSpare(state, owner, entry));
+}
+
+/** The first owner's copy is never a spare, nor are the copies that it sends. So two members get each event at once. */
+function isSpare({ peers }: AlertsState, owner: MemberId, { owners: [first] }: OutboxEntry): boolean {
+  const peer = first === undefined || first === owner ? undefined : peers.get(first);
+  return peer !== undefined && peer.silence === null && peer.goneMs === null;
 }
 
 /**
@@ -137,6 +153,7 @@ export function sequenceRowKey(sequence: number): string {
 }
 
 function persistEntry(out: Outgoing, entry: OutboxEntry): void {
+  if (!entry.isStored) return;
   const { sequence, publishedWallMs, unacknowledged } = entry;
   const row = Object.assign(toWireCopy(entry), { publishedWallMs, targets: [...unacknowledged] });
   out.write('alert-outbox', sequenceRowKey(sequence), row);
@@ -151,7 +168,7 @@ export function holdEntry(state: AlertsState, entry: OutboxEntry): void {
 function dropEntry(state: AlertsState, out: Outgoing, entry: OutboxEntry): void {
   if (state.outbox.delete(entry.sequence)) state.outboxBytes -= entry.bytes;
   if (state.outboxKeys.get(entry.key) === entry) state.outboxKeys.delete(entry.key);
-  out.write('alert-outbox', sequenceRowKey(entry.sequence), null);
+  if (entry.isStored) out.write('alert-outbox', sequenceRowKey(entry.sequence), null);
 }
 
 /** Drops the oldest entries until the outbox is within its count and size limits (rule D17). */
@@ -164,6 +181,12 @@ function dropOldest(state: AlertsState, out: Outgoing): void {
     count++;
   }
   if (count > 0) out.observe({ kind: 'publications-dropped', reason: 'queue-limit', count });
+}
+
+/** An owner that sends this member a copy needs none in return. If it loses its own, `shareCopy` replaces it. */
+export function noteHeldBy(state: AlertsState, out: Outgoing, key: string, owner: MemberId): void {
+  const entry = state.outboxKeys.get(key);
+  if (entry?.isStored === false) acknowledged(state, out, owner, [entry.sequence]);
 }
 
 /** Called when an owner acknowledges that it has stored these publications on disk. */
@@ -190,7 +213,7 @@ export function reassignOutbox(state: AlertsState, out: Outgoing): void {
     const added = currentOwners(state, entry.publication.topic).filter((id) => !entry.owners.includes(id));
     for (const id of added) {
       entry.unacknowledged.add(id);
-      queueFor(state, id, entry.sequence);
+      queueFor(state, id, entry);
     }
     if (entry.unacknowledged.size === 0) dropEntry(state, out, entry);
     else persistEntry(out, entry);

@@ -74,12 +74,13 @@ function restoreOutbox(state: AlertsState, sequence: number, value: unknown): vo
     sequence,
     unacknowledged: new Set(memberIds(copy.targets)),
     publishedWallMs: typeof copy.publishedWallMs === 'number' ? copy.publishedWallMs : 0,
+    isStored: true,
     bytes: publicationBytes(publication),
   };
   holdEntry(state, entry);
   if (entry.unacknowledged.has(state.options.self)) state.ownPublications.push(sequence);
   state.nextSequence = Math.max(state.nextSequence, sequence + 1);
-  if (copy.via.length > 0) return;
+  if (copy.via.length > 0 || entry.trail.corrects !== undefined) return;
   // Identical publications are told apart by a counter, the ordinal (rule D15). Resume it from before the restart, so
   // that the next identical publication counts as a new event.
   const base = eventKey(publication, '');

@@ -94,6 +94,8 @@ export interface AlertsState {
   readonly peers: Map<MemberId, Peer>;
   readonly calls: Map<number, Call>;
   nextToken: number;
+  /** A moving average of the shared events that this member publishes or completes (see `batching.ts`). */
+  eventRate: { readonly perSecond: number; readonly atMs: Millis };
 
   /** True if this member is about to stop. Other owners then handle the events that it has not begun to handle. */
   isStopping: boolean;
@@ -199,6 +201,8 @@ export interface OutboxEntry extends EventCopy {
   readonly sequence: number;
   readonly unacknowledged: Set<MemberId>;
   readonly publishedWallMs: number;
+  /** False if the event is pending here. Its row is enough, because owners pass on what another one lacks. */
+  readonly isStored: boolean;
   readonly bytes: number;
 }
 
@@ -277,8 +281,12 @@ export interface Peer {
   /** The outbox entries to send, in order. */
   publications: number[];
   isPublishing: boolean;
-  /** When the last call with publications was sent. */
-  publishedMs: Millis;
+  /** No call with publications is made before this time, so that more of them can share it. */
+  publishAtMs: Millis;
+  /** Outbox entries that join `publications` at the given time, unless their event is complete by then. */
+  readonly spares: { readonly sequence: number; readonly atMs: Millis }[];
+  /** The topics that have been in `spares` since it was last empty. */
+  readonly spareTopics: Set<string>;
   /** Keys of the events whose completion or progress the peer has not been told about yet. */
   readonly tells: string[];
   /** When the last call with completions was sent, and when the next one is due. */
@@ -389,6 +397,7 @@ export function emptyState(options: AlertsOptions): AlertsState {
     peers: new Map(),
     calls: new Map(),
     nextToken: 1,
+    eventRate: { perSecond: 0, atMs: 0 },
     isStopping: false,
     stopSendingAtMs: never,
     syncedWallMs: null,

@@ -1,3 +1,4 @@
+import { setOwn } from '../base/own-members.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { Delivery } from './delivery/delivery.ts';
 import type { HandlerProgress, PublicationCopy, WirePublication, WireSeries } from './messages.ts';
@@ -26,7 +27,9 @@ export function fromWireValue(value: unknown): DataValue | undefined {
 }
 
 export function isInt64(text: unknown): text is string {
-  return typeof text === 'string' && /^-?\d{1,19}$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text);
+  if (typeof text !== 'string' || !/^-?\d{1,19}$/.test(text)) return false;
+  // Only a number that starts with 9 can be too large, and parsing is slow.
+  return !/^-?9/.test(text) || BigInt.asIntN(64, BigInt(text)) === BigInt(text);
 }
 
 export function toWirePublication(publication: Publication): WirePublication {
@@ -88,5 +91,7 @@ export function mapValues<From, To>(
   record: Readonly<Record<string, From>>,
   change: (value: From) => To,
 ): Record<string, To> {
-  return Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value)]));
+  const changed: Record<string, To> = {};
+  for (const [name, value] of Object.entries(record)) setOwn(changed, name, change(value));
+  return changed;
 }

@@ -121,11 +121,13 @@ export function record(check: Check): Check {
 
 /** Additional properties are allowed, because a newer member may send more. */
 export function shape(checks: Readonly<Record<string, Check>>): Check {
+  const entries = Object.entries(checks);
   return (value, at) => {
     if (!isObject(value)) return `${at}: expected an object`;
-    for (const [name, check] of Object.entries(checks)) {
-      const problem = check(value[name], `${at}.${name}`);
-      if (problem !== null) return problem;
+    for (const [name, check] of entries) {
+      // Nearly every value is valid, so its path is put together only for a problem.
+      const problem = check(value[name], '');
+      if (problem !== null) return `${at}.${name}${problem}`;
     }
     return null;
   };

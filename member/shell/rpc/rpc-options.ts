@@ -9,6 +9,8 @@ const maxMessageBytes = 16 * 1024 * 1024;
 export const serverOptions: ChannelOptions = {
   'grpc.max_receive_message_length': maxMessageBytes,
   'grpc.max_send_message_length': maxMessageBytes,
+  // Nothing reads gRPC's own statistics, and keeping them makes every call slower.
+  'grpc.enable_channelz': 0,
   // Keepalive pings on idle connections detect members that have disappeared without disconnecting.
   'grpc.keepalive_time_ms': 10_000,
   'grpc.keepalive_timeout_ms': 5_000,
