@@ -23,8 +23,12 @@ export class ReceiverJudge implements LedgerWatcher {
   readonly #durable = new Map<string, Set<Episode>>();
   /** Episodes that could no longer be sent in order, because an owner that lacked them went on to a later one. */
   readonly #overtaken = new Set<Episode>();
-  /** The episodes that a handler has given up on, as `handler number`, and the alerts with a timed-out request. */
+  /** The episodes that a handler has given up on with good reason, as `handler ID number`. */
   readonly #givenUp = new Set<string>();
+  /** The members that got a 403, by handler and event key, and the number of each event's owners. */
+  readonly #refused = new Map<string, Set<string>>();
+  readonly #ownerCounts = new Map<string, number>();
+  /** The alerts with a request that has timed out, as `handler ID`. */
   readonly #timedOut = new Set<string>();
 
   constructor(ledger: Ledger, changes: LevelChanges) {
@@ -57,10 +61,26 @@ export class ReceiverJudge implements LedgerWatcher {
     if (observation.kind === 'publication-received') setOf(this.#known, name).add(episode);
     else if (observation.kind === 'duplicate-dropped' && observation.reason === 'no-change')
       this.#goesOn(name, topic, event, episode);
-    else if (observation.kind === 'delivery-dropped')
+    else if (observation.kind === 'delivery-dropped' && this.#mayGiveUp(observation, episode))
       this.#givenUp.add(`${topic}/${observation.handler} ${event} ${episode.number}`);
+    else if (observation.kind === 'published') this.#ownerCounts.set(observation.key, observation.owners.length);
+    else if (observation.kind === 'handler-attempt' && observation.error === 'status 403')
+      setOf(this.#refused, `${observation.handler} ${observation.key}`).add(name);
     else if (observation.kind === 'handler-attempt' && observation.error === 'timeout')
       this.#timedOut.add(`${topic}/${observation.handler} ${event}`);
+  }
+
+  /** Whether the rules allow what a handler has done. If not, the event counts as lost. */
+  #mayGiveUp(
+    { reason, handler, key }: Extract<StampedObservation, { kind: 'delivery-dropped' }>,
+    { fromMs }: Episode,
+  ): boolean {
+    const refusals = setOf(this.#refused, `${handler} ${key}`).size;
+    if (reason === 'refused')
+      return refusals >= (this.#ledger.wasDisturbed(fromMs) ? 1 : (this.#ownerCounts.get(key) ?? 1));
+    // A member that restarts after its clock has leapt finds that its events are hours old.
+    if (reason === 'superseded') return this.#ledger.faults.some(({ kind }) => kind === 'clock-leap');
+    return reason === 'handler-deleted';
   }
 
   #goesOn(member: string, topic: string, id: string, episode: Episode | undefined): void {
@@ -137,9 +157,9 @@ export class ReceiverJudge implements LedgerWatcher {
   }
 }
 
-function setOf(sets: Map<string, Set<Episode>>, member: string): Set<Episode> {
-  const set = sets.get(member) ?? new Set();
-  sets.set(member, set);
+function setOf<Item>(sets: Map<string, Set<Item>>, key: string): Set<Item> {
+  const set = sets.get(key) ?? new Set();
+  sets.set(key, set);
   return set;
 }
 
