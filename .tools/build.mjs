@@ -25,9 +25,10 @@ const external = ['electron', 'lmdb', '@lydell/node-pty', 'bufferutil', 'utf-8-v
 
 /**
  * Protocol libraries for rarely used alert handlers. Each is built as a separate file and loaded when its first message
- * is sent. If they were bundled, every member would load twice as much code at startup.
+ * is sent. If they were bundled, every member would load twice as much code at startup. A worker thread loads bcryptjs
+ * from there too.
  */
-const protocols = ['nodemailer', 'mqtt', 'net-snmp', 'kafkajs'];
+const protocols = ['nodemailer', 'mqtt', 'net-snmp', 'kafkajs', 'bcryptjs'];
 const besideTheProgram = {
   name: 'beside-the-program',
   setup: ({ onResolve }) =>

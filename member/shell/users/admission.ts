@@ -139,10 +139,9 @@ function createVerify(
     if (user?.hash === '') return source.isPassword(user.name, password);
     usualCost = costOf(user?.hash ?? '') ?? usualCost;
     const hash = user?.hash ?? `$2b$${String(usualCost).padStart(2, '0')}$${'.'.repeat(53)}`;
-    // Check one password at a time. Hashing is CPU-bound and runs on the main thread, so parallel checks would not be
-    // faster.
+    // Check one password at a time. Each check takes a thread, so parallel ones would let callers occupy every core.
     const compared = last.then(() => isPassword(password, hash));
-    last = compared;
+    last = Promise.allSettled([compared]);
     return ok((await compared) && user !== undefined);
   };
   const unable = (reason: string): Identity => {

@@ -15,6 +15,10 @@ test.each([
   expect(await isPassword(`${password}x`, hash)).toBe(false);
 });
 
+test.each(['$2$', '$2a$', '$2x$', '$2y$'])('a hash with the prefix %s is accepted too', async (prefix) => {
+  expect(await isPassword('changeit', `${prefix}04$abcdefghijklmnopqrstuudwGrhhx5JklpO9.j/ckWDCf3exvs1/2`)).toBe(true);
+});
+
 test('only 72 bytes of a password count, as in every bcrypt', async () => {
   const hash = '$2b$04$abcdefghijklmnopqrstuubzadhGtS2zEF.gu0yd0opP6cVzb.e0i';
   expect(await isPassword('x'.repeat(100), hash)).toBe(true);
