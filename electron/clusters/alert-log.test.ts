@@ -23,13 +23,14 @@ const delivered = (member: string | null, after: number, extra: Partial<InboxDel
   ...extra,
 });
 /** Wraps an `AlertLog` so that each method returns the alert records that it changed. */
-const log = (isObserved = true, known: readonly AlertRecord[] = []) => {
+const log = (isObserved = true, known: readonly AlertRecord[] = [], hasBacklog = () => false) => {
   const alerts = new AlertLog(
     {
       nameOf: (id) => names[id] ?? id,
       isObserved: () => isObserved,
       causeOf: () => 'an owner crashed',
       delayPerMemberMs: () => 2_000,
+      hasBacklog,
     },
     known,
   );
@@ -226,6 +227,7 @@ test('a pending alert that was published too recently is left for a later call, 
     nameOf: (id) => id,
     isObserved: () => true,
     causeOf: () => null,
+    hasBacklog: () => false,
     delayPerMemberMs: () => 2_000,
   });
   for (const key of ['pending', 'handled'])
@@ -233,4 +235,104 @@ test('a pending alert that was published too recently is left for a later call, 
   alerts.observe(noticed({ kind: 'handled', observer: 'a', after: 110, rank: 0, latencyMs: 10, key: 'handled' }));
   expect(alerts.changed(t0 + 99).map(({ key }) => key)).toEqual(['handled']);
   expect(alerts.changed(t0 + 100).map(({ key }) => key)).toEqual(['pending']);
+});
+
+describe('a receiver that fails', () => {
+  const attempt = (observer: string, after: number, error: string | null, more = {}) =>
+    noticed({
+      kind: 'handler-attempt',
+      observer,
+      after,
+      handler: 'pager',
+      handlerKind: 'post',
+      durationMs: 3,
+      error,
+      ...more,
+    });
+  const handled = (observer: string, after: number) =>
+    noticed({ kind: 'handled', observer, after, rank: 0, latencyMs: after });
+  const dropped = (after: number, reason: string) =>
+    noticed({
+      kind: 'delivery-dropped',
+      observer: 'b',
+      after,
+      handler: 'pager',
+      handlerKind: 'post',
+      reason,
+      error: '400',
+    });
+  const outcomeAfter = (...observations: StampedObservation[]) => {
+    const alerts = log();
+    return observations.flatMap((observation) => alerts.observe(observation)).at(-1)?.outcome;
+  };
+
+  test('hundreds of retries share one step, and the event is not lost meanwhile', () => {
+    const alerts = log();
+    alerts.tick(t0, true);
+    alerts.observe(published('a', 0));
+    for (let n = 1; n <= 300; n++) alerts.observe(attempt('b', n * 1_000, `503 #${n}`, { retryInMs: 1_000 }));
+    expect(alerts.tick(t0 + 900_000, true)).toEqual([]);
+    alerts.observe(attempt('b', 901_000, null));
+    expect(alerts.observe(handled('b', 901_000))).toMatchObject([
+      {
+        outcome: 'once',
+        steps: [
+          { did: 'published' },
+          { did: 'failed', at: t0 + 1_000, note: 'pager: post, 503 #300', failures: { count: 300 } },
+          { did: 'attempted' },
+          { did: 'handled' },
+        ],
+      },
+    ]);
+  });
+
+  test('an event that waits behind others is lost only when no owner holds it any more', () => {
+    let isHeld = true;
+    const alerts = log(true, [], () => isHeld);
+    alerts.tick(t0, true);
+    alerts.observe(published('a', 0));
+    expect(alerts.tick(t0 + 60_000, true)).toEqual([]);
+    isHeld = false;
+    expect(alerts.tick(t0 + 61_000, true)).toEqual([]);
+    expect(alerts.tick(t0 + 80_000, true)).toMatchObject([{ outcome: 'lost' }]);
+  });
+
+  test('a standalone member retries after it has reported the event as handled', () => {
+    expect(outcomeAfter(handled('b', 0), attempt('b', 5, '503', { retryInMs: 1_000 }))).toBe('pending');
+  });
+
+  test('two owners make a duplicate only if they serve the same handler', () => {
+    const alerts = log();
+    alerts.observe(attempt('b', 5, null, { handler: 'chat' }));
+    alerts.deliver(delivered('b', 5));
+    expect(alerts.observe(attempt('b', 6, '503', { retryInMs: 1_000 }))).toMatchObject([{ outcome: 'pending' }]);
+    alerts.observe(attempt('c', 2_010, null));
+    alerts.deliver(delivered('c', 2_010));
+    expect(alerts.observe(handled('c', 2_011))).toMatchObject([{ outcome: 'once' }]);
+    expect(alerts.observe(attempt('b', 2_020, null))).toMatchObject([{ outcome: 'duplicate' }]);
+  });
+
+  test('an event that was given up is not delivered', () => {
+    expect(outcomeAfter(attempt('b', 5, '400'), dropped(5, 'refused'), handled('b', 5))).toBe('failed');
+    expect(outcomeAfter(dropped(5, 'superseded'), handled('b', 5))).toBe('failed');
+    expect(outcomeAfter(dropped(5, 'merged'), handled('b', 5))).toBe('unchanged');
+    expect(outcomeAfter(attempt('b', 4, null, { handler: 'chat' }), dropped(5, 'expired'), handled('b', 5))).toBe(
+      'partial',
+    );
+  });
+
+  test('a takeover names the owner that did not get through', () => {
+    const takeover = {
+      kind: 'owner-took-over',
+      observer: 'c',
+      after: 2_000,
+      rank: 1,
+      waitedMs: 2_000,
+      silent: [],
+      unable: ['b'],
+    };
+    expect(log().observe(noticed(takeover))).toMatchObject([
+      { steps: [{ note: expect.stringMatching(/, kapacitor-2 did not get through$/), unable: ['kapacitor-2'] }] },
+    ]);
+  });
 });

@@ -9,6 +9,13 @@ import type { EventRef, StampedObservation } from '../../member/base/observation
 import { latencyOf } from '../contract/alert-times.ts';
 import type { AlertRecord, AlertStep, LevelName } from '../contract/state.ts';
 import { instantMs, instantNs, spanText } from './instant.ts';
+import {
+  handlerNote,
+  handlerResults,
+  isRetried,
+  readHandlerNote,
+  type HandlerResult,
+} from '../contract/handler-results.ts';
 
 export interface InboxDelivery {
   readonly topic: string;
@@ -29,6 +36,8 @@ export interface AlertLogOptions {
   /** Explains why an alert was delivered twice. Rule D25 lists the permitted causes. */
   readonly causeOf: (record: AlertRecord) => string | null;
   readonly delayPerMemberMs: () => number;
+  /** Whether an owner says that it still holds events of this topic, for example behind a slow receiver. */
+  readonly hasBacklog: (topic: string) => boolean;
 }
 
 const heldMs = 500;
@@ -38,6 +47,7 @@ const heldMs = 500;
  */
 const lostMarginMs = 10_000;
 const stepLimit = 200;
+const failureTimesLimit = 20;
 const recordLimit = 1_000;
 
 interface Entry {
@@ -51,6 +61,8 @@ interface Entry {
    * event, for example if it was handled before this lab was started.
    */
   isSettled: boolean;
+  /** When an owner was last known to hold the event. */
+  heldAt?: number;
 }
 
 type EventObservation = Extract<StampedObservation, EventRef>;
@@ -94,8 +106,8 @@ export class AlertLog {
     if (observation.kind === 'inline-handled') record.inline = true;
     if (observation.kind === 'delivered-twice') record.cause = causes[observation.cause];
     record.facts = factsOf(observation) ?? record.facts;
-    const step = record.steps.length >= stepLimit ? null : stepOf(observation, this.options.nameOf);
-    if (step !== null) insertInOrder(record.steps, step);
+    const step = stepOf(observation, this.options.nameOf);
+    if (step !== null) addStep(record.steps, step);
     this.touched.add(entry);
   }
 
@@ -109,7 +121,8 @@ export class AlertLog {
    * Call this regularly. It creates a record for each delivery that matches no event reported by a member. It also
    * marks an event as lost if no owner has handled it in time. The limit is `delayPerMemberMs` for each owner, plus a
    * margin. The clock starts only once all members are running and connected (`isWhole`), because a member that was
-   * down or disconnected may still deliver its stored events when it returns.
+   * down or disconnected may still deliver its stored events when it returns. It also stands still while the
+   * event is being retried, or its topic has a backlog.
    */
   tick(now: number, isWhole: boolean): void {
     this.wholeSince = isWhole ? (this.wholeSince ?? now) : null;
@@ -121,7 +134,8 @@ export class AlertLog {
     for (const entry of this.entries.values()) {
       const { record } = entry;
       if (record.outcome !== 'pending') continue;
-      const from = Math.max(entry.publishedAt ?? record.steps[0]?.at ?? now, this.wholeSince);
+      if (this.options.hasBacklog(record.topic) || isRetried(record)) entry.heldAt = now;
+      const from = Math.max(entry.publishedAt ?? record.steps[0]?.at ?? now, this.wholeSince, entry.heldAt ?? 0);
       if (now - from < Math.max(1, record.owners.length) * this.options.delayPerMemberMs() + lostMarginMs) continue;
       record.outcome = 'lost';
       this.touched.add(entry);
@@ -267,24 +281,34 @@ function factsOf(observation: EventObservation): AlertRecord['facts'] {
   return name === undefined || duration === undefined || tags === undefined ? null : { name, duration, tags };
 }
 
-/**
- * Counts the owners that handled the event, not the handlers that ran. If one owner runs two handlers, that is not a
- * duplicate.
- */
 function outcomeOf({ record, isSettled }: Pick<Entry, 'record' | 'isSettled'>): AlertRecord['outcome'] {
   if (record.inline) return 'inline';
-  const handled = record.steps.filter(({ did }) => did === 'handled');
-  const senders = new Set([
-    ...handled.map(({ member }) => member),
-    ...record.deliveries.flatMap(({ member }) => member ?? []),
-  ]);
-  const anonymous = record.deliveries.filter(({ member }) => member === null).length;
-  const copies = Math.max(senders.size, handled.length) + anonymous;
-  if (copies === 0 && !isSettled) return record.outcome;
-  if (copies === 0) return record.steps.some(broughtNothingNew) ? 'unchanged' : 'once';
-  const wasSent = record.deliveries.length > 0 || record.steps.some(({ did }) => did === 'attempted');
-  if (wasSent) return copies === 1 ? 'once' : 'duplicate';
-  return record.steps.some(({ did }) => did === 'failed') ? 'failed' : 'unsent';
+  const results = handlerResults(record);
+  const has = (state: HandlerResult['state']): boolean => results.some((result) => result.state === state);
+  if (has('retrying')) return 'pending';
+  const isHandled = record.steps.some(({ did }) => did === 'handled');
+  if (!isHandled && !isSettled && record.deliveries.length === 0) return record.outcome;
+  const wasSent = record.deliveries.length > 0 || has('accepted');
+  if (wasSent && isDuplicate(record, results)) return 'duplicate';
+  if (wasSent) return has('given-up') ? 'partial' : 'once';
+  if (has('merged') && !has('given-up')) return 'unchanged';
+  if (isHandled) return has('given-up') ? 'failed' : 'unsent';
+  if (record.steps.some(broughtNothingNew)) return 'unchanged';
+  return has('given-up') ? 'failed' : 'once';
+}
+
+/** Whether one handler's receiver got the event twice. Two owners that served different handlers made no duplicate. */
+function isDuplicate({ deliveries }: AlertRecord, results: readonly HandlerResult[]): boolean {
+  if (results.some(({ acceptedBy }) => acceptedBy.length > 1)) return true;
+  // A sender may have died before it reported its attempt. Then only the inbox knows, and a path stands for a handler.
+  const reporting = new Set<string | null>(results.flatMap(({ acceptedBy }) => acceptedBy));
+  return deliveries.some(
+    (one) =>
+      !reporting.has(one.member) &&
+      deliveries.some(
+        (other) => other !== one && other.path === one.path && (other.member !== one.member || one.member === null),
+      ),
+  );
 }
 
 function broughtNothingNew({ did, note }: AlertStep): boolean {
@@ -312,8 +336,20 @@ export function levelOf(text: string): LevelName {
   return text === 'INFO' || text === 'WARNING' || text === 'CRITICAL' ? text : 'OK';
 }
 
-function insertInOrder(steps: AlertStep[], step: AlertStep): void {
-  steps.splice(steps.findLastIndex(({ at }) => at <= step.at) + 1, 0, step);
+/** A day of retries makes thousands of attempts, so a member's failures with one handler share a step. */
+function addStep(steps: AlertStep[], step: AlertStep): void {
+  const isSame = (other: AlertStep): boolean =>
+    other.did === step.did &&
+    other.member === step.member &&
+    (step.did === 'asking' || readHandlerNote(other).handler === readHandlerNote(step).handler);
+  // While a receiver is down, the owners ask each other again after every delay.
+  if (step.did === 'asking' && steps.some(isSame)) return;
+  const earlier = step.failures === undefined ? undefined : steps.find(isSame);
+  if (earlier !== undefined && step.failures !== undefined) {
+    const { count, times } = earlier.failures ?? { count: 1, times: [earlier.at] };
+    const failures = { ...step.failures, count: count + 1, times: [...times, step.at].slice(-failureTimesLimit) };
+    steps[steps.indexOf(earlier)] = { ...step, at: earlier.at, failures };
+  } else if (steps.length < stepLimit) steps.splice(steps.findLastIndex(({ at }) => at <= step.at) + 1, 0, step);
 }
 
 const dropReasons = {
@@ -364,20 +400,29 @@ function stepOf(observation: EventObservation, nameOf: (id: string) => string): 
     case 'owner-asking':
       return step('asking', `${names(observation.of)}: ${askReasons[observation.reason]}`, observation.rank);
     case 'owner-took-over': {
+      const { waitedMs, rank, unable = [] } = observation;
       const silent = observation.silent.length === 0 ? '' : `, ${names(observation.silent)} silent`;
-      return step('took-over', `after ${spanText(observation.waitedMs)}${silent}`, observation.rank);
+      const note = `after ${spanText(waitedMs)}${silent}`;
+      if (unable.length === 0) return step('took-over', note, rank);
+      return {
+        ...step('took-over', `${note}, ${names(unable)} did not get through`, rank),
+        unable: unable.map(nameOf),
+      };
     }
     case 'handled':
       return step('handled', spanText(observation.latencyMs), observation.rank);
     case 'handler-attempt': {
-      const { error, handler, handlerKind, durationMs } = observation;
-      return step(
-        error === null ? 'attempted' : 'failed',
-        `${handler}: ${handlerKind}, ${error ?? spanText(durationMs)}`,
-      );
+      const { error, handler, handlerKind, durationMs, retryInMs, at } = observation;
+      const note = handlerNote(handler, handlerKind, error ?? spanText(durationMs));
+      if (error === null) return step('attempted', note);
+      const retryAt = retryInMs === undefined ? null : at + retryInMs;
+      return { ...step('failed', note), failures: { count: 1, times: [at], retryAt } };
+    }
+    case 'delivery-dropped': {
+      const { handler, handlerKind, error, reason } = observation;
+      return { ...step('gave-up', handlerNote(handler, handlerKind, error ?? '')), reason };
     }
     case 'delivered-twice':
-    case 'delivery-dropped':
       return null;
     case 'completion-received':
       return step('told', `by ${nameOf(observation.by)}`);

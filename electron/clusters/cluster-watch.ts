@@ -13,6 +13,7 @@ import { memberState, nameOf, updateMember } from './member-state.ts';
 import { asksForTopics, asksForView, withClusterView, withObservation } from './member-views.ts';
 import { ObservationStream, type ReadObservation } from './observation-stream.ts';
 import type { StateStore } from './state-store.ts';
+import { publishedAt } from '../contract/alert-times.ts';
 
 const refreshMs = 2_000;
 const soonMs = 50;
@@ -22,6 +23,7 @@ const topicsEveryMs = 1_000;
  * this interval, so each is shown once instead of after every step.
  */
 const alertsEveryMs = 200;
+const overdueMs = 3_000;
 /**
  * Throttles updates during a flood of alerts. Once an update contains at least `flood.alerts` alerts, the next one is
  * delayed by `everyMs` and leaves out pending alerts newer than `youngMs`. Otherwise the cluster map would show those
@@ -94,7 +96,12 @@ export class ClusterWatch {
     this.options = options;
     const { store, causeOf, delayPerMemberMs } = options;
     const isObserved = (): boolean => [...this.watched.values()].some(({ isConnected }) => isConnected);
-    this.alerts = new AlertLog({ nameOf: nameOf(options), isObserved, causeOf, delayPerMemberMs }, store.state.alerts);
+    const hasBacklog = (name: string): boolean =>
+      store.state.topics.some(({ topic, pending }) => topic === name && pending > 0);
+    this.alerts = new AlertLog(
+      { nameOf: nameOf(options), isObserved, causeOf, delayPerMemberMs, hasBacklog },
+      store.state.alerts,
+    );
     this.timer = setInterval(() => this.refresh(), refreshMs);
   }
 
@@ -222,11 +229,18 @@ export class ClusterWatch {
     const first = store.state.members.find(({ name }) => this.watched.has(name) && canAnswer(name));
     const answer = await this.watched.get(first?.name ?? '')?.client.topics();
     if (answer?.ok !== true) return;
+    // Only its owners know whether they still hold an event that is overdue.
+    const overdue = Date.now() - overdueMs;
+    const isOverdue = store.state.alerts.some((alert) => alert.outcome === 'pending' && publishedAt(alert) < overdue);
+    const others = [...this.watched].filter(([name]) => isOverdue && name !== first?.name && canAnswer(name));
+    const held = (await Promise.all(others.map(([, { client }]) => client.topics())))
+      .flatMap((other) => (other.ok ? other.value.topics : []))
+      .filter(({ pending }) => pending > 0);
     const value = answer.value.topics.map(({ topic, level, owners, pending, handlers }) => ({
       topic,
       level: levelOf(level),
       owners: owners.toSorted((a, b) => a.rank - b.rank).map(({ id }) => id),
-      pending,
+      pending: Math.max(pending, ...held.filter((other) => other.topic === topic).map((other) => other.pending)),
       handlers,
     }));
     if (JSON.stringify(value) !== JSON.stringify(store.state.topics)) store.changeRoutinely({ part: 'topics', value });

@@ -8,6 +8,7 @@ import { connectionSettings, probeReport, rolloutState } from './connections.ts'
 import { linkFaultKinds } from './link-faults.ts';
 import { incidentSpan, span } from './sample-data.ts';
 import { mark } from './marks.ts';
+import { dropReasons } from '../../member/base/observation.ts';
 
 export const memberStatus = z.enum(['alive', 'suspect', 'dead', 'left']);
 /** `unreachable`: a remote member that is not responding, so its process state is unknown. */
@@ -93,9 +94,11 @@ export const alertStep = z.object({
     'asking',
     'took-over',
     'handled',
-    /** `attempted`: a handler ran and succeeded. `failed`: a handler ran and failed. */
+    /** `attempted`: a handler's receiver accepted the event. `failed`: one or more of a handler's attempts failed. */
     'attempted',
     'failed',
+    /** The handler will not get the event. */
+    'gave-up',
     'told',
     'dropped',
     'inline',
@@ -103,6 +106,23 @@ export const alertStep = z.object({
   ]),
   /** Details to show in a table cell, such as the reason, the handler or the duration. May be empty. */
   note: z.string(),
+  /**
+   * For `failed`. One step stands for all of a member's failed attempts with one handler: `at` is the first, and `note`
+   * has the last error. Missing in records of earlier versions, which have a step for each attempt.
+   */
+  failures: z
+    .object({
+      count: z.number(),
+      /** When the most recent attempts failed, oldest first. */
+      times: z.array(z.number()),
+      /** When this member will try again. Null if it won't. */
+      retryAt: z.number().nullable(),
+    })
+    .exactOptional(),
+  /** For `gave-up`. */
+  reason: z.enum(dropReasons).exactOptional(),
+  /** For `took-over`: the owners that tried first and did not get through to the receiver. */
+  unable: z.array(z.string()).exactOptional(),
 });
 
 export const alertRecord = z.object({
@@ -125,9 +145,10 @@ export const alertRecord = z.object({
   steps: z.array(alertStep),
   /**
    * `unchanged`: dropped by its owner, because the topic already had this level or had received a newer event.
-   * `unsent`: an owner handled the event, but no handler ran. `failed`: every handler that ran failed.
+   * `unsent`: an owner handled the event, but no handler ran. `failed`: every handler that ran failed for good.
+   * `partial`: some did, and others delivered the event. An event is `pending` as long as any handler retries it.
    */
-  outcome: z.enum(['pending', 'once', 'unchanged', 'inline', 'duplicate', 'unsent', 'failed', 'lost']),
+  outcome: z.enum(['pending', 'once', 'unchanged', 'inline', 'duplicate', 'unsent', 'failed', 'partial', 'lost']),
   /** Why the alert was delivered twice. Rule D25 lists the permitted causes. Null if there was no duplicate. */
   cause: z.string().nullable(),
 });

@@ -11,6 +11,7 @@ import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
+import { isRetried } from '../../../electron/contract/handler-results.ts';
 
 const rowPx = 57;
 const startTime = (at: number): string => dayAndTime(at, wallNow(), 1);
@@ -127,7 +128,7 @@ interface RowProps {
 
 function Row({ host, alert, index, top, isChosen, onChoose }: RowProps): ReactElement {
   const by = handledBy(host, alert);
-  const isOdd = alert.outcome === 'inline' || alert.outcome === 'duplicate';
+  const isOdd = alert.outcome === 'inline' || alert.outcome === 'duplicate' || isRetried(alert);
   const quiet = isChosen ? 'text-ink-2' : 'text-ink-3';
   return (
     <div
@@ -157,7 +158,7 @@ function Row({ host, alert, index, top, isChosen, onChoose }: RowProps): ReactEl
           <span
             className={classes(
               'pl-2 text-xs',
-              isOdd ? 'font-[550] text-warning' : hasFailed(alert) ? 'font-[550] text-dead' : quiet,
+              hasFailed(alert) ? 'font-[550] text-dead' : isOdd ? 'font-[550] text-warning' : quiet,
             )}
           >
             {outcomeText(alert)}

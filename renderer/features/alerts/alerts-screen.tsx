@@ -57,6 +57,7 @@ function AlertFacts({ counts }: { readonly counts: AlertCounts }): ReactElement 
     [counts.once, 'delivered once'],
     [counts.takenOver, 'of them after a takeover'],
     [counts.inline, 'inline'],
+    [counts.partial, 'partly delivered'],
     [counts.unsent, 'not delivered'],
     [counts.unchanged, 'not sent again'],
     [counts.pending, 'in progress'],

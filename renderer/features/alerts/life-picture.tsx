@@ -260,6 +260,22 @@ function Mark({ mark }: { readonly mark: LifeMark }): ReactElement | null {
           <path d={`m${mark.x - 2.6} ${mark.y}l2 2 3.4-4`} fill="none" stroke="var(--kl-canvas)" strokeWidth="1.6" />
         </>
       );
+    case 'gave-up':
+      return (
+        <>
+          <circle cx={mark.x} cy={mark.y} r="7" fill="var(--kl-dead)" />
+          <path d={`M${mark.x - 3.5} ${mark.y}h7`} stroke="var(--kl-canvas)" strokeWidth="2" />
+        </>
+      );
+    case 'failure':
+      return (
+        <path
+          d={`M${mark.x - 3} ${mark.y - 3}l6 6m0-6l-6 6`}
+          stroke="var(--kl-dead)"
+          strokeWidth="1.8"
+          strokeLinecap="round"
+        />
+      );
     case 'cross':
       return (
         <path

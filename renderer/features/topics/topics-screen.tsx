@@ -17,6 +17,7 @@ import { CommandFoot } from '../../ui/command-foot.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { useNow } from '../../ui/use-now.ts';
+import { BacklogList } from './backlog-list.tsx';
 import { HandlerPane } from './handler-pane.tsx';
 import { TopicTable } from './topic-table.tsx';
 import { useEditing, type Editing } from './use-editing.ts';
@@ -50,6 +51,7 @@ export default function TopicsScreen(): ReactElement {
           </>
         }
       />
+      <BacklogList />
       {data.rows.length === 0 ? (
         <NoTopics publisher={data.publisher} />
       ) : topic === null ? (

@@ -4,13 +4,14 @@
  */
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import type { AlertRecord, AlertStep, HostState, LevelName } from '../../../electron/contract/state.ts';
-import { rankOf, silentOwnersOf, waitText } from '../selectors/alerts.ts';
+import { hasFailed, rankOf, silentOwnersOf, waitText } from '../selectors/alerts.ts';
 import { placeLabels, type Box, type Label } from './life-labels.ts';
 import { isProcessFault, type History, type ProcessFaultSpan } from '../history.ts';
 import { nameOf } from '../selectors/names.ts';
 import { ticksOf, timeScale, type LifeTimes, type Tick, type TimeScale } from './time-scale.ts';
 import { shortEvent } from '../selectors/topics.ts';
-import { dayAndTime, duration, offset } from '../selectors/words.ts';
+import { counted, dayAndTime, duration, offset } from '../selectors/words.ts';
+import { lastTimeOf } from '../../../electron/contract/handler-results.ts';
 
 export type BarLook = 'alive' | 'unknown' | 'suspect' | 'dead' | 'left' | 'fault' | 'process' | 'wait';
 
@@ -29,7 +30,7 @@ export type LifeMark =
     }
   | { readonly kind: 'event'; readonly level: LevelName; readonly x: number; readonly y: number }
   | {
-      readonly kind: 'dot' | 'takeover' | 'handled' | 'tick' | 'cross' | 'dropped';
+      readonly kind: 'dot' | 'takeover' | 'handled' | 'tick' | 'cross' | 'dropped' | 'failure' | 'gave-up';
       readonly x: number;
       readonly y: number;
     }
@@ -162,7 +163,17 @@ function withFreeLabel(bar: Bar, marks: readonly LifeMark[]): Bar {
 }
 
 const thinBars: ReadonlySet<BarLook> = new Set(['alive', 'unknown', 'process', 'left']);
-const pointRadius = { event: 10, takeover: 9, tick: 6, handled: 5, dot: 5, cross: 5, dropped: 5 } as const;
+const pointRadius = {
+  event: 10,
+  takeover: 9,
+  tick: 6,
+  handled: 5,
+  dot: 5,
+  cross: 5,
+  dropped: 5,
+  failure: 4,
+  'gave-up': 7,
+} as const;
 
 /** The areas that labels must not cover. Thin bars are excluded, because they run between the rows of text. */
 function boxesOf(mark: Exclude<LifeMark, Label>): readonly Box[] {
@@ -186,7 +197,10 @@ function lifeTimes(alert: AlertRecord, now: number): LifeTimes {
   const isAfter = (step: AlertStep): boolean =>
     step.did === 'told' || step.did === 'dropped' || step.did === 'received';
   const delivered = alert.deliveries.map((delivery) => delivery.at);
-  const life = [...alert.steps.filter((step) => !isAfter(step)).map((step) => step.at), ...delivered];
+  const life = [
+    ...alert.steps.filter((step) => !isAfter(step)).flatMap((step) => [step.at, lastTimeOf(step)]),
+    ...delivered,
+  ];
   return {
     event: startOf(alert),
     life: alert.outcome === 'pending' ? [...life, now] : life,
@@ -340,10 +354,11 @@ function dataMarks(layout: Layout): readonly LifeMark[] {
  * The steps that end an owner's wait. A `dropped` step does not, because the owner may only have dropped a duplicate
  * from another publisher while it keeps waiting to deliver the event.
  */
-const waitEnds: ReadonlySet<AlertStep['did']> = new Set(['took-over', 'handled', 'told']);
+const waitEnds: ReadonlySet<AlertStep['did']> = new Set(['took-over', 'handled', 'told', 'failed']);
 
 /** How far a label's baseline sits above a member's line, so that the label clears the bars. */
 const above = 12;
+const below = 21;
 
 /**
  * Several members may publish the event, but only one `published` step gets a label. Prefers a member that is not a
@@ -376,8 +391,16 @@ function stepMarks(layout: Layout): readonly LifeMark[] {
           { kind: 'takeover', x, y },
           { kind: 'text', x: x + 15, y: y - above, text: 'takes over', isStrong: true },
         ];
+      case 'failed':
+        return failureMarks(layout, step);
+      case 'gave-up':
+        return [{ kind: 'gave-up', x, y }, labelBelow(layout, x, y, 'gives up')];
+      case 'attempted':
+        // A delivery to the inbox has its own arrow.
+        if (alert.deliveries.length > 0 || !alert.steps.some(({ did }) => did === 'failed')) return [];
+        return [{ kind: 'tick', x, y }, labelBelow(layout, x, y, 'gets through')];
       case 'handled':
-        return tookOver.has(step.member) ? [] : [{ kind: 'handled', x, y }];
+        return tookOver.has(step.member) || hasFailed(alert) ? [] : [{ kind: 'handled', x, y }];
       case 'told': {
         // Label this step only if it came so late that it is drawn beyond the break in the time axis.
         if (scale.late === null || step.at < scale.late.from) return [];
@@ -391,6 +414,24 @@ function stepMarks(layout: Layout): readonly LifeMark[] {
         return [];
     }
   });
+}
+
+/** A cross for each known failed attempt, as far as there is room, and their number. */
+function failureMarks({ scale, lineOf }: Layout, step: AlertStep): readonly LifeMark[] {
+  const y = lineOf(step.member);
+  const crosses: number[] = [];
+  for (const x of [step.at, ...(step.failures?.times ?? [])].map(scale.x))
+    if (x - (crosses.at(-1) ?? -Infinity) > 2 * pointRadius.failure) crosses.push(x);
+  const text = counted(step.failures?.count ?? 1, 'failed attempt');
+  return [
+    ...crosses.map((x): LifeMark => ({ kind: 'failure', x, y })),
+    { kind: 'text', x: scale.x(step.at) + 10, y: y + below, text, isStrong: false },
+  ];
+}
+
+function labelBelow({ scale }: Layout, x: number, y: number, text: string): Label {
+  const isEnd = x + text.length * 6 > scale.main.right;
+  return { kind: 'text', x, y: y + below, text, isStrong: true, isEnd };
 }
 
 function publishedNote({ alert, scale, lineOf }: Layout, step: AlertStep): readonly LifeMark[] {

@@ -70,7 +70,7 @@ describe('lists what each member did', () => {
     });
     expect(alertRows(host, emptyHistory, inline).map(({ member, outcome }) => [member, outcome])).toEqual([
       [first, 'delivered'],
-      [second, 'delivered'],
+      [second, 'queued'],
       [second, 'failed'],
     ]);
   });
@@ -111,7 +111,7 @@ test('an event that no handler sent is not delivered, in the list and in the det
   const failed = anAlert({ outcome: 'failed', steps: [...handled, refused] });
   expect([outcomeText(failed), sentenceOf(failed)]).toEqual([
     'not delivered',
-    'Not delivered: pager: post, connection refused.',
+    'Not delivered. Handler pager gave up after 1 failed attempt. Last error: connection refused.',
   ]);
   expect([hasFailed(unsent), hasFailed(failed)]).toEqual([false, true]);
 });
@@ -140,4 +140,44 @@ test('an event from old data counts from when it was published', () => {
   expect(alertRows(host, emptyHistory, old).map(({ after }) => after)).toEqual(['0 ms', '20 ms']);
   const picture = lifeOfAlert(host, emptyHistory, old, 858, now + 60_000);
   expect(Math.max(...picture.ticks.map(({ offsetMs }) => Math.abs(offsetMs)))).toBeLessThan(1_000);
+});
+
+describe('a receiver that fails', () => {
+  const times = Array.from({ length: 20 }, (_, index) => 41_000 + index * 1_000);
+  const steps = [
+    aStep('published', third, 3),
+    aStep('failed', first, 10, { note: 'pager: post, 503', failures: { count: 48, times, retryAt: 61_000 } }),
+    aStep('took-over', second, 2_010, { rank: 1, note: `after 2 s, ${first} did not get through`, unable: [first] }),
+  ];
+  const sentence = (alert: AlertRecord): string =>
+    alertSentence(host, emptyHistory, alert)
+      .map((part) => (typeof part === 'string' ? part : part.strong))
+      .join('');
+
+  test('retries are counted, and an owner that tried is not called silent', () => {
+    const alert = anAlert({ owners: [first, second], steps });
+    expect(sentence(alert)).toBe(
+      `Not delivered yet. ${first} did not get through, so ${second} took over. Handler pager has failed 48 times and will be retried. Last error: 503.`,
+    );
+    expect([outcomeText(alert), silentOwnersOf(host, alert)]).toEqual(['retrying', []]);
+    expect(alertRows(host, emptyHistory, alert)[1]?.did).toMatch(/^Handler pager failed 48 times in .*: 503$/);
+    const { marks } = lifeOfAlert(host, emptyHistory, alert, 900, 60_500);
+    expect(marks).toContainEqual(expect.objectContaining({ text: '48 failed attempts' }));
+  });
+
+  test('giving up is shown with its reason', () => {
+    const end = [
+      aStep('gave-up', first, 61_000, { note: 'pager: post, 503', reason: 'expired' }),
+      aStep('handled', first, 61_000),
+    ];
+    const alert = anAlert({ owners: [first, second], outcome: 'failed', steps: [...steps, ...end] });
+    expect(sentence(alert)).toBe(
+      'Not delivered. Handler pager gave up after 48 failed attempts: the time for retries ran out. Last error: 503.',
+    );
+    expect(
+      alertRows(host, emptyHistory, alert)
+        .slice(-2)
+        .map(({ outcome }) => outcome),
+    ).toEqual(['given up', 'closed']);
+  });
 });

@@ -5,6 +5,8 @@ import { processFaultAt, statusAt, type ProcessFaultSpan, type History } from '.
 import { nameOf } from './names.ts';
 import type { StoryPart } from './story.ts';
 import { counted, dayAndTime, duration, inWords, listed, measured, offset, timesWord } from './words.ts';
+import { handlerResults, isRetried } from '../../../electron/contract/handler-results.ts';
+import { failureText, gaveUpText, retrySentences } from './retries.ts';
 
 export interface AlertCounts {
   readonly events: number;
@@ -16,6 +18,8 @@ export interface AlertCounts {
   readonly lost: number;
   /** The number of events that an owner handled but that no handler sent. */
   readonly unsent: number;
+  /** The number of events that some handlers delivered and others gave up on. */
+  readonly partial: number;
   /**
    * The number of events that an owner dropped, either because the level was unchanged or because the topic already had
    * a newer event with the same ID.
@@ -39,6 +43,7 @@ export function countAlerts(alerts: readonly AlertRecord[]): AlertCounts {
     duplicates: having('duplicate'),
     lost: having('lost'),
     unsent: having('unsent') + having('failed'),
+    partial: having('partial'),
     unchanged: having('unchanged'),
     pending: having('pending'),
     deliveries: alerts.reduce((sum, alert) => sum + alert.deliveries.length, 0),
@@ -76,7 +81,12 @@ export function handledBy(
   alert: AlertRecord,
 ): { readonly member: string | null; readonly text: string } {
   if (alert.inline) return { member: null, text: 'inline handler, one per member' };
-  const member = handlerOf(alert);
+  const troubled = handlerResults(alert).find(({ state }) => state !== 'accepted');
+  if (troubled?.state === 'retrying')
+    return { member: null, text: `${troubled.handler}: ${counted(troubled.failures, 'failed attempt')}` };
+  if (troubled !== undefined && alert.outcome !== 'unchanged')
+    return { member: null, text: `${troubled.handler} gave up` };
+  const member = alert.outcome === 'unchanged' ? null : handlerOf(alert);
   if (member === null) return { member: null, text: unhandledText(host, alert) };
   const after = alert.latencyMs;
   const name = nameOf(host.members, member);
@@ -87,7 +97,9 @@ export function handledBy(
 
 /** The member that delivered the event or, if nothing was delivered, the member that handled it. */
 function handlerOf(alert: AlertRecord): string | null {
-  const handled = alert.steps.find((step) => step.did === 'handled' || step.did === 'took-over');
+  const handled =
+    alert.steps.find((step) => step.did === 'attempted') ??
+    alert.steps.find((step) => step.did === 'handled' || step.did === 'took-over');
   return alert.deliveries[0]?.member ?? handled?.member ?? null;
 }
 
@@ -106,17 +118,29 @@ export function isUndelivered({ outcome }: AlertRecord): boolean {
 
 /** Whether delivery failed. An event that matches no handler does not count, because there was nothing to deliver. */
 export function hasFailed(alert: AlertRecord): boolean {
-  return isUndelivered(alert) && alert.outcome !== 'unsent';
+  if (alert.outcome === 'inline') return handlerResults(alert).some(({ state }) => state === 'given-up');
+  return alert.outcome === 'partial' || (isUndelivered(alert) && alert.outcome !== 'unsent');
+}
+
+/** How often the event was delivered. Only deliveries to the inbox are seen; the members report the others. */
+export function timesDelivered(alert: AlertRecord): number {
+  if (alert.outcome === 'duplicate') return Math.max(2, alert.deliveries.length);
+  if (alert.outcome !== 'inline') return 1;
+  return alert.deliveries.length || new Set(handlerResults(alert).flatMap(({ acceptedBy }) => acceptedBy)).size;
 }
 
 export function outcomeText(alert: AlertRecord): string {
-  const times = alert.deliveries.length;
+  if (isRetried(alert)) return 'retrying';
+  const times = timesDelivered(alert);
+  if (hasFailed(alert) && alert.outcome === 'inline') return times === 0 ? 'not delivered' : 'partly delivered';
   switch (alert.outcome) {
     case 'pending':
       return 'not delivered yet';
     case 'unsent':
     case 'failed':
       return 'not delivered';
+    case 'partial':
+      return 'partly delivered';
     case 'lost':
       return 'lost';
     case 'unchanged':
@@ -130,9 +154,23 @@ export function outcomeText(alert: AlertRecord): string {
 
 /** The one or two sentences above the alert's lifecycle diagram. */
 export function alertSentence(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
+  const parts = outcomeSentence(host, history, alert);
+  const retries = retrySentences(alert);
+  if (retries === '') return parts;
+  const last = parts.at(-1);
+  return [...parts, typeof last === 'string' && last.endsWith(' ') ? retries : ` ${retries}`];
+}
+
+function outcomeSentence(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
+  const isPartly = alert.deliveries.length > 0 || alert.steps.some(({ did }) => did === 'attempted');
   switch (alert.outcome) {
+    case 'partial':
+      return ['Delivered by only some of its handlers.'];
     case 'pending':
-      return ['Not delivered yet. ', ...silentOwners(host, history, alert)];
+      return [
+        isPartly ? 'Delivered by only some of its handlers so far. ' : 'Not delivered yet. ',
+        ...silentOwners(host, history, alert),
+      ];
     case 'lost':
       return ['Not delivered. None of the topic’s owners handled it.'];
     case 'unchanged':
@@ -144,7 +182,7 @@ export function alertSentence(host: HostState, history: History, alert: AlertRec
       ];
     }
     case 'failed':
-      return ['Not delivered: ', alert.steps.find((step) => step.did === 'failed')?.note ?? 'its handler failed', '.'];
+      return ['Not delivered.'];
     case 'inline':
       return inlineSentence(host, alert);
     default:
@@ -167,17 +205,16 @@ function deliveredSentence(host: HostState, history: History, alert: AlertRecord
   const member = handlerOf(alert);
   if (member === null && first === undefined)
     return ['Delivered before this lab was restarted. The journal has no record of it.'];
-  const by: readonly StoryPart[] = member === null ? [] : [', by ', { strong: nameOf(host.members, member) }];
+  // Owners may have shared the handlers among them.
+  const others = alert.outcome === 'once' ? handlerResults(alert).flatMap(({ acceptedBy }) => acceptedBy) : [];
+  const senders = new Set([member ?? [], others].flat().map((name) => nameOf(host.members, name)));
+  const by: readonly StoryPart[] = senders.size === 0 ? [] : [', by ', { strong: listed([...senders]) }];
   const start = startOf(alert);
   const since = start === alert.at ? 'the event' : 'it was published';
   const delay = alert.latencyMs;
   const after = delay === null ? '' : `, ${measured(delay)} after ${since}`;
   const old = start === alert.at ? '' : `The data that raised it is from ${dayAndTime(alert.at, start)}. `;
-  const head: readonly StoryPart[] = [
-    `Delivered ${timesWord(Math.max(1, alert.deliveries.length))}`,
-    ...by,
-    `${after}. ${old}`,
-  ];
+  const head: readonly StoryPart[] = [`Delivered ${timesWord(timesDelivered(alert))}`, ...by, `${after}. ${old}`];
   if (alert.outcome === 'duplicate')
     return [
       ...head,
@@ -190,6 +227,12 @@ function deliveredSentence(host: HostState, history: History, alert: AlertRecord
 
 function silentOwners(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
   const first = silentOwnersOf(host, alert)[0];
+  const unable = alert.steps.find((step) => step.unable !== undefined);
+  if (first === undefined && unable?.unable !== undefined)
+    return [
+      { strong: listed(unable.unable) },
+      ` did not get through, so ${nameOf(host.members, unable.member)} took over.`,
+    ];
   if (first === undefined || !(wasTakenOver(alert) || alert.outcome === 'pending')) return [];
   const rank = first.rank === 0 ? 'The first owner' : 'An earlier owner';
   const start = startOf(alert);
@@ -229,6 +272,8 @@ export function silentOwnersOf(
       .filter((step) => tookOver === undefined || (step.did !== 'published' && step.at <= tookOver.at))
       .map((step) => nameOf(host.members, step.member)),
   );
+  // An owner that tried and did not get through has responded.
+  for (const step of alert.steps) for (const name of step.unable ?? []) active.add(name);
   return alert.owners
     .map((name, rank) => ({ name, rank }))
     .filter(({ name, rank }) => rank < limit && !active.has(name));
@@ -284,7 +329,9 @@ function mergedSteps(steps: readonly AlertStep[]): readonly { readonly step: Ale
       );
     // Omit the `attempted` step of an inline handler, because the same member's `inline` step already says that it ran.
     const isInlineAttempt =
-      step.did === 'attempted' && steps.some((other) => other.did === 'inline' && other.member === step.member);
+      step.did === 'attempted' &&
+      !hasFailures(steps, step.member) &&
+      steps.some((other) => other.did === 'inline' && other.member === step.member);
     const isReceiptOfOwn =
       step.did === 'received' &&
       steps.some(
@@ -292,6 +339,10 @@ function mergedSteps(steps: readonly AlertStep[]): readonly { readonly step: Ale
       );
     return isMerged || isInlineAttempt || isReceiptOfOwn ? [] : [{ step, waits: startsWait }];
   });
+}
+
+function hasFailures(steps: readonly AlertStep[], member: string): boolean {
+  return steps.some((step) => step.did === 'failed' && step.member === member);
 }
 
 function stepRow(host: HostState, alert: AlertRecord, step: AlertStep, waits: boolean, index: number): AlertRow {
@@ -302,6 +353,8 @@ function stepRow(host: HostState, alert: AlertRecord, step: AlertStep, waits: bo
     rank,
     delayMs: host.lab.plan.delayPerMemberMs,
     isRepeat: first !== undefined && first !== step,
+    isGivenUp: hasFailed(alert),
+    hasFailures: hasFailures(alert.steps, step.member),
   });
   return {
     key: `${index}-${step.did}-${step.member}`,
@@ -331,12 +384,15 @@ interface StepContext {
   readonly rank: number | null;
   readonly delayMs: number;
   readonly isRepeat: boolean;
+  readonly isGivenUp: boolean;
+  /** Whether any attempt of this step's member has failed. */
+  readonly hasFailures: boolean;
 }
 
 function stepWords(
   step: AlertStep,
   waits: boolean,
-  { rank, delayMs, isRepeat }: StepContext,
+  { rank, delayMs, isRepeat, isGivenUp, hasFailures }: StepContext,
 ): Pick<AlertRow, 'did' | 'outcome' | 'tone'> {
   const note = step.note === '' ? '' : `: ${step.note}`;
   const aside = step.note === '' ? '' : `, ${step.note}`;
@@ -366,17 +422,25 @@ function stepWords(
     case 'took-over':
       return { did: `Took over${phrase}`, outcome: 'took over', tone: 'warning' };
     case 'handled':
-      return { did: `Handled the event${aside}`, outcome: 'handled', tone: 'good' };
+      return isGivenUp
+        ? { did: `Closed the event${aside}`, outcome: 'closed', tone: 'plain' }
+        : { did: `Handled the event${aside}`, outcome: 'handled', tone: 'good' };
     case 'attempted':
       return { did: `Finished handler ${step.note}`, outcome: 'delivered', tone: 'good' };
     case 'failed':
-      return { did: `Handler ${step.note}`, outcome: 'failed', tone: 'bad' };
+      return { did: failureText(step), outcome: 'failed', tone: 'bad' };
+    case 'gave-up':
+      return { did: gaveUpText(step), outcome: 'given up', tone: step.reason === 'merged' ? 'plain' : 'bad' };
     case 'told':
       return { did: `Learned that the event had been handled${phrase}`, outcome: 'notified', tone: 'plain' };
     case 'dropped':
       return { did: droppedText(step.note), outcome: 'dropped', tone: 'plain' };
     case 'inline':
-      return { did: `Ran the task’s inline handler${aside}`, outcome: 'delivered', tone: 'warning' };
+      return {
+        did: `Ran the task’s inline handler${aside}`,
+        outcome: hasFailures ? 'queued' : 'delivered',
+        tone: 'warning',
+      };
     case 'inhibited':
       return { did: `Suppressed by an inhibit rule${note}`, outcome: 'inhibited', tone: 'plain' };
   }

@@ -153,8 +153,10 @@ function newestArrival(host: HostState, topic: string | null, now: number): Arri
  * because its delivery follows within milliseconds.
  */
 function arrivalOf(host: HostState, alert: AlertRecord): Arrival | null {
+  // After a failure, taking over or closing the event no longer means that it arrived.
+  const isTroubled = alert.steps.some(({ did }) => did === 'failed' || did === 'gave-up');
   const sent = [
-    ...alert.steps.filter((step) => step.did === 'took-over' || step.did === 'handled'),
+    ...alert.steps.filter(({ did }) => (isTroubled ? did === 'attempted' : did === 'took-over' || did === 'handled')),
     ...alert.deliveries,
   ].toSorted((a, b) => a.at - b.at);
   const last = sent.at(-1);

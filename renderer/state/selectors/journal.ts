@@ -11,6 +11,8 @@ import { nameOf } from './names.ts';
 import { readNumber, readText, readTexts } from '../observation-fields.ts';
 import { shortEvent } from './topics.ts';
 import { capital, duration, listed, numberOf } from './words.ts';
+import { ownOf } from '../../../member/base/own-members.ts';
+import { dropReasonText } from './retries.ts';
 
 export interface JournalLine {
   readonly key: string;
@@ -87,13 +89,24 @@ const tellers: Readonly<Record<string, Teller>> = {
   }),
   'owner-waiting': ({ event, number }) => ({ text: `Holds ${event} for ${duration(number('waitMs'))}` }),
   'owner-asking': ({ event, names }) => ({ text: `Asks ${names('of')} whether ${event} was already handled` }),
-  'owner-took-over': ({ event }) => ({ text: `Takes over ${event}`, isStrong: true }),
-  handled: ({ event }) => ({ text: `Handles ${event}`, isStrong: true }),
+  'owner-took-over': ({ event, names }) => ({
+    text: `Takes over ${event}${names('unable') === '' ? '' : `, because ${names('unable')} did not get through`}`,
+    isStrong: true,
+  }),
+  handled: ({ event }) => ({ text: `Is done with ${event}`, isStrong: true }),
   'delivered-twice': ({ event }) => ({ text: `${event} was handled twice`, isStrong: true }),
-  'handler-attempt': ({ text, number }) =>
-    text('error') === ''
-      ? { text: `Handler ${text('handler')} ran, ${duration(number('durationMs'))}` }
-      : { text: `Handler ${text('handler')} failed: ${text('error')}`, isStrong: true },
+  'handler-attempt': ({ event, text, number }) => {
+    if (text('error') === '') return { text: `Handler ${text('handler')} ran, ${duration(number('durationMs'))}` };
+    const retry = number('retryInMs') === 0 ? '' : ` and retries in ${duration(number('retryInMs'))}`;
+    return { text: `Handler ${text('handler')} failed on ${event}${retry}: ${text('error')}`, isStrong: true };
+  },
+  'delivery-dropped': ({ event, text }) => {
+    const reason = ownOf(dropReasonText, text('reason')) ?? text('reason');
+    return {
+      text: `Handler ${text('handler')} gives up on ${event}: ${reason}`,
+      isStrong: text('reason') !== 'merged',
+    };
+  },
   'completion-received': ({ event, name }) => ({
     text: `Hears from ${numberOf(name('by'))} that ${event} has been handled`,
     isRoutine: true,

@@ -5,7 +5,7 @@
 import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
 import { linkFaultKind } from '../../../electron/contract/link-faults.ts';
 import { linkFaultWords } from './link-faults.ts';
-import { isUndelivered } from './alerts.ts';
+import { hasFailed, isUndelivered, timesDelivered } from './alerts.ts';
 import { justMs, notableWaits, sidesWithOwner } from './deliveries.ts';
 import { allMembers, beliefMatrix, carriesOn, type Badge, type MapStatus, type MemberFacts } from './members.ts';
 import { allLinks, type LinkFacts } from './links.ts';
@@ -27,6 +27,7 @@ import {
   span,
   timesWord,
 } from './words.ts';
+import { isRetried } from '../../../electron/contract/handler-results.ts';
 
 /** Plain text, or a bold part. */
 export type StoryPart = string | { readonly strong: string };
@@ -293,6 +294,8 @@ function takenOver({ host, now }: Scene): Story | null {
   if (taken === undefined || by === undefined) return null;
   const head = strong(`${nameOf(host.members, by.member)} has taken over.`);
   const event = shortEvent(taken.event);
+  if (isRetried(taken)) return wrong('took-over', [head, ` ${event} has not got through yet, and is being retried.`]);
+  if (hasFailed(taken)) return wrong('took-over', [head, ` A handler gave up on ${event}.`]);
   if (taken.outcome === 'pending')
     return { tone: 'calm', glyph: 'took-over', parts: [head, ` It is delivering ${event}.`] };
   if (taken.outcome === 'duplicate')
@@ -507,6 +510,13 @@ function allWell({ host, members }: Scene): Story {
     return { tone: 'calm', glyph: 'starting', parts: ['Waiting for ', strong(listed(awaited)), ' to respond.'] };
   const head = members.length === 1 ? 'Only one member is running.' : allAgree(members.length);
   if (host.connection?.lacks.includes('alerts') === true) return { tone: 'calm', glyph: 'alive', parts: [head] };
+  const retried = host.alerts.find(isRetried);
+  if (retried !== undefined)
+    return wrong('alive', [
+      `${head} `,
+      strong(`${retried.level} ${retried.event}`),
+      ' has not got through, and is being retried.',
+    ]);
   const last = host.alerts.find((alert) => alert.outcome !== 'pending');
   if (last === undefined) return { tone: 'calm', glyph: 'alive', parts: [`${head} No alerts yet.`] };
   return {
@@ -518,10 +528,11 @@ function allWell({ host, members }: Scene): Story {
 
 function lastAlert(host: HostState, alert: AlertRecord): readonly StoryPart[] {
   if (isUndelivered(alert)) return [', was not delivered.'];
+  if (hasFailed(alert)) return [', was given up by a handler.'];
   if (alert.outcome === 'inline')
     return [`, was sent ${inWords(alert.deliveries.length)} times, inline, once per member.`];
   if (alert.outcome === 'duplicate')
-    return [`, was delivered ${timesWord(alert.deliveries.length)}${alert.cause === null ? '' : `: ${alert.cause}`}.`];
+    return [`, was delivered ${timesWord(timesDelivered(alert))}${alert.cause === null ? '' : `: ${alert.cause}`}.`];
   const by = alert.deliveries[0]?.member;
   const who: readonly StoryPart[] = by === undefined || by === null ? [] : [', by ', strong(nameOf(host.members, by))];
   return [', was handled once', ...who, alert.latencyMs === null ? '.' : `, in ${measured(alert.latencyMs)}.`];

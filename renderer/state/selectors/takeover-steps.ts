@@ -47,7 +47,9 @@ export function takeoverSteps(
   const taken = own.find(isTakeover);
   if (taken !== undefined && waiting !== undefined) {
     const silent = (taken.rank ?? 1) === 1 ? 'the first owner' : 'the owners before it';
-    steps.push({ at: taken.at, text: `no word from ${silent} in ${duration(taken.at - waiting.at)}`, look: 'plain' });
+    const why =
+      taken.unable === undefined ? `no word from ${silent}` : `${listed(taken.unable.map(short))} did not get through`;
+    steps.push({ at: taken.at, text: `${why} in ${duration(taken.at - waiting.at)}`, look: 'plain' });
   }
   const delivery = alert.deliveries.find(({ member }) => member !== null && nameOf(host.members, member) === owner);
   if (delivery !== undefined)

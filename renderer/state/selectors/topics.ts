@@ -60,7 +60,8 @@ const knownWaits = new WeakMap<HostState, readonly Waiting[]>();
 const ends = new Set(['took-over', 'handled', 'attempted', 'told']);
 
 function waitsOf(host: HostState, alert: AlertRecord, ranks: Ranks): readonly Waiting[] {
-  if (alert.steps.some((step) => step.did === 'handled' || step.did === 'took-over')) return [];
+  // Once an attempt has failed, the delay no longer says when the next owner will deliver.
+  if (alert.steps.some(({ did }) => did === 'handled' || did === 'took-over' || did === 'failed')) return [];
   const waits = new Map<string, Waiting>();
   for (const step of alert.steps) {
     const member = nameOf(host.members, step.member);

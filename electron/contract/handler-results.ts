@@ -1,0 +1,78 @@
+/** What became of an event at each of its handlers (rule D18). The host and the page share this, so that they agree. */
+import type { DropReason } from '../../member/base/observation.ts';
+import type { AlertRecord, AlertStep } from './state.ts';
+
+export interface HandlerResult {
+  readonly handler: string;
+  /** `merged`: the event only repeated a level while the receiver was failing, so no change of level is lost. */
+  readonly state: 'accepted' | 'retrying' | 'given-up' | 'merged';
+  /** The members whose attempts the receiver accepted, once for each attempt. */
+  readonly acceptedBy: readonly string[];
+  readonly failures: number;
+  /** The last error. Empty if there is none. */
+  readonly error: string;
+  /** Why the handler gave up. Null if it hasn't, or if the member is too old to say. */
+  readonly reason: DropReason | null;
+}
+
+/** The note of an `attempted`, `failed` or `gave-up` step. `detail` is a duration or an error. */
+export function handlerNote(handler: string, kind: string, detail: string): string {
+  return `${handler}: ${kind}, ${detail}`;
+}
+
+export function readHandlerNote({ note }: AlertStep): { readonly handler: string; readonly detail: string } {
+  const [, handler = note, detail = ''] = /^(.*?): [^,]*, (.*)$/s.exec(note) ?? [];
+  return { handler, detail };
+}
+
+/** When the step last happened. That is later than `at` if it stands for several failed attempts. */
+export function lastTimeOf(step: AlertStep): number {
+  return step.failures?.times.at(-1) ?? step.at;
+}
+
+/** The handlers that have reported on the event. Inline handlers count once per member, because each sends its own. */
+export function handlerResults({ steps, inline }: Pick<AlertRecord, 'steps' | 'inline'>): readonly HandlerResult[] {
+  const byHandler = new Map<string, AlertStep[]>();
+  for (const step of steps) {
+    if (step.did !== 'attempted' && step.did !== 'failed' && step.did !== 'gave-up') continue;
+    const key = `${inline ? step.member : ''} ${readHandlerNote(step).handler}`;
+    byHandler.set(key, [...(byHandler.get(key) ?? []), step]);
+  }
+  // A member that sends on its own does not wait for other owners, and reports no completion.
+  const completeAt = inline ? 0 : (steps.findLast(completes)?.at ?? null);
+  return Array.from(byHandler.values(), (own) => resultOf(own, completeAt));
+}
+
+export function isRetried(record: AlertRecord): boolean {
+  if (record.outcome !== 'pending' && record.outcome !== 'inline') return false;
+  return handlerResults(record).some(({ state }) => state === 'retrying');
+}
+
+/** A `dropped` step has a reason after a colon, unless it is merely a second publisher's copy. */
+function completes({ did, note }: AlertStep): boolean {
+  return did === 'handled' || did === 'told' || (did === 'dropped' && note.includes(': '));
+}
+
+function resultOf(steps: readonly AlertStep[], completeAt: number | null): HandlerResult {
+  const failed = steps.filter(({ did }) => did === 'failed').toSorted((a, b) => lastTimeOf(a) - lastTimeOf(b));
+  const acceptedBy = steps.filter(({ did }) => did === 'attempted').map(({ member }) => member);
+  const gaveUp = steps.findLast(({ did }) => did === 'gave-up');
+  const last = failed.at(-1) ?? gaveUp;
+  const reason = gaveUp?.reason ?? null;
+  const state = (): HandlerResult['state'] => {
+    if (acceptedBy.length > 0 || last === undefined) return 'accepted';
+    if (gaveUp !== undefined) return reason === 'merged' ? 'merged' : 'given-up';
+    // Even if this member makes no further attempt, another owner may.
+    if (completeAt === null) return 'retrying';
+    // A standalone member reports `handled` before its first attempt.
+    return (last.failures?.retryAt ?? null) !== null && lastTimeOf(last) >= completeAt ? 'retrying' : 'given-up';
+  };
+  return {
+    handler: steps.map((step) => readHandlerNote(step).handler)[0] ?? '',
+    state: state(),
+    acceptedBy,
+    failures: failed.reduce((sum, { failures }) => sum + (failures?.count ?? 1), 0),
+    error: last === undefined ? '' : readHandlerNote(last).detail,
+    reason,
+  };
+}

@@ -1,0 +1,47 @@
+/** UI text for failed attempts, retries, and events that a handler gave up on (rule D18). */
+import {
+  handlerResults,
+  lastTimeOf,
+  readHandlerNote,
+  type HandlerResult,
+} from '../../../electron/contract/handler-results.ts';
+import type { AlertRecord, AlertStep } from '../../../electron/contract/state.ts';
+import type { DropReason } from '../../../member/base/observation.ts';
+import { counted, duration, figure } from './words.ts';
+
+export const dropReasonText: Readonly<Record<DropReason, string>> = {
+  refused: 'the receiver refused it',
+  expired: 'the time for retries ran out',
+  superseded: 'a newer event of this alert is sent instead',
+  merged: 'it only repeats a level that is already waiting',
+  'queue-full': 'its queue was full',
+  'handler-deleted': 'the handler was deleted',
+};
+
+const timesText = (count: number): string => (count === 1 ? 'once' : `${figure(count)} times`);
+
+/** A sentence for each handler that did not deliver the event at its first attempt. Empty if there is none. */
+export function retrySentences(alert: AlertRecord): string {
+  return [...new Set(handlerResults(alert).flatMap(resultSentence))].join(' ');
+}
+
+function resultSentence({ handler, state, failures, error, reason }: HandlerResult): readonly string[] {
+  const lastError = error === '' ? '' : ` Last error: ${error.replace(/[.\s]+$/, '')}.`;
+  const attempts = failures === 0 ? '' : ` after ${counted(failures, 'failed attempt')}`;
+  if (state === 'accepted') return failures === 0 ? [] : [`Handler ${handler} got through${attempts}.`];
+  if (state === 'retrying')
+    return [`Handler ${handler} has failed ${timesText(failures)} and will be retried.${lastError}`];
+  return [`Handler ${handler} gave up${attempts}${reason === null ? '' : `: ${dropReasonText[reason]}`}.${lastError}`];
+}
+
+/** The table row for a member's failed attempts with one handler. */
+export function failureText(step: AlertStep): string {
+  const { handler, detail } = readHandlerNote(step);
+  const count = step.failures?.count ?? 1;
+  const times = count === 1 ? '' : ` ${timesText(count)} in ${duration(lastTimeOf(step) - step.at)}`;
+  return `Handler ${handler} failed${times}: ${detail}`;
+}
+
+export function gaveUpText(step: AlertStep): string {
+  return `Handler ${readHandlerNote(step).handler} gave up: ${dropReasonText[step.reason ?? 'refused']}`;
+}
