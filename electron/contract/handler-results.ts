@@ -8,6 +8,8 @@ export interface HandlerResult {
   readonly state: 'accepted' | 'retrying' | 'given-up' | 'merged';
   /** The members whose attempts the receiver accepted, once for each attempt. */
   readonly acceptedBy: readonly string[];
+  /** When the receiver first accepted the event. Null if it hasn't. */
+  readonly acceptedAt: number | null;
   readonly failures: number;
   /** The last error. Empty if there is none. */
   readonly error: string;
@@ -71,6 +73,7 @@ function resultOf(steps: readonly AlertStep[], completeAt: number | null): Handl
     handler: steps.map((step) => readHandlerNote(step).handler)[0] ?? '',
     state: state(),
     acceptedBy,
+    acceptedAt: steps.find(({ did }) => did === 'attempted')?.at ?? null,
     failures: failed.reduce((sum, { failures }) => sum + (failures?.count ?? 1), 0),
     error: last === undefined ? '' : readHandlerNote(last).detail,
     reason,

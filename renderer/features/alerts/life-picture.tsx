@@ -14,6 +14,7 @@ import { PictureDefs, SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { useSize } from '../../ui/use-size.ts';
+import { lastTimeOf } from '../../../electron/contract/handler-results.ts';
 
 /** One alert's timeline across members, drawn to scale. The table below gives the same information as text. */
 export function LifePicture({ alert }: { readonly alert: AlertRecord }): ReactElement {
@@ -31,7 +32,8 @@ function Drawn({ alert, width }: { readonly alert: AlertRecord; readonly width: 
   const history = useWorld((world) => world.history);
   const tick = useNow(alert.outcome === 'pending' ? 100 : 1000);
   // Only a pending alert is redrawn as time passes.
-  const now = alert.outcome === 'pending' ? tick : Math.max(startOf(alert) + 60_000, history.since ?? 0);
+  const end = Math.max(startOf(alert) + 60_000, history.since ?? 0, ...alert.steps.map(lastTimeOf));
+  const now = alert.outcome === 'pending' ? tick : end;
   const picture = useMemo(
     () => (host === null ? null : lifeOfAlert(host, history, alert, width, now)),
     [host, history, alert, width, now],

@@ -11,7 +11,8 @@ import { nameOf } from '../selectors/names.ts';
 import { ticksOf, timeScale, type LifeTimes, type Tick, type TimeScale } from './time-scale.ts';
 import { shortEvent } from '../selectors/topics.ts';
 import { counted, dayAndTime, duration, offset } from '../selectors/words.ts';
-import { lastTimeOf } from '../../../electron/contract/handler-results.ts';
+import { lastTimeOf, readHandlerNote } from '../../../electron/contract/handler-results.ts';
+import { lateHandler } from '../selectors/retries.ts';
 
 export type BarLook = 'alive' | 'unknown' | 'suspect' | 'dead' | 'left' | 'fault' | 'process' | 'wait';
 
@@ -396,11 +397,11 @@ function stepMarks(layout: Layout): readonly LifeMark[] {
       case 'gave-up':
         return [{ kind: 'gave-up', x, y }, labelBelow(layout, x, y, 'gives up')];
       case 'attempted':
-        // A delivery to the inbox has its own arrow.
-        if (alert.deliveries.length > 0 || !alert.steps.some(({ did }) => did === 'failed')) return [];
-        return [{ kind: 'tick', x, y }, labelBelow(layout, x, y, 'gets through')];
+        return endsRetries(alert, step) ? [{ kind: 'tick', x, y }, labelBelow(layout, x, y, 'gets through')] : [];
       case 'handled':
-        return tookOver.has(step.member) || hasFailed(alert) ? [] : [{ kind: 'handled', x, y }];
+        return tookOver.has(step.member) || hasFailed(alert) || lateHandler(alert) !== undefined
+          ? []
+          : [{ kind: 'handled', x, y }];
       case 'told': {
         // Label this step only if it came so late that it is drawn beyond the break in the time axis.
         if (scale.late === null || step.at < scale.late.from) return [];
@@ -414,6 +415,11 @@ function stepMarks(layout: Layout): readonly LifeMark[] {
         return [];
     }
   });
+}
+
+function endsRetries({ steps }: AlertRecord, attempt: AlertStep): boolean {
+  const { handler } = readHandlerNote(attempt);
+  return steps.some((step) => step.did === 'failed' && readHandlerNote(step).handler === handler);
 }
 
 /** A cross for each known failed attempt, as far as there is room, and their number. */

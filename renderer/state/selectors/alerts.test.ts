@@ -165,6 +165,22 @@ describe('a receiver that fails', () => {
     expect(marks).toContainEqual(expect.objectContaining({ text: '48 failed attempts' }));
   });
 
+  test('a prompt delivery by one handler does not hide the delay of another', () => {
+    const alert = anAlert({
+      owners: [first, second],
+      outcome: 'once',
+      deliveries: [{ member: first, at: 8, path: '/t/cpu-alerts' }],
+      steps: [...steps, aStep('attempted', second, 9_000, { note: 'pager: post, 4 ms' })],
+    });
+    expect(sentence(alert)).toMatch(
+      /^Delivered once, by kapacitor-1 and kapacitor-2\. .* 48 failed attempts, 9 s late\.$/,
+    );
+    expect(handledBy(host, alert)).toEqual({ member: null, text: 'pager: after 48 failed attempts' });
+    expect(
+      lifeOfAlert(host, emptyHistory, alert, 900, 60_500).marks.filter(({ kind }) => kind === 'tick'),
+    ).toHaveLength(2);
+  });
+
   test('giving up is shown with its reason', () => {
     const end = [
       aStep('gave-up', first, 61_000, { note: 'pager: post, 503', reason: 'expired' }),

@@ -6,7 +6,7 @@ import { nameOf } from './names.ts';
 import type { StoryPart } from './story.ts';
 import { counted, dayAndTime, duration, inWords, listed, measured, offset, timesWord } from './words.ts';
 import { handlerResults, isRetried } from '../../../electron/contract/handler-results.ts';
-import { failureText, gaveUpText, retrySentences } from './retries.ts';
+import { failureText, gaveUpText, lateHandler, retrySentences } from './retries.ts';
 
 export interface AlertCounts {
   readonly events: number;
@@ -86,6 +86,9 @@ export function handledBy(
     return { member: null, text: `${troubled.handler}: ${counted(troubled.failures, 'failed attempt')}` };
   if (troubled !== undefined && alert.outcome !== 'unchanged')
     return { member: null, text: `${troubled.handler} gave up` };
+  const late = lateHandler(alert);
+  if (late !== undefined)
+    return { member: null, text: `${late.handler}: after ${counted(late.failures, 'failed attempt')}` };
   const member = alert.outcome === 'unchanged' ? null : handlerOf(alert);
   if (member === null) return { member: null, text: unhandledText(host, alert) };
   const after = alert.latencyMs;
@@ -211,7 +214,7 @@ function deliveredSentence(host: HostState, history: History, alert: AlertRecord
   const by: readonly StoryPart[] = senders.size === 0 ? [] : [', by ', { strong: listed([...senders]) }];
   const start = startOf(alert);
   const since = start === alert.at ? 'the event' : 'it was published';
-  const delay = alert.latencyMs;
+  const delay = lateHandler(alert) === undefined ? alert.latencyMs : null;
   const after = delay === null ? '' : `, ${measured(delay)} after ${since}`;
   const old = start === alert.at ? '' : `The data that raised it is from ${dayAndTime(alert.at, start)}. `;
   const head: readonly StoryPart[] = [`Delivered ${timesWord(timesDelivered(alert))}`, ...by, `${after}. ${old}`];

@@ -8,6 +8,7 @@ import {
 import type { AlertRecord, AlertStep } from '../../../electron/contract/state.ts';
 import type { DropReason } from '../../../member/base/observation.ts';
 import { counted, duration, figure } from './words.ts';
+import { startOf } from '../../../electron/contract/alert-times.ts';
 
 export const dropReasonText: Readonly<Record<DropReason, string>> = {
   refused: 'the receiver refused it',
@@ -22,16 +23,23 @@ const timesText = (count: number): string => (count === 1 ? 'once' : `${figure(c
 
 /** A sentence for each handler that did not deliver the event at its first attempt. Empty if there is none. */
 export function retrySentences(alert: AlertRecord): string {
-  return [...new Set(handlerResults(alert).flatMap(resultSentence))].join(' ');
+  return [...new Set(handlerResults(alert).flatMap((result) => resultSentence(result, startOf(alert))))].join(' ');
 }
 
-function resultSentence({ handler, state, failures, error, reason }: HandlerResult): readonly string[] {
+function resultSentence(result: HandlerResult, start: number): readonly string[] {
+  const { handler, state, acceptedAt, failures, error, reason } = result;
   const lastError = error === '' ? '' : ` Last error: ${error.replace(/[.\s]+$/, '')}.`;
   const attempts = failures === 0 ? '' : ` after ${counted(failures, 'failed attempt')}`;
-  if (state === 'accepted') return failures === 0 ? [] : [`Handler ${handler} got through${attempts}.`];
+  if (acceptedAt !== null)
+    return failures === 0 ? [] : [`Handler ${handler} got through${attempts}, ${duration(acceptedAt - start)} late.`];
   if (state === 'retrying')
     return [`Handler ${handler} has failed ${timesText(failures)} and will be retried.${lastError}`];
   return [`Handler ${handler} gave up${attempts}${reason === null ? '' : `: ${dropReasonText[reason]}`}.${lastError}`];
+}
+
+/** A handler that delivered the event only after failures. The first delivery then says little about the delay. */
+export function lateHandler(alert: AlertRecord): HandlerResult | undefined {
+  return handlerResults(alert).find(({ state, failures }) => state === 'accepted' && failures > 0);
 }
 
 /** The table row for a member's failed attempts with one handler. */

@@ -28,6 +28,7 @@ import {
   timesWord,
 } from './words.ts';
 import { isRetried } from '../../../electron/contract/handler-results.ts';
+import { lateHandler } from './retries.ts';
 
 /** Plain text, or a bold part. */
 export type StoryPart = string | { readonly strong: string };
@@ -296,6 +297,8 @@ function takenOver({ host, now }: Scene): Story | null {
   const event = shortEvent(taken.event);
   if (isRetried(taken)) return wrong('took-over', [head, ` ${event} has not got through yet, and is being retried.`]);
   if (hasFailed(taken)) return wrong('took-over', [head, ` A handler gave up on ${event}.`]);
+  if (taken.outcome === 'once' && lateHandler(taken) !== undefined)
+    return { tone: 'calm', glyph: 'took-over', parts: [head, ` ${event} got through after failed attempts.`] };
   if (taken.outcome === 'pending')
     return { tone: 'calm', glyph: 'took-over', parts: [head, ` It is delivering ${event}.`] };
   if (taken.outcome === 'duplicate')
@@ -533,6 +536,7 @@ function lastAlert(host: HostState, alert: AlertRecord): readonly StoryPart[] {
     return [`, was sent ${inWords(alert.deliveries.length)} times, inline, once per member.`];
   if (alert.outcome === 'duplicate')
     return [`, was delivered ${timesWord(timesDelivered(alert))}${alert.cause === null ? '' : `: ${alert.cause}`}.`];
+  if (lateHandler(alert) !== undefined) return [', got through after failed attempts.'];
   const by = alert.deliveries[0]?.member;
   const who: readonly StoryPart[] = by === undefined || by === null ? [] : [', by ', strong(nameOf(host.members, by))];
   return [', was handled once', ...who, alert.latencyMs === null ? '.' : `, in ${measured(alert.latencyMs)}.`];
