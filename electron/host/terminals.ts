@@ -10,6 +10,7 @@ import type { TerminalNotice } from '../contract/notices.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
 import type { WatchdogLink } from '../lab/processes/watchdog-link.ts';
 import { HostFailure } from './host-failure.ts';
+import { powerShell } from './powershell.ts';
 
 export interface TerminalRequest {
   readonly member: string;
@@ -132,9 +133,7 @@ function shellFor(request: TerminalRequest): { file: string; words: string[]; en
   // The scripts that launch our command-line programs set this variable themselves. If it were set in the shell, every
   // Electron program started there would run as Node.
   delete environment['ELECTRON_RUN_AS_NODE'];
-  if (process.platform === 'win32') {
-    return { file: 'cmd.exe', words: ['/K', `prompt ${request.member}$$ `], environment };
-  }
+  if (process.platform === 'win32') return { ...powerShell(process.env['PATH'] ?? ''), environment };
   // Skips the user's own startup files: they would change the prompt and the PATH.
   const bash = ['/bin/bash', '/usr/bin/bash', '/usr/local/bin/bash', '/opt/homebrew/bin/bash'].find((file) =>
     existsSync(file),

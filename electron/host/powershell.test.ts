@@ -1,0 +1,14 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { powerShell } from './powershell.ts';
+
+test('PowerShell 7 is preferred, and the one that comes with Windows is the fallback', () => {
+  const dir = mkdtempSync(join(tmpdir(), 'powershell-test-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const searchPath = [join(dir, 'missing'), '', dir].join(delimiter);
+  expect(powerShell(searchPath).file).toBe('powershell.exe');
+  writeFileSync(join(dir, 'pwsh.exe'), '');
+  expect(powerShell(searchPath).file).toBe(join(dir, 'pwsh.exe'));
+});
