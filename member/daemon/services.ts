@@ -73,7 +73,7 @@ import {
   mqttProblem,
   type InfluxClusters,
 } from '../shell/outgoing/outgoing-ports.ts';
-import { keptInflux, keptScaling, keptSideload } from '../shell/outgoing/kept-ports.ts';
+import { sandboxedInflux, sandboxedScaling, sandboxedSideload } from '../shell/outgoing/sandboxed-ports.ts';
 import { openAdmission, type Admitting } from '../shell/users/open-admission.ts';
 import { createEnvironments } from '../shell/tasks/environments.ts';
 import { startRecordings, type Recordings } from './recordings.ts';
@@ -270,17 +270,17 @@ function startTasks(base: Base): Running {
   };
   const timer = createWakeTimer(runner, systemClock.nowMs, settled);
   const sideloads = createSideloadSources(options.log.with(['service', 'sideload']));
-  const keeping = {
-    isKept: () => inboxOf(current())?.isHere === null,
+  const sandbox = {
+    isSandboxed: () => inboxOf(current())?.isHere === null,
     logger: options.log.with(['service', 'lab']),
   };
   const environmentOf = createEnvironments({
     alerts: createAlertPort(member, base.handlers.prepare, current),
     http: createHttpPort(base.sender, current, () => member.memberId),
-    influx: keptInflux(base.clusters.port, keeping),
+    influx: sandboxedInflux(base.clusters.port, sandbox),
     loopback: { write: (body) => intake.loopBack(body) },
-    sideload: keptSideload(sideloads, keeping),
-    autoscale: keptScaling(base.scaling.port, keeping),
+    sideload: sandboxedSideload(sideloads, sandbox),
+    autoscale: sandboxedScaling(base.scaling.port, sandbox),
     udf: base.udfs,
     server: serverInfo(base),
     logger: options.log,

@@ -14,7 +14,7 @@ import { runCommand } from './command-runner.ts';
 import { createFileAppender } from './file-appender.ts';
 import type { HttpSender } from './http-sender.ts';
 import { createKafkaSender } from './kafka-sender.ts';
-import { SendTimeout } from './kept-connections.ts';
+import { SendTimeout } from './connection-pool.ts';
 import { createMailSender } from './mail-sender.ts';
 import { createMqttSender } from './mqtt-sender.ts';
 import { readTls } from './read-tls.ts';

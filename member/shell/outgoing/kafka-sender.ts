@@ -1,7 +1,7 @@
 /** Sends messages to Kafka clusters. The library is loaded when the first message is sent. */
 import type { Producer } from 'kafkajs';
 import type { DeliveryAnswer, KafkaRequest } from '../../handlers/ports.ts';
-import { KeptConnections, type KeptSender } from './kept-connections.ts';
+import { ConnectionPool, type PooledSender } from './connection-pool.ts';
 import { tlsSettings } from './read-tls.ts';
 
 const idleMs = 5 * 60_000;
@@ -11,8 +11,8 @@ interface Cluster {
   readonly connected: Promise<void>;
 }
 
-export function createKafkaSender(): KeptSender<KafkaRequest> {
-  const connections = new KeptConnections<KafkaRequest['server'], Cluster>(open, ({ producer }) => {
+export function createKafkaSender(): PooledSender<KafkaRequest> {
+  const connections = new ConnectionPool<KafkaRequest['server'], Cluster>(open, ({ producer }) => {
     // Ignore errors. Nothing awaits the disconnect, and an unreachable broker can't acknowledge it.
     producer.disconnect().catch(() => undefined);
   });

@@ -1,7 +1,7 @@
 /** Sends mail over SMTP. The library is loaded when the first message is sent. */
 import type { MailRequest } from '../../handlers/ports.ts';
 import { systemAuthorities } from './authorities.ts';
-import { KeptConnections, type KeptSender } from './kept-connections.ts';
+import { ConnectionPool, type PooledSender } from './connection-pool.ts';
 
 const implicitTlsPort = 465;
 const tooLargeCode = 552;
@@ -10,8 +10,8 @@ const dialLimitMs = 30_000;
 type Server = Omit<MailRequest['server'], 'idleMs'>;
 type Transport = Awaited<ReturnType<typeof open>>;
 
-export function createMailSender(): KeptSender<MailRequest> {
-  const connections = new KeptConnections<Server, Transport>(open, (transport) => transport.close());
+export function createMailSender(): PooledSender<MailRequest> {
+  const connections = new ConnectionPool<Server, Transport>(open, (transport) => transport.close());
   return {
     send: ({ server: { idleMs, ...server }, message }, limitMs) =>
       connections.use(server, { limitMs, idleMs }, async (transport) => {

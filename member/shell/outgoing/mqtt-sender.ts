@@ -1,7 +1,7 @@
 /** Sends messages to MQTT brokers. The library is loaded when the first message is sent. */
 import type { MqttClient } from 'mqtt';
 import type { DeliveryAnswer, MqttRequest } from '../../handlers/ports.ts';
-import { KeptConnections, type KeptSender } from './kept-connections.ts';
+import { ConnectionPool, type PooledSender } from './connection-pool.ts';
 import { tlsSettings } from './read-tls.ts';
 
 const dialLimitMs = 30_000;
@@ -21,8 +21,8 @@ interface Broker {
 type Server = MqttRequest['server'];
 
 /**
- * Chooses the client ID. The configured one comes first, because the broker's permissions may depend on it. A broker that
- * drops it twice within a minute has most likely given it to another member, so this member switches to its own.
+ * Chooses the client ID. The configured one comes first, because the broker's permissions may depend on it. A broker
+ * that drops it twice within a minute has most likely given it to another member, so this member switches to its own.
  */
 class ClientIds {
   readonly #lastDropMs = new Map<string, number>();
@@ -49,9 +49,9 @@ function keyOf({ url, clientId }: Server): string {
   return `${url} ${clientId}`;
 }
 
-export function createMqttSender(): KeptSender<MqttRequest> {
+export function createMqttSender(): PooledSender<MqttRequest> {
   const ids = new ClientIds();
-  const connections = new KeptConnections<Server, Broker>(
+  const connections = new ConnectionPool<Server, Broker>(
     (server, gone) => open(server, ids, gone),
     ({ client }) => client.end(true),
   );

@@ -5,7 +5,7 @@
 import type { DeliveryAnswer } from '../../handlers/ports.ts';
 
 /** Sends messages over persistent connections. */
-export interface KeptSender<Request> {
+export interface PooledSender<Request> {
   /** Rejects if the server can't be reached. */
   send(request: Request, limitMs: number): Promise<DeliveryAnswer>;
   close(): void;
@@ -14,16 +14,16 @@ export interface KeptSender<Request> {
 /** The server has not answered in time. It may have received the message. */
 export class SendTimeout extends Error {}
 
-interface Kept<Connection> {
+interface Pooled<Connection> {
   readonly connection: Promise<Connection>;
   users: number;
   idle: NodeJS.Timeout | undefined;
 }
 
-export class KeptConnections<Settings, Connection> {
+export class ConnectionPool<Settings, Connection> {
   readonly #open: (settings: Settings, gone: () => void) => Promise<Connection>;
   readonly #close: (connection: Connection) => void;
-  readonly #kept = new Map<string, Kept<Connection>>();
+  readonly #pool = new Map<string, Pooled<Connection>>();
 
   /**
    * `open` creates a connection. It need not wait for the server to accept the connection, but must call `gone` when
@@ -44,38 +44,38 @@ export class KeptConnections<Settings, Connection> {
     work: (connection: Connection) => Promise<T>,
   ): Promise<T> {
     const key = JSON.stringify(settings);
-    const kept = this.#kept.get(key) ?? this.#keep(key, settings);
-    clearTimeout(kept.idle);
-    kept.users++;
+    const pooled = this.#pool.get(key) ?? this.#add(key, settings);
+    clearTimeout(pooled.idle);
+    pooled.users++;
     try {
-      return await withinLimit(kept.connection.then(work), limits.limitMs);
+      return await withinLimit(pooled.connection.then(work), limits.limitMs);
     } catch (error) {
-      this.#drop(key, kept);
+      this.#drop(key, pooled);
       throw error;
     } finally {
-      kept.users--;
-      if (kept.users === 0) kept.idle = setTimeout(() => this.#drop(key, kept), limits.idleMs).unref();
+      pooled.users--;
+      if (pooled.users === 0) pooled.idle = setTimeout(() => this.#drop(key, pooled), limits.idleMs).unref();
     }
   }
 
   close(): void {
-    for (const [key, kept] of this.#kept) this.#drop(key, kept);
+    for (const [key, pooled] of this.#pool) this.#drop(key, pooled);
   }
 
-  #keep(key: string, settings: Settings): Kept<Connection> {
-    const connection = this.#open(settings, () => this.#drop(key, kept));
-    const kept: Kept<Connection> = { connection, users: 0, idle: undefined };
-    this.#kept.set(key, kept);
-    return kept;
+  #add(key: string, settings: Settings): Pooled<Connection> {
+    const connection = this.#open(settings, () => this.#drop(key, pooled));
+    const pooled: Pooled<Connection> = { connection, users: 0, idle: undefined };
+    this.#pool.set(key, pooled);
+    return pooled;
   }
 
   /** Drops the connection, so that the next message opens a new one. */
-  #drop(key: string, kept: Kept<Connection>): void {
-    clearTimeout(kept.idle);
-    if (this.#kept.get(key) !== kept) return;
-    this.#kept.delete(key);
+  #drop(key: string, pooled: Pooled<Connection>): void {
+    clearTimeout(pooled.idle);
+    if (this.#pool.get(key) !== pooled) return;
+    this.#pool.delete(key);
     // If the connection was never opened, there is nothing to close, and the caller already has the error.
-    void kept.connection.then(this.#close, () => undefined);
+    void pooled.connection.then(this.#close, () => undefined);
   }
 }
 

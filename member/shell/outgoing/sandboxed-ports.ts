@@ -9,21 +9,21 @@ import type { AutoscalePort, ScalingCluster, SideloadPort } from '../../pipeline
 import type { Logger } from '../log/log.ts';
 import { sourceFolder } from '../sideload/source-folder.ts';
 
-interface Keeping {
+interface Sandbox {
   /**
    * Whether requests are only logged instead of sent. Checked for each request, because the setting may change while
    * tasks run.
    */
-  readonly isKept: () => boolean;
+  readonly isSandboxed: () => boolean;
   readonly logger: Logger;
 }
 
-export function keptInflux(port: InfluxPort, { isKept, logger }: Keeping): InfluxPort {
+export function sandboxedInflux(port: InfluxPort, { isSandboxed, logger }: Sandbox): InfluxPort {
   return {
-    check: (cluster) => (isKept() ? ok(undefined) : port.check(cluster)),
+    check: (cluster) => (isSandboxed() ? ok(undefined) : port.check(cluster)),
     select: (cluster, statement, receiver) => port.select(cluster, statement, receiver),
     write(request, done) {
-      if (!isKept()) return port.write(request, done);
+      if (!isSandboxed()) return port.write(request, done);
       const { cluster, database, retentionPolicy, points } = request;
       logger.info(
         'points kept in this lab',
@@ -35,26 +35,26 @@ export function keptInflux(port: InfluxPort, { isKept, logger }: Keeping): Influ
       queueMicrotask(() => done(null));
     },
     execute(cluster, statement, done) {
-      if (!isKept()) return port.execute(cluster, statement, done);
+      if (!isSandboxed()) return port.execute(cluster, statement, done);
       logger.info('statement kept in this lab', ['cluster', cluster], ['statement', statement]);
       queueMicrotask(() => done(null));
     },
   };
 }
 
-export function keptScaling(port: AutoscalePort, { isKept, logger }: Keeping): AutoscalePort {
-  return { cluster: (system, id) => (isKept() ? ok(recordingCluster(logger, system)) : port.cluster(system, id)) };
+export function sandboxedScaling(port: AutoscalePort, { isSandboxed, logger }: Sandbox): AutoscalePort {
+  return { cluster: (system, id) => (isSandboxed() ? ok(recordingCluster(logger, system)) : port.cluster(system, id)) };
 }
 
 /**
  * Prevents tasks that were copied into a lab from reading network shares. On Windows, reading a path such as
  * `//host/share` would log in to that host with the user's credentials.
  */
-export function keptSideload(port: SideloadPort, { isKept }: Keeping): SideloadPort {
+export function sandboxedSideload(port: SideloadPort, { isSandboxed }: Sandbox): SideloadPort {
   return {
     open(url) {
       const folder = sourceFolder(url);
-      const isRefused = isKept() && folder.ok && /^\/[/\\?]/.test(folder.value);
+      const isRefused = isSandboxed() && folder.ok && /^\/[/\\?]/.test(folder.value);
       return isRefused
         ? err(`imported tasks may not read the network share ${url}; use a local folder`)
         : port.open(url);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { err, ok } from '../../base/result.ts';
 import type { InfluxPort, InfluxWrite } from '../../pipeline/environment.ts';
 import { createLog } from '../log/log.ts';
-import { keptInflux, keptScaling, keptSideload } from './kept-ports.ts';
+import { sandboxedInflux, sandboxedScaling, sandboxedSideload } from './sandboxed-ports.ts';
 
 const write: InfluxWrite = {
   cluster: 'prod',
@@ -14,7 +14,7 @@ const write: InfluxWrite = {
   points: 1,
 };
 
-function setting(isKept: boolean) {
+function setting(isSandboxed: boolean) {
   const reached: string[] = [];
   const port: InfluxPort = {
     check: () => err('unknown InfluxDB cluster'),
@@ -31,8 +31,8 @@ function setting(isKept: boolean) {
   return {
     reached,
     port,
-    keeping: {
-      isKept: () => isKept,
+    sandbox: {
+      isSandboxed: () => isSandboxed,
       logger: createLog({
         sink: { write: () => undefined, close: () => Promise.resolve() },
         level: 'info',
@@ -43,25 +43,25 @@ function setting(isKept: boolean) {
 }
 
 test('copied tasks start without their InfluxDB, and what they write stays in the lab', async () => {
-  const { reached, port, keeping } = setting(true);
-  const kept = keptInflux(port, keeping);
-  expect(kept.check('prod').ok).toBe(true);
-  expect(await new Promise((resolve) => kept.write(write, resolve))).toBeNull();
-  expect(await new Promise((resolve) => kept.execute('prod', 'CREATE DATABASE billing', resolve))).toBeNull();
+  const { reached, port, sandbox } = setting(true);
+  const sandboxed = sandboxedInflux(port, sandbox);
+  expect(sandboxed.check('prod').ok).toBe(true);
+  expect(await new Promise((resolve) => sandboxed.write(write, resolve))).toBeNull();
+  expect(await new Promise((resolve) => sandboxed.execute('prod', 'CREATE DATABASE billing', resolve))).toBeNull();
   expect(reached).toEqual([]);
 });
 
 test('other members write as before', async () => {
-  const { reached, port, keeping } = setting(false);
-  const kept = keptInflux(port, keeping);
-  expect(kept.check('prod').ok).toBe(false);
-  await new Promise((resolve) => kept.write(write, resolve));
+  const { reached, port, sandbox } = setting(false);
+  const sandboxed = sandboxedInflux(port, sandbox);
+  expect(sandboxed.check('prod').ok).toBe(false);
+  await new Promise((resolve) => sandboxed.write(write, resolve));
   expect(reached).toEqual(['billing']);
 });
 
 test('a copied task scales nothing, but reads back the replica counts it has set', async () => {
-  const { keeping } = setting(true);
-  const found = keptScaling({ cluster: () => err('no client') }, keeping).cluster('kubernetes', '');
+  const { sandbox } = setting(true);
+  const found = sandboxedScaling({ cluster: () => err('no client') }, sandbox).cluster('kubernetes', '');
   if (!found.ok) throw new Error(found.error);
   const web = { namespace: 'shop', kind: 'deployments', name: 'web' };
   await new Promise((resolve) => found.value.setReplicas(web, 7, resolve));
@@ -69,7 +69,7 @@ test('a copied task scales nothing, but reads back the replica counts it has set
 });
 
 test('a copied task reads local folders, but no network shares', () => {
-  const port = keptSideload({ open: () => err('opened') }, setting(true).keeping);
+  const port = sandboxedSideload({ open: () => err('opened') }, setting(true).sandbox);
   expect(port.open('file:///etc/kapacitor')).toEqual(err('opened'));
   for (const url of ['file:////host/share', 'file:///%5Chost/share'])
     expect(port.open(url)).toEqual(err(expect.stringContaining('network share')));
