@@ -66,6 +66,13 @@ test('the menu runs the actions of the palette, and a lab keeps running behind t
   expect(await ended, 'without a window and a lab, the app ends').toBe(0);
 });
 
+test('the Help menu opens the manual', async () => {
+  const { page } = await start();
+  await choose('menu', /^Help\/Manual: TICKscript nodes$/);
+  await page.getByRole('link', { name: 'these functions' }).click();
+  await expect(page.getByRole('heading', { name: 'Lambda functions' })).toBeVisible();
+});
+
 test('a link opens what it names, in the running app too, and changes nothing', async () => {
   const { page, dialogs } = await start(['kapacitor-lab://open/nobody?screen=tasks']);
   await expect(page.getByText('There is no lab or connection named nobody here.')).toBeVisible();

@@ -83,7 +83,7 @@ function renderPage({ path, sections }: Page): ReactNode {
     const target = resolveLink(path, href);
     if (pageAt(target) === undefined) return <span title={`In the repository: ${target}`}>{label}</span>;
     return (
-      <a href={`#${target}`} data-place={target}>
+      <a href={`#/${target}`} data-place={target}>
         {label}
       </a>
     );
