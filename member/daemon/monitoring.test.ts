@@ -47,16 +47,16 @@ test('backlog reports a receiver that stays down, and each alert that a handler 
       db: '_kapacitor',
       rp: 'autogen',
     });
-  const shows = (what: string, text: RegExp): Promise<string> =>
+  const levelIs = (what: string, wanted: string): Promise<string> =>
     api.shows(
-      `/alerts/topics/cluster/events?min-level=OK`,
-      new RegExp(`"id": "${what} of cpu:pager on a",[^}]*${text.source}`),
+      `/alerts/topics/cluster/events/${encodeURIComponent(`${what} of cpu:pager on a`)}`,
+      new RegExp(`"level": "${wanted}"`),
     );
   await write('waiting=3i,oldest_ms=300001i,given_up=0i', 1);
-  expect(await shows('backlog', /"level": "CRITICAL"/)).not.toContain('lost alerts');
+  expect(await levelIs('backlog', 'CRITICAL')).toContain('3 alerts are waiting');
   await write('waiting=0i,oldest_ms=0i,given_up=3i', 2);
-  await shows('backlog', /"level": "OK"/);
-  expect(await shows('lost alerts', /"level": "CRITICAL"/)).toContain('3 since the member started');
+  await levelIs('backlog', 'OK');
+  expect(await levelIs('lost alerts', 'CRITICAL')).toContain('3 since the member started');
 });
 
 test('a member that has just started waits before reporting all members alive, since others may still consider it dead', async () => {
