@@ -294,7 +294,13 @@ function outcomeOf({ record, isSettled }: Pick<Entry, 'record' | 'isSettled'>): 
   if (has('merged') && !has('given-up')) return 'unchanged';
   if (isHandled) return has('given-up') ? 'failed' : 'unsent';
   if (record.steps.some(broughtNothingNew)) return 'unchanged';
-  return has('given-up') ? 'failed' : 'once';
+  // Only the completion was observed. Its owner may have got through where another one failed.
+  const isCompleter = (member: string): boolean =>
+    record.steps.some(({ did, note }) => did === 'told' && note === `by ${member}`);
+  const isGivenUp = record.steps.some(
+    ({ did, member }) => did === 'gave-up' || (did === 'failed' && isCompleter(member)),
+  );
+  return isGivenUp ? 'failed' : 'once';
 }
 
 /** Whether one handler's receiver got the event twice. Two owners that served different handlers made no duplicate. */

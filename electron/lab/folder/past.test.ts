@@ -113,7 +113,7 @@ test('reads the journal of an earlier version: owners, failed attempts and event
     delivered,
     {
       owners: ['kapacitor-2', 'kapacitor-3'],
-      outcome: 'once',
+      outcome: 'failed',
       steps: [{ did: 'published' }, { did: 'failed' }, { did: 'told' }],
     },
   ]);
