@@ -35,6 +35,10 @@ class Standalone {
     this.step({ kind: 'handlers', specs });
   }
 
+  get runningCount(): number {
+    return this.#running.length;
+  }
+
   publish(event: string, level: Level, topic = 'cpu'): void {
     this.step({ kind: 'publish', publication: publication({ topic, event, level, timeNs: ++this.#time }) });
   }
@@ -244,6 +248,16 @@ describe('concurrency', () => {
     burst(member, 3);
     member.pass(1_000);
     expect(member.mostRunning).toBe(1);
+  });
+
+  test('slows down for a receiver that refuses to serve more than two requests at once', () => {
+    const member = new Standalone();
+    member.latencyMs = () => 200;
+    member.answer = () => (member.runningCount >= 2 ? down : null);
+    burst(member, 200);
+    member.pass(2 * minuteMs);
+    expect(new Set(member.accepted).size).toBe(200);
+    expect(member.requests.length).toBeLessThan(260);
   });
 
   test('never makes a receiver that serves one request at a time exceed the timeout', () => {

@@ -14,6 +14,8 @@ const retryGapMs = 1_000;
 /** A handler has a backlog if an event has waited this long, or if the queue would take `backlogWorkMs` to send. */
 const backlogWaitMs = 1_000;
 const backlogWorkMs = 5_000;
+/** After a failure, it takes eight accepted requests to allow one more at once. */
+const ceilingStep = 1 / 8;
 
 /** How long an event waits for its next attempt. `tries` and `timeouts` include the attempt that has just failed. */
 export function retryDelayMs({ kind, retryAfterMs }: AttemptFailure, tries: number, timeouts: number): Millis {
@@ -42,7 +44,7 @@ export class Pace {
   tryingSinceMs: Millis | null = null;
   /** The kind of the last attempt's failure. Null if the receiver has given a final answer since. */
   failing: AttemptFailure['kind'] | null = null;
-  /** The largest window that the receiver has not failed under, during the current backlog. */
+  /** Half the window under which the receiver last failed, during the current backlog. It rises slowly. */
   #ceiling = Infinity;
 
   started(nowMs: Millis): void {
@@ -60,11 +62,11 @@ export class Pace {
   adjust(durationMs: Millis, waiting: Waiting, { concurrency, timeoutMs }: SendLimits): void {
     const hasBacklog =
       this.window > 1 || waiting.longestMs >= backlogWaitMs || waiting.count * durationMs >= backlogWorkMs;
-    if (waiting.count === 0) this.#ceiling = Infinity;
+    this.#ceiling = waiting.count === 0 ? Infinity : this.#ceiling + ceilingStep;
     // Even if the receiver serves one request at a time, the last one must be answered well within the timeout.
     const safe = Math.floor(timeoutMs / 2 / Math.max(1, durationMs));
     const wanted = hasBacklog && waiting.count > 0 ? this.window + 2 : 1;
-    this.window = Math.max(1, Math.min(wanted, safe, concurrency, this.#ceiling));
+    this.window = Math.max(1, Math.min(wanted, safe, concurrency, Math.floor(this.#ceiling)));
   }
 
   failed(nowMs: Millis, failure: AttemptFailure): void {

@@ -141,7 +141,7 @@ function adjustWindow(state: AlertsState, queue: HandlerQueue, durationMs: numbe
   const { effect } = queue.prepared;
   if (effect.kind !== 'send') return;
   const { fresh, retries } = queue;
-  const isRetryDue = retries.nextMs() <= state.nowMs || state.changedLines.size > 1;
+  const isRetryDue = retries.nextMs() <= state.nowMs;
   const oldest = (fresh.peek() ?? (isRetryDue ? retries.peek() : undefined))?.deliveries[0];
   const waiting = {
     count: fresh.size + (isRetryDue ? retries.size : 0),
