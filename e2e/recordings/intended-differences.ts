@@ -5,6 +5,11 @@
 import { amend, type IntendedDifference } from './amend.ts';
 import { readGroup, type Group } from './packs.ts';
 
+const retried = 'An event that failed is retried, and the next one with its ID waits for it (rule D18).';
+const timedOut = 'An event that timed out is repeated 10 s later, and the next one with its ID waits for it (rule D18).';
+const firstTwice = ([first]: readonly [never]) => [first, first];
+const firstOnly = ([first]: readonly [never]) => [first];
+
 export const intendedDifferences: readonly IntendedDifference[] = [
   {
     recordings: 'handlers/mqtt/inline',
@@ -13,6 +18,10 @@ export const intendedDifferences: readonly IntendedDifference[] = [
     value: '@STR@',
     reason: "Without a client-id, each member adds a part of its ID, so that members don't disconnect each other.",
   },
+  { recordings: 'handlers/slack/error-answer', where: {}, field: 'requests', value: firstTwice, reason: retried },
+  { recordings: 'cases/handler/post-non-2xx', where: {}, field: 'posts.h', value: firstTwice, reason: retried },
+  { recordings: 'cases/handler/post-timeout', where: {}, field: 'posts.fast', value: firstOnly, reason: timedOut },
+  { recordings: 'cases/handler/inline-post-timeout', where: {}, field: 'posts.x', value: firstOnly, reason: timedOut },
 ];
 
 /** Reads a group of recordings with the results that we expect from our own code. */

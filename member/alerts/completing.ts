@@ -12,7 +12,7 @@ import { tell } from './peers.ts';
 import { removePending } from './pending.ts';
 import { currentOwners, forgetPublished } from './publishing.ts';
 import { joinSends, noSends } from './sends.ts';
-import { checkOwnSend, mergeComplete, ownSendOf } from './stale-attempts.ts';
+import { checkOwnSend, mergeComplete, ownSendOf, renewCorrection } from './stale-attempts.ts';
 import { lastComplete, previousLevelOf, staleness } from './staleness.ts';
 import type { AlertsState, Pending, Register } from './state.ts';
 import { ensureTopic, fromWireRegister, registerOf } from './topics.ts';
@@ -56,6 +56,7 @@ export function complete(context: StepContext, pending: Pending): void {
   else out.observe({ kind: 'duplicate-dropped', ...ref, from: self, reason: outcome });
   const isNewest = register !== null && mergeComplete(context, topic, event, register);
   if (own !== null && !isNewest) checkOwnSend(context, pending, own);
+  if (pending.deliveries.some((delivery) => delivery.outcome === 'late')) renewCorrection(context, pending);
 }
 
 function outcomeOf(state: AlertsState, pending: Pending): Completion['outcome'] {

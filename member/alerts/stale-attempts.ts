@@ -6,6 +6,7 @@
  */
 import type { StepContext } from './context.ts';
 import type { OwnSend } from './messages.ts';
+import { laneOf } from './pending.ts';
 import { coversSends, hasSent, joinSends, noSends, sendOf } from './sends.ts';
 import type { AlertsState, Pending, Register } from './state.ts';
 import { compareRegisters, findRegister, mergeRegister, rewriteRegister } from './topics.ts';
@@ -65,15 +66,28 @@ export function checkOwnSend(context: StepContext, pending: Pending, own: OwnSen
   }
 }
 
-/** Publishes the current level again. The state keeps no data, so the event has only the stale one's tags. */
+/** A newer event has overtaken a correction. That event may have arrived before the stale attempt, so try again. */
+export function renewCorrection(context: StepContext, { publication, trail, group }: Pending): void {
+  const { topic, event } = publication;
+  const known = findRegister(context.state, topic, event, group);
+  if (trail.corrects !== undefined && known !== undefined)
+    correct(context, publication, { ...publication, level: trail.corrects }, known);
+}
+
+/**
+ * Publishes the current level again: that of the newest pending event, or else the stored one. The stored state keeps
+ * no data, so the correction has only the stale event's tags.
+ */
 function correct(
   context: StepContext,
   { topic, event }: { readonly topic: string; readonly event: string },
-  stale: OwnSend,
-  { level, timeNs, durationNs, message, details }: Register,
+  stale: Omit<OwnSend, 'sends'>,
+  stored: Register,
 ): void {
+  const pending = laneOf(context.state, { topic, event }).findLast(({ group }) => group === stored.group)?.publication;
+  const { level, timeNs, durationNs, message, details } = pending !== undefined && pending.timeNs >= stored.timeNs ? pending : stored;
   const { name, group, tags, task, recoverable } = stale;
-  const ordinal = `after ${stale.level} from ${context.state.options.self} at ${context.state.wallMs}`;
+  const ordinal = `after ${stale.level} from ${context.state.options.self} at ${context.state.wallMs}.${context.state.nextDelivery}`;
   const series = [{ name, tags, columns: ['time'], values: [[timeNs]] }];
   context.publish(
     {

@@ -6,7 +6,7 @@ import type { StampedObservation } from '../base/observation.ts';
 import { parseRfc3339 } from '../base/rfc3339.ts';
 import { isObject } from '../base/shape.ts';
 import type { StoreWrite } from '../base/store.ts';
-import type { Ledger, LedgerWatcher } from './ledger.ts';
+import type { Fault, Ledger, LedgerWatcher } from './ledger.ts';
 import type { Delivery } from './sim-receiver.ts';
 import type { SimMember, SimWorld } from './sim-world.ts';
 
@@ -15,6 +15,8 @@ interface Receipt {
   readonly rank: number;
   readonly atMs: number;
 }
+
+const ownDowntimes: ReadonlySet<string> = new Set(['freeze', 'stall', 'crash', 'stop']);
 
 export class OwnerJudge implements LedgerWatcher {
   readonly #world: SimWorld;
@@ -78,10 +80,10 @@ export class OwnerJudge implements LedgerWatcher {
     const done = this.#completions.get(key);
     const delayMs = this.#world.settings.delayPerMemberMs;
     if (done === undefined || done.member === member || atMs - done.atMs < delayMs) return;
-    // The member's own downtime is the very case in which it must ask. Any other fault may have cost it the answer.
-    const isOwnDowntime = ({ kind, member: hit }: { kind: string; member: string | null }): boolean =>
-      hit === member && (kind === 'freeze' || kind === 'crash' || kind === 'stop');
-    if (this.#ledger.wasDisturbed(done.atMs, atMs, isOwnDowntime)) return;
+    // The member's own downtime is the very case in which it must ask. Other faults may have cost it the answer.
+    const isHarmless = ({ kind, member: hit }: Fault): boolean =>
+      hit === member ? ownDowntimes.has(kind) : hit !== null && hit !== done.member && !kind.startsWith('clock');
+    if (this.#ledger.wasDisturbed(atMs, atMs, isHarmless)) return;
     this.#ledger.violate(9, `${member} sent ${key}, which ${done.member} had completed at ${Math.round(done.atMs)}`);
   }
 

@@ -6,6 +6,8 @@ const regressions = [
   [42, 'events that waited in the store were handled before the handlers were known'],
   [76, 'gossip that arrived before the cluster core had started released waiting events without handlers'],
   [215, 'a removal and a later membership in one message erased the newer record from the disk'],
+  [414, 'an unchanged level made a correction late, and the receiver kept the stale level'],
+  [962, 'a newer event that had arrived before the stale attempt made its correction late'],
 ] as const;
 
 /** The seeds are fixed, so that every machine runs the same clusters. `npm run sim` tries others. */

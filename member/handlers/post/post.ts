@@ -70,7 +70,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
       endpoint: { label: 'Endpoint', help: 'The name of an [[httppost]] section, in place of a URL.', isRare: true },
       headers: { label: 'Headers', isRare: true },
       timeout: { label: 'Timeout', isRare: true },
-      'capture-response': { label: 'Include the response in errors', isRare: true },
+      'capture-response': { label: 'Include the whole response in errors', isRare: true },
       'skip-ssl-verification': { label: 'Accept any certificate', isRare: true },
     },
   }),
@@ -82,7 +82,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
       uRL: ['The URL to send to.', ".URL('http://localhost:8080/alerts')"],
       endpoint: ['A URL from the configuration, by its name.', ".endpoint('billing')"],
       header: ['Adds a header to each request.', ".header('X-Source', 'kapacitor')"],
-      captureResponse: ['Logs the response if it reports an error.', '.captureResponse()'],
+      captureResponse: ['Logs the whole response if it reports an error, not only its first line.', '.captureResponse()'],
       timeout: ['The timeout for each request.', '.timeout(10s)'],
       skipSSLVerification: ['Has no effect.', '.skipSSLVerification()'],
     },
@@ -209,6 +209,6 @@ function withoutRepeats(headers: readonly Header[]): readonly Header[] {
 
 function judge(answer: Answer, isCaptured: boolean): string | null {
   if (answer === null || !('status' in answer) || isSuccess(answer.status)) return null;
-  const reason = isCaptured ? answer.body : 'unknown error, use .captureResponse() to capture the HTTP response';
-  return `POST returned non 2xx status code ${answer.status}: ${reason}`;
+  const reason = isCaptured ? answer.body : (/\S.{0,199}/.exec(answer.body)?.[0] ?? '');
+  return `POST returned non 2xx status code ${answer.status}${reason === '' ? '' : `: ${reason}`}`;
 }

@@ -66,7 +66,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     name: 'an owner takes over while another one is trying',
     file: 'alerts/asking.ts',
     right: "if (theirs.state === 'trying' || isBetter) round.taken.add(delivery);",
-    wrong: 'if (isBetter) round.taken.add(delivery);',
+    wrong: "if (theirs.state !== 'trying' && isBetter) round.taken.add(delivery);",
     seed: 1,
   },
   {
@@ -80,7 +80,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     name: 'a stale attempt is not corrected (rule D31)',
     file: 'alerts/stale-attempts.ts',
     right: 'context.publish(',
-    wrong: 'void (',
+    wrong: 'Array.of(',
     seed: 1,
   },
 ];
