@@ -6,7 +6,8 @@ import { amend, type IntendedDifference } from './amend.ts';
 import { readGroup, type Group } from './packs.ts';
 
 const retried = 'An event that failed is retried, and the next one with its ID waits for it (rule D18).';
-const timedOut = 'An event that timed out is repeated 10 s later, and the next one with its ID waits for it (rule D18).';
+const timedOut =
+  'An event that timed out is repeated 10 s later, and the next one with its ID waits for it (rule D18).';
 const firstTwice = ([first]: readonly [never]) => [first, first];
 const firstOnly = ([first]: readonly [never]) => [first];
 

@@ -85,7 +85,8 @@ function correct(
   stored: Register,
 ): void {
   const pending = laneOf(context.state, { topic, event }).findLast(({ group }) => group === stored.group)?.publication;
-  const { level, timeNs, durationNs, message, details } = pending !== undefined && pending.timeNs >= stored.timeNs ? pending : stored;
+  const { level, timeNs, durationNs, message, details } =
+    pending !== undefined && pending.timeNs >= stored.timeNs ? pending : stored;
   const { name, group, tags, task, recoverable } = stale;
   const ordinal = `after ${stale.level} from ${context.state.options.self} at ${context.state.wallMs}.${context.state.nextDelivery}`;
   const series = [{ name, tags, columns: ['time'], values: [[timeNs]] }];

@@ -167,7 +167,8 @@ export class HandlerRunner {
   async #deliver(delivery: Delivery, limitMs: number | null): Promise<AttemptFailure | null> {
     const { judge, failed, secrets } = delivery;
     // The cast is safe because `request.port` names the function that accepts this type of request.
-    const send = (request: OutgoingRequest) => this.#ports[request.port](request as never, limitMs);
+    const send = (request: OutgoingRequest) =>
+      this.#ports[request.port](markSecretBody(request, secrets) as never, limitMs);
     const first = await send(delivery.request);
     const simpler = first.ok ? simplerRequest(delivery, first.value) : null;
     const answer = simpler === null ? first : await send(simpler);
@@ -175,6 +176,16 @@ export class HandlerRunner {
     const problem = judge(answer.value);
     return problem === null ? null : failureOf(answer.value, shown(problem, secrets));
   }
+}
+
+/** Shorter "secrets", such as a part of a webhook's path, may be in a body by chance. */
+const shortestKeyLength = 8;
+
+/** Some services, such as PagerDuty and Pushover, take their key in the body. */
+function markSecretBody(request: OutgoingRequest, secrets: readonly string[]): OutgoingRequest {
+  const isSecret =
+    request.port === 'http' && secrets.some((one) => one.length >= shortestKeyLength && request.body.includes(one));
+  return isSecret ? { ...request, isBodySecret: true } : request;
 }
 
 /** The request that may still get the alert through, if the receiver has refused only its size or its markup. */

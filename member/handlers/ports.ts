@@ -31,6 +31,8 @@ export interface HttpRequest {
   /** Each name appears at most once. Headers are sent in this order. */
   readonly headers: readonly (readonly [name: string, value: string])[];
   readonly body: string;
+  /** True if the body holds a key. It then follows no redirect to another server. */
+  readonly isBodySecret?: boolean;
   /** The handler's own timeout. Null if it has none. */
   readonly timeoutMs: number | null;
   readonly tls?: TlsOptions;

@@ -177,3 +177,20 @@ test.each(services.filter(isWebService))('$kind says which failures are worth a 
     ['refused', undefined],
   ]);
 });
+
+test.each(services.filter(isWebService))(
+  '$kind gives its secrets to no server that it is redirected to',
+  async ({ kind }) => {
+    let seen = '';
+    const other = createServer((request, response) => {
+      seen += JSON.stringify([request.url, request.headers]);
+      request.on('data', (piece) => (seen += piece)).on('end', () => response.end('{}'));
+    });
+    const location = `http://127.0.0.1:${await listening(other)}/`;
+    const first = createServer(
+      (request, response) => void request.resume().on('end', () => response.writeHead(307, { location }).end()),
+    );
+    await attempt(runnerFor(await listening(first)), kind, 20_000);
+    expect(seen).not.toContain('hush-');
+  },
+);

@@ -78,6 +78,7 @@ async function sendHttp(
     url,
     headers: Object.fromEntries(headers),
     body,
+    isBodySecret: request.isBodySecret,
     timeoutMs: Math.min(timeoutMs ?? limitMs ?? attemptTimeoutMs, limitMs ?? Infinity),
     keptBodyBytes: keptAnswerBytes,
     tls: tls.value,

@@ -17,6 +17,8 @@ export interface OutgoingRequest {
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string | Uint8Array;
+  /** True if the body holds a key. It then follows no redirect to another server. */
+  readonly isBodySecret?: boolean | undefined;
   /** Milliseconds. Null means no limit. */
   readonly timeoutMs: number | null;
   readonly tls?: ClientTls | undefined;

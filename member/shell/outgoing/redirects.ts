@@ -19,6 +19,10 @@ export function followingRedirects(send: HttpSender['send']): HttpSender['send']
           const reason = `${first.method} ${hidePasswords(first.url)}: stopped after ${mostRedirects} redirects`;
           return done({ kind: 'failed', reason });
         }
+        if (request.isBodySecret === true && !isSameServer(new URL(request.url), to)) {
+          const reason = `${first.method} ${hidePasswords(first.url)}: redirected to ${to.host}, which must not get the key in the body`;
+          return done({ kind: 'failed', reason, cause: 'invalid' });
+        }
         const spentMs = Math.floor(performance.now() - startMs);
         const timeoutMs = first.timeoutMs === null ? null : Math.max(1, first.timeoutMs - spentMs);
         follow({ ...redirected(request, to), timeoutMs }, redirects + 1);
@@ -33,10 +37,15 @@ function locationOf(outcome: OutgoingOutcome, base: string): URL | undefined {
   return location !== undefined && URL.canParse(location, base) ? new URL(location, base) : undefined;
 }
 
-/** The login, secret headers and client certificate go only to the same server, or from its port 80 to its port 443. */
+/** A redirect from a server's port 80 to its port 443 counts too. */
+function isSameServer(from: URL, to: URL): boolean {
+  return to.origin === from.origin || (to.host === from.host && to.protocol === 'https:');
+}
+
+/** The login, secret headers and client certificate go only to the same server. */
 function redirected(request: OutgoingRequest, to: URL): OutgoingRequest {
   const from = new URL(request.url);
-  if (to.origin === from.origin || (to.host === from.host && to.protocol === 'https:')) {
+  if (isSameServer(from, to)) {
     const url = to.username === '' ? Object.assign(to, { username: from.username, password: from.password }) : to;
     return { ...request, url: url.href };
   }
