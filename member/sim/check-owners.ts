@@ -76,14 +76,19 @@ export class OwnerJudge implements LedgerWatcher {
       this.#ledger.violate(9, `${member} has rank ${rank}, but sent ${key} after ${Math.round(atMs - receivedMs)} ms`);
   }
 
-  #checkFreshness({ member, atMs }: Delivery, { key }: Receipt): void {
+  #checkFreshness({ member, atMs }: Delivery, { key, atMs: receivedMs }: Receipt): void {
     const done = this.#completions.get(key);
     const delayMs = this.#world.settings.delayPerMemberMs;
     if (done === undefined || done.member === member || atMs - done.atMs < delayMs) return;
     // The member's own downtime is the very case in which it must ask. Other faults may have cost it the answer.
     const isHarmless = ({ kind, member: hit }: Fault): boolean =>
       hit === member ? ownDowntimes.has(kind) : hit !== null && hit !== done.member && !kind.startsWith('clock');
-    if (this.#ledger.wasDisturbed(atMs, atMs, isHarmless)) return;
+    // Right after a freeze, a member must at least ask, which takes time.
+    const hasJustThawed = this.#ledger.faults.some(
+      ({ kind, member: hit, fromMs, toMs }) =>
+        kind === 'freeze' && hit === member && toMs >= atMs && atMs - fromMs > delayMs,
+    );
+    if (!(hasJustThawed && receivedMs === atMs) && this.#ledger.wasDisturbed(atMs, atMs, isHarmless)) return;
     this.#ledger.violate(9, `${member} sent ${key}, which ${done.member} had completed at ${Math.round(done.atMs)}`);
   }
 

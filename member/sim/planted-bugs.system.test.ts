@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { expect, onTestFinished, test } from 'vitest';
+import type * as Simulator from './random-run.ts';
 import { plantedBugs, type PlantedBug } from './testing/planted-bugs.ts';
 
-async function simulatorWith({ file, right, wrong }: PlantedBug): Promise<typeof import('./random-run.ts')> {
+async function simulatorWith({ file, right, wrong }: PlantedBug): Promise<typeof Simulator> {
   const path = join(import.meta.dirname, '..', file);
   const source = readFileSync(path, 'utf8');
   expect(source.split(right), `${file} must hold the code to replace exactly once`).toHaveLength(2);
