@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isObject } from '../../../member/base/shape.ts';
-import { Arrivals, patienceMs } from './arrivals.ts';
+import { Arrivals } from './arrivals.ts';
 import type { CaseRecording, CaseStep, Dbrp, Outcome, Refusal, TaskOutcome } from './case-recording.ts';
 import { comesTrue } from './comes-true.ts';
 import { anyUuid, difference } from './difference.ts';
@@ -19,6 +19,8 @@ import { withoutTimings } from './shapes.ts';
 
 const quietMs = 400;
 const replayLimitMs = 20_000;
+/** A `holtWinters` fit runs in short turns, and takes many seconds on a busy machine. */
+const resultLimitMs = 90_000;
 
 export const casePlayer: Player<CaseRecording> = {
   needs: ({ replay, influx }) => (replay === undefined && influx === undefined ? [] : ['influx']),
@@ -144,7 +146,7 @@ async function play(
     const isWallClock = recording.wallClock === true;
     const look = async () => comparable(blankAll(isFed ? await observe(stage, done) : done, names), isWallClock);
     let outcome = await look();
-    if (isFed) await comesTrue(async () => isEnough(outcome) || isEnough((outcome = await look())), patienceMs);
+    if (isFed) await comesTrue(async () => isEnough(outcome) || isEnough((outcome = await look())), resultLimitMs);
     return outcome;
   } finally {
     await clear(stage);

@@ -82,7 +82,10 @@ export const post: ServiceKind<'httppost', typeof section> = {
       uRL: ['The URL to send to.', ".URL('http://localhost:8080/alerts')"],
       endpoint: ['A URL from the configuration, by its name.', ".endpoint('billing')"],
       header: ['Adds a header to each request.', ".header('X-Source', 'kapacitor')"],
-      captureResponse: ['Logs the whole response if it reports an error, not only its first line.', '.captureResponse()'],
+      captureResponse: [
+        'Logs the whole response if it reports an error, not only its first line.',
+        '.captureResponse()',
+      ],
       timeout: ['The timeout for each request.', '.timeout(10s)'],
       skipSSLVerification: ['Has no effect.', '.skipSSLVerification()'],
     },
