@@ -1,4 +1,5 @@
 import { ok } from '../../base/result.ts';
+import { spend } from '../../base/work.ts';
 import { variadicMethod } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { PartBatch } from '../engine/batch.ts';
@@ -38,6 +39,10 @@ type Waiting =
   | { readonly kind: 'batch'; readonly batch: Batch }
   | { readonly kind: 'barrier'; readonly barrier: Barrier };
 
+/** What it costs to copy and queue one item, and to find the group of a renamed point (see `spend`). */
+const itemWork = 1_000;
+const renameWork = 300;
+
 interface Source {
   waiting: Waiting[];
   /** The timestamp of the source's last item. Undefined before the first item. */
@@ -73,6 +78,7 @@ class UnionMachine extends Machine<UnionNode> {
   }
 
   private push(source: number, waiting: Waiting): void {
+    spend(itemWork);
     this.sources[source]?.waiting.push(waiting);
     this.emitReady(false);
   }
@@ -130,6 +136,7 @@ class UnionMachine extends Machine<UnionNode> {
 
   private renamed(rows: Rows, selected: Int32Array, count: number): Rows {
     if (this.node.rename === '') return rows;
+    spend(renameWork * count);
     const table = this.context.groups;
     const groups = new Uint32Array(rows.length);
     for (let i = 0; i < count; i++) {

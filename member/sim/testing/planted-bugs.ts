@@ -39,7 +39,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'cluster/membership-keeper.ts',
     right: 'memberships.every((membership) => acks.includes(membership))',
     wrong: 'acks.length > 1',
-    seed: 170,
+    seed: 144,
   },
   {
     name: 'a failed attempt counts as delivered',
