@@ -4,9 +4,17 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
+import { FirstStart } from '../pages/first-start.ts';
+import { LabWindow } from '../pages/lab-window.ts';
 
-test('a failing receiver: its backlog, the retries and the handover, then recovery and a refusal', async ({ lab }) => {
+test('a failing receiver: its backlog, the retries and the handover, then recovery and a refusal', async ({
+  fresh,
+}) => {
   test.slow();
+  // A lab of its own, because the shared one already has alerts of web-03.
+  const app = await fresh();
+  await new FirstStart(app.page).startLab();
+  const lab = new LabWindow(app.page, app.home);
   let status = 503;
   const receiver = createServer((request, response) => {
     request.resume().on('end', () => response.writeHead(status).end(status === 200 ? '' : 'the pager is unwell'));
@@ -41,7 +49,6 @@ test('a failing receiver: its backlog, the retries and the handover, then recove
     await expect(await lab.alerts.choose('OK', 'cpu_high:web-03')).toContainText('partly delivered');
     await expect(lab.alerts.outcome).toContainText('gave up after 1 failed attempt: the receiver refused it');
   } finally {
-    await fetch(`${handlers}/pager`, { method: 'DELETE' });
     receiver.closeAllConnections();
     receiver.close();
   }

@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { decodeMixed } from '../../base/text-decoding.ts';
 import { RecentTexts } from './recent-texts.ts';
-
-const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /**
  * Uses only a few distinct bytes, so that strings repeat and collide in the cache. Includes invalid UTF-8, such as
@@ -16,10 +15,14 @@ test('a text always matches its bytes, whatever was read before', () => {
       const texts = new RecentTexts();
       for (const [before, own] of [...reads, ...reads]) {
         const buffer = Uint8Array.from([...before, ...own]);
-        expect(texts.read(buffer, before.length, buffer.length)).toBe(decoder.decode(Uint8Array.from(own)));
+        expect(texts.read(buffer, before.length, buffer.length)).toBe(decodeMixed(Uint8Array.from(own)));
       }
     }),
   );
+});
+
+test('bytes that are not UTF-8 are read as Windows-1252', () => {
+  expect(new RecentTexts().read(Uint8Array.of(0xe9, 0x80, 0xc3, 0xa9), 0, 4)).toBe('é€é');
 });
 
 test('a byte order mark at the beginning is part of the text', () => {
