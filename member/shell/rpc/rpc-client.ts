@@ -39,15 +39,14 @@ export class RpcClient {
       isDone = true;
       clearTimeout(timer);
       this.#pending.delete(fail);
+      // Either the timer below or gRPC's own deadline can report the time-out first.
+      if (!result.ok && result.error.kind === 'timeout') this.#disconnect(call.address, isNotReady);
       done(result);
     };
     const fail = (failure: RpcFailure): void => end(err(failure));
     // If a simulated fault has cut the link, the call is held back before it reaches gRPC, so gRPC's own deadline never
     // starts. This timer covers that case.
-    const timer = setTimeout(() => {
-      this.#disconnect(call.address, isNotReady);
-      fail({ kind: 'timeout' });
-    }, call.timeoutMs);
+    const timer = setTimeout(() => fail({ kind: 'timeout' }), call.timeoutMs);
     this.#pending.add(fail);
     if (this.#isClosed) {
       setImmediate(() => fail({ kind: 'unreachable', reason: 'this member is stopping' }));
