@@ -36,6 +36,7 @@ export const build: Suite = {
 
 /** In both lists, the longest suites come first, so that those that share the machine end at about the same time. */
 export const quick: readonly Suite[] = [
+  { name: 'simulation', about: 'simulated clusters with fixed seeds', run: unit(['--project=simulation']) },
   { name: 'recordings', about: 'recordings of the original', needsBuild: true, run: recordings('quick') },
   {
     name: 'lint',
@@ -45,7 +46,7 @@ export const quick: readonly Suite[] = [
   {
     name: 'format',
     about: 'the formatting',
-    run: check(tool('prettier', 'prettier', '--check', '--cache', '--log-level', 'warn', '.')),
+    run: check(tool('oxfmt', 'oxfmt', '--list-different', '.')),
   },
   { name: 'failover', about: 'a real lab with a failover', needsBuild: true, run: endToEnd('quick') },
   { name: 'types', about: 'the type checker, on the source', run: check(tool('typescript-native', 'tsc', '-b')) },
@@ -53,7 +54,7 @@ export const quick: readonly Suite[] = [
   { name: 'dead-code', about: 'unused files and exports', run: check(tool('knip', 'knip', '--no-progress')) },
   { name: 'tidy', about: 'sizes, names and banned code', run: check(script('tidy.mjs')) },
   { name: 'test-files', about: 'every test file belongs to exactly one command', run: eachFileOnce },
-  { name: 'unit', about: 'tests that start no program, and the simulation', isAlone: true, run: unit(quickProjects) },
+  { name: 'unit', about: 'tests that start no program', isAlone: true, run: unit(quickProjects) },
 ];
 
 export const system: readonly Suite[] = [
