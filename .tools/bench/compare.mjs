@@ -36,7 +36,7 @@ async function main() {
   }
   if (flags.help || !flags.a) {
     console.error(
-      'usage: compare.mjs --a NAME=URL[,pid=N] [--b NAME=URL[,pid=N]] [--a-cmd CMD] [--b-cmd CMD] [--workload all|quick|W1,…|L] [--points N] [--runs R] [--connections C] [--rate PTS] [--json FILE] [--scratch DIR] [--collector-port P] [--no-probe] [--timeout S]',
+      'usage: compare.mjs --a NAME=URL[,pid=N] [--b NAME=URL[,pid=N]] [--a-cmd CMD] [--b-cmd CMD] [--workload all|quick|W1,…|L] [--points N] [--runs R] [--connections C] [--rate PTS] [--json FILE] [--scratch DIR] [--collector-port P] [--no-probe] [--timeout S] [--silences N]',
     );
     process.exit(flags.help ? 0 : 2);
   }
@@ -145,6 +145,7 @@ async function main() {
       collector,
       probe: !flags['no-probe'],
       timeout: Number(flags.timeout ?? 90) * 1000,
+      silences: Number(flags.silences ?? 0),
     };
     const data = w.make(opts);
     for (let r = 0; r < runs; r++)

@@ -55,7 +55,23 @@ async function waitCollected(server, tasks, want, limitMs) {
   }
 }
 
+/** None of them matches, so the same alerts must arrive as without them. */
+async function addSilences(server, count) {
+  for (let i = 0; i < count; i++) {
+    const kinds = [
+      { id: `other/h${i}` },
+      { tags: { host: `other${i}` } },
+      { task: `other${i}` },
+      { id: `*/other${i}*` },
+    ];
+    const silence = { match: kinds[i % kinds.length], for: '2h', reason: 'benchmark', author: 'bench' };
+    const r = await server.api('POST', '/alerts/silences', silence);
+    if (r.status >= 300) throw new Error(`silence ${i}: ${r.status} ${JSON.stringify(r.json)}`);
+  }
+}
+
 export async function runOnce(server, data, opts, sink) {
+  await addSilences(server, opts.silences);
   const tasks = data.tasks;
   for (const t of tasks) {
     await server.api('DELETE', `/tasks/${t.id}`);

@@ -14,6 +14,7 @@ interface Example {
 const examples: Readonly<Record<string, Example>> = {
   aggregate: { options: { topic: 'cpu-digest', interval: 300_000_000_000 } },
   alerta: { config: { token: 'YOUR-KEY' }, options: { resource: '{{ index .Tags "host" }}' } },
+  bigpanda: { config: { token: 'YOUR-TOKEN', 'app-key': 'YOUR-KEY' }, options: { host: '{{ index .Tags "host" }}' } },
   discord: { config: { default: true } },
   exec: { options: { prog: '/usr/local/bin/notify', args: ['--urgent'] } },
   hipchat: { config: { token: 'YOUR-TOKEN' } },
@@ -27,6 +28,10 @@ const examples: Readonly<Record<string, Example>> = {
   post: { options: { url: 'http://localhost:8080/alerts' } },
   publish: { options: { topics: ['all-alerts'] } },
   pushover: { config: { token: 'YOUR-TOKEN', 'user-key': 'YOUR-KEY' } },
+  servicenow: {
+    config: { username: 'kapacitor', password: 'YOUR-PASSWORD' },
+    options: { node: '{{ index .Tags "host" }}' },
+  },
   slack: { config: { default: true, channel: '#alerts' }, options: { channel: '#ops' } },
   smtp: { options: { to: ['ops@example.com'] } },
   snmptrap: {
@@ -37,6 +42,10 @@ const examples: Readonly<Record<string, Example>> = {
   },
   tcp: { options: { address: 'localhost:5000' } },
   victorops: { config: { 'api-key': 'YOUR-KEY', 'routing-key': 'ops' } },
+  zenoss: {
+    config: { username: 'kapacitor', password: 'YOUR-PASSWORD' },
+    options: { device: '{{ index .Tags "host" }}' },
+  },
 };
 
 export interface ExampleFiles {

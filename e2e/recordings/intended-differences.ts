@@ -2,7 +2,9 @@
  * Where our member deliberately differs from a recording of Kapacitor 1.5.4. Every recording is still played and
  * compared in full, with these values in place of the recorded ones. README.md has examples of entries.
  */
+import { alertDifferences } from './alert-differences.ts';
 import { amend, type IntendedDifference } from './amend.ts';
+import { handlerDifferences } from './handler-differences.ts';
 import { readGroup, type Group } from './packs.ts';
 
 const retried = 'An event that failed is retried, and the next one with its ID waits for it (rule D18).';
@@ -23,6 +25,35 @@ export const intendedDifferences: readonly IntendedDifference[] = [
   { recordings: 'cases/handler/post-non-2xx', where: {}, field: 'posts.h', value: firstTwice, reason: retried },
   { recordings: 'cases/handler/post-timeout', where: {}, field: 'posts.fast', value: firstOnly, reason: timedOut },
   { recordings: 'cases/handler/inline-post-timeout', where: {}, field: 'posts.x', value: firstOnly, reason: timedOut },
+  {
+    recordings: 'api/task-06-list-errors',
+    where: { path: /fields=template-id$/ },
+    field: 'expect',
+    value: { status: 200, json: { tasks: '@ANY@' } },
+    reason: "A list can include each task's template, so that the window needs no request for each task.",
+  },
+  {
+    where: { body: 'm v=1u 10' },
+    field: 'expect',
+    value: { status: 204 },
+    reason: 'InfluxDB 2 and 3 have unsigned integers.',
+  },
+  {
+    recordings: 'api/write-03-parse-errors',
+    where: { method: 'GET' },
+    field: 'expect.json',
+    value: { 'stats.node-stats.stream0.collected': 1 },
+    reason: 'The line with an unsigned integer is valid.',
+  },
+  {
+    recordings: 'config/',
+    where: { 'headers.x': 'env' },
+    field: 'headers.y',
+    value: 'new',
+    reason: 'A variable can add a key to a table, as in Kapacitor 1.8.',
+  },
+  ...alertDifferences,
+  ...handlerDifferences,
 ];
 
 /** Reads a group of recordings with the results that we expect from our own code. */

@@ -8,11 +8,12 @@
 import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { MemberStatus, Observation } from '../base/observation.ts';
-import type { JsonValue, StoreBatch, StoreRows } from '../base/store.ts';
+import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../base/store.ts';
 import type { AlertEvent, HandlerSpec, PrepareHandler } from './event.ts';
 import type { AttemptResult } from './handler-port.ts';
-import type { PeerAnswer, PeerRequest } from './messages.ts';
+import type { EventOrigin, PeerAnswer, PeerRequest } from './messages.ts';
 import type { Level, Publication } from './publication.ts';
+import type { SilenceRecord } from './silences/records.ts';
 
 export interface AlertsOptions {
   readonly self: MemberId;
@@ -48,6 +49,9 @@ export type AlertsTable =
   | 'alert-completed'
   | 'alert-deliveries'
   | 'alert-announced'
+  | 'alert-held-back'
+  | 'alert-silences'
+  | 'alert-silenced'
   /** Only store format 1 has rows in this table. */
   | 'alert-retries'
   | 'alert-leaps';
@@ -56,6 +60,8 @@ export interface MembersView {
   readonly isInitialized: boolean;
   /** Every member that has not been removed, including dead ones and this one. */
   readonly members: readonly MemberSeen[];
+  /** True while some member is too old to know silent events. As an owner, it would deliver them. */
+  readonly hasOldMembers: boolean;
   /**
    * Increases with each change to the set of owners. The value is the same on all members that agree about the owners
    * (rule D20).
@@ -80,12 +86,12 @@ export interface MemberSeen {
 export type AlertsEvent =
   /**
    * One of this member's tasks has published an event, either to a shared topic or to the task's own topic (see
-   * `open-inline`).
+   * `open-inline`). `saved` is what the task remembers of it, which goes into the same transaction.
    */
-  | { readonly kind: 'publish'; readonly publication: Publication }
+  | { readonly kind: 'publish'; readonly publication: Publication; readonly saved?: readonly StoreWrite[] }
   /**
-   * An alert node suppressed an event, because the event's category is inhibited (rule D23). The core only records that
-   * this happened.
+   * An alert node suppressed an event, because the event's category is inhibited (rule D23). The topic shows its level,
+   * but no handler gets it.
    */
   | { readonly kind: 'inhibited'; readonly publication: Publication }
   /**
@@ -104,18 +110,26 @@ export type AlertsEvent =
   | { readonly kind: 'open-inline'; readonly topic: string; readonly handlers: readonly HandlerSpec[] }
   /** The task has stopped. Its topic is no longer listed, but the topic's state stays on disk. */
   | { readonly kind: 'close-inline'; readonly topic: string }
+  /** An edit has renumbered a stopped task's alert nodes. Each topic's state moves to its new name. */
+  | { readonly kind: 'rename-inline'; readonly names: ReadonlyMap<string, string> }
   /** The task has been deleted, so its topic's state is deleted too. */
   | { readonly kind: 'delete-inline'; readonly topic: string }
   /** The configuration of the alert services has changed. */
   | { readonly kind: 'reconfigured' }
   | ({ readonly kind: 'attempted'; readonly attempt: number } & AttemptResult)
   | { readonly kind: 'delete-topic'; readonly topic: string }
+  /** A person ends one alert (rule D35). */
+  | { readonly kind: 'clear-event'; readonly topic: string; readonly event: string }
   /**
    * Overwrites an event's state in one topic. When an alert node restores a group's state, the node's own (inline)
    * topic and the one set with `.topic()` may disagree about the event. The node then copies the state from one to the
    * other, as 1.5.4 does.
    */
   | { readonly kind: 'update-event'; readonly topic: string; readonly event: string; readonly state: EventState }
+  /** A person makes or ends silences or acknowledgements. An `acknowledge` output says when they are on disk. */
+  | { readonly kind: 'silences'; readonly token: number; readonly records: readonly SilenceRecord[] }
+  /** The alert node that has this inline topic also publishes to the named one, unless that is empty. */
+  | { readonly kind: 'name-inline'; readonly topic: string; readonly named: string }
   /** The shell detected that the event loop was blocked. The core also detects stalls independently. */
   | { readonly kind: 'stall'; readonly stalledMs: Millis }
   /** The member is about to stop (see `stopping.ts`). This can't be undone. */
@@ -150,6 +164,8 @@ export type AlertsOutput =
     }
   | { readonly kind: 'acknowledge'; readonly token: number; readonly message: PeerAnswer }
   | { readonly kind: 'observe'; readonly observation: Observation }
+  /** An alert was cleared, on this member or another one. Its task must forget the group. */
+  | { readonly kind: 'cleared'; readonly topic: string; readonly event: string; readonly origin: EventOrigin }
   /** This member has synced with all other live members, so it may now own topics (rule D20). */
   | { readonly kind: 'synced' }
   /**

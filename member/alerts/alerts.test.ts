@@ -109,17 +109,15 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     expect(attempts(outputs)).toEqual(['new cpu CRITICAL>CRITICAL']);
   });
 
-  test('a deleted topic forgets its events, and its handlers get no events until they are replaced', () => {
+  test('a deleted topic forgets its events, and its handlers get the next ones', () => {
     const bench = new Bench();
     bench.step({ kind: 'handlers', specs: [handler('cpu', 'h')] });
     published(bench, { topic: 'cpu' });
     bench.endAttempts();
     bench.step({ kind: 'delete-topic', topic: 'cpu' });
     expect(topic(bench.state, 'cpu')).toBe(undefined);
-    expect(attempts(published(bench, { topic: 'cpu', timeNs: at(2) }))).toEqual([]);
+    expect(attempts(published(bench, { topic: 'cpu', timeNs: at(2) }))).toEqual(['h cpu OK>CRITICAL']);
     expect(topic(bench.state, 'cpu')).toMatchObject({ level: 'CRITICAL', collected: 1 });
-    bench.step({ kind: 'handlers', specs: [handler('cpu', 'h', 'post', { url: 'x' })] });
-    expect(attempts(published(bench, { topic: 'cpu', timeNs: at(3) }))).toEqual(['h cpu CRITICAL>CRITICAL']);
   });
 
   test('a task’s own topic exists while the task runs, and reopens with its saved state but a count of 0', () => {

@@ -33,7 +33,7 @@ import { never } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { StoreRows } from '../base/store.ts';
 import { noteLeap, pruneLeaps } from './age.ts';
-import { joinKey, eventFacts, eventKey, eventRef } from './event-key.ts';
+import { eventFacts, eventKey, eventRef } from './event-key.ts';
 import type {
   AlertsEvent,
   AlertsOptions,
@@ -44,12 +44,16 @@ import type {
   RestoredTables,
 } from './alerts-io.ts';
 import { answerAsk, pruneDisclaimed } from './answering.ts';
+import { advanceCatchUp, beginCatchUp, hearBacklog } from './catching-up.ts';
+import { clearEvent } from './clearing.ts';
 import { completedKeptMs, pruneCompleted } from './completed-events.ts';
 import type { StepContext } from './context.ts';
 import { flushAggregate } from './delivery/forwarding.ts';
 import { dispatch, localSource, restoreDeliveries } from './delivery/local-deliveries.ts';
 import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
-import { addHandler, deleteStopped, reconfigureHandlers, replaceHandlers, stopHandlers } from './handler-set.ts';
+import { reconfigureHandlers, replaceHandlers } from './handler-set.ts';
+import { holdBack, release, releaseTopic } from './held-back.ts';
+import { closeInline, deleteInline, emptyInline, openInline, renameInline } from './inline-topics.ts';
 import { persistPending } from './pending.ts';
 import { receiveProgress } from './progress.ts';
 import { pruneAnnounced } from './seen.ts';
@@ -64,13 +68,14 @@ import { begin, pendingDue, receiveCopy, receiveOwn } from './owning.ts';
 import { flushPeers, hear, noteSilence, peerAnswered, peerFailed, peersDeadlineMs, resume } from './peers.ts';
 import { acknowledged, pruneOutbox, publishShared } from './publishing.ts';
 import { fitForCluster } from './size.ts';
-import type { HandlerSpec } from './event.ts';
 import type { PeerAnswer, PeerRequest } from './messages.ts';
 import type { Publication } from './publication.ts';
 import { restoreTables } from './restore.ts';
+import { mergeRecords, pruneRecords, shareRecords } from './silences/book.ts';
+import { armCheck, checkHeld, firstCheckMs, passGate } from './silences/gate.ts';
 import { emptyState, ofTask, type AlertsState, type Origin, type Peer, type TimerTask } from './state.ts';
 import { answerSync, applyDeletion, noteSynced, startSync, syncAnswered, syncFailed } from './sync.ts';
-import { ensureTopic, forgetEvents, newTopic, setLocalState, setRegister } from './topics.ts';
+import { ensureTopic, forgetEvents, localRegister, originOf, setLocalState } from './topics.ts';
 import { fromWireCopy } from './wire.ts';
 
 /** How often a cluster member wakes up to check whether the event loop was blocked. */
@@ -153,8 +158,10 @@ function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): 
   const slept = wallMs - state.wallMs - (nowMs - state.nowMs);
   state.nowMs = nowMs;
   state.wallMs = wallMs;
+  if (isFirst) state.startedMs = nowMs;
   if (isFirst) state.timers.set('prune', nowMs + pruneIntervalMs, { kind: 'prune' });
   else noteLeap(state, out, slept);
+  if (isFirst && state.silences.held.size > 0) armCheck(state, firstCheckMs);
   return !isFirst && state.view.isInitialized && Math.max(nowMs - state.expectedByMs, slept) > stallLimitMs(state);
 }
 
@@ -167,6 +174,7 @@ function noteStall(context: StepContext): void {
   for (const peer of state.peers.values()) {
     if (peer.goneMs !== null) peer.goneMs = state.nowMs;
     peer.silence = null;
+    beginCatchUp(state, peer);
   }
   doubtAll(context);
 }
@@ -183,8 +191,10 @@ function take(context: StepContext, input: AlertsEvent): void {
   const { state, out } = context;
   switch (input.kind) {
     case 'publish':
+      for (const write of input.saved ?? []) out.include(write);
       return publish(context, input.publication, null);
     case 'inhibited':
+      holdBack(context, input.publication);
       return out.observe({
         kind: 'inhibited',
         ...eventRef(eventKey(input.publication, '0'), input.publication),
@@ -204,6 +214,8 @@ function take(context: StepContext, input: AlertsEvent): void {
       return replaceHandlers(context, input.specs);
     case 'open-inline':
       return openInline(context, input.topic, input.handlers);
+    case 'rename-inline':
+      return renameInline(context, input.names);
     case 'close-inline':
       return closeInline(state, input.topic);
     case 'delete-inline':
@@ -214,8 +226,16 @@ function take(context: StepContext, input: AlertsEvent): void {
       return attemptEnded(context, input.attempt, input);
     case 'delete-topic':
       return deleteTopic(context, input.topic);
+    case 'clear-event':
+      return clearEvent(context, input.topic, input.event);
     case 'update-event':
       return updateEvent(context, input.topic, input.event, input.state);
+    case 'silences':
+      mergeRecords(context, input.records, null);
+      return out.afterDisk({ kind: 'acknowledge', token: input.token, message: { kind: 'accepted' } });
+    case 'name-inline':
+      if (input.named === '') return void state.silences.namedTopics.delete(input.topic);
+      return void state.silences.namedTopics.set(input.topic, input.named);
     case 'stall':
       return input.stalledMs > stallLimitMs(state) && state.view.isInitialized ? noteStall(context) : undefined;
     case 'stopping':
@@ -245,11 +265,14 @@ function runTimer(context: StepContext, task: TimerTask): void {
       return askAgain(context, task.key, task.peer);
     case 'sync':
       return syncDue(context, task.peer);
+    case 'silenced':
+      return checkHeld(context);
     case 'prune':
       state.timers.set('prune', state.nowMs + pruneIntervalMs, task);
       pruneOutbox(state, context.out);
       pruneCompleted(context);
       pruneDisclaimed(state);
+      pruneRecords(context);
       reviewQueues(state);
       pruneAnnounced(state, context.out, longestAgeMs(state));
       return pruneLeaps(state, context.out, longestAgeMs(state));
@@ -274,10 +297,14 @@ function armFullSync(state: AlertsState): void {
 }
 
 /** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
-function publish(context: StepContext, publication: Publication, origin: Origin | null): void {
+function publish(context: StepContext, given: Publication, origin: Origin | null): void {
   const { state, out } = context;
+  const publication = passGate(context, given, origin);
+  if (publication === null) return;
   const isShared =
     state.view.isInitialized && state.topics.get(publication.topic)?.isInline !== true && publication.replay === null;
+  if (isShared && publication.isSilent && state.view.hasOldMembers) return holdBack(context, publication);
+  if (state.heldBack.size > 0) release(context, publication.topic, publication.event);
   if (!isShared) {
     handleHere(context, publication, origin ?? ofTask);
     return;
@@ -303,7 +330,13 @@ function handleHere(
   const key = eventKey(publication, trail.ordinal);
   // In a cluster, events from a replay do not change the shared state (rule D22).
   if (publication.replay === null || topic.isInline || !state.view.isInitialized)
-    setLocalState(state, out, topic, publication.event, publication, previousLevel);
+    setLocalState(
+      state,
+      out,
+      topic,
+      publication.event,
+      localRegister(state, publication, previousLevel, originOf(publication, trail)),
+    );
   topic.collected++;
   const ref = eventRef(key, publication);
   const { topic: id, event, level, eventTime } = ref;
@@ -316,26 +349,31 @@ function handleHere(
 /** Handles a request from a peer. The response is sent once the data it acknowledges is on disk. */
 function answer(context: StepContext, from: MemberId, request: PeerRequest): PeerAnswer {
   const { state } = context;
-  hearFrom(context, state.peers.get(from));
+  const peer = state.peers.get(from);
+  if (peer !== undefined) peer.hasCalled = true;
+  hearFrom(context, peer);
   switch (request.kind) {
     case 'publications': {
       let isAllTaken = true;
       for (const copy of request.copies)
         if (!receiveCopy(context, fromWireCopy(copy), from, request.sentWallMs)) isAllTaken = false;
+      if (isAllTaken && peer !== undefined) advanceCatchUp(state, peer, request.sentWallMs);
       return { kind: isAllTaken ? 'accepted' : 'busy' };
     }
     case 'completions':
       for (const { register, ...completion } of request.completions) receiveCompletion(context, completion, register);
       for (const progress of request.progress) receiveProgress(context, progress);
+      mergeRecords(context, request.silences ?? [], from);
       return { kind: 'accepted' };
     case 'deletion':
       applyDeletion(context, request.deletion);
       return { kind: 'accepted' };
     case 'ask':
-      return answerAsk(state, request);
+      return answerAsk(state, request, from);
     case 'sync':
       // A member that has just started asks for a sync. It should get the events that it has missed before any new one.
-      resume(state, from);
+      if (peer !== undefined) resume(state, peer);
+      if (request.after === null && request.resume === null) shareRecords(state, from);
       return answerSync(state, request, from);
     default:
       return unreachable(request);
@@ -370,6 +408,7 @@ function takeAnswer(context: StepContext, from: MemberId, token: number, message
     return;
   }
   peerAnswered(peer, details);
+  if ('sentMs' in details && message.kind !== 'accepted') hearBacklog(peer, details.sentMs, message.backlogAgeMs ?? 0);
   if (details.kind === 'publications') acknowledged(state, out, from, details.sequences);
   else if (message.kind === 'states') askAnswered(context, from, message);
   else if (message.kind === 'sync-part') syncAnswered(context, peer, message);
@@ -387,60 +426,21 @@ function takeMembers(context: StepContext, view: MembersView): void {
   }
 }
 
-/**
- * Called when a task with inline handlers starts. Restores the event states of the task's topic. The topic's count of
- * collected events starts again at 0.
- */
-function openInline(context: StepContext, id: string, handlers: readonly HandlerSpec[]): void {
-  const { state } = context;
-  closeInline(state, id);
-  const topic = newTopic(id, true);
-  for (const [event, register] of state.closedInline.get(id) ?? []) setRegister(topic, event, register);
-  state.closedInline.delete(id);
-  state.topics.set(id, topic);
-  for (const spec of handlers) addHandler(context, spec, true);
-  deleteStopped(context, ({ spec }) => spec.topic === id);
-}
-
-function closeInline(state: AlertsState, id: string): void {
-  const topic = state.topics.get(id);
-  if (topic?.isInline !== true) return;
-  state.closedInline.set(id, topic.events);
-  state.topics.delete(id);
-  stopHandlers(state, id, ({ isInline }) => isInline);
-}
-
-function deleteInline(context: StepContext, id: string): void {
-  const { state, out } = context;
-  closeInline(state, id);
-  deleteStopped(context, ({ spec }) => spec.topic === id);
-  for (const event of state.closedInline.get(id)?.keys() ?? []) out.write('alert-inline', joinKey([id, event]), null);
-  state.closedInline.delete(id);
-}
-
-/**
- * Deletes the topic's events and state, but keeps its handler definitions. On a member that is not in a cluster, these
- * handlers get no more events until they are redefined, as in Kapacitor 1.5.4. In a cluster they keep working, so that
- * all owners behave the same.
- */
+/** Deletes the topic's events and state. Its handlers stay, and get the next events. */
 function deleteTopic(context: StepContext, id: string): void {
   const { state, out } = context;
-  if (state.topics.get(id)?.isInline === true) {
-    deleteInline(context, id);
-    return;
-  }
+  releaseTopic(context, id);
+  const topic = state.topics.get(id);
+  if (topic?.isInline === true) return emptyInline(context, topic);
   if (state.view.isInitialized) {
     applyDeletion(context, { topic: id, atWallMs: state.wallMs });
     for (const peer of state.peers.values()) peer.deletions.add(id);
-  } else {
-    forgetEvents(state, out, id, Number.POSITIVE_INFINITY);
-    for (const { spec } of state.handlers.get(id) ?? []) state.deaf.add(spec);
-  }
+  } else forgetEvents(state, out, id, Number.POSITIVE_INFINITY);
   state.topics.delete(id);
 }
 
 function updateEvent({ state, out }: StepContext, topicId: string, event: string, given: EventState): void {
   const topic = ensureTopic(state, topicId);
   if (state.view.isInitialized && !topic.isInline) return;
-  setLocalState(state, out, topic, event, given, topic.events.get(event)?.level ?? 'OK');
+  setLocalState(state, out, topic, event, localRegister(state, given, topic.events.get(event)?.level ?? 'OK', null));
 }

@@ -1,6 +1,7 @@
 /** Answers another owner's question about pending events (see `asking.ts`). */
-import { joinKey } from './event-key.ts';
-import type { AskAnswer, AskedState, AskRequest, OldestPending } from './messages.ts';
+import type { MemberId } from '../base/ids.ts';
+import { backlogAgeMs, backlogOf } from './catching-up.ts';
+import type { AskAnswer, AskedState, AskRequest } from './messages.ts';
 import { laneOf } from './pending.ts';
 import { noClaim } from './progress.ts';
 import type { AlertsState, Pending } from './state.ts';
@@ -9,13 +10,14 @@ import { findRegister, toWireRegister } from './topics.ts';
 import { releaseIfStuck } from './turns.ts';
 import { toHandlerProgress } from './wire.ts';
 
-export function answerAsk(state: AlertsState, { keys, events }: AskRequest): AskAnswer {
-  const oldest = new Map<string, OldestPending>();
-  for (const { topic, event } of events) {
-    const [first] = laneOf(state, { topic, event });
-    if (first !== undefined)
-      oldest.set(joinKey([topic, event]), { topic, event, key: first.key, timeNs: String(first.publication.timeNs) });
-  }
+export function answerAsk(
+  state: AlertsState,
+  { keys, events, isCatchingUp = false }: AskRequest,
+  from: MemberId,
+): AskAnswer {
+  const held = isCatchingUp
+    ? backlogOf(state, from, events)
+    : new Set(events.flatMap((id) => laneOf(state, id)[0] ?? []));
   return {
     kind: 'states',
     states: keys.map((key) => stateOf(state, key)),
@@ -23,7 +25,13 @@ export function answerAsk(state: AlertsState, { keys, events }: AskRequest): Ask
       const register = findRegister(state, topic, event, group);
       return register === undefined ? [] : [{ ...toWireRegister(topic, event, register), message: '', details: '' }];
     }),
-    oldest: [...oldest.values()],
+    held: Array.from(held, ({ key, publication: { topic, event, timeNs } }) => ({
+      topic,
+      event,
+      key,
+      timeNs: String(timeNs),
+    })),
+    backlogAgeMs: isCatchingUp ? backlogAgeMs(state, from) : 0,
   };
 }
 

@@ -10,8 +10,8 @@ import { claimOf } from './answering.ts';
 import { receiveCompletion } from './completing.ts';
 import type { StepContext } from './context.ts';
 import { joinKey } from './event-key.ts';
-import type { AskAnswer, AskedState } from './messages.ts';
-import { callTimeoutMs, canAnswer, isDead } from './peers.ts';
+import type { AskAnswer, AskedState, HeldEvent } from './messages.ts';
+import { callTimeoutMs, canAnswer, isDead, possibleHolders } from './peers.ts';
 import { wakePending } from './pending.ts';
 import { announce, mergeProgress, noClaim } from './progress.ts';
 import { shareCopy } from './publishing.ts';
@@ -45,14 +45,14 @@ export function skipDead({ state }: StepContext): void {
       );
 }
 
-/** Asks the other owners about the event. Members that can't respond are skipped. */
+/** Asks the other owners about the event, and whoever may hold an earlier one. Members that can't respond are skipped. */
 export function ask(context: StepContext, pending: Pending): void {
   const { state, out } = context;
   const { askFirst: reason, rank } = pending;
   const owners = [...pending.union].filter((id) => state.peers.has(id));
   const of = owners.filter((id) => canAnswer(state, id));
   const round: AskRound = {
-    awaited: new Set(of),
+    awaited: new Set([...of, ...possibleHolders(state)]),
     unanswered: owners.filter((id) => !of.includes(id)),
     // Each request times out after a quarter of `delayPerMemberMs`. Allow time for one retry, because a member that
     // seems healthy may just be busy.
@@ -64,12 +64,17 @@ export function ask(context: StepContext, pending: Pending): void {
   };
   pending.asking = round;
   if (pending.askCount++ === 0) pending.askedMs = state.nowMs;
-  if (of.length === 0) return settle(context, pending, round);
-  for (const id of of) state.peers.get(id)?.asks.add(pending.key);
+  if (round.awaited.size === 0) return settle(context, pending, round);
+  for (const id of round.awaited) state.peers.get(id)?.asks.add(pending.key);
   wakePending(state, pending, round.untilMs);
-  if (reason !== null && reason !== 'same-level' && pending.askCount === 1)
+  if (of.length > 0 && reason !== null && !isFresh(reason) && pending.askCount === 1)
     out.observe({ kind: 'owner-asking', ...pending.ref, rank, of, reason });
   return undefined;
+}
+
+/** Whether the first owner asks although nobody else can have sent the event. */
+function isFresh(reason: AskReason | null): reason is 'same-level' | 'catching-up' {
+  return reason === 'same-level' || reason === 'catching-up';
 }
 
 /** Takes the turns that no other owner has or may have first. Call this when all have responded or timed out. */
@@ -77,7 +82,7 @@ export function settle(context: StepContext, pending: Pending, round: AskRound):
   const { state } = context;
   const { deliveries } = pending;
   pending.asking = null;
-  pending.unanswered = [...round.unanswered, ...round.awaited];
+  pending.unanswered = [...round.unanswered, ...round.awaited].filter((id) => pending.union.has(id));
   const waitMs = round.lacksEarlier ? callTimeoutMs(state) : state.view.delayPerMemberMs;
   wakePending(state, pending, state.nowMs + waitMs);
   if (pending.completion !== null || leavesToOthers(state, pending) || round.lacksEarlier) return;
@@ -104,7 +109,7 @@ function noteTakeover(
 }
 
 function causeOf(state: AlertsState, reason: AskReason | null, silent: readonly MemberId[]): HandlingCause {
-  if (reason === 'same-level') return 'first-owner';
+  if (isFresh(reason)) return 'first-owner';
   if (reason === 'newer-owner') return 'membership-change';
   if (reason !== null) return reason === 'stale-copy' ? 'delay-ran-out' : 'owner-failed';
   const hasFailed = (id: MemberId): boolean =>
@@ -112,11 +117,10 @@ function causeOf(state: AlertsState, reason: AskReason | null, silent: readonly 
   return silent.some(hasFailed) ? 'owner-failed' : 'delay-ran-out';
 }
 
-export function askAnswered(context: StepContext, from: MemberId, { states, registers, oldest }: AskAnswer): void {
+export function askAnswered(context: StepContext, from: MemberId, { states, registers, held }: AskAnswer): void {
   const { state, out } = context;
   const told = new Map(registers.map((wire) => [joinKey([wire.topic, wire.event, wire.group ?? '']), wire]));
-  const missing = oldest.filter(({ key }) => !state.pending.has(key) && !state.completed.has(key));
-  const missingNs = new Map(missing.map(({ topic, event, timeNs }) => [joinKey([topic, event]), BigInt(timeNs)]));
+  const missingNs = firstMissingNs(state, held);
   for (const asked of states) {
     if (asked.state === 'complete') receiveCompletion(context, asked.completion, asked.register);
     const pending = state.pending.get(asked.key);
@@ -125,13 +129,24 @@ export function askAnswered(context: StepContext, from: MemberId, { states, regi
     const { topic, event, timeNs } = pending.publication;
     const register = told.get(joinKey([topic, event, pending.group]));
     if (register !== undefined) pending.told = newerOf(pending.told ?? undefined, fromWireRegister(register)) ?? null;
-    // The other owner has an earlier event with this ID, which is still on its way here and must be sent first.
+    // The other member has an earlier event with this ID, which is still on its way here and must be sent first.
     if ((missingNs.get(joinKey([topic, event])) ?? timeNs) < timeNs) round.lacksEarlier = true;
-    if (asked.state === 'unknown' && (pending.askCount > 1 || pending.askFirst !== null))
+    if (asked.state === 'unknown' && pending.union.has(from) && (pending.askCount > 1 || pending.askFirst !== null))
       shareCopy(state, out, pending, [from]);
     if (asked.state === 'waiting' || asked.state === 'handling') hearClaims(context, { pending, round, from }, asked);
     if (round.awaited.size === 0) settle(context, pending, round);
   }
+}
+
+/** For each ID, the time of the earliest of these events that has not arrived here. */
+function firstMissingNs({ pending, completed }: AlertsState, held: readonly HeldEvent[]): ReadonlyMap<string, bigint> {
+  const times = new Map<string, bigint>();
+  for (const one of held) {
+    if (pending.has(one.key) || completed.has(one.key)) continue;
+    const [id, timeNs] = [joinKey([one.topic, one.event]), BigInt(one.timeNs)];
+    if (timeNs <= (times.get(id) ?? timeNs)) times.set(id, timeNs);
+  }
+  return times;
 }
 
 function hearClaims(
@@ -197,7 +212,7 @@ export function doubtAll(context: StepContext): void {
   for (const pending of state.pending.values()) {
     const wasSending = pending.deliveries.some(({ status }) => status === 'queued');
     const isOld = state.nowMs - pending.receivedMs >= 0.75 * state.view.delayPerMemberMs;
-    if (wasSending || isOld) pending.askFirst ??= 'stalled';
+    if ((wasSending || isOld) && (pending.askFirst === null || isFresh(pending.askFirst))) pending.askFirst = 'stalled';
     for (const delivery of pending.deliveries) release(state, delivery);
     // The responses to an earlier question may be as old as the stall.
     if (wasSending || pending.asking !== null) {

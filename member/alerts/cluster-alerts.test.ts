@@ -203,9 +203,9 @@ describe('the first owner', () => {
         updatedWallMs: 1,
       }));
       const states = keys.map((key) => ({ key, state: 'unknown' as const }));
-      const message = levelThere === null ? null : { kind: 'states' as const, states, registers, oldest: [] };
+      const message = levelThere === null ? null : { kind: 'states' as const, states, registers, held: [] };
       const answered = bench.step({ kind: 'answer', from: B, token: question.token, message });
-      expect(attempts([...answered, ...bench.pass(1_100)])).toEqual(wanted);
+      expect(attempts([...answered, ...bench.pass(5_100)])).toEqual(wanted);
     },
   );
 
@@ -272,7 +272,7 @@ describe('the first owner', () => {
         kind: 'states',
         states: [{ key: known.key, state: 'complete', completion: known, register: null }],
         registers: [],
-        oldest: [],
+        held: [],
       },
     });
     expect(pendingCount(bench.state, mine)).toBe(0);
@@ -334,7 +334,7 @@ describe('the second owner', () => {
       const [question] = sends(outputs).filter(({ message }) => message.kind === 'ask');
       if (question === undefined) throw new Error('no question');
       const states = [state === 'handling' ? { key, state, rank: 0, handlers: [] } : { key, state }];
-      const message = { kind: 'states' as const, states, registers: [], oldest: [] };
+      const message = { kind: 'states' as const, states, registers: [], held: [] };
       return [...outputs, ...bench.step({ kind: 'answer', from: B, token: question.token, message })];
     };
     for (let i = 0; i < 5; i++) expect(attempts(answer('handling'))).toEqual([]);
@@ -428,6 +428,15 @@ describe('the second owner', () => {
     const started = restarted.step({ kind: 'members', view: view() });
     expect(observed(started)).toEqual(['owner-asking not-synced']);
     expect(attempts(started)).toEqual([]);
+  });
+
+  test('D19 an owner that has just started waits five seconds for answers, however short the delay is', () => {
+    const bench = new Bench(A);
+    bench.step({ kind: 'handlers', specs: [handler(mine, 'h')] });
+    bench.step({ kind: 'members', view: { ...view(), delayPerMemberMs: 1_000 } });
+    bench.step(copyOf(bench, publication({ topic: mine }), [A, B]));
+    expect(attempts(bench.pass(4_900))).toEqual([]);
+    expect(attempts(bench.pass(200))).toHaveLength(1);
   });
 });
 

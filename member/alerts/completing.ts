@@ -15,7 +15,7 @@ import { joinSends, noSends } from './sends.ts';
 import { checkOwnSend, mergeComplete, ownSendOf, renewCorrection } from './stale-attempts.ts';
 import { lastComplete, previousLevelOf, staleness } from './staleness.ts';
 import type { AlertsState, Pending, Register } from './state.ts';
-import { ensureTopic, fromWireRegister, registerOf } from './topics.ts';
+import { ensureTopic, fromWireRegister, originOf, registerOf } from './topics.ts';
 
 /** Called when this member starts to send an event, or finds that no handler wants it. */
 export function noteSend(state: AlertsState, pending: Pending): void {
@@ -87,6 +87,7 @@ function registerFor(state: AlertsState, pending: Pending, ownSend: OwnSend | nu
     updatedWallMs: Math.max(pending.receivedWallMs, isTie ? last.updatedWallMs + 1 : 0),
     group,
     confirmedMs: pending.confirmedMs ?? (last?.level === publication.level ? last.confirmedMs : null),
+    origin: originOf(publication, pending.trail),
     sends,
     ownSend,
   });

@@ -1,12 +1,9 @@
 import type { JsonValue } from '../base/store.ts';
 import type { Result } from '../base/result.ts';
-import type { Level, Publication } from './publication.ts';
+import type { Level, ofNoNode, Publication } from './publication.ts';
 
 /** An event as passed to handlers: what the task published, plus the topic's previous state for that event ID. */
-export interface AlertEvent extends Omit<
-  Publication,
-  'event' | 'category' | 'stateChangesOnly' | 'stateChangesIntervalNs' | 'replay'
-> {
+export interface AlertEvent extends Omit<Publication, 'event' | 'stateChangesOnly' | keyof typeof ofNoNode> {
   readonly id: string;
   /** The level of the same event ID in the same topic before this event. OK if there was no earlier event. */
   readonly previousLevel: Level;
@@ -74,6 +71,7 @@ export interface MatchContext {
   readonly taskName: string;
   readonly durationNs: bigint;
   readonly tags: Readonly<Record<string, string>>;
+  readonly fields: Publication['fields'];
 }
 
 /**

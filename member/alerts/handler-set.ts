@@ -67,7 +67,6 @@ export function stopHandlers(state: AlertsState, topic: string, isChosen: (queue
       kept.push(queue);
       continue;
     }
-    state.deaf.delete(queue.spec);
     if (queue.prepared.effect.kind === 'aggregate') state.timers.clear(queue);
     if (queue.size > 0) state.drainingQueues.set(handlerName(queue.spec), queue);
   }

@@ -3,7 +3,8 @@ import type { JsonValue } from '../base/store.ts';
 import type { AlertsTable, MembersView } from './alerts-io.ts';
 import type { StepContext } from './context.ts';
 import { forgetAsked, skipDead } from './asking.ts';
-import { isGone, newPeer } from './peers.ts';
+import { beginCatchUp } from './catching-up.ts';
+import { isGone, newPeer, resume } from './peers.ts';
 import { removePending } from './pending.ts';
 import { currentOwners, reassignOutbox, sequenceRowKey, shareCopy } from './publishing.ts';
 import { pruneAnnounced } from './seen.ts';
@@ -43,7 +44,10 @@ export function followMembers(context: StepContext, view: MembersView): void {
     }
     if (status !== 'alive') continue;
     const isBack = !before.isInitialized || !wasAlive.has(id);
-    if (isBack) peer.retryAtMs = state.nowMs;
+    if (isBack) {
+      resume(state, peer);
+      beginCatchUp(state, peer);
+    }
     if (isBack || haveOwnersChanged) startSync(context, peer);
   }
   if (view.members.length <= 1) state.syncedWallMs ??= state.wallMs;
@@ -70,6 +74,7 @@ function shareWithNewOwners({ state, out }: StepContext): void {
 function addPeer(state: AlertsState, id: MemberId): ReturnType<typeof newPeer> {
   const peer = newPeer(id, state.nowMs);
   for (const entry of state.outbox.values()) if (entry.unacknowledged.has(id)) peer.publications.push(entry.sequence);
+  beginCatchUp(state, peer);
   state.peers.set(id, peer);
   return peer;
 }

@@ -32,9 +32,10 @@ import type {
   AskedState,
   Completion,
   CompletionsRequest,
+  EventOrigin,
   EventProgress,
   HandlerProgress,
-  OldestPending,
+  HeldEvent,
   OwnSend,
   PeerAnswer,
   PeerRequest,
@@ -47,6 +48,9 @@ import type {
   WireSeries,
 } from './messages.ts';
 import type { Level } from './publication.ts';
+import type { Match } from './silences/matching.ts';
+import type { Acknowledgement, Silence, SilenceRecord } from './silences/records.ts';
+import type { Weekly } from './silences/schedule.ts';
 import { fromWireValue, isInt64 } from './wire.ts';
 
 /** Returns a peer's request, or the reason it is invalid. */
@@ -62,13 +66,21 @@ export function readPeerAnswer(value: unknown): Result<PeerAnswer, string> {
   return problem === null ? ok(value as PeerAnswer) : err(problem);
 }
 
-const number = written('double', (value, at) =>
+export const number = written('double', (value, at) =>
   typeof value === 'number' && Number.isFinite(value) ? null : `${at}: expected a number`,
 );
 const int64 = written('int64', (value, at) => (isInt64(value) ? null : `${at}: expected a 64-bit integer as text`));
 const member = matching(isUuid, 'a member ID');
 const level = matching(isLevel, 'OK, INFO, WARNING or CRITICAL');
 const data: Check = (value, at) => (fromWireValue(value) === undefined ? `${at}: expected a data value` : null);
+
+const rank = integer(0, 2 ** 32 - 1);
+
+/** A field that the rows of earlier versions lack. */
+function added(check: Check): Check {
+  const wire = present(check.wire, 'the format of an added field');
+  return written(wire, (value, at) => (value === undefined ? null : check(value, at)));
+}
 
 const series = message<WireSeries>({
   name: [1, text],
@@ -95,13 +107,10 @@ const publication = message<WirePublication>({
   stateChangesOnly: [16, flag],
   stateChangesIntervalNs: [17, int64],
   replay: [18, nullable(text)],
+  node: [19, added(rank)],
+  isSilent: [20, added(flag)],
+  isCleared: [21, added(flag)],
 });
-
-/** A field that the rows of earlier versions lack. */
-function added(check: Check): Check {
-  const wire = present(check.wire, 'the format of an added field');
-  return written(wire, (value, at) => (value === undefined ? null : check(value, at)));
-}
 
 const group = added(nullable(text));
 
@@ -117,6 +126,15 @@ const copy = message<PublicationCopy>({
   corrects: [8, added(nullable(level))],
 });
 
+const origin = message<EventOrigin>({
+  task: [1, text],
+  node: [2, rank],
+  name: [3, text],
+  group: [4, text],
+  tags: [5, record(text)],
+  isCleared: [6, flag],
+  via: [7, nullable(text)],
+});
 const register = message<WireRegister>({
   topic: [1, text],
   event: [2, text],
@@ -131,9 +149,9 @@ const register = message<WireRegister>({
   updatedWallMs: [11, number],
   group: [12, group],
   sends: [13, added(record(int64))],
+  origin: [14, added(nullable(origin))],
 });
 
-const rank = integer(0, 2 ** 32 - 1);
 const completionFields = {
   key: [1, text],
   topic: [2, text],
@@ -163,7 +181,7 @@ const handlerProgress = message<HandlerProgress>({
 });
 const progressFields = { key: [1, text], handlers: [5, list(handlerProgress)] } as const;
 const progress = message<EventProgress>({ ...progressFields, seen: [2, nullable(register)] });
-const oldest = message<OldestPending>({ topic: [1, text], event: [2, text], key: [3, text], timeNs: [4, int64] });
+const heldEvent = message<HeldEvent>({ topic: [1, text], event: [2, text], key: [3, text], timeNs: [4, int64] });
 const topicDeletion = message<TopicDeletion>({ topic: [1, text], atWallMs: [2, number] });
 const position = message<SyncPosition>({
   topic: [1, text],
@@ -172,13 +190,51 @@ const position = message<SyncPosition>({
 });
 const topicDigest = message<TopicDigest>({ topic: [1, text], registers: [2, text], completions: [3, record(text)] });
 
+const wallMs = written('double', (value, at) =>
+  typeof value === 'number' && value >= 0 && value < 9e12 ? null : `${at}: expected a time`,
+);
+const minutes = integer(0, 1439);
+const match = message<Match>({ topic: [1, text], id: [2, text], task: [3, text], tags: [4, record(text)] });
+const weekly = message<Weekly>({
+  days: [1, written('json-list', list(integer(0, 6), 7))],
+  from: [2, minutes],
+  to: [3, minutes],
+  zone: [4, text],
+});
+const silence = message<Silence>({
+  match: [1, match],
+  startMs: [2, wallMs],
+  endMs: [3, nullable(wallMs)],
+  weekly: [4, nullable(weekly)],
+  reason: [5, text],
+});
+const acknowledgement = message<Acknowledgement>({
+  topic: [1, text],
+  event: [2, text],
+  level: [3, level],
+  timeNs: [4, int64],
+});
+const silenceRecord = message<SilenceRecord>({
+  id: [1, matching((id) => /^[\da-f]{12,32}$/.test(id), 'the ID of a silence')],
+  author: [2, text],
+  createdMs: [3, wallMs],
+  endedMs: [4, nullable(wallMs)],
+  silence: [5, nullable(silence)],
+  acknowledgement: [6, nullable(acknowledgement)],
+});
+
 /** The wire format of each request. A request's `kind` is not encoded, because each kind has its own RPC method. */
 export const peerRequests = messages<PeerRequest>({
   publications: { sentWallMs: [1, number], copies: [2, list(copy)] },
-  completions: { completions: [1, list(reported)], progress: [2, list(progress)] },
+  completions: {
+    completions: [1, list(reported)],
+    progress: [2, list(progress)],
+    silences: [3, added(list(silenceRecord))],
+  },
   ask: {
     keys: [1, list(text)],
     events: [2, list(message<AskedEvent>({ topic: [1, text], event: [2, text], group: [3, text] }))],
+    isCatchingUp: [3, added(flag)],
   },
   deletion: { deletion: [1, topicDeletion] },
   sync: {
@@ -204,12 +260,18 @@ export const peerAnswer = messageOneOf(
   messages<PeerAnswer>({
     accepted: {},
     busy: {},
-    states: { states: [2, list(states)], registers: [3, list(register)], oldest: [7, list(oldest)] },
+    states: {
+      states: [2, list(states)],
+      registers: [3, list(register)],
+      held: [7, list(heldEvent)],
+      backlogAgeMs: [8, added(nullable(number))],
+    },
     'sync-part': {
       registers: [3, list(register)],
       completions: [4, list(completion)],
       deletions: [5, list(topicDeletion)],
       next: [6, nullable(position)],
+      backlogAgeMs: [8, added(nullable(number))],
     },
   }),
 );
@@ -230,6 +292,9 @@ export type StoredPending = PublicationCopy & {
   readonly union?: readonly MemberId[];
   readonly handlers?: readonly HandlerProgress[];
 };
+
+/** An event that a silence holds back. */
+export type StoredHeld = PublicationCopy & { readonly previousLevel: Level };
 
 export type StoredRegister = WireRegister & { readonly ownSend?: OwnSend | null };
 
@@ -269,6 +334,9 @@ export const isStoredRegister = (value: unknown): value is StoredRegister =>
 export const isStoredPending = (value: unknown): value is StoredPending =>
   (copy(value, 'row') ?? pending(value, 'row')) === null;
 export const isStoredDelivery = (value: unknown): value is StoredDelivery => delivery(value, 'row') === null;
+export const isStoredSilence = (value: unknown): value is SilenceRecord => silenceRecord(value, 'row') === null;
+export const isStoredHeld = (value: unknown): value is StoredHeld =>
+  (copy(value, 'row') ?? shape({ previousLevel: level })(value, 'row')) === null;
 export const isStoredCopy = (value: unknown): value is PublicationCopy => copy(value, 'row') === null;
 export const isStoredDeletion = (value: unknown): value is TopicDeletion => topicDeletion(value, 'row') === null;
 export const areStoredLeaps = (value: unknown): value is readonly Leap[] => leaps(value, 'row') === null;

@@ -7,6 +7,7 @@ import type { HandlingCause } from '../base/observation.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { Outcome } from './delivery/delivery.ts';
 import type { DataSeries, Level, Publication } from './publication.ts';
+import type { SilenceRecord } from './silences/records.ts';
 
 export type PeerRequest = PublicationsRequest | CompletionsRequest | AskRequest | DeletionRequest | SyncRequest;
 /** `busy` means that the owner has no room for more events. The publisher keeps them and retries later. */
@@ -46,6 +47,8 @@ export type CompletionsRequest = {
   readonly completions: readonly (Completion & { readonly register: WireRegister | null })[];
   /** News about events that are still pending. Members running earlier versions neither send nor read it. */
   readonly progress: readonly EventProgress[];
+  /** Silences travel in this message, because members running earlier versions accept it and skip the field. */
+  readonly silences?: readonly SilenceRecord[];
 };
 
 export type EventProgress = {
@@ -92,6 +95,8 @@ export type AskRequest = {
    * (rule D16), and its oldest pending event, to keep the order.
    */
   readonly events: readonly AskedEvent[];
+  /** True if the sender wants to know what has been kept for it, also by a member that is no owner (rule D38). */
+  readonly isCatchingUp?: boolean;
 };
 
 export type AskedEvent = {
@@ -145,11 +150,14 @@ export type AskAnswer = {
   readonly states: readonly AskedState[];
   /** The responding member's last known states for the requested events, without the alert messages. */
   readonly registers: readonly WireRegister[];
-  readonly oldest: readonly OldestPending[];
+  /** Each ID's oldest pending event. A member that is catching up is told of all that it may lack. */
+  readonly held: readonly HeldEvent[];
+  /** See `backlogAgeMs` in `catching-up.ts`. Only a member that is catching up is told. */
+  readonly backlogAgeMs?: number | null;
 };
 
-/** The oldest event with this ID that is pending on the responding member. */
-export type OldestPending = {
+/** An event on the responding member that is not complete. */
+export type HeldEvent = {
   readonly topic: string;
   readonly event: string;
   readonly key: string;
@@ -177,6 +185,8 @@ export type SyncAnswer = {
   readonly completions: readonly Completion[];
   readonly deletions: readonly TopicDeletion[];
   readonly next: SyncPosition | null;
+  /** See `backlogAgeMs` in `catching-up.ts`. Members running earlier versions don't send it. */
+  readonly backlogAgeMs?: number | null;
 };
 
 /**
@@ -206,6 +216,14 @@ export type WireRegister = {
   readonly group?: string | null;
   /** Members running earlier versions neither send nor store it. */
   readonly sends?: Sends;
+  /** Members running earlier versions neither send nor store it. */
+  readonly origin?: EventOrigin | null;
+};
+
+/** The alert node and the group that an event came from. Only an open alert keeps its tags. */
+export type EventOrigin = Pick<Publication, 'task' | 'node' | 'name' | 'group' | 'tags' | 'isCleared'> & {
+  /** The topic that the node published to, if a handler has forwarded the event from there. */
+  readonly via: string | null;
 };
 
 /**
@@ -225,13 +243,17 @@ export type OwnSend = Pick<Publication, 'level' | 'name' | 'group' | 'tags' | 't
  */
 export type WirePublication = Omit<
   Publication,
-  'timeNs' | 'durationNs' | 'stateChangesIntervalNs' | 'series' | 'fields'
-> & {
-  readonly timeNs: string;
-  readonly durationNs: string;
-  readonly stateChangesIntervalNs: string;
-  readonly series: readonly WireSeries[];
-  readonly fields: { readonly [name: string]: JsonValue };
-};
+  'timeNs' | 'durationNs' | 'stateChangesIntervalNs' | 'series' | 'fields' | AddedFields
+> &
+  Partial<Pick<Publication, AddedFields>> & {
+    readonly timeNs: string;
+    readonly durationNs: string;
+    readonly stateChangesIntervalNs: string;
+    readonly series: readonly WireSeries[];
+    readonly fields: { readonly [name: string]: JsonValue };
+  };
+
+/** Store formats 1 and 2 lack these. */
+type AddedFields = 'node' | 'isSilent' | 'isCleared';
 
 export type WireSeries = Omit<DataSeries, 'values'> & { readonly values: readonly (readonly JsonValue[])[] };

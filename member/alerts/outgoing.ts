@@ -34,8 +34,13 @@ export class Outgoing {
 
   /** If a step writes the same row again, the last write wins. */
   write(table: AlertsTable, key: string, value: JsonValue | null): void {
+    this.include({ table, key, value });
+  }
+
+  /** Adds a write to a table of the caller's. */
+  include(write: StoreWrite): void {
     this.#writes ??= new Map();
-    this.#writes.set(`${table} ${key}`, { table, key, value });
+    this.#writes.set(`${write.table} ${write.key}`, write);
   }
 
   finish(): readonly AlertsOutput[] {

@@ -8,6 +8,7 @@ import { ask, settle, untilTurnMs } from './asking.ts';
 import { widenCompletion } from './completed-events.ts';
 import type { StepContext } from './context.ts';
 import { eventRef } from './event-key.ts';
+import { possibleHolders } from './peers.ts';
 import { holdPending, newPending, wakePending } from './pending.ts';
 import { acknowledged, hasRoom, nextOwn, noteHeldBy } from './publishing.ts';
 import { queueForHandlers } from './shared-deliveries.ts';
@@ -94,6 +95,7 @@ export function begin(context: StepContext, pending: Pending): void {
   wakePending(state, pending, state.nowMs + (waitMs > 0 ? waitMs : state.view.delayPerMemberMs));
   if (waitMs > 0) return out.observe({ kind: 'owner-waiting', ...ref, rank, waitMs });
   if (rank === 0 && staleness(state, pending) === 'no-change') pending.askFirst ??= 'same-level';
+  if (rank === 0 && possibleHolders(state).length > 0) pending.askFirst ??= 'catching-up';
   if (rank > 0 || pending.askFirst !== null) ask(context, pending);
   else if (!leavesToOthers(state, pending)) takeTurn(context, pending, pending.deliveries, 'first-owner');
   return undefined;

@@ -8,11 +8,12 @@ import { never, type Millis } from '../base/deadline.ts';
 import type { MemberStatus } from '../base/observation.ts';
 import type { AlertsOutput } from './alerts-io.ts';
 import { waitMs } from './batching.ts';
+import { beginCatchUp, isCatchingUp } from './catching-up.ts';
 import type { Completion, CompletionsRequest, EventProgress, PeerRequest, PublicationCopy } from './messages.ts';
 import type { Outgoing } from './outgoing.ts';
 import { noSends } from './sends.ts';
 import type { AlertsState, Call, OutboxEntry, Peer, Pending, Register } from './state.ts';
-import { findRegister, registerOf, toWireRegister } from './topics.ts';
+import { findRegister, originOf, registerOf, toWireRegister } from './topics.ts';
 import { toHandlerProgress, toWireCopy } from './wire.ts';
 
 /**
@@ -32,6 +33,7 @@ const firstBackoffMs = 100;
 /** The slowest supported network speed between members: 200 kB/s. */
 const slowestBytesPerMs = 200;
 const mostHalvings = 8;
+const startingMs = 10_000;
 
 export function newPeer(id: MemberId, nowMs: Millis): Peer {
   return {
@@ -48,6 +50,7 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
     asks: new Set(),
     askCalls: 0,
     deletions: new Set(),
+    silences: new Set(),
     retryAtMs: nowMs,
     backoffMs: firstBackoffMs,
     halvings: 0,
@@ -55,6 +58,8 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
     goneMs: null,
     sync: null,
     hasSynced: false,
+    hasCalled: false,
+    catchUp: null,
   };
 }
 
@@ -64,6 +69,7 @@ export function flushPeers(state: AlertsState, out: Outgoing): void {
     while (peer.asks.size > 0 && peer.askCalls < askCallLimit) sendAsk(state, out, peer);
     if (peer.spares.length > 0) releaseSpares(state, peer, state.isStopping ? never : state.nowMs);
     if (state.nowMs < peer.retryAtMs) continue;
+    while (peer.silences.size > 0) sendSilences(state, out, peer);
     while (publishAtMs(state, peer) <= state.nowMs) sendPublications(state, out, peer);
     while (tellAtMs(state, peer) <= state.nowMs) sendCompletions(state, out, peer);
     for (const topic of peer.deletions) sendDeletion(state, out, peer, topic);
@@ -114,15 +120,20 @@ function tellAtMs(state: AlertsState, peer: Peer): Millis {
 export function peersDeadlineMs(state: AlertsState): Millis {
   let next = never;
   for (const peer of state.peers.values()) {
-    const dueMs = peer.deletions.size > 0 ? 0 : Math.min(publishAtMs(state, peer), tellAtMs(state, peer));
+    const dueMs =
+      peer.deletions.size + peer.silences.size > 0 ? 0 : Math.min(publishAtMs(state, peer), tellAtMs(state, peer));
     next = Math.min(next, Math.max(dueMs, peer.retryAtMs), peer.spares[0]?.atMs ?? never);
   }
   return next;
 }
 
-/** The response timeout. It is much shorter than the delay before the next owner takes over. */
+/**
+ * The response timeout. It is much shorter than the delay before the next owner takes over. A member that has just
+ * started is still loading code and opening connections, and must not take its own slowness for the others' silence.
+ */
 export function callTimeoutMs(state: AlertsState): Millis {
-  return Math.max(200, Math.floor(state.view.delayPerMemberMs / 4));
+  const isStarting = state.syncedWallMs === null && state.nowMs - state.startedMs < startingMs;
+  return Math.max(isStarting ? 2_500 : 200, Math.floor(state.view.delayPerMemberMs / 4));
 }
 
 export function call(state: AlertsState, details: Call, message: PeerRequest, timeoutMs: Millis): AlertsOutput {
@@ -217,6 +228,7 @@ function progressOf({ options }: AlertsState, pending: Pending, peer: Peer): Eve
     updatedWallMs: receivedWallMs,
     group,
     confirmedMs: null,
+    origin: originOf(publication, pending.trail),
     sends: noSends,
     ownSend: null,
   });
@@ -239,7 +251,8 @@ function sendAsk(state: AlertsState, out: Outgoing, peer: Peer): void {
     return [{ topic: pending.publication.topic, event: pending.publication.event, group: pending.group }];
   });
   peer.askCalls++;
-  out.now(call(state, { kind: 'ask', to: peer.id, keys }, { kind: 'ask', keys, events }, callTimeoutMs(state)));
+  const message: PeerRequest = { kind: 'ask', keys, events, isCatchingUp: isCatchingUp(state, peer) };
+  out.now(call(state, { kind: 'ask', to: peer.id, keys, sentMs: state.nowMs }, message, callTimeoutMs(state)));
 }
 
 function sendDeletion(state: AlertsState, out: Outgoing, peer: Peer, topic: string): void {
@@ -248,6 +261,15 @@ function sendDeletion(state: AlertsState, out: Outgoing, peer: Peer, topic: stri
   if (atWallMs === undefined) return;
   const message: PeerRequest = { kind: 'deletion', deletion: { topic, atWallMs } };
   out.afterDisk(call(state, { kind: 'deletion', to: peer.id, topic }, message, callTimeoutMs(state)));
+}
+
+function sendSilences(state: AlertsState, out: Outgoing, peer: Peer): void {
+  const ids: string[] = [];
+  for (const id of peer.silences) if (ids.push(id) === batchLimit) break;
+  for (const id of ids) peer.silences.delete(id);
+  const silences = ids.flatMap((id) => state.silences.records.get(id) ?? []);
+  const message: PeerRequest = { kind: 'completions', completions: [], progress: [], silences };
+  out.afterDisk(call(state, { kind: 'silences', to: peer.id, ids }, message, timeoutMs(state, peer, 500 * ids.length)));
 }
 
 /** Queues the news about an event: its completion or, if it is still pending when the call is made, its progress. */
@@ -266,10 +288,17 @@ export function peerAnswered(peer: Peer, answered: Call): void {
     peer.halvings = Math.max(0, peer.halvings - 1);
 }
 
-/** Ends the backoff for a peer that is evidently running. */
-export function resume({ peers, nowMs }: AlertsState, id: MemberId): void {
-  const peer = peers.get(id);
-  if (peer !== undefined) peer.retryAtMs = Math.min(peer.retryAtMs, nowMs);
+/** Ends the backoff for a peer that is evidently running, so that it gets its backlog at once and in full batches. */
+export function resume({ calls, nowMs }: AlertsState, peer: Peer): void {
+  peer.retryAtMs = Math.min(peer.retryAtMs, nowMs);
+  peer.halvings = 0;
+  for (const [token, running] of calls) {
+    // A retry has a long timeout, and may have gone to an address where the peer no longer is.
+    if (running.to !== peer.id || running.kind !== 'publications' || running.halvings === 0) continue;
+    calls.delete(token);
+    peer.isPublishing = false;
+    peer.publications = mergeSorted(running.sequences, peer.publications);
+  }
 }
 
 /** Records that a call timed out. */
@@ -297,6 +326,14 @@ export function canAnswer(state: AlertsState, id: MemberId): boolean {
   return peer !== undefined && isReachable(state, peer);
 }
 
+/** The peers that may still hold earlier events for this member, and can say so (rule D38). */
+export function possibleHolders(state: AlertsState): readonly MemberId[] {
+  const holders: MemberId[] = [];
+  for (const peer of state.peers.values())
+    if (isCatchingUp(state, peer) && isReachable(state, peer)) holders.push(peer.id);
+  return holders;
+}
+
 /**
  * Whether the peer was declared dead or has stopped, and has sent no request since. Such a peer handles no events, so
  * no owner waits for it (rule D18).
@@ -322,7 +359,8 @@ export function hear(state: AlertsState, peer: Peer): boolean {
     back.goneMs = null;
     back.silence = null;
     back.backoffMs = firstBackoffMs;
-    back.retryAtMs = state.nowMs;
+    resume(state, back);
+    beginCatchUp(state, back);
   }
   return wasCutOff;
 }
@@ -335,6 +373,7 @@ export function peerFailed(state: AlertsState, peer: Peer, failed: Call, isRejec
   peer.retryAtMs = state.nowMs + peer.backoffMs;
   peer.backoffMs = Math.min(peer.backoffMs * 2, 5000, Math.max(firstBackoffMs, state.view.delayPerMemberMs / 2));
   if (failed.kind === 'deletion') peer.deletions.add(failed.topic);
+  if (failed.kind === 'silences') for (const id of failed.ids) peer.silences.add(id);
   if (failed.kind !== 'publications' && failed.kind !== 'completions') return;
   // If several concurrent calls fail, count them as one failure.
   if (failed.halvings === peer.halvings) peer.halvings = Math.min(mostHalvings, peer.halvings + 1);

@@ -41,6 +41,8 @@ export interface Publication {
   readonly tags: Readonly<Record<string, string>>;
   readonly fields: Readonly<Record<string, DataValue>>;
   readonly task: string;
+  /** Tells apart the task's alert nodes that publish to the same topic. The first one is 0. */
+  readonly node: number;
   readonly category: string;
   readonly recoverable: boolean;
   /** The alert node's `stateChangesOnly` setting. If true, owners drop events that are not state changes (rule D16). */
@@ -52,4 +54,18 @@ export interface Publication {
    * D22).
    */
   readonly replay: string | null;
+  /** True if the event only changes the topic's state, as a recovery under `noRecoveries()` does. Nobody is told. */
+  readonly isSilent: boolean;
+  /** True for the OK of an alert that a person has cleared. Its task then forgets the group (rule D35). */
+  readonly isCleared: boolean;
 }
+
+/** The other fields of an event that the member makes itself, without an alert node. */
+export const ofNoNode = {
+  node: 0,
+  category: '',
+  stateChangesIntervalNs: 0n,
+  replay: null,
+  isSilent: false,
+  isCleared: false,
+} as const satisfies Partial<Publication>;

@@ -2,12 +2,11 @@
 import type { MemberStatus } from '../base/observation.ts';
 import { compileGlob } from '../base/glob.ts';
 import { ok, type Result } from '../base/result.ts';
-import type { EventState } from './alerts-io.ts';
 import { allQueues } from './delivery/sending.ts';
 import { levelRank } from './level.ts';
 import { ownersIn, type RankedOwner } from './owners.ts';
 import { levels, type Level } from './publication.ts';
-import { seenState, undeliveredIds } from './seen.ts';
+import { seenState, shownState, undeliveredIds, type SeenState } from './seen.ts';
 import type { AlertsState, OutboxEntry, Pending, Topic } from './state.ts';
 
 export interface TopicSummary {
@@ -42,7 +41,7 @@ export function topics(
 function summary(state: AlertsState, found: Topic): TopicSummary {
   const counts = { ...found.levelCounts };
   for (const event of undeliveredIds(state, found.id)) {
-    const [stored, seen] = [found.events.get(event), seenState(state, found, event)];
+    const [stored, seen] = [found.events.get(event), shownState(state, found, event)];
     if (stored !== undefined) counts[stored.level]--;
     if (seen !== undefined) counts[seen.level]++;
   }
@@ -58,29 +57,32 @@ export function topicEvents(
   state: AlertsState,
   id: string,
   minLevel: Level,
-): readonly (EventState & { readonly id: string })[] | undefined {
+): readonly (SeenState & { readonly id: string })[] | undefined {
   const found = state.topics.get(id);
   if (found === undefined) return undefined;
   return [...new Set([...found.events.keys(), ...undeliveredIds(state, id)])]
     .flatMap((event) => {
-      const seen = seenState(state, found, event);
+      const seen = shownState(state, found, event);
       return seen === undefined || levelRank(seen.level) < levelRank(minLevel) ? [] : [{ id: event, ...stateOf(seen) }];
     })
     .sort((a, b) => levelRank(b.level) - levelRank(a.level) || (a.id < b.id ? -1 : 1));
 }
 
-/**
- * Returns the newest state of the event with this ID in the topic. When an alert node first sees a group of points, it
- * uses this to restore the group's alert level.
- */
-export function eventState(state: AlertsState, topicId: string, event: string): EventState | undefined {
+/** The state that the topic shows for this event ID. */
+export function eventState(state: AlertsState, topicId: string, event: string): SeenState | undefined {
   const found = state.topics.get(topicId);
-  const seen = found === undefined ? undefined : seenState(state, found, event);
+  const seen = found === undefined ? undefined : shownState(state, found, event);
   return seen === undefined ? undefined : stateOf(seen);
 }
 
-function stateOf({ level, timeNs, durationNs, message, details }: EventState): EventState {
-  return { level, timeNs, durationNs, message, details };
+/** Like `eventState`, but without a level that is held back. */
+export function publishedState(state: AlertsState, topicId: string, event: string): SeenState | undefined {
+  const found = state.topics.get(topicId);
+  return found && seenState(state, found, event);
+}
+
+function stateOf({ level, timeNs, durationNs, message, details, origin }: SeenState): SeenState {
+  return { level, timeNs, durationNs, message, details, origin };
 }
 
 export interface OwnerSeen extends RankedOwner {

@@ -10,15 +10,20 @@ import {
   isStoredCompletion,
   isStoredCopy,
   isStoredDeletion,
+  isStoredHeld,
   isStoredPending,
   isStoredRegister,
+  isStoredSilence,
   type StoredPending,
 } from './message-reader.ts';
 import type { PublicationCopy } from './messages.ts';
 import { completedLimit, hashCompletion } from './completed-events.ts';
+import { placeHeld } from './held-back.ts';
 import { holdPending, newPending } from './pending.ts';
 import { holdEntry } from './publishing.ts';
 import { noteAnnounced } from './seen.ts';
+import { placeRecord } from './silences/book.ts';
+import { showHeld } from './silences/gate.ts';
 import { publicationBytes, registerBytes } from './size.ts';
 import type { AlertsState, OutboxEntry, Register } from './state.ts';
 import { ensureTopic, fromWireRegister, placeRegister } from './topics.ts';
@@ -53,6 +58,16 @@ export function restoreTables(state: AlertsState, tables: RestoredTables): void 
   for (const row of pending.sort((a, b) => (a.receivedWallMs ?? 0) - (b.receivedWallMs ?? 0)))
     restorePending(state, row);
   for (const row of rows(tables, 'alert-announced', isStoredRegister)) noteAnnounced(state, null, row);
+  for (const row of rows(tables, 'alert-silences', isStoredSilence)) placeRecord(state, row);
+  for (const row of rows(tables, 'alert-silenced', isStoredHeld)) {
+    const { publication, trail } = fromWireCopy(row);
+    showHeld(state, {
+      publication,
+      origin: trail.via.length === 0 ? null : { trail, previousLevel: row.previousLevel },
+    });
+  }
+  for (const row of rows(tables, 'alert-held-back', isStoredRegister))
+    placeHeld(state, row.topic, row.event, fromWireRegister(row));
   for (const [key, row] of tables['alert-retries'] ?? []) state.oldRetries.set(key, row);
 }
 

@@ -7,6 +7,7 @@
 import type { StepContext } from './context.ts';
 import type { OwnSend } from './messages.ts';
 import { laneOf } from './pending.ts';
+import { ofNoNode } from './publication.ts';
 import { coversSends, hasSent, joinSends, noSends, sendOf } from './sends.ts';
 import type { AlertsState, Pending, Register } from './state.ts';
 import { compareRegisters, findRegister, mergeRegister, rewriteRegister } from './topics.ts';
@@ -92,6 +93,7 @@ function correct(
   const series = [{ name, tags, columns: ['time'], values: [[timeNs]] }];
   context.publish(
     {
+      ...ofNoNode,
       topic,
       event,
       level,
@@ -106,10 +108,9 @@ function correct(
       fields: {},
       task,
       recoverable,
-      category: '',
+      node: stored.origin?.node ?? 0,
+      isSilent: level === 'OK' && !recoverable,
       stateChangesOnly: true,
-      stateChangesIntervalNs: 0n,
-      replay: null,
     },
     { trail: { ordinal, via: [], cause: 'owner-failed', corrects: stale.level }, previousLevel: stale.level },
   );

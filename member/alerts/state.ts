@@ -2,12 +2,12 @@ import { never, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery/delivery.ts';
-import type { HandlerSpec } from './event.ts';
 import type { Leap } from './age.ts';
 import type { AlertsOptions, EventState, MembersView } from './alerts-io.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
-import type { Completion, HandlerProgress, OwnSend, Sends, SyncPosition } from './messages.ts';
+import type { Completion, EventOrigin, HandlerProgress, OwnSend, Sends, SyncPosition } from './messages.ts';
 import type { Level, Publication } from './publication.ts';
+import { noSilences, type SilencesState } from './silences/records.ts';
 import { Timers } from './timers.ts';
 
 /** The core's complete state. Only functions in this folder change it, and only during `step`. */
@@ -35,6 +35,11 @@ export interface AlertsState {
   readonly deletions: Map<string, number>;
   /** For each topic that this member doesn't own, the events that the owners have not been able to deliver yet. */
   readonly announced: Map<string, Map<string, Register>>;
+  /** For each topic, the levels that this member's alert nodes have computed but not published (see `held-back.ts`). */
+  readonly heldBack: Map<string, Map<string, Register>>;
+  readonly silences: SilencesState<Origin>;
+  /** The states of events without owners that a handler has delivered since this member started. */
+  readonly sentHere: WeakSet<Register>;
   /** The handlers that get new events, by topic. */
   readonly handlers: Map<string, readonly HandlerQueue[]>;
   /** The queues of handlers that have stopped and still have events, by `handlerName`. */
@@ -49,11 +54,6 @@ export interface AlertsState {
   queuedBytes: number;
   /** Rows of the `alert-retries` table whose handler has not started yet. */
   readonly oldRetries: Map<string, JsonValue>;
-  /**
-   * Handlers whose topic was deleted while this member was not in a cluster. As in Kapacitor 1.5.4, they are still
-   * listed but get no events until they are replaced.
-   */
-  readonly deaf: Set<HandlerSpec>;
 
   readonly outbox: Map<number, OutboxEntry>;
   /** The outbox entries by their event's key. */
@@ -110,6 +110,8 @@ export interface AlertsState {
    * a buffer, so this member asks the other owners before handling it.
    */
   doubtUntilMs: Millis;
+  /** The time of this core's first step. */
+  startedMs: Millis;
   /** When this member last noticed that it had stalled. */
   stalledMs: Millis;
   /**
@@ -155,6 +157,7 @@ export interface Register extends EventState {
    * started.
    */
   readonly confirmedMs: Millis | null;
+  readonly origin: EventOrigin | null;
   sends: Sends;
   ownSend: OwnSend | null;
 }
@@ -209,8 +212,9 @@ export interface OutboxEntry extends EventCopy {
 /**
  * Why this member asks the other owners before handling an event. `same-level` means that, as far as this member knows,
  * the event does not change the alert's level. The event is dropped if the other owners agree (rule D16).
+ * `catching-up` means that the copy is fresh, but a peer may hold earlier events (rule D38).
  */
-export type AskReason = 'stale-copy' | 'stalled' | 'not-synced' | 'newer-owner' | 'same-level';
+export type AskReason = 'stale-copy' | 'stalled' | 'not-synced' | 'newer-owner' | 'same-level' | 'catching-up';
 
 /**
  * An event, published to a shared topic, that no owner is yet known to have completed. Until then, each of the topic's
@@ -271,7 +275,7 @@ export interface AskRound {
   readonly unable: MemberId[];
   /** True if it is up to another owner to complete the event, in case no handler needs it any more. */
   isOutranked: boolean;
-  /** True if another owner has an earlier event with the same ID, which has not arrived here. */
+  /** True if another member has an earlier event with the same ID, which has not arrived here. */
   lacksEarlier: boolean;
 }
 
@@ -296,6 +300,8 @@ export interface Peer {
   readonly asks: Set<string>;
   askCalls: number;
   readonly deletions: Set<string>;
+  /** The IDs of the silences and acknowledgements to send. */
+  readonly silences: Set<string>;
   retryAtMs: Millis;
   backoffMs: Millis;
   /**
@@ -312,6 +318,18 @@ export interface Peer {
   goneMs: Millis | null;
   sync: SyncRound | null;
   hasSynced: boolean;
+  /** True once a request from the peer has arrived. */
+  hasCalled: boolean;
+  catchUp: CatchUp | null;
+}
+
+/** How far a peer is with handing over the events that it has kept for this member (see `catching-up.ts`). */
+export interface CatchUp {
+  /** When the two got in contact again. */
+  readonly sinceMs: Millis;
+  /** When the peer last handed over a part of its backlog. */
+  advancedMs: Millis;
+  isBacklogOver: boolean;
 }
 
 export interface SyncRound {
@@ -325,9 +343,10 @@ export interface SyncRound {
 export type Call = { readonly to: MemberId } & (
   | { readonly kind: 'publications'; readonly sequences: readonly number[]; readonly halvings: number }
   | { readonly kind: 'completions'; readonly keys: readonly string[]; readonly halvings: number }
-  | { readonly kind: 'ask'; readonly keys: readonly string[] }
+  | { readonly kind: 'ask'; readonly keys: readonly string[]; readonly sentMs: Millis }
   | { readonly kind: 'deletion'; readonly topic: string }
-  | { readonly kind: 'sync' }
+  | { readonly kind: 'silences'; readonly ids: readonly string[] }
+  | { readonly kind: 'sync'; readonly sentMs: Millis }
 );
 
 export type TimerTask =
@@ -336,11 +355,13 @@ export type TimerTask =
   | { readonly kind: 'queue'; readonly queue: HandlerQueue }
   | { readonly kind: 'ask-again'; readonly key: string; readonly peer: MemberId }
   | { readonly kind: 'sync'; readonly peer: MemberId | null }
+  | { readonly kind: 'silenced' }
   | { readonly kind: 'prune' };
 
 const aloneView: MembersView = {
   isInitialized: false,
   members: [],
+  hasOldMembers: false,
   ownersVersion: 0,
   redundancy: 0,
   delayPerMemberMs: 10_000,
@@ -370,6 +391,9 @@ export function emptyState(options: AlertsOptions): AlertsState {
     hasForgottenStates: false,
     deletions: new Map(),
     announced: new Map(),
+    heldBack: new Map(),
+    silences: noSilences(),
+    sentHere: new WeakSet(),
     handlers: new Map(),
     drainingQueues: new Map(),
     changedLines: new Set(),
@@ -378,7 +402,6 @@ export function emptyState(options: AlertsOptions): AlertsState {
     nextDelivery: 1,
     queuedBytes: 0,
     oldRetries: new Map(),
-    deaf: new Set(),
     outbox: new Map(),
     outboxKeys: new Map(),
     outboxBytes: 0,
@@ -402,6 +425,7 @@ export function emptyState(options: AlertsOptions): AlertsState {
     stopSendingAtMs: never,
     syncedWallMs: null,
     doubtUntilMs: Number.NEGATIVE_INFINITY,
+    startedMs: 0,
     stalledMs: Number.NEGATIVE_INFINITY,
     expectedByMs: Number.POSITIVE_INFINITY,
     heardMs: Number.NEGATIVE_INFINITY,

@@ -42,7 +42,7 @@ export function mayStop(state: AlertsState): boolean {
  * Whether nothing is left to send to this peer. Also true if the peer is unresponsive, because shutdown does not wait
  * for unresponsive peers.
  */
-function isInformed({ silence, goneMs, publications, isPublishing, tells, isTelling }: Peer): boolean {
+function isInformed({ silence, goneMs, publications, isPublishing, tells, isTelling, silences }: Peer): boolean {
   if (silence !== null || goneMs !== null) return true;
-  return publications.length === 0 && !isPublishing && tells.length === 0 && !isTelling;
+  return publications.length === 0 && !isPublishing && tells.length === 0 && !isTelling && silences.size === 0;
 }

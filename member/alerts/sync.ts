@@ -7,6 +7,7 @@
 import { ownersOf } from './owners.ts';
 import { joinKey } from './event-key.ts';
 import type { StepContext } from './context.ts';
+import { releaseTopic } from './held-back.ts';
 import type { MemberId } from '../base/ids.ts';
 import { hex8, textHash } from './murmur3.ts';
 import type {
@@ -18,6 +19,7 @@ import type {
   TopicDigest,
   WireRegister,
 } from './messages.ts';
+import { backlogAgeMs } from './catching-up.ts';
 import { isCompletedForgotten } from './completed-events.ts';
 import { receiveCompletion } from './completing.ts';
 import { call, isReachable } from './peers.ts';
@@ -62,7 +64,7 @@ function requestPart({ state, out }: StepContext, peer: Peer): void {
     deletions: deletionsHash(state),
     resume: round.resume,
   };
-  out.now(call(state, { kind: 'sync', to: peer.id }, message, callTimeoutMs));
+  out.now(call(state, { kind: 'sync', to: peer.id, sentMs: state.nowMs }, message, callTimeoutMs));
 }
 
 function sharedTopicNames(state: AlertsState): readonly string[] {
@@ -101,7 +103,8 @@ export function answerSync(state: AlertsState, request: SyncRequest, from: Membe
     request.deletions === deletionsHash(state)
       ? []
       : [...state.deletions].map(([topic, atWallMs]) => ({ topic, atWallMs }));
-  return { kind: 'sync-part', registers: parts.registers, completions: parts.completions, deletions, next: parts.next };
+  const { registers, completions, next } = parts;
+  return { kind: 'sync-part', registers, completions, deletions, next, backlogAgeMs: backlogAgeMs(state, from) };
 }
 
 /**
@@ -232,9 +235,11 @@ export function syncFailed({ state }: StepContext, peer: Peer): void {
  * Applies a topic deletion, which may have been made on this member or another one. Does nothing if this deletion, or
  * a later one, is already known (rule D23).
  */
-export function applyDeletion({ state, out }: StepContext, { topic, atWallMs }: TopicDeletion): void {
+export function applyDeletion(context: StepContext, { topic, atWallMs }: TopicDeletion): void {
+  const { state, out } = context;
   if ((state.deletions.get(topic) ?? Number.NEGATIVE_INFINITY) >= atWallMs) return;
   state.deletions.set(topic, atWallMs);
   out.write('alert-deletions', topic.slice(0, 300), { topic, atWallMs });
   forgetEvents(state, out, topic, atWallMs);
+  releaseTopic(context, topic);
 }

@@ -3,12 +3,12 @@ import { levelRank } from './level.ts';
 import { joinKey } from './event-key.ts';
 import { textHash } from './murmur3.ts';
 import type { StoredRegister } from './message-reader.ts';
-import type { WireRegister } from './messages.ts';
+import type { EventOrigin, WireRegister } from './messages.ts';
 import type { Outgoing } from './outgoing.ts';
 import type { Level, Publication } from './publication.ts';
 import { noSends } from './sends.ts';
 import { registerBytes } from './size.ts';
-import type { AlertsState, Register, Topic } from './state.ts';
+import type { AlertsState, Register, Topic, Trail } from './state.ts';
 
 const noLevels = (): Topic['levelCounts'] => ({ OK: 0, INFO: 0, WARNING: 0, CRITICAL: 0 });
 
@@ -103,6 +103,7 @@ export function mergeRegister(
   if (topic.isInline) return false;
   const before = topic.events.get(event);
   if (!placeRegister(topic, event, register)) return false;
+  noteCleared(out, topic, event, register);
   const newest = topic.events.get(event);
   if (newest !== undefined && newest !== before) persistRegister(state, out, topic, event, newest);
   if (before === undefined || before.group === register.group) return true;
@@ -161,30 +162,50 @@ function rowKey(topic: Topic, ...parts: readonly string[]): string {
   return joinKey([topic.id, ...parts]);
 }
 
-/**
- * Overwrites the state of an event that this member handles without involving the topic's owners. The new state has no
- * key or group, because only owners use those.
- */
+/** Overwrites the state of an event that this member handles without involving the topic's owners. */
 export function setLocalState(
   state: AlertsState,
   out: Outgoing,
   topic: Topic,
   event: string,
+  register: Register,
+): void {
+  setRegister(topic, event, register);
+  persistRegister(state, out, topic, event, register);
+  noteCleared(out, topic, event, register);
+}
+
+/** A state that no owner has had a part in. It has no key or group, because only owners use those. */
+export function localRegister(
+  state: AlertsState,
   given: EventState,
   previousLevel: Level,
-): void {
-  const register = registerOf(given, {
+  origin: EventOrigin | null,
+): Register {
+  return registerOf(given, {
     member: state.options.self,
     key: '',
     previousLevel,
     updatedWallMs: state.wallMs,
     group: null,
     confirmedMs: null,
+    origin,
     sends: noSends,
     ownSend: null,
   });
-  setRegister(topic, event, register);
-  persistRegister(state, out, topic, event, register);
+}
+
+function noteCleared(out: Outgoing, { id }: Topic, event: string, { origin }: Register): void {
+  if (origin?.isCleared === true) out.now({ kind: 'cleared', topic: id, event, origin });
+}
+
+const noTags = {};
+
+/** Null for an event that no task has published, such as that of an `aggregate` handler. */
+export function originOf(publication: Publication, { via }: Trail): EventOrigin | null {
+  const { task, node, name, group, tags, level, isCleared } = publication;
+  if (task === '') return null;
+  return { task, node, name, group, tags: level === 'OK' ? noTags : tags, isCleared, via: via[0] ?? null };
 }
 
 function persistRegister(state: AlertsState, out: Outgoing, topic: Topic, event: string, register: Register): void {
@@ -195,13 +216,13 @@ function persistRegister(state: AlertsState, out: Outgoing, topic: Topic, event:
 }
 
 /** Measurement and group as one string. It is part of an event's identity (rule D15). */
-export function groupOf({ name, group }: Publication): string {
+export function groupOf({ name, group }: Pick<Publication, 'name' | 'group'>): string {
   return joinKey([name, group]);
 }
 
 export function registerOf(given: EventState, facts: Omit<Register, keyof EventState>): Register {
   const { level, timeNs, durationNs, message, details } = given;
-  const { member, key, previousLevel, updatedWallMs, group, confirmedMs, sends, ownSend } = facts;
+  const { member, key, previousLevel, updatedWallMs, group, confirmedMs, origin, sends, ownSend } = facts;
   return {
     level,
     timeNs,
@@ -214,6 +235,7 @@ export function registerOf(given: EventState, facts: Omit<Register, keyof EventS
     updatedWallMs,
     group,
     confirmedMs,
+    origin,
     sends,
     ownSend,
   };
@@ -240,6 +262,7 @@ export function toWireRegister(topic: string, event: string, register: Register)
     updatedWallMs,
     group,
     sends: register.sends,
+    origin: register.origin,
   };
 }
 
@@ -257,6 +280,7 @@ export function fromWireRegister(wire: StoredRegister): Register {
     updatedWallMs,
     group: wire.group ?? null,
     confirmedMs: null,
+    origin: wire.origin ?? null,
     sends: wire.sends ?? noSends,
     ownSend: wire.ownSend ?? null,
   };

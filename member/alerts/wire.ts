@@ -47,6 +47,9 @@ export function toWirePublication(publication: Publication): WirePublication {
 export function fromWirePublication(wire: WirePublication): Publication {
   return {
     ...wire,
+    node: wire.node ?? 0,
+    isSilent: wire.isSilent ?? false,
+    isCleared: wire.isCleared ?? false,
     timeNs: BigInt(wire.timeNs),
     durationNs: BigInt(wire.durationNs),
     stateChangesIntervalNs: BigInt(wire.stateChangesIntervalNs),

@@ -1,3 +1,9 @@
 /** The prefixes of the HTTP API's routes. */
 export const basePath = '/kapacitor/v1';
 export const previewPath = '/kapacitor/v1preview';
+
+/** These are relative to `basePath`. */
+export const loadedPath = '/cluster/loaded';
+export const firingPath = '/alerts/firing';
+export const silencesPath = '/alerts/silences';
+export const acknowledgementsPath = '/alerts/acknowledgements';

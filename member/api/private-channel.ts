@@ -9,9 +9,18 @@ import type { LinkSettings } from './link-settings.ts';
  * TCP alike (rule D30).
  */
 export interface LinkFault extends LinkSettings {
-  /** Host and port of the peer's gossip and RPC services. The fault affects everything sent to these addresses. */
+  /** Host and port of the peer's gossip and RPC services. */
   readonly peerAddresses: readonly string[];
 }
+
+/** The faults of all of a member's links. It needs both directions, because a stream does. */
+export interface MemberLinks {
+  readonly outgoing: readonly LinkFault[];
+  readonly incoming: readonly LinkFault[];
+}
+
+/** Holds `MemberLinks` as JSON when the lab starts a member, so that nothing passes a cut link during startup. */
+export const linksVariable = 'LAB_MEMBER_LINKS';
 
 export type ToMember =
   | { readonly kind: 'stop' }
@@ -20,7 +29,7 @@ export type ToMember =
   | { readonly kind: 'freeze' }
   | { readonly kind: 'thaw' }
   /** Replaces all active faults. */
-  | { readonly kind: 'link-faults'; readonly faults: readonly LinkFault[] }
+  | ({ readonly kind: 'link-faults' } & MemberLinks)
   /** Changes where alerts are redirected to. The lab has already written the new values to the configuration file. */
   | ({ readonly kind: 'redirect-alerts' } & AlertRedirect);
 

@@ -33,10 +33,17 @@ export interface Field<T> {
    * in Kapacitor 1.5.4.
    */
   readonly zeroIsDefault: boolean;
-  /** The allowed keys, if the option is a table with a fixed set of keys. */
+  /** The allowed keys in lower case, if the option is a table with a fixed set of keys. Users may write any case. */
   readonly keys: readonly string[];
   /** If true, the API prints an empty string as `null`, as 1.5.4 does. */
   readonly emptyIsNull: boolean;
+  /**
+   * If true, the API and `kapacitord config` leave the option out while it has its default. Set it for options that
+   * came after 1.5.4, so that the answers to older clients stay the same.
+   */
+  readonly isHiddenUntilSet: boolean;
+  /** If true, one environment variable can set the whole list, with commas between its items. */
+  readonly takesCommas: boolean;
   /** The benefit and cost of raising the value or turning the option on. Null if neither is worth mentioning. */
   readonly tradeOff: TradeOff | null;
 }
@@ -68,6 +75,8 @@ function field<T>(kind: FieldKind, help: string, value: T, options: FieldOptions
     zeroIsDefault: false,
     keys: [],
     emptyIsNull: false,
+    isHiddenUntilSet: false,
+    takesCommas: false,
     tradeOff: null,
     ...options,
   };
@@ -98,6 +107,11 @@ export const zeroValues: Readonly<Record<FieldKind, unknown>> = {
 export function isEmpty(value: unknown): boolean {
   if (typeof value === 'object' && value !== null) return Object.keys(value).length === 0;
   return value === undefined || value === null || value === '' || value === 0 || value === 0n;
+}
+
+/** Whether printed configurations and the API's answers include the option. */
+export function isShown(field: Field<unknown>, value: unknown): boolean {
+  return !field.isHiddenUntilSet || value !== field.default;
 }
 
 export const text = (help: string, value = '', options: FieldOptions<string> = {}): Field<string> =>
@@ -138,6 +152,7 @@ export const webAddress: Check<string> = (value) => {
   return isSound ? null : 'a URL such as "http://host:8086"';
 };
 export const needed = { needed: true } as const;
+export const hiddenUntilSet = { isHiddenUntilSet: true } as const;
 export const zeroIsDefault = { zeroIsDefault: true } as const;
 export const ofTexts: Check<MapValue> = (map) =>
   Object.values(map).every((value) => typeof value === 'string') ? null : 'a table of strings';

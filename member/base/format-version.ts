@@ -15,9 +15,10 @@ export const formatVersions = {
   measurements: 1,
   copyRecord: 1,
   changeLog: 1,
+  lastRollout: 1,
   settings: 1,
   desktopSettings: 1,
-  connections: 1,
+  connections: 2,
   secrets: 1,
   users: 1,
   setAside: 1,
@@ -25,6 +26,8 @@ export const formatVersions = {
   film: 1,
   scenario: 1,
   scriptTest: 1,
+  project: 1,
+  drafts: 1,
 } as const;
 
 /** The reason to refuse a parsed file, or undefined if it is not newer. `key` is the property with the version. */

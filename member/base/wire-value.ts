@@ -2,7 +2,13 @@ import type { JsonValue } from './store.ts';
 
 /** A decoded request body: JSON in which integers beyond 2^53 are bigints. */
 export type WireValue =
-  null | boolean | number | bigint | string | readonly WireValue[] | { readonly [key: string]: WireValue };
+  | null
+  | boolean
+  | number
+  | bigint
+  | string
+  | readonly WireValue[]
+  | { readonly [key: string]: WireValue };
 
 export type WireObject = { readonly [key: string]: WireValue };
 

@@ -1,15 +1,26 @@
 #!/usr/bin/env node
 /**
- * Compiles scripts and prints the result for each. Reads a list of `ScriptToCheck` from standard input. A rollout runs
- * this as a separate program, because the script engine is bundled only with the member code.
+ * Compiles scripts and prints the result for each. Reads a list of `ScriptToCheck` from standard input, or `Trials`
+ * if it is run with `--trials`. With `--for 1.5` or `--for 1.8`, it names how that original differs. A rollout runs this
+ * as a separate program, because the script engine is bundled only with the member code.
  */
 import { text } from 'node:stream/consumers';
 import { errorText } from '../base/error-text.ts';
-import { checkScript, type ScriptToCheck } from '../tasks/script-check.ts';
+import { checkForOriginal, checkScript, type ScriptToCheck } from '../tasks/script-check.ts';
+import { runTrials, type Trials } from '../tasks/script-trial.ts';
 
 async function main(): Promise<void> {
+  if (process.argv.includes('--trials')) {
+    const trials = JSON.parse(await text(process.stdin)) as Trials;
+    const results = runTrials(trials, BigInt(Date.now()) * 1_000_000n, () => performance.now());
+    return void process.stdout.write(`${JSON.stringify(results)}\n`);
+  }
   const scripts = JSON.parse(await text(process.stdin)) as readonly ScriptToCheck[];
-  process.stdout.write(`${JSON.stringify(scripts.map((script) => checkScript(script)))}\n`);
+  const original = (['1.5', '1.8'] as const).find((release) => process.argv.includes(release));
+  const results = scripts.map((script) =>
+    original === undefined ? checkScript(script) : checkForOriginal(script, original),
+  );
+  process.stdout.write(`${JSON.stringify(results)}\n`);
 }
 
 main().catch((error: unknown) => {

@@ -251,7 +251,11 @@ class GossipPeer {
         .members()
         .filter(({ name }) => [direction, 'both'].includes(this.#cuts.get(name) ?? ''))
         .map((member) => formatEndpoint(member));
-    this.#sockets.setLinkFaults([{ peerAddresses: cutPeers('out'), ...healthyLink, cut: true }], cutPeers('in'));
+    const cut = { ...healthyLink, cut: true };
+    this.#sockets.setLinkFaults(
+      [{ ...cut, peerAddresses: cutPeers('out') }],
+      [{ ...cut, peerAddresses: cutPeers('in') }],
+    );
   }
 
   #printMembers(): void {

@@ -1,4 +1,5 @@
 /** The commands of `kapacitor`. Importing this file runs nothing. */
+import { declined } from '../base/declined.ts';
 import { versionLine } from '../base/version.ts';
 import type { Command } from './client/context.ts';
 import { helpOf, type Program } from './client/program.ts';
@@ -10,6 +11,7 @@ import { record } from './kapacitor-commands/record.ts';
 import { replay, replayLive } from './kapacitor-commands/replay.ts';
 import { backup, level, serviceTests, stats, vars } from './kapacitor-commands/server.ts';
 import { show, showTemplate, showTopic, showTopicHandler } from './kapacitor-commands/show.ts';
+import { silence } from './kapacitor-commands/silence.ts';
 import { disable, enable, reload } from './kapacitor-commands/status.ts';
 
 const versionCommand: Command = {
@@ -37,6 +39,7 @@ export const kapacitor: Program = {
     'show-topic': showTopic,
     list,
     delete: deleteCommand,
+    silence,
     record,
     replay,
     'replay-live': replayLive,
@@ -52,6 +55,7 @@ export const kapacitor: Program = {
   exitCodeOf: ({ exitCode }) => exitCode,
   optionsAnywhere: false,
   userAgent: 'KapacitorClient',
+  declined: { flux: declined.fluxTasks },
 };
 
 export const kapacitorHelp = helpOf(kapacitor);

@@ -14,6 +14,16 @@ const runOptions = [
   option('pidfile', 'FILE', 'write the process ID to this file'),
   option('log-file', 'FILE', 'overrides [logging] file'),
   option('log-level', 'debug|info|error', 'overrides [logging] level'),
+  option(
+    'disable-handlers',
+    'KINDS',
+    'topic handlers of these kinds send nothing, as in exec,log; scripts are not affected',
+  ),
+  option(
+    'blacklist-cidrs',
+    'RANGES',
+    'outgoing HTTP may not reach these ranges, as in 10.0.0.0/8,fc00::/7, or private',
+  ),
   option('cpuprofile', 'FILE', 'write a CPU profile to this file on exit'),
   option('memprofile', 'FILE', 'write a heap snapshot to this file on exit'),
 ];

@@ -3,6 +3,7 @@
  * (command-lines.md#kapacitord). If it can't start, it prints one line and exits with 1.
  */
 import { commandHelpText, commandLines, isHelpFlag, type CommandHelp } from '../base/command-help.ts';
+import { declined } from '../base/declined.ts';
 import { errorText } from '../base/error-text.ts';
 import { ownOf } from '../base/own-members.ts';
 import { standardAnswer } from '../base/standard-answer.ts';
@@ -65,6 +66,8 @@ async function main(args: readonly string[]): Promise<void> {
     case 'help':
       help(rest);
       return;
+    case 'downgrade':
+      throw new Failure(1, declined.downgrade);
     default:
       throw new Failure(1, `unknown command ${JSON.stringify(command)}\nRun 'kapacitord help' for usage`);
   }

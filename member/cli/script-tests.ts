@@ -1,27 +1,85 @@
 #!/usr/bin/env node
 /**
- * Runs the tests in a folder: `script-tests.js FOLDER [--json]`. `kapacitor-lab test` runs this as a separate program,
- * because the lab's own program does not include the task engine. The exit status is 0 if all tests passed, otherwise
- * 1.
+ * Runs the tests in a folder: `script-tests.js FOLDER [--json] [--watch] [--junit FILE] [--current]`. With `--current`,
+ * standard input has the `CurrentScripts` as JSON. `kapacitor-lab test` runs this as a separate program, because the
+ * lab's own program does not include the task engine. The exit status is 0 if all tests passed, otherwise 1.
+ * `script-tests.js TEST --data` prints one test's data instead, for *Try*.
  */
+import { writeFile } from 'node:fs/promises';
+import { text } from 'node:stream/consumers';
+import { setTimeout as pause } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
 import { errorText } from '../base/error-text.ts';
-import { hasPassed, runTestsIn, type FinishedTest } from '../shell/script-tests/test-folder.ts';
+import { junitReport } from '../shell/script-tests/junit-report.ts';
+import {
+  folderStamp,
+  hasPassed,
+  readTest,
+  runTestsIn,
+  type CurrentScripts,
+  type FinishedTest,
+} from '../shell/script-tests/test-folder.ts';
 import type { TestAlert } from '../tasks/script-tests/script-test.ts';
 
-const [folder = '.', ...options] = process.argv.slice(2);
-const isJson = options.includes('--json');
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    json: { type: 'boolean' },
+    watch: { type: 'boolean' },
+    junit: { type: 'string' },
+    current: { type: 'boolean' },
+    data: { type: 'boolean' },
+  },
+});
+const [folder = '.'] = positionals;
+const watchEveryMs = 300;
 
 async function main(): Promise<number> {
-  let [count, failed] = [0, 0];
-  for await (const test of runTestsIn(folder, warnSkipped)) {
-    count++;
-    if (!hasPassed(test.result)) failed++;
-    process.stdout.write(isJson ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test) + warningsOf(test));
+  if (values.data === true) return printData(folder);
+  if (values.watch !== true)
+    return runAll(values.current === true ? (JSON.parse(await text(process.stdin)) as CurrentScripts) : {});
+  for (let seen = ''; ; await pause(watchEveryMs)) {
+    const stamp = await folderStamp(folder);
+    if (stamp === seen) continue;
+    seen = stamp;
+    await runAll({}).catch(complain);
+    if (values.json !== true) process.stdout.write('Waiting for changes. Ctrl C stops.\n\n');
   }
-  if (count === 0) throw new Error(`there are no tests in ${folder}: test file names must end with .test.yml`);
-  if (!isJson)
-    process.stdout.write(`\n${amount(count, 'test')}, ${failed === 0 ? 'all passed' : `${failed} failed`}\n`);
+}
+
+async function runAll(current: CurrentScripts): Promise<number> {
+  const tests: FinishedTest[] = [];
+  for await (const test of runTestsIn(folder, warnSkipped, current)) {
+    tests.push(test);
+    process.stdout.write(values.json === true ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test) + warningsOf(test));
+  }
+  if (tests.length === 0 && values.current !== true)
+    throw new Error(`there are no tests in ${folder}: test file names must end with .test.yml`);
+  const failed = tests.filter(({ result }) => !hasPassed(result)).length;
+  if (values.junit !== undefined) await writeFile(values.junit, junitReport(tests, textOf));
+  if (values.json !== true)
+    process.stdout.write(`\n${amount(tests.length, 'test')}, ${failed === 0 ? 'all passed' : `${failed} failed`}\n`);
   return failed === 0 ? 0 : 1;
+}
+
+/** The data is sent to the window in one message. */
+const dataLimit = 10_000_000;
+
+async function printData(file: string): Promise<number> {
+  const read = await readTest(file);
+  if (!read.ok) throw new Error(read.error);
+  const {
+    test,
+    content: { writes, queries },
+  } = read.value;
+  const json = JSON.stringify({ writes, queries, vars: test.vars, restMs: Number(test.restNs / 1_000_000n) });
+  if (json.length > dataLimit) throw new Error(`this test has more than ${dataLimit / 1e6} MB of data`);
+  process.stdout.write(json);
+  return 0;
+}
+
+function complain(error: unknown): void {
+  process.stderr.write(`kapacitor-lab: ${errorText(error)}\n`);
 }
 
 function warnSkipped(file: string): void {
@@ -59,9 +117,9 @@ function amount(count: number, noun: string): string {
 }
 
 main().then(
-  (code) => process.exit(code),
+  (code) => (process.exitCode = code),
   (error: unknown) => {
-    process.stderr.write(`kapacitor-lab: ${errorText(error)}\n`);
+    complain(error);
     process.exit(1);
   },
 );

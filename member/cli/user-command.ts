@@ -5,15 +5,12 @@
 import { createInterface } from 'node:readline';
 import { buffer as readAll } from 'node:stream/consumers';
 import { Writable } from 'node:stream';
+import type { OperationError } from '../api/operation-error.ts';
 import type { Result } from '../base/result.ts';
 import { decodeText } from '../base/text-decoding.ts';
-import type { MemberConfig } from '../config/config.ts';
 import { readConfig } from '../daemon/config-file.ts';
-import { bcryptCost, usersFile } from '../shell/users/open-admission.ts';
-import { hashPassword, longestPasswordBytes } from '../shell/users/bcrypt.ts';
+import { fileAccountsOf } from '../shell/users/open-admission.ts';
 import { everything, knownPermissions, type User } from '../shell/users/permissions.ts';
-import { readUserFile, writeUserFile } from '../shell/users/user-file.ts';
-import type { KnownUser } from '../shell/users/user-source.ts';
 import { Failure } from './client/failure.ts';
 import type { ParsedFlags } from './client/flags.ts';
 
@@ -31,48 +28,34 @@ export async function changeUsers(
     throw new Failure(1, `user ${action} takes ${action === 'list' ? 'no name' : 'one name'}`);
   if (permissions !== undefined && action !== 'add')
     throw new Failure(1, 'user: -permissions can only be used with user add');
-  const path = usersFile(config);
-  const users = granted(readUserFile(path));
-  const held = users.find((user) => user.name === name);
-  const others = users.filter((user) => user !== held);
-  const save = async (next: readonly KnownUser[]): Promise<void> => granted(await writeUserFile(path, next));
+  const accounts = fileAccountsOf(config);
+  const users = granted(accounts.all());
   if (action === 'list') {
     for (const user of users) process.stdout.write(`${user.name}  ${shownPermissions(user)}\n`);
     return;
   }
+  // Names are checked before the user is asked for a password.
   if (action === 'add') {
-    if (held !== undefined) throw new Failure(1, `the user ${name} already exists; see: kapacitord user password`);
-    const user = { name: checkedName(name), permissions: readPermissions(permissions) };
-    await save([...users, { ...user, hash: await newHash(await readPassword(name), config) }]);
+    const problem = accounts.nameProblem(name);
+    if (problem !== null) throw new Failure(1, problem);
+    const user = { name, permissions: readPermissions(permissions) };
+    granted(await accounts.add(user, await readPassword(name)));
     process.stdout.write(`${name} may use the API: ${shownPermissions(user)}\n`);
     return;
   }
-  if (held === undefined) throw new Failure(1, `there is no user ${name} in ${path}`);
+  granted(accounts.find(name));
   if (action === 'remove') {
-    await save(others);
+    granted(await accounts.remove(name));
     process.stdout.write(`Removed ${name}.\n`);
     return;
   }
-  await save([...others, { ...held, hash: await newHash(await readPassword(name), config) }]);
+  granted(await accounts.change(name, { password: await readPassword(name) }));
   process.stdout.write(`Changed the password of ${name}.\n`);
 }
 
-function granted<T>(result: Result<T, string>): T {
-  if (!result.ok) throw new Failure(1, result.error);
-  return result.value;
-}
-
-/** Validates a user name against Kapacitor's rules. */
-function checkedName(name: string): string {
-  if (/^[-._@\p{L}0-9]+$/u.test(name)) return name;
-  throw new Failure(1, `the name must consist of letters, digits, ".", "-", "_" and "@", not ${JSON.stringify(name)}`);
-}
-
-async function newHash(password: string, config: MemberConfig): Promise<string> {
-  if (password === '') throw new Failure(1, 'the password must not be empty');
-  if (Buffer.byteLength(password) > longestPasswordBytes)
-    throw new Failure(1, `the password must have at most ${longestPasswordBytes} bytes`);
-  return hashPassword(password, bcryptCost(config));
+function granted<T>(result: Result<T, string | OperationError>): T {
+  if (result.ok) return result.value;
+  throw new Failure(1, typeof result.error === 'string' ? result.error : result.error.message);
 }
 
 function readPermissions(list: string | undefined): User['permissions'] {

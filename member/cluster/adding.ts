@@ -18,6 +18,7 @@ import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 /** A `member add` in progress. Further requests for the same address wait for this operation's result. */
 export interface Adding {
   readonly address: string;
+  /** Empty if no user has asked, because the new member itself has. */
   readonly requests: number[];
   /** The deadline for responding to the user. */
   readonly deadlineMs: Millis;
@@ -45,6 +46,8 @@ export class Adder {
   readonly #context: ClusterContext;
   readonly #keeper: MembershipKeeper;
   readonly #addings = new Set<Adding>();
+  /** The latest failure to add a seeking member at each address. It is logged once, when it has happened twice. */
+  readonly #failures = new Map<string, { readonly message: string; readonly count: number }>();
 
   constructor(context: ClusterContext, keeper: MembershipKeeper) {
     this.#context = context;
@@ -71,25 +74,12 @@ export class Adder {
       return context.fail(request, 'bad-request', `invalid RPC address ${JSON.stringify(address)}: expected host:port`);
     if (address === context.options.addresses.rpc)
       return context.fail(request, 'bad-request', `cannot add ${address}: it is this member itself`);
-    const running = [...this.#addings].find((adding) => adding.address === address);
-    if (running !== undefined) {
-      running.requests.push(request);
-      return;
-    }
-    const adding: Adding = {
-      address,
-      requests: [request],
-      deadlineMs: context.nowMs + answerWithinMs,
-      phase: 'hello',
-      member: null,
-      epoch: 0,
-      resumeAtMs: never,
-      hellos: 0,
-      handlersSetAside: [],
-      wasAlreadyThere: false,
-    };
-    this.#addings.add(adding);
-    this.#hello(adding);
+    this.#begin(address).requests.push(request);
+  }
+
+  /** Adds a member that is looking for a cluster (rule D37). Nobody waits for the result. */
+  addSeeker(address: string): void {
+    if (this.#context.options.clusteringRefusal === null && isHostPort(address)) this.#begin(address);
   }
 
   ended(adding: Adding, result: CallResult): void {
@@ -124,6 +114,27 @@ export class Adder {
       this.#conflict(adding, 'this member was removed from its cluster in the meantime');
   }
 
+  /** Returns the operation for this address, and starts it unless it is running. */
+  #begin(address: string): Adding {
+    const running = [...this.#addings].find((adding) => adding.address === address);
+    if (running !== undefined) return running;
+    const adding: Adding = {
+      address,
+      requests: [],
+      deadlineMs: this.#context.nowMs + answerWithinMs,
+      phase: 'hello',
+      member: null,
+      epoch: 0,
+      resumeAtMs: never,
+      hellos: 0,
+      handlersSetAside: [],
+      wasAlreadyThere: false,
+    };
+    this.#addings.add(adding);
+    this.#hello(adding);
+    return adding;
+  }
+
   #hello(adding: Adding): void {
     const context = this.#context;
     adding.phase = 'hello';
@@ -155,6 +166,9 @@ export class Adder {
       const hasMoved = hello.rpc !== '' && hello.rpc !== record.rpc;
       return hasMoved && adding.hellos === 1 ? this.#sync(adding) : this.#alreadyThere(adding, record);
     }
+    // Only a user may bring back a removed member (rule D10), even if it runs on a backup from before it joined.
+    if (adding.requests.length === 0 && (!hello.isSeeking || context.membership.removal(hello.member) !== undefined))
+      return this.#conflict(adding, `member ${hello.member} was removed, so it needs \`kapacitorctl member add\``);
     const isAlive = record !== undefined && context.statuses.of(record.id).status === 'alive';
     if (isAlive && hello.departedEpoch < record.epoch && hello.rpc !== record.rpc)
       return this.#conflict(adding, describeCopy(adding.address, `the member at ${record.rpc}`));
@@ -344,6 +358,12 @@ export class Adder {
   #error(adding: Adding, code: ClusterError['code'], message: string): void {
     this.#addings.delete(adding);
     for (const request of adding.requests) this.#context.fail(request, code, message);
+    if (adding.requests.length > 0) return;
+    const earlier = this.#failures.get(adding.address);
+    const count = earlier?.message === message ? earlier.count + 1 : 1;
+    this.#failures.set(adding.address, { message, count });
+    const reason = `cannot add the member at ${adding.address}, which is looking for a cluster: ${message}`;
+    if (count === 2) this.#context.observe({ kind: 'health-warning', reason });
   }
 }
 

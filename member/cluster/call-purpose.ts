@@ -8,6 +8,7 @@ import type { Removing } from './removing.ts';
 /** Why a call to another member was made. This determines which part of the core gets the result. */
 export type CallPurpose =
   | { readonly kind: 'adding'; readonly adding: Adding }
+  | { readonly kind: 'discovering'; readonly address: string }
   | { readonly kind: 'looking-for-namesake' }
   | { readonly kind: 'asking-whether-over'; readonly member: MemberId }
   | { readonly kind: 'settling'; readonly member: MemberId }

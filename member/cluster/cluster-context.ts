@@ -84,6 +84,13 @@ export class ClusterContext {
     return this.identity.state === 'initialized';
   }
 
+  /** Whether this member looks for a cluster by itself (rule D37). After a removal it never does (rule D10). */
+  get isSeeking(): boolean {
+    const { joinAddresses = [], clusteringRefusal } = this.options;
+    const wasRemoved = this.membership.removal(this.self) !== undefined;
+    return joinAddresses.length > 0 && clusteringRefusal === null && !this.isInitialized && !wasRemoved;
+  }
+
   selfRecord(): MemberRecord {
     return present(this.membership.get(this.self), 'own membership record');
   }
@@ -107,6 +114,7 @@ export class ClusterContext {
       rpc: options.addresses.rpc,
       clusterId: identity.clusterId,
       versions: options.versions,
+      isSeeking: false,
     };
   }
 

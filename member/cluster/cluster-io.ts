@@ -31,6 +31,8 @@ export interface ClusterOptions {
   readonly keptTombstones?: number;
   /** A secret that both the adding member and the new member must know (rule D28). Empty means none. */
   readonly joinSecret: string;
+  /** The RPC addresses at which this member finds or founds its cluster (rule D37). Default: none. */
+  readonly joinAddresses?: readonly string[];
   /**
    * Returns the reason why this member needs protection, such as `it has tasks`, or null if it has nothing to protect.
    * Anyone who adds this member to their own cluster gains access to all of the member's data. Without a join secret,
@@ -141,7 +143,7 @@ export type ClusterOutput =
   | { readonly kind: 'handlers-changed' }
   /**
    * Sent once after `start`, when it is certain that no other member with the same ID is running at this member's
-   * previous address (see `namesake.ts`).
+   * previous address (see `namesake.ts`), and it has had time to find its cluster (see `discovery.ts`).
    */
   | { readonly kind: 'settled' }
   /**

@@ -33,6 +33,7 @@ import type { CallPurpose } from './call-purpose.ts';
 import { ClusterContext } from './cluster-context.ts';
 import type { CallResult, ClusterEvent, ClusterOptions, ClusterOutput } from './cluster-io.ts';
 import { Contacts } from './contacts.ts';
+import { Discovery } from './discovery.ts';
 import { Drainer } from './draining.ts';
 import type { Credentials, Refusal } from './credentials.ts';
 import { HandlerChanger } from './handler-changing.ts';
@@ -72,6 +73,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
   readonly #peerHealth: PeerHealth;
   readonly #keeper: MembershipKeeper;
   readonly #adder: Adder;
+  readonly #discovery: Discovery;
   readonly #newcomer: Newcomer;
   readonly #drainer: Drainer;
   readonly #remover: Remover;
@@ -81,6 +83,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
   readonly #contacts: Contacts;
   readonly #storedStatuses: StoredState['statuses'];
   #isStarted = false;
+  #isSettled = false;
 
   constructor(options: ClusterOptions, stored: StoredState) {
     this.#context = new ClusterContext(options, stored);
@@ -88,6 +91,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     this.#peerHealth = new PeerHealth(this.#context);
     this.#keeper = new MembershipKeeper(this.#context, this.#namesake, () => this.#left());
     this.#adder = new Adder(this.#context, this.#keeper);
+    this.#discovery = new Discovery(this.#context, this.#keeper, this.#adder);
     this.#drainer = new Drainer(this.#context);
     this.#remover = new Remover(this.#context, this.#keeper, this.#drainer);
     this.#replication = new HandlerReplication(this.#context, this.#keeper);
@@ -120,17 +124,22 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
 
   #progress(): void {
     this.#adder.progress();
+    this.#discovery.progress();
     this.#drainer.progress();
     this.#contacts.progress();
     this.#remover.progress();
     this.#changer.progress();
     this.#keys.progress();
+    if (this.#isSettled || this.#discovery.isAboutToJoin) return;
+    this.#isSettled = true;
+    this.#context.emit({ kind: 'settled' });
   }
 
   nextDeadline(): Millis {
     if (!this.#namesake.isSettled) return never;
     return earliest(
       this.#adder.nextDeadline(),
+      this.#discovery.nextDeadline(),
       this.#contacts.nextDeadline(),
       this.#drainer.nextDeadline(),
       this.#remover.nextDeadline(),
@@ -192,7 +201,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
   warnings(): readonly string[] {
     const warnings = settingsWarnings(this.#context.membership.members());
     if (this.#newcomer.isOpenToStrangers()) warnings.push(openToStrangers);
-    return [...warnings, ...this.#namesake.warnings(), ...this.#peerHealth.warnings()];
+    return [...warnings, ...this.#discovery.warnings(), ...this.#namesake.warnings(), ...this.#peerHealth.warnings()];
   }
 
   /** The members that this one can't work with (rule D7). */
@@ -301,6 +310,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     switch (request.kind) {
       case 'hello':
         this.#namesake.met(request);
+        if (isAdder && this.#namesake.isSettled) this.#discovery.greeted(request);
         return context.answer(token, this.#newcomer.hello(request));
       case 'invite':
         return this.#newcomer.invited(token, request, isAdder);
@@ -352,6 +362,8 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     switch (purpose.kind) {
       case 'adding':
         return this.#adder.ended(purpose.adding, result);
+      case 'discovering':
+        return this.#discovery.answered(purpose.address, result);
       case 'looking-for-namesake':
         return this.#namesake.answered(result);
       case 'asking-whether-over':
@@ -422,6 +434,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
   #left(): void {
     this.#drainer.clear();
     this.#adder.abort();
+    this.#discovery.clear();
     this.#remover.abort();
     this.#changer.abort();
     this.#keys.abort();

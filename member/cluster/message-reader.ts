@@ -130,7 +130,13 @@ const clusterKeys = list(
 
 /** The request's kind is not part of the message, because each kind has its own RPC method. */
 export const clusterRequests = messages<ClusterRequest>({
-  hello: { member: [1, uuid], clusterId: [2, uuid], versions: [3, versions], rpc: [4, callerAddress] },
+  hello: {
+    member: [1, uuid],
+    clusterId: [2, uuid],
+    versions: [3, versions],
+    rpc: [4, callerAddress],
+    isSeeking: [5, flag],
+  },
   // Don't reuse field numbers 3 and 5: protocol version 1 used them for the cluster key and the join secret.
   invite: {
     adder: [1, uuid],
@@ -184,6 +190,7 @@ export const clusterResponses = messages<ClusterResponse>({
     removal: [11, nullable(removedRecord)],
     replacedKeys: [12, list(text(128), keyLimit)],
     upMs: [13, integer(0, 2 ** 53 - 1)],
+    isSeeking: [14, flag],
   },
   invite: { outcome: [1, outcome] },
   'settle-invitation': { record: [1, nullable(memberRecord)] },

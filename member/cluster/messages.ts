@@ -15,6 +15,8 @@ export interface HelloRequest {
   readonly rpc: string;
   readonly clusterId: ClusterId;
   readonly versions: VersionRanges;
+  /** True if the caller asks to be added to the called member's cluster (rule D37). */
+  readonly isSeeking: boolean;
 }
 
 export interface HelloReply {
@@ -45,6 +47,8 @@ export interface HelloReply {
   readonly versions: VersionRanges;
   /** Why the member may not join a cluster, such as an unreadable licence file (rule D5). Null if it may join. */
   readonly clusteringRefusal: string | null;
+  /** True if the member is looking for a cluster (rule D37). */
+  readonly isSeeking: boolean;
 }
 
 export interface InviteRequest {

@@ -38,7 +38,7 @@ export class Namesake {
    * process is running on a copy of that member's data.
    */
   start(formerRpc: string | undefined): void {
-    if (formerRpc === undefined || formerRpc === this.#context.options.addresses.rpc) this.#settle();
+    if (formerRpc === undefined || formerRpc === this.#context.options.addresses.rpc) this.isSettled = true;
     else this.ask(formerRpc);
   }
 
@@ -64,7 +64,7 @@ export class Namesake {
       return;
     }
     if (rival !== null) this.met(rival);
-    if (!this.isSettled) this.#settle();
+    this.isSettled = true;
   }
 
   /** Called when another member reports its ID and address. */
@@ -89,11 +89,6 @@ export class Namesake {
   #isNamesake({ member, rpc }: Pick<HelloRequest, 'member' | 'rpc'>): boolean {
     const { self, options } = this.#context;
     return member === self && rpc !== '' && rpc !== options.addresses.rpc;
-  }
-
-  #settle(): void {
-    this.isSettled = true;
-    this.#context.emit({ kind: 'settled' });
   }
 }
 

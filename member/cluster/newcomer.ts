@@ -61,6 +61,7 @@ export class Newcomer {
       removal: removal?.clusterId === request.clusterId ? removal : null,
       versions: options.versions,
       clusteringRefusal: options.clusteringRefusal,
+      isSeeking: this.#context.isSeeking,
     };
   }
 

@@ -97,12 +97,12 @@ test('does not mistake a pause during a clock comparison for a wrong clock', () 
 test('D7: both members report that they have no RPC version in common, until one is upgraded', () => {
   const { world, a, b } = pair();
   world.crash(b);
-  Object.assign(b.overrides, { versions: { ...ownVersionRanges, rpc: { min: 3, max: 4 } } });
+  Object.assign(b.overrides, { versions: { ...ownVersionRanges, rpc: { min: 8, max: 9 } } });
   world.start('b');
   world.runFor(60_000);
   expect([a.up.versionMismatches(), b.up.versionMismatches()]).toEqual([
-    [expect.stringContaining('at b:9091: no common rpc version: this member speaks 2, the other one 3 to 4')],
-    [expect.stringContaining('at a:9091: no common rpc version: this member speaks 3 to 4, the other one 2')],
+    [expect.stringContaining('at b:9091: no common rpc version: this member speaks 2 to 3, the other one 8 to 9')],
+    [expect.stringContaining('at a:9091: no common rpc version: this member speaks 8 to 9, the other one 2 to 3')],
   ]);
   world.crash(b);
   Object.assign(b.overrides, { versions: ownVersionRanges });

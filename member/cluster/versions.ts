@@ -13,10 +13,13 @@ export interface VersionRanges {
 
 export const ownVersionRanges: VersionRanges = {
   // Version 1 of the RPC protocol is not supported, because it did not use TLS.
-  rpc: { min: 2, max: 2 },
+  rpc: { min: 2, max: 3 },
   metadata: { min: 1, max: 1 },
-  store: { min: 1, max: 2 },
+  store: { min: 1, max: 3 },
 };
+
+/** The RPC version from which members give second opinions and know silent events. */
+export const opinionsVersion = 3;
 
 export interface VersionMismatch {
   readonly service: keyof VersionRanges;

@@ -55,6 +55,43 @@ describe('the configuration that a member uses', () => {
     expect(config.influxdb.map(({ name, urls }) => [name, urls])).toEqual([['one', ['http://a:1', 'http://c:1']]]);
   });
 
+  test('an environment variable adds to a table, and gets a warning if it has no effect', () => {
+    const others = {
+      KAPACITOR_URL: 'x',
+      KAPACITOR_SERVICE_HOST: 'x',
+      KAPACITOR_PORT: 'tcp://x:1',
+      KAPACITOR_PORT_9092_TCP_ADDR: 'x',
+    };
+    const { config, warnings } = loaded('data_dir = "/d"', {
+      environment: {
+        ...others,
+        KAPACITOR_HTTPPOST_0_HEADERS_Added: 'yes',
+        KAPACITOR_HTTP_BIND_ADRESS: ':1',
+        KAPACITOR_INFLUXDB_1_NAME: 'two',
+        KAPACITOR_INFLUXDB_0_SUBSCRIPTIONS_db: 'rp',
+      },
+    });
+    expect(config.httppost[0].headers).toEqual({ Added: 'yes' });
+    expect(warnings).toEqual([
+      'environment variable KAPACITOR_HTTP_BIND_ADRESS has no effect; did you mean KAPACITOR_HTTP_BIND_ADDRESS?',
+      expect.stringContaining("KAPACITOR_INFLUXDB_1_NAME has no effect, because variables can't add to a list"),
+      expect.stringContaining('KAPACITOR_INFLUXDB_0_SUBSCRIPTIONS_db has no effect'),
+    ]);
+  });
+
+  test('declines the keys for Kerberos and OAuth by name', () => {
+    const { warnings } = loaded('data_dir = "/d"\n[[kafka]]\nsasl-gssapi-realm = "r"\nsasl-oauth-scopes = []');
+    expect(warnings).toEqual([
+      expect.stringContaining('Kerberos is not supported: use'),
+      expect.stringContaining('OAuth is not supported: use'),
+    ]);
+  });
+
+  test('prints [auth] enabled only if it switches the meta service off', () => {
+    const auth = (line) => /^\[auth\]\n(.*)/m.exec(printConfig(loaded(`data_dir = "/d"\n[auth]\n${line}`).config))[1];
+    expect([auth('enabled = false'), auth('')]).toEqual(['  enabled = false', expect.not.stringContaining('enabled')]);
+  });
+
   test('a plain [slack] is the only element of the repeating section', () => {
     expect(loaded('data_dir = "/d"\n[slack]\nchannel = "#ops"\n').config.slack.map(({ channel }) => channel)).toEqual([
       '#ops',
@@ -229,4 +266,16 @@ describe('a bad value stops the start with one line that names the key, the valu
       'environment variable KAPACITOR_STATS_ENABLED: "maybe" cannot be used for a bool',
     );
   });
+});
+
+test('join-addresses may come from one variable, and need ports and a join secret', () => {
+  const variables = (addresses: string, secret: string) => ({
+    environment: { KAPACITOR_RPC_JOIN_ADDRESSES: addresses, KAPACITOR_RPC_JOIN_SECRET: secret },
+  });
+  expect(loaded('', variables('a:9091, [::1]:9091', 's')).config.rpc['join-addresses']).toEqual([
+    'a:9091',
+    '[::1]:9091',
+  ]);
+  expect(refusal('', variables('a', 's'))).toContain('a list of addresses with ports');
+  expect(refusal('', variables('a:9091', ''))).toContain('join-secret: must be set with join-addresses');
 });

@@ -25,7 +25,7 @@ export const listProblem = firstOf(influxdb, uniqueEndpoints, mqtt);
  * These checks run only when the file is read. For example, a section in the file must not mix named and unnamed
  * elements, but changes made through the API may mix them.
  */
-export const fileProblem = firstOf(license, auth, load, deadman, udf, namedElements, workspaces);
+export const fileProblem = firstOf(license, joining, auth, load, deadman, udf, namedElements, workspaces);
 
 function firstOf(...checks: readonly ConfigCheck[]): ConfigCheck {
   return (config) => {
@@ -138,11 +138,16 @@ function license({ enterprise }: MemberConfig): string | null {
   return '[enterprise] license-key and license-path are both set: only one of the two is allowed';
 }
 
+function joining({ rpc }: MemberConfig): string | null {
+  if (rpc['join-addresses'].length === 0 || rpc['join-secret'] !== '') return null;
+  return '[rpc] join-secret: must be set with join-addresses, or anybody could join the cluster';
+}
+
 /** Only one authentication method may be configured. Otherwise it would be unclear which one applies. */
 function auth({ auth }: MemberConfig): string | null {
   const sources = [
     auth['accept-any-user'] ? 'accept-any-user' : '',
-    auth['meta-addr'] === '' ? '' : 'meta-addr',
+    auth['meta-addr'] === '' || !auth.enabled ? '' : 'meta-addr',
     auth['users-file'] === '' ? '' : 'users-file',
   ].filter((key) => key !== '');
   return sources.length < 2 ? null : `[auth] ${sources.join(' and ')} are set: only one of them is allowed`;

@@ -1,6 +1,8 @@
 import type { Field, Fields } from '../base/config-fields.ts';
+import { declined } from '../base/declined.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { isObject } from '../base/shape.ts';
+import { nearest } from './nearest.ts';
 import { sections, top } from './schema.ts';
 import { shown, valueFromText } from './value.ts';
 
@@ -15,17 +17,28 @@ export type RawConfig = Record<string, unknown>;
 /**
  * Applies `KAPACITOR_<SECTION>_<KEY>` variables to the raw configuration. Lists need an index
  * (`KAPACITOR_INFLUXDB_0_URLS_0`), and only existing elements can be set, as in Kapacitor 1.5.4. Returns an error
- * for the first invalid value.
+ * for the first invalid value, and a warning for each variable that has no effect.
  */
-export function withEnvironment(file: RawConfig, environment: Environment): Result<RawConfig, string> {
+export function withEnvironment(
+  file: RawConfig,
+  environment: Environment,
+): Result<{ readonly config: RawConfig; readonly warnings: readonly string[] }, string> {
+  // An empty variable counts as unset.
+  const given = Object.keys(environment).filter((name) => name.startsWith('KAPACITOR_') && Boolean(environment[name]));
+  const known = new Set<string>();
   let problem: string | undefined;
   const apply = (table: RawConfig, fields: Fields, prefix: string): RawConfig => {
     const applied = { ...table };
     for (const [key, field] of Object.entries(fields)) {
       const variable = `${prefix}_${variablePart(key)}`;
-      // An empty variable counts as unset.
-      const read: ReadVariable = (suffix) => environment[variable + suffix] || undefined;
-      const value = optionValue(field, table[key], read);
+      const read: ReadVariable = (suffix) => {
+        known.add(variable + suffix);
+        return environment[variable + suffix] || undefined;
+      };
+      const value =
+        field.kind === 'map'
+          ? ok(mapValue(field, table[key] ?? {}, read, entryNames(given, variable)))
+          : optionValue(field, table[key], read);
       if (!value.ok) problem ??= `environment variable ${variable}: ${value.error}`;
       else if (value.value !== undefined) applied[key] = value.value;
     }
@@ -48,7 +61,44 @@ export function withEnvironment(file: RawConfig, environment: Environment): Resu
       });
     }
   }
-  return problem === undefined ? ok(raw) : err(problem);
+  if (problem !== undefined) return err(problem);
+  const unused = given.filter((name) => !known.has(name) && !forOthers.test(`${name}=${environment[name]}`));
+  return ok({ config: raw, warnings: unused.map((name) => unusedWarning(name, [...known])) });
+}
+
+/**
+ * Matches `NAME=value` for variables that are no options: those of the clients, the lab, the original's image and its
+ * service file, and those that Kubernetes sets for a service whose name begins with `kapacitor`.
+ */
+const forOthers =
+  /^KAPACITOR_(URL|UNSAFE_SSL|CONFIG_PATH|LICENSE_(KEY|PATH)|LAB_\w+|VERSION|OPTS)=|^\w+_(SERVICE_(HOST|PORT)|PORT_\d+_(TCP|UDP)|PORT=(tcp|udp):)/;
+
+/** Never shows the value, which may be a secret. */
+function unusedWarning(name: string, known: readonly string[]): string {
+  const unused = `environment variable ${name} has no effect`;
+  if (/_SASL_GSSAPI_/.test(name)) return `${unused}; ${declined.kerberos}`;
+  if (/_SASL_(OAUTH_|ACCESS_TOKEN)/.test(name)) return `${unused}; ${declined.oauth}`;
+  if (/_\d+(_|$)/.test(name) && isBeyondList(name, known))
+    return `${unused}, because variables can't add to a list; add the element to the configuration file`;
+  // The common prefix would make all names look alike.
+  const near = nearest(
+    name.slice(prefixLength),
+    known.map((one) => one.slice(prefixLength)),
+  );
+  return near === null ? unused : `${unused}; did you mean KAPACITOR_${near}?`;
+}
+
+const prefixLength = 'KAPACITOR_'.length;
+
+function isBeyondList(name: string, known: readonly string[]): boolean {
+  const section = Object.keys(sections).find((one) => new RegExp(`^${variableOf(one)}_\\d`).test(name));
+  const isEmptySection = section !== undefined && !known.some((one) => one.startsWith(`${variableOf(section)}_`));
+  return isEmptySection || known.includes(name.replaceAll(/_\d+(?=_|$)/g, '_0'));
+}
+
+/** The keys that variables name in the table of this option, such as `x` in `KAPACITOR_HTTPPOST_0_HEADERS_x`. */
+function entryNames(given: readonly string[], variable: string): readonly string[] {
+  return given.filter((name) => name.startsWith(`${variable}_`)).map((name) => name.slice(variable.length + 1));
 }
 
 /** Reads an option's environment variable. `suffix` selects a list item or a table entry, as in `_0`. */
@@ -56,8 +106,9 @@ type ReadVariable = (suffix: string) => string | undefined;
 
 /** Returns the option's new value, or undefined if no variable sets it. `held` is the value in the file. */
 function optionValue(field: Field<unknown>, held: unknown, read: ReadVariable): Result<unknown, string> {
+  const whole = field.takesCommas ? read('') : undefined;
+  if (whole !== undefined) return ok(whole.split(/[\s,]+/).filter((item) => item !== ''));
   if (field.kind === 'strings') return ok(listValue(held ?? field.default, read));
-  if (field.kind === 'map') return ok(mapValue(held ?? {}, field.keys, read));
   const given = read('');
   if (given === undefined) return ok(undefined);
   const value = valueFromText(field.kind, given);
@@ -71,12 +122,15 @@ function listValue(held: unknown, read: ReadVariable): unknown {
 
 /**
  * Sets string entries in a table from environment variables. For example, `KAPACITOR_HTTPPOST_0_HEADERS_x` sets the
- * entry `x` in `headers`. A user-defined key like `x` must already be in the configuration file, and the variable's
- * name must use the same case. A predefined key (one of `keys`) is upper-cased in the variable's name.
+ * entry `x` in `headers`. A user-defined key like `x` keeps its case, and is added if the table takes strings. A
+ * predefined key is upper-cased in the variable's name.
  */
-function mapValue(held: unknown, keys: readonly string[], read: ReadVariable): unknown {
+function mapValue(field: Field<unknown>, held: unknown, read: ReadVariable, named: readonly string[]): unknown {
   if (!isObject(held)) return undefined;
-  const given = [...Object.keys(held).filter((name) => typeof held[name] === 'string'), ...keys].flatMap((name) => {
+  const { keys } = field;
+  const takesText = (name: string): boolean =>
+    Object.hasOwn(held, name) ? typeof held[name] === 'string' : field.check({ [name]: '' }) === null;
+  const given = (keys.length > 0 ? keys : named.filter(takesText)).flatMap((name) => {
     const value = read(`_${keys.includes(name) ? variablePart(name) : name}`);
     return value === undefined ? [] : [[name, value] as const];
   });

@@ -6,6 +6,7 @@
  * a warning that suggests the closest known key (rule D3).
  */
 import toml from '@iarna/toml';
+import { declined } from '../base/declined.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { lookAlikeWarnings, nestingProblem, withWarnings } from '../base/text-checks.ts';
 import { withUnixLineEnds } from '../base/text-decoding.ts';
@@ -17,7 +18,7 @@ import type { Section } from '../base/config-section.ts';
 import { isObject } from '../base/shape.ts';
 import { isSectionName, sections, top, type MemberConfig } from './schema.ts';
 import { udfFunctionKeys } from './udf-functions.ts';
-import { checkValue, shown, typedValue } from './value.ts';
+import { checkValue, shown, typedValue, withKnownKeys } from './value.ts';
 
 interface ConfigFlags {
   readonly hostname?: string | undefined;
@@ -47,9 +48,9 @@ export function loadConfig(sources: ConfigSources): Result<LoadedConfig, string>
   const file = withBuiltInElements(hasSettings ? inKnownCase(parsed.value) : withoutFile(sources.dataDirWithoutFile));
   const raw = withEnvironment(file, licenseVariables(sources.environment));
   if (!raw.ok) return raw;
-  applyFlags(raw.value, sources.flags);
-  const warnings: string[] = [];
-  const config = readAll(raw.value, warnings);
+  applyFlags(raw.value.config, sources.flags);
+  const warnings = [...raw.value.warnings];
+  const config = readAll(raw.value.config, warnings);
   if (!config.ok) return config;
   warnings.push(...unknownFunctionKeys(config.value), ...unknownLevel(config.value));
   const conflict = elementProblem(config.value) ?? listProblem(config.value) ?? fileProblem(config.value);
@@ -106,15 +107,6 @@ function inKnownCase(file: RawConfig): RawConfig {
   ]);
   raw['udf'] = { functions: Object.fromEntries(known) };
   return raw;
-}
-
-function withKnownKeys(table: RawConfig, known: readonly string[]): RawConfig {
-  return Object.fromEntries(
-    Object.entries(table).map(([key, value]) => {
-      const folded = key.toLowerCase();
-      return [known.includes(key) ? key : (known.find((name) => name.toLowerCase() === folded) ?? key), value];
-    }),
-  );
 }
 
 /**
@@ -237,7 +229,7 @@ function readField(field: Field<unknown>, raw: unknown, start: unknown): Result<
   const isDuration = field.kind === 'duration';
   let value: Result<unknown, string>;
   if (raw === undefined || (isDuration && raw === '')) value = ok(start);
-  else if (field.kind === 'map' && isObject(raw) && isObject(start)) value = ok({ ...start, ...raw });
+  else if (field.kind === 'map' && isObject(raw) && isObject(start)) value = typedValue(field, { ...start, ...raw });
   else value = typedValue(field, isDuration && raw === 0 ? '0s' : raw);
   if (!value.ok) return value;
   return checkValue(field, field.zeroIsDefault && isEmpty(value.value) ? field.default : value.value);
@@ -260,7 +252,9 @@ function unknownFunctionKeys({ udf }: MemberConfig): readonly string[] {
 }
 
 function unknown(place: string, key: string, known: readonly string[]): string {
+  const ignored = `unknown key ${JSON.stringify(key)}${place === '' ? '' : ` in ${place}`} is ignored`;
+  if (key.startsWith('sasl-gssapi-')) return `${ignored}; ${declined.kerberos}`;
+  if (/^sasl(-oauth-|-access-token$|_extensions$)/.test(key)) return `${ignored}; ${declined.oauth}`;
   const near = nearest(key, known);
-  const where = place === '' ? '' : ` in ${place}`;
-  return `unknown key ${JSON.stringify(key)}${where} is ignored${near === null ? '' : `; did you mean ${JSON.stringify(near)}?`}`;
+  return near === null ? ignored : `${ignored}; did you mean ${JSON.stringify(near)}?`;
 }

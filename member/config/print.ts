@@ -1,10 +1,10 @@
 import { formatGoDuration } from '../base/duration.ts';
-import type { Field, Fields } from '../base/config-fields.ts';
+import { isShown, type Field, type Fields } from '../base/config-fields.ts';
 import { isObject } from '../base/shape.ts';
 import { elementsOf, sections, top, type MemberConfig, type SectionElement } from './schema.ts';
 
 /**
- * Prints the effective configuration as TOML, with every key. Sections that have no effect in this version are marked
+ * Prints the effective configuration as TOML, with every key that `isShown`. Sections that have no effect in this version are marked
  * with a comment. Parsing the output gives the same configuration.
  */
 export function printConfig(config: MemberConfig): string {
@@ -37,7 +37,7 @@ export function optionTexts(config: MemberConfig): ReadonlyMap<string, string> {
 
 function fieldLines(fields: Fields, values: SectionElement, indent: string): string[] {
   return Object.entries(fields)
-    .filter(([, field]) => field.kind !== 'map' && field.kind !== 'tables')
+    .filter(([key, field]) => field.kind !== 'map' && field.kind !== 'tables' && isShown(field, values[key]))
     .map(([key, field]) => `${indent}${bareKey(key)} = ${tomlValue(field, values[key])}`);
 }
 

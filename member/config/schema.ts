@@ -32,6 +32,7 @@ export const sections = {
   reporting: single(core.reporting, idle),
   stats: single(core.stats),
   udf: single(core.udf),
+  fluxtask: single(inputs.fluxtask, idle),
   udp: repeating(inputs.udp, null),
   collectd: single(inputs.collectd, idle),
   opentsdb: single(inputs.opentsdb, idle),

@@ -26,7 +26,21 @@ export function readValue(field: Field<unknown>, raw: unknown): Result<unknown, 
 /** Converts the value to the field's type. Unlike `readValue`, it doesn't validate the result. */
 export function typedValue(field: Field<unknown>, raw: unknown): Result<unknown, string> {
   const value = coerce(field.kind, raw);
-  return value === undefined ? err(`must be ${wanted[field.kind]}`) : ok(value);
+  if (value === undefined) return err(`must be ${wanted[field.kind]}`);
+  return ok(field.keys.length > 0 && isObject(value) ? withKnownKeys(value, field.keys) : value);
+}
+
+/** Corrects the case of the keys that are in `known`. */
+export function withKnownKeys(
+  table: Readonly<Record<string, unknown>>,
+  known: readonly string[],
+): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.entries(table).map(([key, value]) => {
+      const folded = key.toLowerCase();
+      return [known.includes(key) ? key : (known.find((name) => name.toLowerCase() === folded) ?? key), value];
+    }),
+  );
 }
 
 /** Checks a value that already has the field's type. */

@@ -24,7 +24,7 @@ test('a short hostile fuzz run finds no problems', { timeout: 180_000 }, async (
   expect(findings).toEqual([]);
 });
 
-test('a harmful enabled task fails after each restart and says why, without affecting other tasks', async () => {
+test('a harmful enabled task says what fails after each restart, without affecting other tasks', async () => {
   const { folder, api, member: first } = await members.startNew();
   const source = "stream|from().measurement('m')";
   const endless = '{{ define "a" }}{{ template "a" . }}{{ template "a" . }}{{ end }}{{ template "a" . }}';
@@ -41,7 +41,7 @@ test('a harmful enabled task fails after each restart and says why, without affe
   for (const again of [restart, undefined]) {
     await api.write('m,host=a v=1');
     await api.write('m,host=a v=2');
-    await api.shows('/tasks/template', /"error": "alert2: template: message:.*(depth|stopped)/);
+    await api.shows('/tasks/template', /"error": "template: message:.*exceeded maximum template depth/);
     await api.shows('/tasks/union', /"error": "union\d+: stopped, because it took too much work at once/);
     expect(await api.get('/tasks/good')).toMatchObject({ executing: true, error: '' });
     await again?.();

@@ -16,6 +16,7 @@ function warningsOf(file: string): readonly string[] {
 test.each([
   ['[opentsdb]', 'write points in line protocol over HTTP or UDP'],
   ['[collectd]', 'write points in line protocol over HTTP or UDP'],
+  ['[fluxtask]', 'queryFlux()'],
   ['[[scraper]]', 'let Telegraf scrape the targets'],
   ['[[static-discovery]]', 'let Telegraf scrape the targets'],
 ])('says that an enabled %s has no effect, and what to use instead', (section, instead) => {

@@ -2,6 +2,8 @@
  * Finds options that are parsed and validated but have no effect in this member. An existing installation may depend on
  * them, so each enabled one is logged at startup, along with what to use instead.
  */
+import { declined } from '../base/declined.ts';
+import { loginOf } from '../handlers/kafka/sasl.ts';
 import { elementsOf, sections, type MemberConfig } from '../config/config.ts';
 
 const receivers = new Set(['collectd', 'opentsdb']);
@@ -19,16 +21,21 @@ function idleSections(config: MemberConfig): readonly string[] {
     // `[reporting]` would send usage data to the vendor. Nobody depends on that, so it needs no message.
     if (hasEffect || name === 'reporting') return [];
     if (!elementsOf(config, name).some(({ enabled }) => enabled === true)) return [];
-    const instead = receivers.has(name) ? insteadOfReceiving : insteadOfScraping;
+    const instead =
+      name === 'fluxtask' ? declined.fluxTasks : receivers.has(name) ? insteadOfReceiving : insteadOfScraping;
     return [`${repeats ? `[[${name}]]` : `[${name}]`} is enabled but has no effect: ${instead}`];
   });
 }
 
-function idleKeys({ http, tls }: MemberConfig): readonly string[] {
+function idleKeys({ http, tls, kafka }: MemberConfig): readonly string[] {
   const idle: string[] = [];
   if (http['write-tracing'])
     idle.push('[http] write-tracing is set but has no effect: the statistics of each task count what it receives');
   if (tls['max-version'] !== '')
     idle.push('[tls] max-version is set but has no effect: the API also accepts newer versions of TLS');
+  for (const cluster of kafka.filter(({ enabled }) => enabled)) {
+    const login = loginOf(cluster);
+    if (!login.ok) idle.push(`[[kafka]] ${JSON.stringify(cluster.id)} gets no alerts, because ${login.error}`);
+  }
   return idle;
 }

@@ -42,7 +42,9 @@ test(
       return [response.status, full.test(await response.text())];
     };
     expect(await writeUntilStopped(api)).toMatch(full);
-    expect(first.log()).toMatch(/msg="task failed" .*task=greedy .*memory of this member is nearly full/);
+    await expect
+      .poll(() => first.log())
+      .toMatch(/msg="task failed" .*task=greedy .*memory of this member is nearly full/);
     await api.shows('/cluster', /the task greedy was stopped, because the memory of this member is nearly full/);
     expect(await health()).toEqual([503, true]);
 

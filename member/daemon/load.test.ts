@@ -108,21 +108,18 @@ describe('[load]', () => {
     put('tasks/x.tick', 'stream|frm()');
     member.process.kill('SIGHUP');
     expect(await until(warnings, (now) => now.length > 0)).toEqual([
-      expect.stringMatching(/^the \[load\] folder could not be loaded.*tasks\/x\.tick.*line 1 char 8/),
+      expect.stringMatching(/^\[load\] failed to load.*tasks\/x\.tick.*line 1 char 8/),
     ]);
     put('tasks/x.tick', tick('x'));
     member.process.kill('SIGHUP');
     await until(warnings, (now) => now.length === 0);
   });
 
-  test("a file that can't be loaded stops the start, as in 1.5.4", async () => {
+  test("a file that can't be loaded keeps neither the member nor the other files from running", async () => {
     put('tasks/x.tick', 'stream|frm()');
-    const text =
-      'open server: failed to reload tasks/templates/handlers: failed to load tasks: failed to load file ' +
-      `${folder.dir}/load/tasks/x.tick: failed to create task: invalid TICKscript: line 1 char 8: `;
-    await expect(members.start(folder)).rejects.toThrow(text);
-    rmSync(join(folder.dir, 'load/tasks/x.tick'));
+    put('tasks/y.tick', tick('y'));
     await members.start(folder);
-    expect(await shown()).toEqual({ tasks: [], templates: [], handlers: [] });
+    expect(await folder.api.get('/tasks/y')).toMatchObject({ executing: true });
+    expect(await folder.api.get('/cluster')).toMatchObject({ warnings: [expect.stringContaining('x.tick')] });
   });
 });

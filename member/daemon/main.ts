@@ -18,6 +18,7 @@ import { openLabChannel, type LabChannel } from './lab-channel.ts';
 import { keepPidFile } from './pid-file.ts';
 import { isHeapFull } from '../shell/memory/heap.ts';
 import { startProfiles } from '../shell/profiling/profiles.ts';
+import { readRestrictions } from './restrictions.ts';
 import { runMember, type RunningDaemon } from './run-member.ts';
 import { tellServiceManager } from './service-manager.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
@@ -46,6 +47,8 @@ async function start(options: Invocation, channel: LabChannel): Promise<Result<v
   const loaded = readConfig(options);
   if (!loaded.ok) return loaded;
   const { config, warnings } = loaded.value;
+  const restrictions = readRestrictions(options.flags);
+  if (!restrictions.ok) return restrictions;
   const sink = openLineSink(config.logging.file);
   if (!sink.ok) return sink;
   const log = createLog({
@@ -56,11 +59,14 @@ async function start(options: Invocation, channel: LabChannel): Promise<Result<v
   const profiles = startProfiles(options.flags.get('cpuprofile'), options.flags.get('memprofile'));
   const life = new Life({ log, channel, reopenLog: () => sink.value.reopen(), atEnd: () => profiles.write() });
   log.info('starting', ['version', version.product], ['as', version.compatible], ['pid', process.pid]);
-  for (const warning of [...warnings, ...idleOptions(config)]) log.error('configuration', ['warning', warning]);
+  for (const warning of [...warnings, ...restrictions.value.warnings, ...idleOptions(config)])
+    log.error('configuration', ['warning', warning]);
   const running = await runMember({
     config,
+    restrictions: restrictions.value,
     log,
     isLabMember: channel.isOpen,
+    links: channel.linksAtStart,
     commandLine: process.argv,
     onFatal: (reason) => life.fail(reason),
     onStayOut: (reason) => life.fail(reason, stayOutStatus),
@@ -145,7 +151,7 @@ class Life {
       case 'freeze':
         return freeze();
       case 'link-faults':
-        return daemon.setLinkFaults(order.faults);
+        return daemon.setLinkFaults(order);
       case 'redirect-alerts':
         return daemon.redirectAlerts(order);
       case 'thaw':

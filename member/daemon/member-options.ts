@@ -31,8 +31,15 @@ export function memberOptions(config: MemberConfig, parts: MemberParts): Result<
     fullSyncIntervalMs: millis(alert['full-sync-interval']),
     handlerRetryForMs: millis(alert['handler-retry-for']),
     persistTopics: alert['persist-topics'],
-    alertLimits: { statesBytesLimit: bytesLimit, outboxBytesLimit: bytesLimit, queueBytesLimit: bytesLimit },
+    alertLimits: {
+      statesBytesLimit: bytesLimit,
+      outboxBytesLimit: bytesLimit,
+      queueBytesLimit: bytesLimit,
+      // As in Kapacitor 1.8, a small value means the default.
+      queueLimit: alert['topic-buffer-length'] < 1_000 ? 5_000 : alert['topic-buffer-length'],
+    },
     joinSecret: rpc['join-secret'],
+    joinAddresses: rpc['join-addresses'],
     clusteringRefusal: licenseProblem(config),
     importedIds: importedIds(config.data_dir),
     gossipSettings: gossipSettings(config),
@@ -50,6 +57,8 @@ export function millis(ns: bigint): number {
 function gossipSettings({ cluster }: MemberConfig): GossipSettings {
   return {
     ...lanSettings,
+    // A container gets a new IP address with each start. Names are member IDs, so no other member can claim this one.
+    deadNodeReclaimMs: 1,
     gossipMembers: cluster['gossip-members'] || lanSettings.gossipMembers,
     gossipIntervalMs: millis(cluster['gossip-interval']) || lanSettings.gossipIntervalMs,
     fullSyncIntervalMs: millis(cluster['gossip-sync-interval']) || lanSettings.fullSyncIntervalMs,

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { errorText } from '../base/error-text.ts';
 import { readTextFile } from '../base/text-file.ts';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';
-import type { LinkFault } from '../api/private-channel.ts';
+import type { MemberLinks } from '../api/private-channel.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { version } from '../base/version.ts';
 import type { MemberConfig } from '../config/config.ts';
@@ -25,12 +25,16 @@ import { readOwnCertificates } from './own-certificates.ts';
 import { createSystemRandom } from '../shell/crypto/system-random.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
 import { openRpc, type RpcService } from '../shell/rpc/rpc-service.ts';
+import type { Restrictions } from './restrictions.ts';
 import { startServices, type Services } from './services.ts';
 
 export interface RunOptions {
   readonly config: MemberConfig;
+  readonly restrictions: Restrictions;
   readonly log: Log;
   readonly isLabMember: boolean;
+  /** The faults that a lab has set on this member's links before it started. */
+  readonly links?: MemberLinks | undefined;
   readonly commandLine: readonly string[];
   /** Called if the store fails or an invariant is violated. The process must then exit. */
   readonly onFatal: (reason: string) => void;
@@ -41,7 +45,7 @@ export interface RunOptions {
 export interface RunningDaemon extends Pick<Services, 'memberId' | 'redirectAlerts' | 'reload' | 'stop'> {
   readonly clusterId: string;
   readonly addresses: { readonly api: string; readonly rpc: string; readonly gossip: string };
-  setLinkFaults(faults: readonly LinkFault[]): void;
+  setLinkFaults(links: MemberLinks): void;
 }
 
 /** The ports and the store, which are opened before the services start and closed after they stop. */
@@ -69,6 +73,11 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
     ready,
   });
   if (!opened.ok) return opened;
+  const setLinkFaults = ({ outgoing, incoming }: MemberLinks): void => {
+    opened.value.gossip.setLinkFaults(outgoing, incoming);
+    opened.value.rpc.setLinkFaults(outgoing, incoming);
+  };
+  if (options.links !== undefined) setLinkFaults(options.links);
   const told = {
     api: advertised(addresses.value.api, opened.value.api.address.port),
     rpc: advertised(addresses.value.rpc, opened.value.rpc.port),
@@ -100,10 +109,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
     memberId: services.value.memberId,
     clusterId: services.value.clusterId(),
     addresses: told,
-    setLinkFaults(faults) {
-      opened.value.gossip.setLinkFaults(faults);
-      opened.value.rpc.setLinkFaults(faults);
-    },
+    setLinkFaults,
     redirectAlerts: (redirect) => services.value.redirectAlerts(redirect),
     reload: () => services.value.reload(),
     stop: () => stop(opened.value, services.value, config),

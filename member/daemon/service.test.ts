@@ -93,7 +93,7 @@ test.runIf(canNotify)('tells systemd that the member is ready, and later that it
   ).toContain('READY=1');
 });
 
-test('the files provided for servers contain a valid configuration', () => {
+test.each(['kapacitor.conf', 'container.conf'])('%s, provided for servers, is a valid configuration', (name) => {
   const folder = join(import.meta.dirname, '../../resources/server');
-  expect(members.run('config', '-config', join(folder, 'kapacitor.conf'))).toMatchObject({ status: 0, stderr: '' });
+  expect(members.run('config', '-config', join(folder, name))).toMatchObject({ status: 0, stderr: '' });
 });

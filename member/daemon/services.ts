@@ -33,13 +33,17 @@ import { serverRoutes } from '../shell/http/routes/server.ts';
 import { serviceTestRoutes } from '../shell/http/routes/service-tests.ts';
 import { storageRoutes } from '../shell/http/routes/storage.ts';
 import { outputRoutes, taskRoutes } from '../shell/http/routes/tasks.ts';
+import { silenceRoutes } from '../shell/http/routes/silences.ts';
 import { topicRoutes } from '../shell/http/routes/topics.ts';
+import { userRoutes } from '../shell/http/routes/users.ts';
 import type { FastWrite } from '../shell/http/write-lane.ts';
-import { fastWriteOf, writeRoutes, type WriteApi } from '../shell/http/routes/write.ts';
+import { fastWriteOf, writeRoutes } from '../shell/http/routes/write.ts';
+import type { WriteApi } from '../shell/http/routes/write-api.ts';
 import type { Admission } from '../shell/users/admission.ts';
 import { LoadService } from '../shell/load/load-service.ts';
 import { createHttpSender, type HttpSender } from '../shell/outgoing/http-sender.ts';
 import { createSideloadSources, type SideloadSources } from '../shell/sideload/sideload-sources.ts';
+import type { WebAccess } from '../shell/sideload/web-sources.ts';
 import type { Log } from '../shell/log/log.ts';
 import { EnduringStore } from '../shell/store/enduring-store.ts';
 import type { DurableStore } from '../shell/store/lmdb-store.ts';
@@ -55,7 +59,8 @@ import { startMember } from './compose/start-member.ts';
 import { createAlertHandlers } from '../shell/handlers/alert-handlers.ts';
 import { ClusterLog } from '../shell/log/cluster-log.ts';
 import { createDataNotices, type DataNotices } from '../shell/intake/data-notices.ts';
-import { createAlertPort } from './alert-port.ts';
+import { createAlertPort } from './compose/alert-port.ts';
+import { globalHandlers } from './global-handlers.ts';
 import { createInfluxKeepers, type InfluxKeepers } from '../shell/influx/influx-keepers.ts';
 import { openInputs } from '../shell/intake/inputs.ts';
 import { Intake, type IntakeWay } from '../shell/intake/intake.ts';
@@ -67,6 +72,7 @@ import { memberPorts } from './member-ports.ts';
 import {
   createHttpPort,
   createInfluxClusters,
+  endpointOf,
   endpointProblem,
   inboxOf,
   influxProblem,
@@ -74,11 +80,12 @@ import {
   type InfluxClusters,
 } from '../shell/outgoing/outgoing-ports.ts';
 import { sandboxedInflux, sandboxedScaling, sandboxedSideload } from '../shell/outgoing/sandboxed-ports.ts';
-import { openAdmission, type Admitting } from '../shell/users/open-admission.ts';
+import { openAdmission, userAccountsOf, type Admitting } from '../shell/users/open-admission.ts';
 import { createEnvironments } from '../shell/tasks/environments.ts';
 import { startRecordings, type Recordings } from './recordings.ts';
+import type { Restrictions } from './restrictions.ts';
 import { savedChanges } from './saved-changes.ts';
-import { healthProblems, publicWarnings, warningsOf } from './warnings.ts';
+import { healthProblems, lastingWarnings, publicWarnings, warningsOf } from './warnings.ts';
 import type { RpcService } from '../shell/rpc/rpc-service.ts';
 import { MemoryLimiter } from '../shell/memory/memory-limiter.ts';
 import { listSetAside } from '../shell/store/set-aside.ts';
@@ -104,6 +111,7 @@ const lastRequestsLimitMs = 3_000;
 
 export interface ServicesOptions {
   readonly config: MemberConfig;
+  readonly restrictions: Restrictions;
   readonly log: Log;
   readonly store: DurableStore;
   readonly gossip: GossipSockets;
@@ -170,7 +178,7 @@ interface Parts extends Base, Running {
 export async function startServices(options: ServicesOptions): Promise<Result<Services, string>> {
   const { log, store, config } = options;
   const live = new LiveConfig(config, store, log);
-  const sender = createHttpSender();
+  const sender = createHttpSender(process.env, options.restrictions.blacklist);
   // Validate only the configuration file, not the overrides made through the API. An override that an earlier version
   // accepted must not prevent startup.
   const unusable = endpointProblem(config) ?? influxProblem(config, sender);
@@ -184,6 +192,7 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
     sender,
     config: () => live.current(),
     memberId: () => memberId,
+    disabledKinds: options.restrictions.disabledHandlers,
     apiUrl: `${config.http['https-enabled'] ? 'https' : 'http'}://${options.addresses.api}${basePath}`,
     logger: log,
   });
@@ -230,12 +239,10 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   keepers.restart();
   followCluster(base, keepers);
   live.onChange('influxdb', { problem: (changed) => influxProblem(changed, sender), apply: () => keepers.restart() });
-  for (const warning of warningsOf({ ...base, ...running, keepers })) clusterLog.warn(warning);
+  for (const warning of lastingWarnings({ ...base, ...running, keepers })) clusterLog.warn(warning);
   const services = servicesOf({ ...base, ...running, keepers, inputs: inputs.value, admitting: admitting.value });
-  const loaded = (await running.load?.load()) ?? ok(undefined);
-  if (loaded.ok) return ok(services);
-  await services.stop();
-  return err(`open server: failed to reload tasks/templates/handlers: ${loaded.error}`);
+  await running.load?.load();
+  return ok(services);
 }
 
 /** Immediately applies configuration changes made through the API to the alert handlers. */
@@ -269,13 +276,14 @@ function startTasks(base: Base): Running {
     timer.reschedule();
   };
   const timer = createWakeTimer(runner, systemClock.nowMs, settled);
-  const sideloads = createSideloadSources(options.log.with(['service', 'sideload']));
+  const sideloads = createSideloadSources(options.log.with(['service', 'sideload']), webAccess(base));
   const sandbox = {
     isSandboxed: () => inboxOf(current())?.isHere === null,
     logger: options.log.with(['service', 'lab']),
   };
   const environmentOf = createEnvironments({
-    alerts: createAlertPort(member, base.handlers.prepare, current),
+    alerts: createAlertPort(member, base.handlers.prepare, () => globalHandlers(current())),
+    liveOf: (task, act) => member.tasks.liveOf(task, act),
     http: createHttpPort(base.sender, current, () => member.memberId),
     influx: sandboxedInflux(base.clusters.port, sandbox),
     loopback: { write: (body) => intake.loopBack(body) },
@@ -295,12 +303,13 @@ function startTasks(base: Base): Running {
   const language = createLanguage(deadmanOf(config), base.udfs.infos, systemClock.zone);
   const tasks = new TaskService({
     store: options.store,
-    view: { runner, language, nowNs: systemClock.wallNs },
+    view: { runner, language, nowNs: systemClock.wallNs, isClustered: () => member.clusterView().members.length > 1 },
     newId: randomUUID,
     environmentOf,
     logger: options.log.with(['service', 'task_store']),
     observe: (observation) => member.observations.add(observation),
     onDeleted: (task) => deleteInlineTopics(member, task, language),
+    forget: (task) => member.tasks.forget(task),
     settled,
   });
   const notices = createDataNotices((observation) => member.observations.add(observation));
@@ -318,12 +327,17 @@ function startTasks(base: Base): Running {
     runner,
     now: systemClock.nowMs,
     received: notices.count,
+    written: (db, rp) => member.tasks.dataArrived(db, rp),
     tap: recordings.take,
     settled,
   });
   const load = createLoad(base, tasks);
   const statistics = createStatistics(base, { runner, tasks, intake, load });
   return { tasks, intake, notices, recordings, sideloads, timer, load, memory: new MemoryLimiter(tasks), statistics };
+}
+
+function webAccess({ sender, live }: Base): WebAccess {
+  return { sender, endpoint: (name) => endpointOf(live.current(), name) };
 }
 
 function createStatistics(
@@ -335,6 +349,7 @@ function createStatistics(
   const ways: readonly IntakeWay[] = options.config.stats.enabled ? ['write_points', 'stats'] : ['write_points'];
   return () => [
     ...clusterStatistics.read(),
+    ...intake.unread.statistics(),
     ...statisticsOf({
       runner,
       taskOf: (id) => tasks.catalog().tasks.get(id),
@@ -448,9 +463,8 @@ function servicesOf(parts: Parts): Services {
  * its sideload files as it starts.
  */
 async function reload({ options, load, sideloads }: Parts): Promise<void> {
-  const loaded = (await load?.load()) ?? ok(undefined);
-  if (!loaded.ok) options.log.error('failed to reload tasks/templates/handlers', ['err', loaded.error]);
-  const reloaded = sideloads.reload();
+  await load?.load();
+  const reloaded = await sideloads.reload();
   if (!reloaded.ok) options.log.error('failed to reload sideload sources', ['err', reloaded.error]);
 }
 
@@ -471,6 +485,7 @@ function routesOf(parts: Parts): readonly Route[] {
     ...writeRoutes(writeApi(parts)),
     ...taskRoutes(tasks, (id) => parts.recordings.replays.running(id)),
     ...topicRoutes({ topics: member.topics, handlers: changes.handlers, prepareHandler: handlers.prepare }),
+    ...silenceRoutes(member.silences, () => member.topics.firing()),
     ...handlerTestRoutes({
       ...handlers,
       handlers: member.handlers,
@@ -485,18 +500,12 @@ function routesOf(parts: Parts): readonly Route[] {
       rotateKeys: changes.rotateKeys,
       setAside: () => listSetAside(options.config.data_dir),
       warnings: () => warningsOf(parts),
-      traffic: () => {
-        const { packetsSent, packetBytesSent, streamsAnswered, dialledBytes } = options.gossip.counters;
-        return {
-          packets: packetsSent,
-          'packet-bytes': packetBytesSent,
-          syncs: streamsAnswered,
-          'sync-bytes': dialledBytes,
-        };
-      },
+      loaded: () => parts.load?.definitions() ?? [],
+      traffic: () => trafficOf(options.gossip),
       observations: member.observations,
     }),
     ...configRoutes(live),
+    ...userRoutes(userAccountsOf(options.config)),
     ...storageRoutes(options.store),
     ...serviceTestRoutes(createServiceTests(() => live.current(), parts)),
     ...recordingRoutes(parts.recordings.recordings),
@@ -515,8 +524,8 @@ function routesOf(parts: Parts): readonly Route[] {
     {
       method: 'POST',
       pattern: `${basePath}/sideload/reload`,
-      handle: () => {
-        const reloaded = parts.sideloads.reload();
+      handle: async () => {
+        const reloaded = await parts.sideloads.reload();
         return reloaded.ok ? noContent : failure(500, reloaded.error);
       },
     },
@@ -531,6 +540,11 @@ function routesOf(parts: Parts): readonly Route[] {
     }),
   ];
   return routes;
+}
+
+function trafficOf({ counters }: GossipSockets) {
+  const { packetsSent, packetBytesSent, streamsAnswered, dialledBytes } = counters;
+  return { packets: packetsSent, 'packet-bytes': packetBytesSent, syncs: streamsAnswered, 'sync-bytes': dialledBytes };
 }
 
 function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
@@ -559,7 +573,7 @@ function allStatistics(parts: Parts): readonly Statistic[] {
 }
 
 function runningStatistics(parts: Parts): readonly Statistic[] {
-  return [{ name: 'health', tags: {}, values: { warnings: warningsOf(parts).length } }, ...parts.statistics()];
+  return [{ name: 'health', tags: {}, values: { warnings: lastingWarnings(parts).length } }, ...parts.statistics()];
 }
 
 function figuresOf({ tasks, keepers }: Parts): MemberFigures {

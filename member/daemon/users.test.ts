@@ -13,16 +13,26 @@ const members = useMembers();
 const cheap = '[auth]\nbcrypt-cost = 4\n';
 
 /** The permission that each route needs. A new route fails the test until it is listed here. */
-const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' | 'api'>> = {
+const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' | 'users' | 'api'>> = {
   '/': 'api',
+  '/api/v2/write': 'write',
+  '/api/v3/write_lp': 'write',
   '/health': 'everybody',
+  '/ping': 'everybody',
   '/metrics': 'ping',
   '/kapacitor/v1/:routes': 'api',
+  '/kapacitor/v1/alerts/acknowledgements': 'api',
+  '/kapacitor/v1/alerts/acknowledgements/': 'api',
+  '/kapacitor/v1/alerts/firing': 'api',
+  '/kapacitor/v1/alerts/silences': 'api',
+  '/kapacitor/v1/alerts/silences/': 'api',
   '/kapacitor/v1/alerts/topics': 'api',
   '/kapacitor/v1/alerts/topics/': 'api',
+  '/kapacitor/v1/api/v2/tasks': 'api',
   '/kapacitor/v1/cluster': 'api',
   '/kapacitor/v1/cluster/handler-tests': 'api',
   '/kapacitor/v1/cluster/keys': 'api',
+  '/kapacitor/v1/cluster/loaded': 'api',
   '/kapacitor/v1/cluster/members': 'api',
   '/kapacitor/v1/cluster/members/': 'api',
   '/kapacitor/v1/cluster/observations': 'api',
@@ -61,6 +71,8 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/tasks/': 'api',
   '/kapacitor/v1/templates': 'api',
   '/kapacitor/v1/templates/': 'api',
+  '/kapacitor/v1/users': 'users',
+  '/kapacitor/v1/users/': 'users',
   '/kapacitor/v1/write': 'write',
   '/kapacitor/v1preview/': 'api',
   '/kapacitor/v1preview/logs': 'api',
@@ -72,7 +84,10 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
  * user may call.
  */
 const users: Readonly<Record<string, { readonly permissions: string; readonly opens: readonly string[] }>> = {
-  admin: { permissions: 'KapacitorAPI,KapacitorConfigAPI,WriteData', opens: ['ping', 'write', 'config', 'api'] },
+  admin: {
+    permissions: 'KapacitorAPI,KapacitorConfigAPI,WriteData',
+    opens: ['ping', 'write', 'config', 'users', 'api'],
+  },
   operator: { permissions: 'KapacitorAPI', opens: ['ping', 'api'] },
   configurer: { permissions: 'KapacitorConfigAPI', opens: ['ping', 'config'] },
   writer: { permissions: 'WriteData:telegraf', opens: ['ping', 'write'] },
@@ -125,7 +140,12 @@ test('every user can do exactly what the permissions allow, on every route', asy
     for (const method of methods.filter((candidate) => candidate !== 'OPTIONS')) {
       for (const { name, opens, headers } of asked) {
         const body = method === 'GET' || method === 'HEAD' ? undefined : '';
-        const status = await ask(`${origin}${pattern}?db=telegraf&seconds=0.01`, method, headers, body);
+        const status = await ask(
+          `${origin}${pattern}?db=telegraf&bucket=telegraf/autogen&seconds=0.01`,
+          method,
+          headers,
+          body,
+        );
         const place = routes[pattern] ?? '';
         const isOpen = place === 'everybody' || opens.includes(method === 'HEAD' ? 'ping' : place);
         if (isOpen === (status === 401 || status === 403)) wrong.push(`${name}: ${method} ${pattern}: ${status}`);
@@ -144,6 +164,52 @@ test('the preview path of a route needs the same permission as the route', async
   const preview = `${originOf(folder)}/kapacitor/v1preview`;
   expect(await ask(`${preview}/tasks`, 'GET', basic('operator', 'changeit'))).toBe(200);
   expect(await ask(`${preview}/config`, 'GET', basic('operator', 'changeit'))).toBe(403);
+});
+
+test('an admin manages users through the API, and their name and password work as a token', async () => {
+  const folder = await members.folder(`${cheap}enabled = false\nmeta-addr = "127.0.0.1:1"\nmeta-ca = "missing.pem"\n`);
+  user(folder, 'changeit', 'add', 'root');
+  await members.start(folder);
+  const call = async (method, path, body, headers = basic('root', 'changeit')) => {
+    const response = await fetch(`${folder.api.url}/users${path}`, { method, headers, body: JSON.stringify(body) });
+    return response.status === 200 ? response.json() : response.status;
+  };
+  const write = (bucket, token) =>
+    fetch(`${originOf(folder)}/api/v2/write?bucket=${bucket}`, { method: 'POST', headers: { Authorization: token } });
+
+  // Both at once, so that neither may overwrite the other.
+  const [ann] = await Promise.all([
+    call('POST', '', { name: 'ann', password: 'a', type: 'admin' }),
+    call('POST', '', { name: 'bob', password: 'b:c', permissions: ['api'] }),
+  ]);
+  expect(ann).toEqual({
+    link: { rel: 'self', href: '/kapacitor/v1/users/ann' },
+    name: 'ann',
+    type: 'admin',
+    permissions: [],
+  });
+  for (const bad of [
+    { name: 'bob', password: 'x' },
+    { name: 'a b', password: 'x' },
+    { name: 'x' },
+    { name: 'x', password: 'x', permissions: ['root'] },
+  ])
+    expect(await call('POST', '', bad)).toBe(400);
+  expect(await call('PATCH', '/bob', { type: 'admin' }, basic('bob', 'b:c'))).toBe(403);
+  expect(await (await write('d', 'Token bob:b:c')).json()).toMatchObject({ code: 'unauthorized' });
+
+  expect(await call('PATCH', '/bob', { permissions: ['write_points'] }, basic('ann', 'a'))).toMatchObject({
+    permissions: ['write_points'],
+  });
+  for (const scheme of ['Token', 'Bearer']) expect((await write('d', `${scheme} bob:b:c`)).status).toBe(204);
+  expect((await write('d', 'Token bob:wrong')).status).toBe(401);
+  expect((await call('GET', '?fields=type&offset=1')).users).toEqual([
+    { link: expect.anything(), name: 'bob', type: 'normal' },
+    { link: expect.anything(), name: 'root', type: 'normal' },
+  ]);
+  await call('PATCH', '/ann', { type: 'normal' });
+  expect(await call('GET', '', undefined, basic('ann', 'a'))).toBe(403);
+  expect([await call('DELETE', '/bob'), await call('GET', '/bob')]).toEqual([204, 404]);
 });
 
 test('a member without users refuses everybody and says what to do; new and removed users take effect at once', async () => {

@@ -4,16 +4,22 @@ import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { isLoopback, parseListenAddress } from '../shell/network/listen-address.ts';
 import type { LiveConfig } from '../shell/config/live-config.ts';
 import type { InfluxKeepers } from '../shell/influx/influx-keepers.ts';
+import type { Intake } from '../shell/intake/intake.ts';
 import type { LoadService } from '../shell/load/load-service.ts';
 import type { MemoryLimiter } from '../shell/memory/memory-limiter.ts';
 import type { EnduringStore } from '../shell/store/enduring-store.ts';
+import type { DurableStore } from '../shell/store/lmdb-store.ts';
+import type { TaskApi } from '../shell/tasks/task-api.ts';
+import { taskWarnings } from '../tasks/task-warnings.ts';
 import type { Member } from './compose/member.ts';
 
 interface WarningParts {
-  readonly options: SetUp;
+  readonly options: SetUp & { readonly store: Pick<DurableStore, 'boltPath'> };
+  readonly intake: Pick<Intake, 'unread'>;
   readonly enduring: EnduringStore;
   readonly memory: MemoryLimiter;
   readonly member: Member;
+  readonly tasks: Pick<TaskApi, 'catalog' | 'view'>;
   readonly live: LiveConfig;
   readonly keepers: InfluxKeepers;
   readonly load: LoadService | null;
@@ -27,15 +33,32 @@ interface SetUp {
 
 /** Problems that do not stop the member, but that people and monitoring tools should know about. */
 export function warningsOf(parts: WarningParts): readonly string[] {
-  const { member, live, keepers, load, options } = parts;
+  return [...lastingWarnings(parts), ...parts.member.tasks.warmUpWarnings()];
+}
+
+/** The warnings that don't pass by themselves. Monitoring counts only these, so that a restart pages nobody. */
+export function lastingWarnings(parts: WarningParts): readonly string[] {
+  const { member, tasks, live, keepers, load, options } = parts;
   const isInCluster = member.clusterView().state !== 'uninitialized';
   const mistakes = [...setUpMistakes(options, isInCluster), ...sharedSubscription(isInCluster, live.current())];
   return [
     ...healthProblems(parts),
     ...member.warnings(),
+    ...taskWarnings(tasks.catalog().tasks.values(), tasks.view.runner),
     ...mistakes,
+    ...(tasks.catalog().tasks.size === 0 ? leftBehind(options.store.boltPath) : []),
+    ...parts.intake.unread.warnings(),
     ...keepers.warnings(),
     ...(load?.warnings() ?? []),
+  ];
+}
+
+/** A member that has replaced an original looks healthy, although it runs none of the original's tasks. */
+function leftBehind(boltPath: string | undefined): readonly string[] {
+  if (boltPath === undefined) return [];
+  return [
+    `this member has no tasks, and can't read the original Kapacitor's database ${boltPath}: start the original on ` +
+      'another port, and run kapacitor-lab import --from ITS_URL --to THIS_URL',
   ];
 }
 

@@ -9,7 +9,7 @@ import type { JsonValue } from '../base/store.ts';
 import { emptyEvent, type AlertEvent } from '../alerts/event.ts';
 import type { HandlerEnvironment } from './environment.ts';
 import { handlerForm, type FormText } from './form.ts';
-import { textOf } from './json-parts.ts';
+import { jsonIn, recordOf, textOf, type JsonObject } from './json-parts.ts';
 import { sending, type AlertService, type ServiceKind, type TestOptions, type Verdict } from './handler-kind.ts';
 import { readOptions, secretOptions, type Options, type ReadOptions } from './options.ts';
 import type { Answer, HttpAnswer, OutgoingRequest } from './ports.ts';
@@ -22,8 +22,6 @@ type Service<S extends Section<Fields>> = SectionValue<S>;
 interface ServiceDefinition<Name extends string, S extends Section<Fields>, O extends Options> {
   readonly kind: Name;
   readonly section: S;
-  /** True if this handler does not exist in Kapacitor 1.5.4. */
-  readonly isNew?: boolean;
   /** The options in the configuration section that specify the service's address. */
   readonly address: readonly (keyof S['fields'] & string)[];
   /** Example values for required options that have no useful default. */
@@ -56,6 +54,8 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   readonly concurrency?: number;
   /** HTTP statuses that mean success. Default: 200. */
   readonly accepted?: readonly number[];
+  /** For a service that reports errors with a successful status. Gets the JSON response, and returns the error in it. */
+  readonly errorIn?: (response: JsonObject) => string | null;
   /** Checks the response of a service that has its own error format. Returns the error, or null on success. */
   readonly judge?: (answer: Answer) => string | null;
   /**
@@ -104,8 +104,6 @@ export function alertService<const Name extends string, S extends Section<Fields
     section,
     address: definition.address,
     example: definition.example ?? {},
-    isListed: (config) =>
-      definition.isNew !== true || elementsOf(serviceOf(config)).some((element) => element['enabled'] === true),
     testOptions: (config) => definition.testOptions(serviceOf(config)),
     test: (given, environment, nowNs) => {
       const { options, event: tested } = testAlert(given, schema, definition.testNames ?? {}, nowNs);
@@ -183,13 +181,17 @@ function keysOfUrl(value: string): readonly string[] {
   return [path, path.slice(path.lastIndexOf('/') + 1), ...query.split('&').map((pair) => pair.replace(/^[^=]*=/, ''))];
 }
 
-function judge(answer: Answer, { kind, section, address, accepted = [200] }: Judged): string | null {
+function judge(answer: Answer, { kind, section, address, accepted = [200], errorIn }: Judged): string | null {
   if (answer === null) return null;
   const secrets = Object.keys(section.fields).filter((name) => section.fields[name]?.secret);
   const credentials = secrets.length > 0 ? secrets : address;
   if ('refusal' in answer)
     return answer.refusal === null ? null : `${kind} refused the alert: ${answer.refusal}${check(kind, credentials)}`;
-  if (!('status' in answer) || accepted.includes(answer.status)) return null;
+  if (!('status' in answer)) return null;
+  if (accepted.includes(answer.status)) {
+    const error = errorIn?.(recordOf(jsonIn(answer.body))) ?? null;
+    return error === null ? null : `${kind} refused the alert: ${error}`;
+  }
   const { status } = answer;
   const reason = reasonOf(answer);
   const suspects = status === 404 ? [...new Set([...address, ...credentials])] : credentials;
@@ -197,7 +199,10 @@ function judge(answer: Answer, { kind, section, address, accepted = [200] }: Jud
   return `${kind} answered with status ${status}${reason === '' ? '' : `: ${reason}`}${status < 500 ? check(kind, suspects) : ''}`;
 }
 
-type Judged = Pick<ServiceDefinition<string, Section<Fields>, Options>, 'kind' | 'section' | 'address' | 'accepted'>;
+type Judged = Pick<
+  ServiceDefinition<string, Section<Fields>, Options>,
+  'kind' | 'section' | 'address' | 'accepted' | 'errorIn'
+>;
 
 /** Builds the hint at the end of an error message that tells the user which options to check. */
 function check(section: string, options: readonly string[]): string {
@@ -208,14 +213,9 @@ function check(section: string, options: readonly string[]): string {
 const reasons = ['message', 'error', 'description', 'errors'];
 
 function reasonOf({ body }: HttpAnswer): string {
-  try {
-    const told: unknown = JSON.parse(body);
-    const parts = reasons.map((name) => wordsOf(Reflect.get(Object(told), name))).filter((part) => part !== '');
-    if (parts.length > 0) return [...new Set(parts)].join(': ');
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-  }
-  return body.trim();
+  const told = recordOf(jsonIn(body));
+  const parts = reasons.map((name) => wordsOf(told[name])).filter((part) => part !== '');
+  return parts.length > 0 ? [...new Set(parts)].join(': ') : body.trim();
 }
 
 function wordsOf(reason: unknown): string {

@@ -14,6 +14,8 @@ export interface HandlerEnvironment {
   readonly memberId: string | null;
   /** The member's time zone, for local times in body templates. */
   readonly zone: TimeZone;
+  /** Topic handlers of these kinds send nothing. */
+  readonly disabledKinds?: readonly string[];
   /** The inbox that intercepts requests. If null, all requests go to their real targets. */
   readonly inbox: Inbox | null;
 }
@@ -31,6 +33,7 @@ export interface Inbox {
 /** One `[[httppost]]` endpoint with its template files loaded. */
 export interface HttpPostEndpoint {
   readonly endpoint: string;
+  /** A template. */
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
   /** Credentials for basic authentication. They are used only if both are set. */
@@ -38,6 +41,4 @@ export interface HttpPostEndpoint {
   readonly password: string;
   /** The value of `alert-template`, or the contents of the template file. Empty if there is no template. */
   readonly alertTemplate: string;
-  /** Whether the template comes from a file. In Kapacitor 1.5.4, template files can't use the `json` function. */
-  readonly isTemplateFile: boolean;
 }

@@ -77,8 +77,8 @@ function level(name: AlertEvent['level']): GoEnum {
   return new GoEnum('alert.Level', BigInt(levelRank(name)), name);
 }
 
-/** The same data as in `eventJson`, for the body templates of httppost endpoints. */
-export function eventTemplateData(event: AlertEvent): GoStruct {
+/** The same data as in `eventJson`, for the templates of httppost. `more` adds fields that `json` doesn't print. */
+export function eventTemplateData(event: AlertEvent, more: Readonly<Record<string, TemplateValue>> = {}): GoStruct {
   const fields: Record<string, TemplateValue> = {
     ID: event.id,
     Message: event.message,
@@ -95,7 +95,7 @@ export function eventTemplateData(event: AlertEvent): GoStruct {
   // In JSON, `ID` becomes `id` and `PreviousLevel` becomes `previousLevel`.
   const jsonName = (field: string): string => field.replace(/^[A-Z]+/, (capitals) => capitals.toLowerCase());
   const json = Object.keys(fields).map((field) => ({ field, name: jsonName(field), omitEmpty: false }));
-  return goStruct('alert.Data', fields, json);
+  return goStruct('alert.Data', { ...more, ...fields }, json);
 }
 
 function rowValue({ name, tags, columns, values }: DataSeries): GoStruct {

@@ -43,11 +43,6 @@ export interface AlertService {
   readonly address: readonly string[];
   /** Example values for required options that have no useful default. */
   readonly example: Readonly<Record<string, JsonValue | undefined>>;
-  /**
-   * Whether the service appears in the list of service tests. Services that don't exist in Kapacitor 1.5.4 are listed
-   * only while they are enabled.
-   */
-  readonly isListed: (config: HandlerEnvironment['config']) => boolean;
   /** The service test's options and their defaults, in the order the API prints them. */
   readonly testOptions: (config: HandlerEnvironment['config']) => TestOptions;
   /** Creates the test message. `options` is guaranteed to hold a correctly typed value for every option. */

@@ -80,7 +80,15 @@ describe('handler definitions', () => {
       const text = got.ok ? null : got.error;
       return text === error ? [] : [{ kind, options, error, text }];
     });
-    expect(differing).toEqual([]);
+    // Unlike 1.5.4, we accept a duration that is written as text, and Pushover's `user-key`.
+    expect(differing.map(({ kind, options, text }) => [kind, options['timeout'] ?? options['interval'], text])).toEqual(
+      [
+        ['post', '5s', null],
+        ['aggregate', '5s', null],
+        ['alerta', '24h', null],
+        ['pushover', undefined, null],
+      ],
+    );
   });
 
   test('knows every kind of handler in the original, and refuses others', () => {
@@ -141,7 +149,6 @@ describe('handler requests', () => {
       headers: { 'X-A': 'conf', 'X-B': 'conf' },
       username: 'u',
       password: 'p:w',
-      isTemplateFile: false,
       alertTemplate:
         '{{ .ID }}|{{ .Level }}|{{ .PreviousLevel }}|{{ .Time }}|{{ .Duration }}|{{ .Recoverable }}|' +
         '{{ range .Data.Series }}{{ .Name }} {{ range .Values }}{{ . }}{{ end }}{{ end }}|{{ json .Data }}',

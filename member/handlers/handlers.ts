@@ -13,7 +13,7 @@ import type { AttemptFailure } from '../alerts/handler-port.ts';
 import { isObject } from '../base/shape.ts';
 import { goQuote } from '../base/go-quote.ts';
 import type { HandlerEnvironment } from './environment.ts';
-import type { AlertService, Delivery, RunnableHandler, TestOptions } from './handler-kind.ts';
+import { sending, type AlertService, type Delivery, type RunnableHandler, type TestOptions } from './handler-kind.ts';
 import { failureOf, isTooLarge } from './failure.ts';
 import { hideSecrets } from './hide-secrets.ts';
 import { testToInbox, toInbox, wayOf, withExamples } from './inbox.ts';
@@ -58,7 +58,13 @@ function contained<T>(run: () => Result<T, string>): Result<T, string> {
 export function prepareHandler(spec: HandlerSpec, environment: HandlerEnvironment): Result<RunnableHandler, string> {
   const kind = handlerKind(spec.kind);
   if (kind === undefined) return err(`unsupported action kind ${goQuote(spec.kind)}`);
-  return contained(() => kind.prepare(spec, environment));
+  const handler = contained(() => kind.prepare(spec, environment));
+  // As in Kapacitor 1.8, the handlers in scripts are not disabled. They belong to the topic `main:TASK:NODE`.
+  if (!handler.ok || environment.disabledKinds?.includes(spec.kind) !== true || spec.topic.startsWith('main:'))
+    return handler;
+  // The attempt fails, so that nobody is told that the alert was sent.
+  const render = () => err(`${spec.kind} handlers are disabled on this member by -disable-handlers`);
+  return ok({ ...handler.value, effect: sending(1), render });
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Creates requests to web services. */
+import { encodeBase64 } from '../base/base64.ts';
 import type { HttpRequest, TlsOptions } from './ports.ts';
 
 export function jsonPost(url: string, body: string): HttpRequest {
@@ -19,6 +20,19 @@ function post(url: string, contentType: string, body: string): HttpRequest {
 
 export function withHeader(request: HttpRequest, name: string, value: string): HttpRequest {
   return { ...request, headers: [...request.headers, [name, value]] };
+}
+
+/** Adds basic authentication, if both the name and the password are set. */
+export function withLogin(
+  request: HttpRequest,
+  { username, password }: { readonly username: string; readonly password: string },
+): HttpRequest {
+  if (username === '' || password === '') return request;
+  return withHeader(
+    request,
+    'Authorization',
+    `Basic ${encodeBase64(new TextEncoder().encode(`${username}:${password}`))}`,
+  );
 }
 
 /** Appends these elements to the URL's path, and replaces the query if a new one is given. */

@@ -25,3 +25,28 @@ export function listed(values: readonly string[]): JsonValue {
 export function withTarget(service: string, target: JsonValue | undefined): string {
   return textOf(target) === '' ? service : `${service}, ${textOf(target)}`;
 }
+
+/** Undefined if the text is not JSON. */
+export function jsonIn(text: string): JsonValue | undefined {
+  try {
+    return JSON.parse(text) as JsonValue;
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
+/** For services whose custom attributes must be strings. Other values are written as JSON. */
+export function asTexts(values: Readonly<Record<string, JsonValue | bigint>>): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [
+      name,
+      typeof value === 'object' ? JSON.stringify(value) : String(value),
+    ]),
+  );
+}
+
+/** Leaves out the empty strings. */
+export function filled(values: Readonly<Record<string, string>>): Record<string, string> {
+  return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== ''));
+}

@@ -1,6 +1,7 @@
 /** All kinds of handlers. To add a kind, create a folder and add a line here. */
 export { aggregate } from './aggregate/aggregate.ts';
 export { alerta } from './alerta/alerta.ts';
+export { bigpanda } from './bigpanda/bigpanda.ts';
 export { discord } from './discord/discord.ts';
 export { exec } from './exec/exec.ts';
 export { hipchat } from './hipchat/hipchat.ts';
@@ -15,6 +16,7 @@ export { post } from './post/post.ts';
 export { publish } from './publish/publish.ts';
 export { pushover } from './pushover/pushover.ts';
 export { sensu } from './sensu/sensu.ts';
+export { servicenow } from './servicenow/servicenow.ts';
 export { slack } from './slack/slack.ts';
 export { smtp } from './smtp/smtp.ts';
 export { snmptrap } from './snmptrap/snmptrap.ts';
@@ -23,3 +25,4 @@ export { tcp } from './tcp/tcp.ts';
 export { teams } from './teams/teams.ts';
 export { telegram } from './telegram/telegram.ts';
 export { victorops } from './victorops/victorops.ts';
+export { zenoss } from './zenoss/zenoss.ts';

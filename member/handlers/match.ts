@@ -1,10 +1,12 @@
 /**
  * Implements a topic handler's `match` expression, a lambda that is evaluated for each event. Levels can be written as
- * words or numbers (`level() >= WARNING`). References such as `"host"` read the event's tags. The functions `level()`,
- * `changed()`, `name()`, `taskName()` and `duration()` return properties of the event.
+ * words or numbers (`level() >= WARNING`). References such as `"host"` read the event's tags, or else
+ * its fields. The functions `level()`, `changed()`, `name()`, `taskName()` and `alertDuration()` return
+ * properties of the event.
  */
 import type { MatchContext, Matcher } from '../alerts/event.ts';
 import { levels } from '../alerts/publication.ts';
+import { ownOf } from '../base/own-members.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { allow, sizeProblem } from '../base/work.ts';
 import type { Cell, Column, ValueType } from '../tick/lambda/column.ts';
@@ -24,6 +26,8 @@ const rowFunctions: Readonly<Record<string, readonly [type: ValueType, read: (co
   changed: ['bool', (context) => context.changed],
   name: ['string', (context) => context.name],
   taskName: ['string', (context) => context.taskName],
+  alertDuration: ['duration', (context) => intFromBig(context.durationNs)],
+  // The name in Kapacitor 1.5.4.
   duration: ['duration', (context) => intFromBig(context.durationNs)],
 };
 
@@ -111,8 +115,13 @@ function columnOf(reference: string, context: MatchContext): Column {
   const name = reference.endsWith('()') ? reference.slice(0, -2) : '';
   const own = Object.hasOwn(rowFunctions, name) ? rowFunctions[name] : undefined;
   if (own !== undefined) return { type: own[0], values: [own[1](context)] };
-  const tag = Object.hasOwn(context.tags, reference) ? context.tags[reference] : undefined;
-  return tag === undefined ? { type: 'missing', values: [''] } : { type: 'string', values: [tag] };
+  const value = ownOf(context.tags, reference) ?? ownOf(context.fields, reference) ?? null;
+  if (value === null) return { type: 'missing', values: [''] };
+  if (typeof value === 'bigint') return { type: 'int', values: [intFromBig(value)] };
+  return {
+    type: typeof value === 'number' ? 'float' : typeof value === 'boolean' ? 'bool' : 'string',
+    values: [value],
+  };
 }
 
 /** Replaces the words OK, INFO, WARNING and CRITICAL with the numbers that `level()` returns. */

@@ -1,14 +1,34 @@
 /** Templates in handler options, and the event data available to them (`alert.TemplateData` in Kapacitor 1.5.4). */
 import { err, ok, type Result } from '../base/result.ts';
+import type { JsonValue } from '../base/store.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import type { AlertEvent } from '../alerts/event.ts';
-import { compileTemplate, renderTemplate, type Template } from '../template/template.ts';
-import { anyMap, GoDuration, goStruct, GoTime, stringMap, type GoStruct } from '../template/value.ts';
+import { compileTemplate, renderTemplate, type TemplateOptions } from '../template/template.ts';
+import {
+  anyMap,
+  GoDuration,
+  goStruct,
+  GoTime,
+  stringMap,
+  type GoStruct,
+  type TemplateValue,
+} from '../template/value.ts';
+import type { JsonObject } from './json-parts.ts';
 import type { OutgoingRequest } from './ports.ts';
 
-/** The source text of each template, keyed by the name that Go-style error messages use for that template. */
-type Texts = Readonly<Record<string, string | readonly string[]>>;
-type Rendered<T extends Texts> = { readonly [Name in keyof T]: T[Name] extends string ? string : readonly string[] };
+/**
+ * The source text of each template, keyed by the name that Go-style error messages use for that template. In a list or
+ * a map, each string is a template, and other values are kept.
+ */
+type Texts = Readonly<Record<string, string | readonly string[] | JsonObject>>;
+type Rendered<T extends Texts> = {
+  readonly [Name in keyof T]: T[Name] extends string
+    ? string
+    : T[Name] extends readonly string[]
+      ? readonly string[]
+      : JsonObject;
+};
+type Render = (data: GoStruct) => Result<JsonValue, string>;
 
 /**
  * Compiles the templates, and returns a function that builds the request for an event. That function renders all the
@@ -19,22 +39,39 @@ export function withTemplates<const T extends Texts, Rest extends unknown[]>(
   zone: TimeZone,
   build: (rendered: Rendered<T>, event: AlertEvent, ...rest: Rest) => Result<OutgoingRequest, string>,
 ): Result<(event: AlertEvent, ...rest: Rest) => Result<OutgoingRequest, string>, string> {
-  const compiled = new Map<string, readonly Template[]>();
+  const compiled = new Map<string, Render>();
   for (const [name, text] of Object.entries(texts)) {
-    const templates = mapAll([text].flat(), (one) => compileTemplate(one, { name, html: false, zone }));
-    if (!templates.ok) return templates;
-    compiled.set(name, templates.value);
+    const render = compileOption(text, { name, html: false, zone });
+    if (!render.ok) return render;
+    compiled.set(name, render.value);
   }
   return ok((event, ...rest) => {
-    const data = eventTextData(event);
-    const rendered: Record<string, string | readonly string[]> = {};
-    for (const [name, templates] of compiled) {
-      const all = mapAll(templates, (template) => renderTemplate(template, data));
-      if (!all.ok) return err(`template of ${name}: ${all.error}`);
-      rendered[name] = typeof texts[name] === 'string' ? (all.value[0] ?? '') : all.value;
+    const data = goStruct('alert.TemplateData', eventTextFields(event));
+    const rendered: Record<string, JsonValue> = {};
+    for (const [name, render] of compiled) {
+      const value = render(data);
+      if (!value.ok) return err(`template of ${name}: ${value.error}`);
+      rendered[name] = value.value;
     }
-    // The cast is safe, because a string option renders to a string, and a list option renders to a list.
+    // The cast is safe, because each option keeps its shape.
     return build(rendered as Rendered<T>, event, ...rest);
+  });
+}
+
+function compileOption(value: Texts[string], options: TemplateOptions): Result<Render, string> {
+  if (typeof value === 'string') {
+    const template = compileTemplate(value, options);
+    return template.ok ? ok((data) => renderTemplate(template.value, data)) : template;
+  }
+  const keys = Object.keys(value);
+  const parts = mapAll(Object.values<JsonValue>(value), (part): Result<Render, string> =>
+    typeof part === 'string' ? compileOption(part, options) : ok(() => ok(part)),
+  );
+  if (!parts.ok) return parts;
+  return ok((data) => {
+    const all = mapAll(parts.value, (render) => render(data));
+    if (!all.ok || Array.isArray(value)) return all;
+    return ok(Object.fromEntries(keys.map((key, index) => [key, all.value[index] ?? null])));
   });
 }
 
@@ -49,8 +86,8 @@ function mapAll<A, B>(items: readonly A[], convert: (item: A) => Result<B, strin
   return ok(values);
 }
 
-function eventTextData(event: AlertEvent): GoStruct {
-  return goStruct('alert.TemplateData', {
+export function eventTextFields(event: AlertEvent): Record<string, TemplateValue> {
+  return {
     ID: event.id,
     Message: event.message,
     Level: event.level,
@@ -61,5 +98,7 @@ function eventTextData(event: AlertEvent): GoStruct {
     Group: event.group,
     Tags: stringMap(event.tags),
     Fields: anyMap(event.fields),
-  });
+    Details: event.details,
+    Recoverable: event.recoverable,
+  };
 }

@@ -3,6 +3,7 @@
  * errors are listed in a single message, with the same wording as in Kapacitor 1.5.4.
  */
 import { byteOrder } from '../base/byte-order.ts';
+import { parseGoDuration } from '../base/duration.ts';
 import { ownOf } from '../base/own-members.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { isObject } from '../base/shape.ts';
@@ -133,8 +134,22 @@ export function duration(initial = 0n): Option<bigint> {
     shape: 'duration',
     read: (name, value, mistakes) => {
       if (typeof value === 'number') return BigInt(Math.trunc(value));
+      const written = typeof value === 'string' ? parseGoDuration(value) : undefined;
+      if (written !== undefined) return written;
       mistakes.push(wrongType(name, 'time.Duration', value));
       return initial;
+    },
+  };
+}
+
+export function whole(): Option<number> {
+  return {
+    initial: 0,
+    shape: 'number',
+    read: (name, value, mistakes) => {
+      if (typeof value === 'number') return Math.trunc(value);
+      mistakes.push(wrongType(name, 'int64', value));
+      return 0;
     },
   };
 }

@@ -13,7 +13,14 @@ import type { Result } from '../base/result.ts';
 export const attemptTimeoutMs = 30_000;
 
 export type OutgoingRequest =
-  HttpRequest | TcpRequest | AppendRequest | ExecRequest | MailRequest | MqttRequest | KafkaRequest | TrapRequest;
+  | HttpRequest
+  | TcpRequest
+  | AppendRequest
+  | ExecRequest
+  | MailRequest
+  | MqttRequest
+  | KafkaRequest
+  | TrapRequest;
 
 /** Certificate files. Empty paths are ignored. */
 export interface TlsOptions {
@@ -136,9 +143,22 @@ export interface KafkaRequest {
     readonly timeoutMs: number;
     /** Null means no TLS. */
     readonly tls: TlsOptions | null;
+    /** Null means no login. */
+    readonly login: KafkaLogin | null;
+    /** The hash of the key that picks the partition. Null means that the partitions take turns. */
+    readonly partitionHash: PartitionHash | null;
   };
   readonly message: { readonly topic: string; readonly key: string; readonly value: string };
 }
+
+export interface KafkaLogin {
+  readonly mechanism: 'plain' | 'scram-sha-256' | 'scram-sha-512';
+  readonly username: string;
+  readonly password: string;
+}
+
+export const partitionHashes = ['crc32', 'murmur2', 'murmur3', 'fnv-1a'] as const;
+export type PartitionHash = (typeof partitionHashes)[number];
 
 export interface TrapRequest {
   readonly port: 'snmp';

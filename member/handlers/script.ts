@@ -5,6 +5,7 @@
  */
 import type { HelpTable } from '../base/help.ts';
 import type { JsonValue } from '../base/store.ts';
+import { listOf, recordOf, textOf } from './json-parts.ts';
 
 export type ScriptType = 'string' | 'int' | 'bool' | 'duration' | 'any';
 export type ScriptOptions = Readonly<Record<string, JsonValue>>;
@@ -39,6 +40,8 @@ export interface ScriptCall {
   readonly rest: ScriptType | undefined;
   /** Returns the options that the call changes, with their new values. */
   readonly set: (args: readonly JsonValue[], options: ScriptOptions) => ScriptOptions;
+  /** The alert's own property of the same name. A call with an argument sets that instead. */
+  readonly alertProperty?: 'details';
 }
 
 function field(type: ScriptType): (option: string) => ScriptField {
@@ -59,3 +62,11 @@ export const withoutArguments = call([], () => ({}));
 export const withText = (option: string): ScriptCall => call(['string'], ([value = '']) => ({ [option]: value }));
 export const switchOn = (option: string): ScriptCall => call([], () => ({ [option]: true }));
 export const list = (option: string): ScriptCall => call([], (args) => ({ [option]: args }), 'string');
+/** Like `list`, but each call adds to the list. */
+export const moreOf = (option: string): ScriptCall =>
+  call([], (args, options) => ({ [option]: [...listOf(options[option]), ...args] }), 'string');
+/** A call with a key and a value, which adds an entry to a map. */
+export const entryOf = (option: string, type: ScriptType = 'any'): ScriptCall =>
+  call(['string', type], ([key, value = ''], options) => ({
+    [option]: { ...recordOf(options[option]), [textOf(key)]: value },
+  }));

@@ -1,5 +1,5 @@
 /** Fields that several alert services share. */
-import { bool, needed, notEmpty, text, webAddress, type Fields } from '../base/config-fields.ts';
+import { bool, needed, notEmpty, secret, text, webAddress, type Fields } from '../base/config-fields.ts';
 import { single } from '../base/config-section.ts';
 
 export const enabled = { enabled: bool('Lets tasks and topics send alerts to this service.') } as const;
@@ -32,3 +32,8 @@ export const overridable = { overridable: true } as const;
 export function serviceSection<F extends Fields>(fields: F) {
   return single({ ...enabled, ...fields }, overridable);
 }
+
+export const login = {
+  username: text('The user that sends the alerts.'),
+  password: secret('The password of that user.'),
+} as const;

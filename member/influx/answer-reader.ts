@@ -16,7 +16,14 @@ export interface AnswerError {
   readonly message: string;
 }
 
-export class AnswerReader {
+export interface BatchReader {
+  /** Reads one line of the response and returns any batches that are now complete. */
+  read(line: string): Result<readonly QueriedBatch[], AnswerError>;
+  /** Returns the remaining batches after the last line. */
+  finish(): readonly QueriedBatch[];
+}
+
+export class AnswerReader implements BatchReader {
   private readonly byName: boolean;
   private open: SeriesBuilder | undefined;
 
@@ -24,7 +31,6 @@ export class AnswerReader {
     this.byName = byName;
   }
 
-  /** Reads one line of the response and returns any batches that are now complete. */
   read(line: string): Result<readonly QueriedBatch[], AnswerError> {
     const answer = parseObject(line);
     if (answer === undefined) return err({ kind: 'query', message: `failed to decode JSON: ${line.slice(0, 100)}` });
@@ -40,7 +46,6 @@ export class AnswerReader {
     return ok(complete);
   }
 
-  /** Returns the remaining batches if the response ended in the middle of a series. */
   finish(): readonly QueriedBatch[] {
     const left = this.open;
     this.open = undefined;

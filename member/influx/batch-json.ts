@@ -49,7 +49,8 @@ function fieldsAt(fields: readonly QueriedField[], index: number): Readonly<Reco
   const values: Record<string, QueriedValue> = {};
   for (const { name, values: column } of fields) {
     const value = column[index] ?? null;
-    if (value !== null) setOwn(values, name, value);
+    // The format has no integers.
+    if (value !== null) setOwn(values, name, typeof value === 'bigint' ? Number(value) : value);
   }
   return values;
 }

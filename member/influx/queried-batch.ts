@@ -1,9 +1,9 @@
 /** Batches from InfluxDB responses and from recordings, before they enter a pipeline. */
-export type QueriedValue = number | string | boolean | null;
+export type QueriedValue = number | bigint | string | boolean | null;
 
 export interface QueriedField {
   readonly name: string;
-  /** One value per point, with null for a missing value. All numbers are floats, as in Kapacitor 1.5.4. */
+  /** One value per point, with null for a missing value. Only Flux has integers. InfluxQL's numbers are all floats. */
   readonly values: readonly QueriedValue[];
 }
 

@@ -15,18 +15,19 @@ import type { DeadmanSettings, DefineError, DefineOptions, Dbrp, PipelineDefinit
 import type { Graph, PipelineNode } from './graph/node.ts';
 import { timeFunction } from './graph/time-dimension.ts';
 import { graphText, walkOrder } from './graph/walk.ts';
-import { AlertNode } from './nodes/alert/alert.ts';
+import { AlertNode, numberAlerts } from './nodes/alert/alert.ts';
 import { watchedField } from './nodes/alert/watched-field.ts';
 import { BatchNode } from './nodes/batch.ts';
 import { addDeadman } from './nodes/deadman.ts';
 import { measurementsOf } from './nodes/from.ts';
 import { planQueries } from './nodes/query/planned-queries.ts';
-import { QueryNode } from './nodes/query/query.ts';
+import { ScheduledQueryNode } from './nodes/query/scheduled-query.ts';
 import { StreamNode } from './nodes/stream.ts';
 import { udfMethods } from './nodes/udf/udf.ts';
 // Registers the methods that create nodes, such as `|window()`.
 import './registry.ts';
 import { startRun } from './start.ts';
+import { unalignedNodes } from './unaligned.ts';
 
 /** The work limit for parsing a script, evaluating its constants and building its graph (see `spend`). */
 const scriptWork = 500_000_000;
@@ -84,6 +85,7 @@ function define(script: string, options: DefineOptions): Result<PipelineDefiniti
     if (problem !== undefined) return refuse(problem);
   }
   if (nodes.length <= 1 && options.isTemplate !== true) return refuse('task does nothing');
+  numberAlerts(nodes);
   return ok(definitionOf(program, type, nodes, evaluation));
 }
 
@@ -111,13 +113,15 @@ function definitionOf(
       statement.kind === 'dbrp' ? [{ db: statement.database.name, rp: statement.retentionPolicy.name }] : [],
     ),
     declaredVars: evaluation.declared,
+    nodes,
     nodeNames: nodes.map((node) => node.name),
     places: placesOf(program, nodes, evaluation),
     measurements: measurementsOf(nodes),
+    unaligned: unalignedNodes(nodes),
     watched: nodes.flatMap((node) => (node instanceof AlertNode ? (watchedField(node) ?? []) : [])),
     planQueries: (options) =>
       planQueries(
-        nodes.filter((node) => node instanceof QueryNode),
+        nodes.filter((node) => node instanceof ScheduledQueryNode),
         options,
       ),
     dot: (taskId) => graphText(taskId, nodes),

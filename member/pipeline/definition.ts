@@ -5,12 +5,14 @@
 import type { Result } from '../base/result.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import type { Position } from '../tick/syntax/node.ts';
+import type { InfluxQuery } from '../influx/query.ts';
 import type { Var } from '../tick/evaluate/vars.ts';
 import type { PipelineEnvironment } from './environment.ts';
 import type { PipelineRun, RunWatch } from './run.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { WatchedField } from './nodes/alert/watched-field.ts';
 import type { UdfInfo } from './nodes/udf/messages.ts';
+import type { PipelineNode } from './graph/node.ts';
 
 export type TaskType = 'stream' | 'batch';
 
@@ -60,10 +62,14 @@ export interface PipelineDefinition {
   readonly declaredVars: ReadonlyMap<string, Var>;
   /** Names of the nodes (`stream0`, `from1`, …), in the same order as in the Graphviz text. */
   readonly nodeNames: readonly string[];
+  /** The graph, parents before children, for tools that analyse a script. */
+  readonly nodes: readonly PipelineNode[];
   /** For editors: where the script creates each node, keyed by node name. */
   readonly places: ReadonlyMap<string, Position>;
   /** The measurements read by a stream task's `from` nodes. An empty name means every measurement. */
   readonly measurements: readonly string[];
+  /** The windows and queries that need `align()` in a cluster (see `unaligned.ts`). */
+  readonly unaligned: readonly string[];
   /** The fields that the alert nodes check. */
   readonly watched: readonly WatchedField[];
   /**
@@ -86,22 +92,21 @@ export interface PlanOptions {
   readonly stopNs: bigint;
   /** The current wall-clock time. Queries never extend into the future. */
   readonly nowNs: bigint;
+  /** True to plan the queries of a running task, which applies `alignGroup`. A recording does not. */
+  readonly isLive?: boolean;
 }
 
 export interface QueryPlan {
   readonly cluster: string;
   readonly isByMeasurement: boolean;
-  /**
-   * True if the query groups by time. Each batch then takes its timestamp from its newest interval, rather than from
-   * the end of the queried time range.
-   */
-  readonly isGroupedByTime: boolean;
+  /** True if a batch takes its time from its newest point, rather than from the end of the queried range. */
+  readonly keepsBatchTime: boolean;
   readonly ranges: Iterable<QueryRange>;
 }
 
 export interface QueryRange {
   readonly stopNs: bigint;
-  readonly statement: string;
+  readonly statement: InfluxQuery;
 }
 
 export interface StartOptions {

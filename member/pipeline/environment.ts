@@ -3,13 +3,17 @@
  * result through a callback, which is never invoked before the function that started the operation has returned.
  */
 import type { Millis } from '../base/deadline.ts';
+import type { Random } from '../base/random.ts';
 import type { Result } from '../base/result.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import type { EventState } from '../alerts/alerts-io.ts';
 import type { HandlerSpec } from '../alerts/event.ts';
 import type { Inhibitors } from '../alerts/inhibitors.ts';
 import type { Publication } from '../alerts/publication.ts';
+import type { SeenState } from '../alerts/seen.ts';
+import type { InfluxQuery } from '../influx/query.ts';
 import type { LambdaOptions } from '../tick/lambda/compiled.ts';
+import type { LiveTask } from './live-task.ts';
 import type { AutoscalePort, LoopbackPort, SideloadPort } from './node-ports.ts';
 import type { UdfPort } from './nodes/udf/udf-port.ts';
 
@@ -28,7 +32,11 @@ export interface PipelineEnvironment {
    */
   readonly replay: string | null;
   readonly clock: Clock;
+  /** For `rand()`. */
+  readonly random: Random;
   readonly alerts: AlertPort;
+  /** Undefined in a replay or a preview. */
+  readonly live?: LiveTask | undefined;
   readonly http: HttpPort;
   readonly influx: InfluxPort;
   readonly loopback: LoopbackPort;
@@ -49,10 +57,10 @@ export interface PipelineEnvironment {
 export type NextTurn = (work: () => void) => void;
 
 /** The external dependencies that lambdas need at runtime. */
-export type LambdaWorld = Pick<PipelineEnvironment, 'clock' | 'lambdaBackEnd'>;
+export type LambdaWorld = Pick<PipelineEnvironment, 'clock' | 'random' | 'lambdaBackEnd'>;
 
-export function lambdaOptions({ clock, lambdaBackEnd }: LambdaWorld): LambdaOptions {
-  return { backEnd: lambdaBackEnd ?? 'generated', zone: clock.zone.offset };
+export function lambdaOptions({ clock, random, lambdaBackEnd }: LambdaWorld): LambdaOptions {
+  return { backEnd: lambdaBackEnd ?? 'generated', zone: clock.zone.offset, random };
 }
 
 export interface ServerInfo {
@@ -92,11 +100,12 @@ export interface AlertPort {
   globalHandlers(): readonly GlobalHandler[];
   /** Called when the task stops. The topic's handlers are removed, but its state is kept for a later run. */
   closeInlineTopic(topic: string): void;
-  /** Publishes an event. An error means that the event was dropped. The alert node counts these errors. */
+  /** An error means that the event was dropped. A silent event (`isSilent`) must reach no handler. */
   publish(publication: Publication): Result<void, string>;
   /** Called when an event is suppressed because its category is inhibited. */
   inhibited(publication: Publication): void;
-  eventState(topic: string, event: string): EventState | undefined;
+  /** The last event that was published with this ID. */
+  eventState(topic: string, event: string): (EventState & Partial<SeenState>) | undefined;
   /** Changes an event's state without calling handlers. */
   updateEvent(topic: string, event: string, state: EventState): void;
   /** Tracks which alerts currently suppress other alerts through `.inhibit()`. Shared by all of the member's tasks. */
@@ -107,7 +116,9 @@ export interface AlertPort {
 
 export interface HttpRequest {
   readonly target:
-    { readonly kind: 'url'; readonly url: string } | { readonly kind: 'endpoint'; readonly name: string };
+    | { readonly kind: 'url'; readonly url: string }
+    /** `url` replaces the endpoint's own one, if that is a template. */
+    | { readonly kind: 'endpoint'; readonly name: string; readonly url?: string };
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
   /** 0 means no timeout. */
@@ -120,7 +131,7 @@ export type HttpOutcome =
 
 export interface HttpPort {
   /** A configured `[[httppost]]` endpoint. Undefined if there is none with that name. */
-  endpoint(name: string): { readonly rowTemplate: string } | undefined;
+  endpoint(name: string): { readonly url?: string; readonly rowTemplate: string } | undefined;
   post(request: HttpRequest, done: (outcome: HttpOutcome) => void): void;
 }
 
@@ -165,10 +176,10 @@ export interface InfluxPort {
   /** Runs a statement that returns no data. */
   execute(cluster: string, statement: string, done: (failure: InfluxFailure | null) => void): void;
   /**
-   * Runs a SELECT. The response arrives as lines, each a JSON document with some of the rows. Returns a function that
-   * cancels the query.
+   * Runs a query. The response arrives as lines: for a SELECT, JSON documents with some of the rows, and for Flux, CSV.
+   * Returns a function that cancels the query.
    */
-  select(cluster: string, statement: string, receiver: AnswerReceiver): () => void;
+  select(cluster: string, statement: InfluxQuery, receiver: AnswerReceiver): () => void;
 }
 
 // ---- log ----

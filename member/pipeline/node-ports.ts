@@ -22,17 +22,18 @@ export type SideloadValue = string | number | boolean | null | { readonly kind: 
 export type SideloadFiles = ReadonlyMap<string, ReadonlyMap<string, SideloadValue>>;
 
 export interface SideloadSource {
-  /** The contents of the files when they were last read. Each reload creates a new map. */
-  files(): SideloadFiles;
+  /** The contents of the files when they were last read. Each reload creates a new map. Undefined until `loaded`. */
+  files(): SideloadFiles | undefined;
   close(): void;
 }
 
 export interface SideloadPort {
   /**
-   * Reads the files in the folder at `url`. If that source is already open, it is reused. An error prevents the task
-   * from starting.
+   * Opens a folder, a web address or an `[[httppost]]` endpoint. If that source is already open, it is reused. An error
+   * prevents the task from starting. If the values have yet to be fetched, `loaded` is called with the outcome, unless
+   * the source is closed first.
    */
-  open(url: string): Result<SideloadSource, string>;
+  open(source: string, loaded: (outcome: Result<void, string>) => void): Result<SideloadSource, string>;
 }
 
 export type ScalingSystem = 'kubernetes' | 'swarm' | 'ec2';

@@ -87,5 +87,5 @@ test("a template can't call methods that only JavaScript objects have", () => {
     |from()
     |alert().crit(lambda: TRUE).message('{{ .Time.constructor }}').topic('t')`);
   script.write(line);
-  expect(script.run.error()).toMatch(/constructor/);
+  expect(script.run.stats().nodes.at(-1).lastError.error).toMatch(/constructor/);
 });

@@ -27,6 +27,7 @@ import { shiftModule } from './nodes/shift.ts';
 import { sideloadModule } from './nodes/sideload/sideload.ts';
 import { stateTrackingModule } from './nodes/state-tracking.ts';
 import { statsModule } from './nodes/stats.ts';
+import { trickleModule } from './nodes/trickle.ts';
 import { unionModule } from './nodes/union.ts';
 import { whereModule } from './nodes/where.ts';
 import { windowModule } from './nodes/window.ts';
@@ -58,6 +59,7 @@ const nodeModules: readonly NodeModule[] = [
   stateTrackingModule,
   statsModule,
   swarmAutoscaleModule,
+  trickleModule,
   unionModule,
   whereModule,
   windowModule,

@@ -6,6 +6,7 @@ import type { QueriedBatch } from '../influx/queried-batch.ts';
 import type { QueryResult } from '../influx/result.ts';
 import type { Batch } from './engine/batch.ts';
 import type { MachineContext } from './engine/machine.ts';
+import type { LastError } from './engine/node-errors.ts';
 import type { Rows } from './engine/rows.ts';
 import type { PipelineEnvironment } from './environment.ts';
 
@@ -45,6 +46,8 @@ export interface PipelineRun {
    */
   error(): string | null;
   stats(): RunStats;
+  /** The first node that fails on every point that it gets, unless the script says `.quiet()` there. */
+  failingNode(): { readonly name: string; readonly error: string } | undefined;
   /** Graphviz text for a running task. */
   dot(view: DotView): string;
   httpOutputNames(): readonly string[];
@@ -80,6 +83,7 @@ export interface NodeStats {
   readonly kind: string;
   /** `avg_exec_time_ns`, `collected`, `emitted`, `errors`, `working_cardinality`, and the node's own statistics. */
   readonly values: Readonly<Record<string, number>>;
+  readonly lastError?: LastError | undefined;
 }
 
 export interface EdgeStats {

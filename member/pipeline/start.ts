@@ -23,7 +23,10 @@ import { allRows, rowRange, ungrouped } from './engine/rows.ts';
 import type { Rows } from './engine/rows.ts';
 import { Throughput } from './engine/throughput.ts';
 import type { PipelineNode } from './graph/node.ts';
+import { ancestorsOf } from './graph/walk.ts';
+import { LiveRun } from './memory/live-run.ts';
 import { measurementsOf } from './nodes/from.ts';
+import { JoinNode } from './nodes/join/join.ts';
 import { QueryMachine } from './nodes/query/query-machine.ts';
 import { HttpOutMachine } from './nodes/http-out.ts';
 import type { DotView, NodeStats, PipelineRun, RunStats, RunWatch } from './run.ts';
@@ -60,6 +63,8 @@ class Run implements PipelineRun {
   private readonly throughput: Throughput;
   private readonly wanted: WantedPoints;
   private readonly place: Place = { machine: undefined };
+  private readonly ofNode = new Map<PipelineNode, Machine>();
+  private live: LiveRun | undefined;
   private failure: string | null = null;
   private isClosed = false;
   private isFinished = false;
@@ -89,6 +94,9 @@ class Run implements PipelineRun {
     this.timed = this.machines.filter((machine) => machine.nextDeadline !== Machine.prototype.nextDeadline);
     this.holding = this.machines.filter((machine) => machine.backlog !== Machine.prototype.backlog);
     this.restore(snapshot);
+    const { environment, type, dbrps, groups, ofNode: machines } = this;
+    const { live } = environment;
+    this.live = live && new LiveRun({ live, environment, type, dbrps, groups, machines });
     for (const [index, machine] of this.machines.entries()) {
       const started = this.startOne(machine);
       if (started.ok) continue;
@@ -97,6 +105,7 @@ class Run implements PipelineRun {
       return started;
     }
     this.refuseSharedOutputs();
+    this.live?.attach();
     return ok(undefined);
   }
 
@@ -131,11 +140,13 @@ class Run implements PipelineRun {
     const source = this.machines[0];
     if (source === undefined || this.isOver()) return;
     const before = this.sourceCollected;
+    const nowMs = this.environment.clock.monotonicMs();
+    this.live?.warmUp.tick(nowMs);
     if (this.wanted.needsOrder && body.blocks.length > 1)
       for (const [block, start, end] of runsOf(body)) this.writeRows(source, block, start, end);
     else for (const block of body.blocks) this.writeRows(source, block, 0, block.length);
     this.settle();
-    this.throughput.count(this.sourceCollected - before, this.environment.clock.monotonicMs());
+    this.throughput.count(this.sourceCollected - before, nowMs);
   }
 
   collectBatch(query: number, batch: QueriedBatch): void {
@@ -158,17 +169,19 @@ class Run implements PipelineRun {
 
   wake(now: Millis): void {
     if (this.isOver()) return;
+    this.live?.warmUp.tick(now);
     for (const machine of this.machines) {
       this.place.machine = machine;
       if (machine.nextDeadline() <= now) machine.wake(now);
       if (this.failure !== null) return;
     }
     this.settle();
+    if (this.live !== undefined && this.live.memory.deadline <= now) this.live.memory.save();
   }
 
   nextDeadline(): Millis {
     if (this.isOver()) return never;
-    let next = never;
+    let next = this.live?.memory.deadline ?? never;
     for (let i = 0; i < this.timed.length; i++) next = earliest(next, this.timed[i]?.nextDeadline() ?? never);
     return next;
   }
@@ -201,6 +214,15 @@ class Run implements PipelineRun {
     };
   }
 
+  failingNode(): ReturnType<PipelineRun['failingNode']> {
+    for (const machine of this.machines) {
+      const { context, errors } = machine;
+      if (errors.last !== undefined && !context.isQuiet && errors.isFailing(machine.pointCounts()))
+        return { name: context.name, error: errors.last.error };
+    }
+    return undefined;
+  }
+
   dot(view: DotView): string {
     return runText(this.environment.taskId, this.type, this.stats(), view);
   }
@@ -231,10 +253,16 @@ class Run implements PipelineRun {
 
   close(): void {
     if (this.isClosed) return;
-    this.finish();
-    if (!this.isOver()) this.finishMachines(true);
-    this.isClosed = true;
+    if (!this.isFinished && this.environment.replay === null) this.muteHalfJoined();
     let problem: { readonly thrown: unknown } | undefined;
+    try {
+      this.finish();
+      if (!this.isOver()) this.finishMachines(true);
+    } catch (thrown) {
+      problem = { thrown };
+    }
+    this.isClosed = true;
+    this.live?.close();
     for (const machine of this.machines) {
       this.place.machine = machine;
       try {
@@ -244,6 +272,14 @@ class Run implements PipelineRun {
       }
     }
     if (problem !== undefined) throw problem.thrown;
+  }
+
+  /** When a task is stopped, its joins pass on the points whose partners were still to come. */
+  private muteHalfJoined(): void {
+    for (const [node, { context }] of this.ofNode)
+      context.ignoresInput =
+        node.remembers !== undefined &&
+        [...ancestorsOf([node])].some((one) => one instanceof JoinNode && one.passesHalves);
   }
 
   /**
@@ -276,14 +312,13 @@ class Run implements PipelineRun {
   }
 
   private createMachines(nodes: readonly PipelineNode[]): Result<void, string> {
-    const machineOf = new Map<PipelineNode, Machine>();
     for (const node of nodes) {
       const made = node.createMachine(this.contextOf(node));
       if (!made.ok) return made;
-      machineOf.set(node, made.value);
+      this.ofNode.set(node, made.value);
       this.machines.push(made.value);
       for (const [source, parent] of node.parents.entries()) {
-        const parentMachine = machineOf.get(parent);
+        const parentMachine = this.ofNode.get(parent);
         if (parent.provides !== node.wants || parent.provides === 'none' || parentMachine === undefined) {
           const kind = parent.provides === node.wants ? 'no edge expected' : 'mismatched edges';
           return err(
@@ -305,6 +340,7 @@ class Run implements PipelineRun {
       span: { wasTiming: false, nestedBeforeMs: 0, startMs: 0 },
       collected: 0,
       groupCounts: undefined,
+      filling: undefined,
     };
     parent.outputs.push(edge);
     child.inputs.push(edge);
@@ -326,6 +362,9 @@ class Run implements PipelineRun {
       countSource: (batches) => this.countSource(batches),
       fail: (message) => this.fail(node.name, message),
       isStopped: false,
+      ignoresInput: false,
+      memory: undefined,
+      warmUp: undefined,
       machineOf: (name) => this.machineOf(name),
       wantsFlush: (machine) => this.waiting.push(machine),
       outside: (work) => {
@@ -339,6 +378,7 @@ class Run implements PipelineRun {
   }
 
   private countSource(batches: number): void {
+    this.live?.memory.noteData();
     this.sourceCollected += batches;
     this.throughput.count(batches, this.environment.clock.monotonicMs());
   }
@@ -404,6 +444,7 @@ class Run implements PipelineRun {
   }
 
   private collect(source: Machine, rows: Rows, selected: Int32Array, count: number): void {
+    this.live?.memory.noteData();
     this.sourceCollected += count;
     this.place.machine = source;
     source.onRows(rows, selected, count, 0);
@@ -423,6 +464,7 @@ class Run implements PipelineRun {
         errors: machine.errorCount,
         working_cardinality: machine.cardinality(),
       },
+      lastError: machine.errors.last,
     };
   }
 }

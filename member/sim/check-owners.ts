@@ -2,11 +2,12 @@
  * Checks that owners keep to the rules that prevent duplicates and losses (invariant 9 in resources/docs/reference/cluster.md).
  * Several rules guard against the same fault, so breaking one of them seldom shows at the receiver.
  */
+import { isDowntime, type Fault } from '../base/invariants/judged-run.ts';
 import type { StampedObservation } from '../base/observation.ts';
 import { parseRfc3339 } from '../base/rfc3339.ts';
 import { isObject } from '../base/shape.ts';
 import type { StoreWrite } from '../base/store.ts';
-import type { Fault, Ledger, LedgerWatcher } from './ledger.ts';
+import type { Ledger, LedgerWatcher } from './ledger.ts';
 import type { Delivery } from './sim-receiver.ts';
 import type { SimMember, SimWorld } from './sim-world.ts';
 
@@ -15,8 +16,6 @@ interface Receipt {
   readonly rank: number;
   readonly atMs: number;
 }
-
-const ownDowntimes: ReadonlySet<string> = new Set(['freeze', 'stall', 'crash', 'stop']);
 
 export class OwnerJudge implements LedgerWatcher {
   readonly #world: SimWorld;
@@ -81,8 +80,10 @@ export class OwnerJudge implements LedgerWatcher {
     const delayMs = this.#world.settings.delayPerMemberMs;
     if (done === undefined || done.member === member || atMs - done.atMs < delayMs) return;
     // The member's own downtime is the very case in which it must ask. Other faults may have cost it the answer.
-    const isHarmless = ({ kind, member: hit }: Fault): boolean =>
-      hit === member ? ownDowntimes.has(kind) : hit !== null && hit !== done.member && !kind.startsWith('clock');
+    const isHarmless = (fault: Fault): boolean =>
+      fault.member === member
+        ? isDowntime(fault)
+        : fault.member !== null && fault.member !== done.member && !fault.kind.startsWith('clock');
     // Right after a freeze, a member must at least ask, which takes time.
     const hasJustThawed = this.#ledger.faults.some(
       ({ kind, member: hit, fromMs, toMs }) =>

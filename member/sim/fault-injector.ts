@@ -1,6 +1,7 @@
 /** Injects faults into members and the network at random times, and undoes them all at the end. */
+import type { Fault } from '../base/invariants/judged-run.ts';
 import type { FaultKind } from './drawn-options.ts';
-import type { Fault, Ledger, MembershipOperation } from './ledger.ts';
+import type { Ledger, MembershipOperation } from './ledger.ts';
 import { goodLink } from './sim-network.ts';
 import type { ReceiverFault } from './sim-receiver.ts';
 import type { SimMember, SimWorld } from './sim-world.ts';

@@ -1,4 +1,5 @@
 /** Records the history of a run for the invariant checks. */
+import { disturbs, type Fault, type StoredEvent } from '../base/invariants/judged-run.ts';
 import type { HandlingCause, StampedObservation } from '../base/observation.ts';
 import { parseRfc3339 } from '../base/rfc3339.ts';
 import { isObject } from '../base/shape.ts';
@@ -41,15 +42,6 @@ export function deliveriesBy(event: LoggedEvent, handler: string): number {
   return event.deliveries.filter((delivery) => delivery.handler === handler).length;
 }
 
-/** A fault in a member or the network. */
-export interface Fault {
-  readonly kind: string;
-  /** Null if the fault affects the whole network. */
-  readonly member: string | null;
-  readonly fromMs: number;
-  toMs: number;
-}
-
 /** A `member add` or `member remove` command issued during the simulation. */
 export interface MembershipOperation {
   readonly kind: 'add' | 'remove';
@@ -60,26 +52,18 @@ export interface MembershipOperation {
   isDone: boolean;
 }
 
-/** An event in a member's outbox or among its pending events. */
-export interface StoredEvent {
-  readonly topic: string;
-  readonly event: string;
-  readonly timeNs: bigint;
-}
-
 /** A check that follows the run as it happens. */
 export interface LedgerWatcher extends Partial<Witness> {
   onStored?(member: string, event: StoredEvent): void;
 }
-
-/** How long after a fault the members may still act on it, for example by regarding a member as dead. */
-const aftermathMs = 12_000;
 
 export class Ledger implements Witness {
   readonly watchers: LedgerWatcher[] = [];
   /** True if the network loses or delays packets. */
   #isLossy = false;
   readonly events = new Map<bigint, LoggedEvent>();
+  /** `member topic time` for every accepted request, including the level changes, which are not in `events`. */
+  readonly #delivered = new Set<string>();
   readonly faults: Fault[] = [];
   readonly operations: MembershipOperation[] = [];
   /** One entry for each time a member learned that it had been removed. `member` is its name. */
@@ -119,10 +103,7 @@ export class Ledger implements Witness {
 
   /** Whether a fault of a member or a link was at work in this period. Faults of the receiver don't count. */
   wasDisturbed(fromMs: number, toMs = Infinity, isIgnored: (fault: Fault) => boolean = () => false): boolean {
-    const isAtWork = (fault: Fault): boolean => fault.fromMs <= toMs && fault.toMs + aftermathMs >= fromMs;
-    return (
-      this.#isLossy || this.faults.some((one) => !one.kind.startsWith('receiver') && isAtWork(one) && !isIgnored(one))
-    );
+    return this.#isLossy || this.faults.some((one) => disturbs(one, fromMs, toMs) && !isIgnored(one));
   }
 
   published(timeNs: bigint, topic: string, member: string): void {
@@ -201,6 +182,7 @@ export class Ledger implements Witness {
     for (const watcher of this.watchers) watcher.onDelivery?.(delivery);
     this.events.get(delivery.event.timeNs)?.deliveries.push(delivery);
     const { atMs, member, handler, event } = delivery;
+    this.#delivered.add(`${member} ${event.topic} ${event.timeNs}`);
     this.onTrace?.(`${atMs.toFixed(1)} ${member} delivers ${event.id} ${event.timeNs} by ${handler}`);
   }
 
@@ -229,7 +211,7 @@ export class Ledger implements Witness {
 
   /** Whether the member itself may already have sent the event to a handler. */
   #hasBegun({ name, member }: SimMember, topic: string, timeNs: bigint): boolean {
-    if (this.events.get(timeNs)?.deliveries.some((delivery) => delivery.member === name) === true) return true;
+    if (this.#delivered.has(`${name} ${topic} ${timeNs}`)) return true;
     return (member?.topics.owners().topics.find((found) => found.topic === topic)?.pending ?? 0) > 0;
   }
 

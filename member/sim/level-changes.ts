@@ -3,20 +3,17 @@
  * changes is an *episode*. Each event's message is its episode's number, so the receiver can tell which change it got.
  */
 import { levels, type Level } from '../alerts/publication.ts';
+import type { Episode as JudgedEpisode } from '../base/invariants/judged-run.ts';
 import type { DrawnOptions } from './drawn-options.ts';
 import { simPublication } from './sim-publication.ts';
 import type { SimMember, SimWorld } from './sim-world.ts';
 import { isReady, stableTopics } from './workload.ts';
 
-export interface Episode {
-  readonly number: number;
+interface Episode extends JudgedEpisode {
   readonly level: Level;
-  readonly fromMs: number;
-  /** The members that have had one of its events on their disk. */
-  readonly durableAt: Set<string>;
 }
 
-export interface ChangingAlert {
+interface ChangingAlert {
   readonly topic: string;
   readonly id: string;
   readonly episodes: Episode[];

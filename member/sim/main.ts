@@ -1,38 +1,55 @@
 /**
  * `npm run sim -- --seed N [--trace]` runs one seed. `--seeds A..B [--state FILE]` runs many seeds. With a state file,
- * it resumes where an earlier run left off. `--short` makes runs as short as in the unit tests. The exit status is 1 if
- * an invariant was violated.
+ * it resumes where an earlier run left off. `--short` makes runs as short as in the unit tests. `--tasks` runs real
+ * tasks through an incident instead, and `--silences` through silences, splits and crashes. The exit status is 1 if an
+ * invariant was violated.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { RunLength } from './drawn-options.ts';
-import { failureText, runSeed, type RunReport } from './random-run.ts';
+import { failureText, runSeed } from './random-run.ts';
+import { runSilences } from './silence-run.ts';
+import { runTasks } from './task-run.ts';
 
 interface Asked {
   readonly from: number;
   readonly to: number;
   readonly isTraced: boolean;
+  readonly hasTasks: boolean;
+  readonly hasSilences: boolean;
   readonly length: RunLength;
   readonly stateFile: string | undefined;
 }
 
-const usage = 'usage: npm run sim -- --seed N | --seeds A..B [--short] [--trace] [--state FILE]';
+const usage = 'usage: npm run sim -- --seed N | --seeds A..B [--short] [--tasks] [--silences] [--trace] [--state FILE]';
 
 const options = {
   seed: { type: 'string' },
   seeds: { type: 'string', default: '1..100' },
   state: { type: 'string' },
   short: { type: 'boolean', default: false },
+  tasks: { type: 'boolean', default: false },
+  silences: { type: 'boolean', default: false },
   trace: { type: 'boolean', default: false },
 } as const;
 
 function parse(args: string[]): Asked | undefined {
   try {
-    const { seed, seeds, state, short, trace } = parseArgs({ args, options }).values;
+    const { seed, seeds, state, short, tasks, silences, trace } = parseArgs({ args, options }).values;
     const range = /^(\d+)\.\.(\d+)$/.exec(seed === undefined ? seeds : `${seed}..${seed}`);
     if (range === null) return undefined;
     const [from, to] = [Number(range[1]), Number(range[2])];
-    return to < from ? undefined : { from, to, isTraced: trace, length: short ? 'short' : 'long', stateFile: state };
+    return to < from
+      ? undefined
+      : {
+          from,
+          to,
+          isTraced: trace,
+          hasTasks: tasks,
+          hasSilences: silences,
+          length: short ? 'short' : 'long',
+          stateFile: state,
+        };
   } catch {
     // An option is unknown or has no value.
     return undefined;
@@ -52,9 +69,18 @@ function resumeAt({ from, to, stateFile }: Asked): number {
   }
 }
 
-function summary({ seed, violations, done }: RunReport): string {
-  const figures = Object.entries(done).map(([name, value]) => `${name} ${value}`);
-  return `seed ${seed}: ${violations.length === 0 ? 'ok' : 'BROKEN'} (${figures.join(', ')})`;
+/** `failure` is empty if all invariants held. */
+async function play(
+  seed: number,
+  { hasTasks, length, isTraced, hasSilences }: Asked,
+): Promise<{ figures: string; failure: string }> {
+  if (hasTasks || hasSilences) {
+    const { deliveries, violations } = await (hasSilences ? runSilences : runTasks)(seed);
+    return { figures: `deliveries ${deliveries}`, failure: violations.join('\n') };
+  }
+  const report = await runSeed(seed, length, isTraced ? (line) => process.stdout.write(`${line}\n`) : undefined);
+  const figures = Object.entries(report.done).map(([name, value]) => `${name} ${value}`);
+  return { figures: figures.join(', '), failure: report.violations.length === 0 ? '' : failureText(report) };
 }
 
 async function main(): Promise<number> {
@@ -65,15 +91,11 @@ async function main(): Promise<number> {
   }
   let failures = 0;
   for (let seed = resumeAt(asked); seed <= asked.to; seed++) {
-    const report = await runSeed(
-      seed,
-      asked.length,
-      asked.isTraced ? (line) => process.stdout.write(`${line}\n`) : undefined,
-    );
-    process.stdout.write(`${summary(report)}\n`);
-    if (report.violations.length > 0) {
+    const { figures, failure } = await play(seed, asked);
+    process.stdout.write(`seed ${seed}: ${failure === '' ? 'ok' : 'BROKEN'} (${figures})\n`);
+    if (failure !== '') {
       failures++;
-      process.stdout.write(`${failureText(report)}\n`);
+      process.stdout.write(`${failure}\n`);
     }
     if (asked.stateFile !== undefined)
       writeFileSync(asked.stateFile, JSON.stringify({ range: `${asked.from}..${asked.to}`, next: seed + 1 }));

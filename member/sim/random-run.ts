@@ -2,9 +2,9 @@
  * Runs the simulation with one seed. It creates a cluster, publishes events while faults occur, and then undoes all
  * faults. After that, the cluster must converge within the time that resources/docs/reference/cluster.md allows.
  */
+import { ReceiverJudge } from '../base/invariants/check-receiver.ts';
 import { seededRandom } from '../base/random.ts';
 import { OwnerJudge } from './check-owners.ts';
-import { ReceiverJudge } from './check-receiver.ts';
 import {
   checkConvergence,
   checkExactlyOnce,
@@ -50,7 +50,7 @@ export async function runSeed(seed: number, length: RunLength, onTrace?: (line: 
   const injector = new FaultInjector(world, ledger);
   const workload = new Workload(world, ledger);
   const changes = new LevelChanges(world);
-  const receiverJudge = new ReceiverJudge(ledger, changes);
+  const receiverJudge = new ReceiverJudge(ledger, changes, handlersOf);
   ledger.watchers.push(receiverJudge, new OwnerJudge(world, ledger));
   watchRemoved(world, ledger);
   watchDeaths(world, ledger);
@@ -60,7 +60,8 @@ export async function runSeed(seed: number, length: RunLength, onTrace?: (line: 
   world.receiver.behaviour = options.handlers;
   workload.start(options);
   changes.start(options);
-  workload.startHandlerChanges(1_000);
+  // A tombstone is at risk only if several handlers are deleted while one member is away.
+  workload.startHandlerChanges(250);
   injector.start(options.faults, options.faultEveryMs);
   await world.run(options.safetyMs);
   workload.isOver = true;

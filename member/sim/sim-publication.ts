@@ -1,10 +1,11 @@
-import type { Publication } from '../alerts/publication.ts';
+import { ofNoNode, type Publication } from '../alerts/publication.ts';
 
 /** The event properties that simulated tasks set. All other properties are the same in every publication. */
 type SimEvent = Pick<Publication, 'topic' | 'event' | 'level' | 'timeNs'>;
 
 export function simPublication(said: SimEvent): Publication {
   return {
+    ...ofNoNode,
     ...said,
     durationNs: 0n,
     message: `is ${said.level}`,
@@ -15,10 +16,7 @@ export function simPublication(said: SimEvent): Publication {
     tags: { host: 'a' },
     fields: { v: 4n },
     task: 'task',
-    category: '',
     recoverable: true,
     stateChangesOnly: false,
-    stateChangesIntervalNs: 0n,
-    replay: null,
   };
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { err, ok } from '../base/result.ts';
+import { definePipeline } from '../pipeline/define.ts';
 import type { DefineOptions, PipelineDefinition } from '../pipeline/definition.ts';
 import {
   applyChange,
@@ -10,7 +11,7 @@ import {
   type ChangeContext,
   type TaskLanguage,
 } from './catalog.ts';
-import { createTask, deleteTask, patchTask, recordError } from './change-task.ts';
+import { createTask, deleteTask, patchTask, recordError, replaceTask } from './change-task.ts';
 import { createTemplate, deleteTemplate, patchTemplate } from './change-template.ts';
 import type { WireObject } from '../base/wire-value.ts';
 
@@ -38,6 +39,7 @@ const language: TaskLanguage = {
       places: new Map(),
       watched: [],
       nodeNames: [],
+      nodes: [],
       measurements: [],
       planQueries: () => ok([]),
       dot: () => '',
@@ -233,4 +235,14 @@ test('the catalog can be stored and loaded unchanged', () => {
     );
   expect(loadCatalog(rows('tasks'), rows('templates'))).toEqual({ catalog, unreadable: [] });
   expect(loadCatalog([['x', { id: 5 }]], [])).toEqual({ catalog: empty, unreadable: ['task x'] });
+});
+
+test('a template in a topic is refused in a new task, but a task that the member has can be loaded again', () => {
+  const real = { ...context(), language: { ...language, define: definePipeline } };
+  const body = { id: 'a', script: `dbrp "d"."r"\nstream|from()|alert().topic('{{ .Name }}')` };
+  expect(createTask(empty, body, real).error).toMatchObject({
+    status: 400,
+    message: expect.stringContaining('a match'),
+  });
+  expect(replaceTask({ ...empty, tasks: new Map([['a', { createdNs: 0n }]]) }, 'a', body, real).ok).toBe(true);
 });

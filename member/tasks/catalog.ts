@@ -111,9 +111,18 @@ export function loadCatalog(
   return { catalog: { tasks, templates }, unreadable };
 }
 
-/** Sorts by ID in byte order, as the API's lists do. */
+const sortedLists = new WeakMap<object, readonly unknown[]>();
+
+/**
+ * Sorts by ID in byte order, as the API's lists do. A catalog's maps never change, so each is sorted only once.
+ * Otherwise paging through a list would take quadratic time.
+ */
 export function inOrder<T extends { readonly id: string }>(held: ReadonlyMap<string, T>): readonly T[] {
-  return [...held.values()].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0));
+  // The cast is safe, because the list was made from this map.
+  const known = sortedLists.get(held) as readonly T[] | undefined;
+  const sorted = known ?? [...held.values()].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0));
+  sortedLists.set(held, sorted);
+  return sorted;
 }
 
 /**

@@ -4,14 +4,21 @@
  */
 import { err, ok, type Result } from '../base/result.ts';
 import type { DefineError, PipelineDefinition } from '../pipeline/definition.ts';
+import { topicProblem } from '../pipeline/nodes/alert/topic-problem.ts';
 import { badRequest, invalidId, notFound, serverError, type ApiError } from './api-error.ts';
 import { replaced, type Catalog, type CatalogChange, type ChangeContext, type RunOrder } from './catalog.ts';
 import { isValidId, type Task } from './task.ts';
 import { readTaskRequest, type TaskRequest } from './task-request.ts';
 import { scriptVars, type TaskVars } from './task-vars.ts';
-import type { WireValue } from '../base/wire-value.ts';
+import type { WireObject, WireValue } from '../base/wire-value.ts';
 
-export function createTask(catalog: Catalog, body: WireValue, context: ChangeContext): Result<CatalogChange, ApiError> {
+/** `isKnown` is true for a task that this member has had before. What an earlier release accepted in it still works. */
+export function createTask(
+  catalog: Catalog,
+  body: WireValue,
+  context: ChangeContext,
+  isKnown = false,
+): Result<CatalogChange, ApiError> {
   const read = readTaskRequest(body);
   if (!read.ok) return read;
   const request = read.value;
@@ -28,6 +35,8 @@ export function createTask(catalog: Catalog, body: WireValue, context: ChangeCon
 
   const definition = defineTask(script, request.vars, context);
   if (!definition.ok) return definition;
+  const unfit = isKnown ? undefined : definition.value.nodes.map(topicProblem).find((one) => one !== undefined);
+  if (unfit !== undefined) return err(badRequest(unfit));
   const own = definition.value.dbrps;
   if (own.length === 0 && request.dbrps.length === 0) return err(badRequest('must specify dbrp'));
   if (own.length > 0 && request.dbrps.length > 0)
@@ -84,6 +93,26 @@ export function patchTask(
     lastEnabledNs: hasStatusChanged && status === 'enabled' ? context.nowNs : original.lastEnabledNs,
   };
   return ok(taskChange(newId, replaced(id, task), runs));
+}
+
+/** Defines and starts a task as if it were new. Unlike a PATCH, this keeps nothing of its earlier definition. */
+export function replaceTask(
+  catalog: Catalog,
+  id: string,
+  body: WireObject,
+  context: ChangeContext,
+): Result<CatalogChange, ApiError> {
+  const made = createTask(
+    { ...catalog, tasks: new Map() },
+    { ...body, id, status: 'enabled' },
+    context,
+    catalog.tasks.has(id),
+  );
+  const original = catalog.tasks.get(id);
+  const task = made.ok ? made.value.tasks.get(id) : undefined;
+  if (!made.ok || original === undefined || task === undefined || task === null) return made;
+  const runs = [{ kind: 'stop', task: id } as const, ...made.value.runs];
+  return ok(taskChange(id, new Map([[id, { ...task, createdNs: original.createdNs }]]), runs));
 }
 
 type TaskContent = Pick<Task, 'templateId' | 'type' | 'script' | 'dbrps' | 'vars'>;

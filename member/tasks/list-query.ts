@@ -37,10 +37,11 @@ function integer(text: string, otherwise: number): number | undefined {
  * Returns one page of `items`, which are already sorted. A malformed pattern matches nothing. A negative limit returns
  * everything and ignores pattern and offset, as in 1.5.4.
  */
-export function selectPage<T>(items: Iterable<T>, query: ListQuery, idOf: (item: T) => string): readonly T[] {
-  if (query.limit < 0) return [...items];
+export function selectPage<T>(items: readonly T[], query: ListQuery, idOf: (item: T) => string): readonly T[] {
+  if (query.limit < 0) return items;
   const matcher = compileGlob(query.pattern);
   if (!matcher.ok) return [];
   const start = Math.max(0, query.offset);
-  return [...items].filter((item) => matcher.value(idOf(item))).slice(start, start + query.limit);
+  const matching = query.pattern === '' ? items : items.filter((item) => matcher.value(idOf(item)));
+  return matching.slice(start, start + query.limit);
 }

@@ -4,6 +4,9 @@ import { definePipeline } from '../pipeline/define.ts';
 import type { DefineError } from '../pipeline/definition.ts';
 import { encodeUtf8 } from '../tick/text/utf8.ts';
 import { jsonVars } from './json-vars.ts';
+import { findProblems } from '../pipeline/check/check-script.ts';
+import type { Original } from '../pipeline/check/finding.ts';
+import { handlerDifferences, type HandlerToCheck } from '../pipeline/check/handler-differences.ts';
 
 export interface ScriptToCheck {
   readonly script: string;
@@ -12,7 +15,7 @@ export interface ScriptToCheck {
 }
 
 export interface ScriptCheck {
-  readonly result: 'good' | 'error' | 'unknown';
+  readonly result: 'good' | 'error' | 'unknown' | 'note';
   readonly text: string;
 }
 
@@ -28,6 +31,26 @@ export function checkScript({ script, vars: json, isTemplate }: ScriptToCheck): 
         result: 'unknown',
         text: `The script was not compiled, because only the members know its function @${unknown}.`,
       };
+}
+
+/** A topic handler has no script. */
+export type OriginalSubject = ScriptToCheck | HandlerToCheck;
+
+/** Names what a release of the original Kapacitor would refuse, or do differently from our members. */
+export function checkForOriginal(subject: OriginalSubject, original: Original): ScriptCheck {
+  const vars = jsonVars('script' in subject ? subject.vars : undefined);
+  const all =
+    'script' in subject
+      ? findProblems(subject.script, {
+          original,
+          isTemplate: subject.isTemplate,
+          vars: vars.ok ? vars.value : new Map(),
+        })
+      : handlerDifferences(subject, original);
+  const found = all.filter(({ rule }) => rule === 'original');
+  if (found.length === 0) return { result: 'good', text: `No difference to Kapacitor ${original} is known.` };
+  const result = found.some(({ severity }) => severity === 'error') ? 'error' : 'note';
+  return { result, text: [...new Set(found.map(({ message }) => message))].join(' ') };
 }
 
 function doesNotCompile(message: string): ScriptCheck {

@@ -88,6 +88,11 @@ export class TaskRunner {
     return this.routes.get(db)?.get(rp) ?? [];
   }
 
+  /** The retention policies that running stream tasks read in this database. */
+  policiesRead(db: string): readonly string[] {
+    return [...(this.routes.get(db)?.keys() ?? [])];
+  }
+
   /** Passes the points from a write request to one task. Does nothing if the task is no longer running. */
   deliver(id: string, body: WriteBody): void {
     this.ask(id, (run) => run.write(body), body.rowCount);
@@ -154,8 +159,8 @@ export class TaskRunner {
     return this.running.get(id)?.run.backlog() ?? 0;
   }
 
-  /** Stops the task with the most groups (the highest cardinality), if there is one. */
-  endLargest(reasonOf: (groups: number) => string): void {
+  /** Stops the task with the most groups (the highest cardinality), if there is one. Returns its ID. */
+  endLargest(reasonOf: (groups: number) => string): string | undefined {
     let largest: Running | undefined;
     let most = 0;
     for (const entry of this.running.values()) {
@@ -164,9 +169,10 @@ export class TaskRunner {
       largest = entry;
       most = groups;
     }
-    if (largest === undefined) return;
+    if (largest === undefined) return undefined;
     largest.run.abandon(reasonOf(most));
     this.settle(largest);
+    return largest.task.id;
   }
 
   /** The tasks that have failed since the last call. */
@@ -179,6 +185,10 @@ export class TaskRunner {
 
   stats(id: string): RunStats | undefined {
     return this.ask(id, (run) => run.stats());
+  }
+
+  failingNode(id: string): ReturnType<PipelineRun['failingNode']> {
+    return this.running.get(id)?.run.failingNode();
   }
 
   dot(id: string, view: DotView): string | undefined {

@@ -36,11 +36,11 @@ const endless: Readonly<Record<string, readonly [script: string, error: RegExp]>
   ],
   'a message that doubles itself': [
     `${source}|alert().crit(lambda: TRUE).message('{{ $a := "x" }}${'{{ $a = print $a $a }}'.repeat(40)}{{ $a }}')`,
-    /^alert2: template: message: stopped/,
+    /^alert2: stopped/,
   ],
   'ranges within ranges': [
     `${source}|alert().crit(lambda: TRUE).details('${'{{ range $.Fields }}'.repeat(40)}x${'{{ end }}'.repeat(40)}')`,
-    /^alert2: template: details: stopped/,
+    /^alert2: stopped/,
   ],
   'long texts made for each event': [
     `${source}|alert().crit(lambda: TRUE).id('{{ printf "%1000000d%1000000d" 1 2 | len }}')`,

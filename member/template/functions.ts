@@ -206,7 +206,7 @@ function sliceValue(item: TemplateValue, indexes: readonly TemplateValue[]): Res
  * Like Go's `template.HTMLEscapeString`. It leaves `+` unchanged, whereas the automatic escaping in HTML templates does
  * not.
  */
-function htmlEscape(text: string): string {
+export function htmlEscape(text: string): string {
   return text.replace(/[\0"'&<>]/g, (char) => htmlEntities[char] ?? char);
 }
 

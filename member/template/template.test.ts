@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { TimeZone } from '../base/time-zone.ts';
-import { bodyJson, compileTemplate, detailsJson, renderTemplate } from './template.ts';
+import { postFunctions, compileTemplate, detailsFunctions, renderTemplate } from './template.ts';
 import { anyMap, GoDuration, goStruct, GoTime, stringMap } from './value.ts';
 
 const idInfo = goStruct('main.idInfo', {
@@ -44,7 +44,7 @@ function run(name: 'message' | 'details', text: string): { output?: string; erro
   const template = compileTemplate(text, {
     name,
     html: isHtml,
-    ...(isHtml ? { functions: new Map([['json', detailsJson]]) } : {}),
+    ...(isHtml ? { functions: detailsFunctions } : {}),
   });
   if (!template.ok) return { error: template.error };
   const result = renderTemplate(template.value, isHtml ? details : message);
@@ -109,7 +109,7 @@ describe("times in the machine's time zone", () => {
     '{{ json .Time.Local }}',
   ].join('|');
   const rendered = (ns: bigint, zone: TimeZone): string => {
-    const template = compileTemplate(text, { name: 'x', html: false, zone, functions: new Map([['json', bodyJson]]) });
+    const template = compileTemplate(text, { name: 'x', html: false, zone, functions: postFunctions });
     const result = template.ok ? renderTemplate(template.value, goStruct('x', { Time: new GoTime(ns) })) : template;
     return result.ok ? result.value : result.error;
   };

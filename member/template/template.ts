@@ -74,16 +74,21 @@ function boundedPart<T>(name: string, run: () => Result<T, string>): Result<T, s
   }
 }
 
-/**
- * The `json` function for an alert's `details` template. It encodes the value as Go does, with a trailing newline, and
- * marks the result as safe to use in an HTML `<script>` element.
- */
-export const detailsJson: TemplateFunction = functionOfOne((value) => new SafeText(jsonLine(value)));
+/** The functions of an alert's `details` template. Their results are safe to use in an HTML `<script>` element. */
+export const detailsFunctions = jsonFunctions((json) => new SafeText(json));
 
-/** The `json` function for httppost's body templates. It returns plain text. */
-export const bodyJson: TemplateFunction = functionOfOne(jsonLine);
+/** The functions of httppost's templates. They return plain text. */
+export const postFunctions = jsonFunctions((json) => json);
 
-function jsonLine(value: TemplateValue): string {
-  const json = jsonValue(value);
-  return json === null ? '' : `${json}\n`;
+/** Both encode a value as Go does. `json` ends it with a newline, and `jsonCompact` doesn't. */
+function jsonFunctions(wrap: (json: string) => TemplateValue): ReadonlyMap<string, TemplateFunction> {
+  const endingIn = (end: string): TemplateFunction =>
+    functionOfOne((value) => {
+      const json = jsonValue(value);
+      return wrap(json === null ? '' : json + end);
+    });
+  return new Map([
+    ['json', endingIn('\n')],
+    ['jsonCompact', endingIn('')],
+  ]);
 }

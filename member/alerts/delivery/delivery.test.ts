@@ -22,6 +22,7 @@ class Standalone {
   /** All requests and the accepted ones, as `ID LEVEL`. */
   readonly requests: { text: string; atMs: number }[] = [];
   readonly accepted: string[] = [];
+  readonly acceptedUrls: unknown[] = [];
   readonly dropped: string[] = [];
   answer: (event: AlertEvent, spec: HandlerSpec) => AttemptFailure | null = () => null;
   /** How long the receiver takes, given the number of requests that it already has. */
@@ -86,7 +87,10 @@ class Standalone {
     const [text, failure] = [`${event.id} ${event.level}`, this.answer(event, output.handler)];
     const durationMs = this.latencyMs(this.#running.length);
     this.requests.push({ text, atMs: this.bench.nowMs });
-    if (failure === null) this.accepted.push(text);
+    if (failure === null) {
+      this.accepted.push(text);
+      this.acceptedUrls.push(output.handler.options?.['url']);
+    }
     this.#running.push({
       untilMs: this.bench.nowMs + durationMs,
       input: { kind: 'attempted', attempt, failure, durationMs },
@@ -296,6 +300,44 @@ describe('restarts and changes', () => {
     member.pass(5_000);
     expect(member.requests).toHaveLength(3);
     expect(member.restarted([]).accepted).toEqual(['db OK']);
+  });
+
+  describe.each([false, true])('an edit that moves inline handlers (restart: %s)', (isRestarted) => {
+    const open = (member: Standalone, topic: string, urls: string[]) =>
+      member.step({
+        kind: 'open-inline',
+        topic,
+        handlers: urls.map((url, at) => handler(topic, `post-${at}`, 'post', { url })),
+      });
+
+    test.each([
+      { edit: 'adds one in front', before: { n2: ['a'] }, after: { n2: ['b', 'a'] }, names: {} },
+      { edit: 'removes the one in front', before: { n2: ['b', 'a'] }, after: { n2: ['a'] }, names: {} },
+      {
+        edit: 'swaps two nodes',
+        before: { n2: ['b'], n3: ['a'] },
+        after: { n2: ['a'], n3: ['b'] },
+        names: { n2: 'n3', n3: 'n2' },
+      },
+      { edit: 'removes a node', before: { n2: ['b'], n3: ['a'] }, after: { n2: ['a'] }, names: { n3: 'n2' } },
+    ])('leaves each backlog with its receiver if it $edit', ({ before, after, names }) => {
+      let member = new Standalone({}, {}, []);
+      member.answer = () => down;
+      for (const [topic, urls] of Object.entries(before)) {
+        open(member, topic, urls);
+        member.publish(urls.includes('a') ? 'db' : 'web', 'CRITICAL', topic);
+        member.step({ kind: 'close-inline', topic });
+      }
+      member.pass(20_000);
+      member.step({ kind: 'rename-inline', names: new Map(Object.entries(names)) });
+      for (const [topic, urls] of Object.entries(after)) open(member, topic, urls);
+      member.publish('db', 'OK', 'n2');
+      member.pass(minuteMs);
+      if (isRestarted) member = member.restarted([]);
+      member.answer = () => null;
+      member.pass(minuteMs);
+      expect(member.accepted.filter((_, at) => member.acceptedUrls[at] === 'a')).toEqual(['db CRITICAL', 'db OK']);
+    });
   });
 
   test('correcting a handler sends its backlog at once, with the new definition', () => {

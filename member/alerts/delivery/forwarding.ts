@@ -2,7 +2,7 @@
 import { zeroTimeNs } from '../../base/rfc3339.ts';
 import type { StepContext } from '../context.ts';
 import { levelRank } from '../level.ts';
-import type { Level, Publication } from '../publication.ts';
+import { ofNoNode, type Level, type Publication } from '../publication.ts';
 import type { AlertsState, Origin } from '../state.ts';
 import type { HandlerQueue } from './delivery.ts';
 
@@ -66,6 +66,7 @@ export function flushAggregate(context: StepContext, queue: HandlerQueue): void 
   }
   context.publish(
     {
+      ...ofNoNode,
       topic: effect.topic,
       event: effect.event,
       level,
@@ -79,11 +80,8 @@ export function flushAggregate(context: StepContext, queue: HandlerQueue): void 
       tags: {},
       fields: {},
       task: '',
-      category: '',
       recoverable: false,
       stateChangesOnly: false,
-      stateChangesIntervalNs: 0n,
-      replay: null,
     },
     null,
   );

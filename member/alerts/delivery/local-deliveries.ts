@@ -26,7 +26,9 @@ export const localSource: DeliverySource = {
     // This member is the only sender, so its refusal is final.
     if (delivery.failure?.kind === 'sender-refused') finish(context, delivery, 'refused');
   },
-  finished({ state, out }, { publication, sequence }) {
+  finished({ state, out }, { publication, sequence, outcome }) {
+    const register = state.topics.get(publication.topic)?.events.get(publication.event);
+    if (outcome === 'accepted' && register?.level === publication.level) state.sentHere.add(register);
     state.queuedBytes -= publicationBytes(publication);
     out.write('alert-deliveries', sequenceRowKey(sequence), null);
   },
@@ -37,7 +39,6 @@ export function dispatch(context: StepContext, publication: Publication, ref: Ev
   const { state } = context;
   const { previousLevel } = origin;
   for (const queue of state.handlers.get(publication.topic) ?? []) {
-    if (state.deaf.has(queue.spec)) continue;
     const verdict = judgeMatch(queue, publication, previousLevel);
     if (verdict.kind !== 'send') {
       if (verdict.kind === 'unmatched' && verdict.error !== null)
@@ -88,6 +89,11 @@ function persist(
     isInline,
   };
   out.write('alert-deliveries', sequenceRowKey(sequence), row);
+}
+
+/** Writes an inline handler's rows again, after it has got another name. */
+export function persistQueue(context: StepContext, { lines }: HandlerQueue): void {
+  for (const { deliveries } of lines.values()) for (const delivery of deliveries) persist(context, delivery);
 }
 
 /** Queues the deliveries from before a restart. They are sent whether or not their handler comes back. */

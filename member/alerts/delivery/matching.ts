@@ -4,7 +4,11 @@ import type { HandlerQueue, Verdict } from './delivery.ts';
 
 /** Applies the handler's `match` expression. If the expression fails, the event does not match. */
 export function judgeMatch({ prepared }: HandlerQueue, publication: Publication, previousLevel: Level): Verdict {
-  const { level, name, task, durationNs, tags } = publication;
+  const { level, name, task, durationNs, tags, fields, isSilent, recoverable, isCleared } = publication;
+  // The publisher of a silenced recovery may not have known that the alert was sent (rule D36).
+  const isOwed = previousLevel !== 'OK' && recoverable && !isCleared;
+  // Other topics must hear of a silent event, or their state would be wrong.
+  if (isSilent && !isOwed && prepared.effect.kind !== 'publish') return { kind: 'unmatched', error: null };
   const result = prepared.matches?.({
     level: levelRank(level),
     changed: level !== previousLevel,
@@ -12,6 +16,7 @@ export function judgeMatch({ prepared }: HandlerQueue, publication: Publication,
     taskName: task,
     durationNs,
     tags,
+    fields,
   });
   if (result?.ok === false) return { kind: 'unmatched', error: `failed to evaluate match expression: ${result.error}` };
   return result?.value === false ? { kind: 'unmatched', error: null } : { kind: 'send', previousLevel };

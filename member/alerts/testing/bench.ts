@@ -99,7 +99,11 @@ export class Bench {
     for (let calls = sends(this.outputs); calls.length > 0; calls = sends(this.outputs)) {
       const [first] = calls;
       if (first?.message.kind !== 'sync') break;
-      for (const { to, token } of calls) this.step(emptySync(to, token));
+      for (const { to, token, message } of calls) {
+        // The peer asks for a sync too.
+        if (message.kind === 'sync') this.step({ kind: 'request', from: to, token: 0, message });
+        this.step(emptySync(to, token));
+      }
     }
     // If a copy of an event was sent before the sync ended, the core doesn't handle it straight away. Advance the
     // clock, so that any copies the test creates from here on count as sent after the sync.
@@ -122,7 +126,7 @@ export class Bench {
         kind: 'answer',
         from: to,
         token,
-        message: { kind: 'states', states, registers: [], oldest: [] },
+        message: { kind: 'states', states, registers: [], held: [] },
       });
     });
   }
@@ -153,6 +157,7 @@ export function view(
   return {
     isInitialized: true,
     members: [A, B, C].map((id) => ({ id, status: statuses[id] ?? 'alive', mayOwn: true })),
+    hasOldMembers: false,
     ownersVersion: 1,
     redundancy: 2,
     delayPerMemberMs: 2000,

@@ -16,6 +16,7 @@ import { completionCommand } from '../../base/completion.ts';
 import { errorText } from '../../base/error-text.ts';
 import { ownOf } from '../../base/own-members.ts';
 import { standardAnswer } from '../../base/standard-answer.ts';
+import { labHints } from './lab-hint.ts';
 import { Connection } from './connection.ts';
 import type { Command } from './context.ts';
 import { endWhenCutOff } from './cut-off.ts';
@@ -34,6 +35,8 @@ export interface Program {
   /** Whether common options may appear anywhere (kapacitorctl) or only before the command (kapacitor). */
   readonly optionsAnywhere: boolean;
   readonly userAgent: string;
+  /** The original's commands that this program doesn't have, each with what to use instead. */
+  readonly declined?: Readonly<Record<string, string>>;
 }
 
 const clientOptions = [
@@ -54,6 +57,8 @@ export function helpOf({ name, commands, optionsAnywhere }: Program): ProgramHel
   };
 }
 
+const defaultUrl = 'http://localhost:9092';
+
 /** Runs one command line and exits with its exit code. */
 export async function main(program: Program): Promise<void> {
   endWhenCutOff();
@@ -61,7 +66,10 @@ export async function main(program: Program): Promise<void> {
     await run(program, process.argv.slice(2));
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    process.stderr.write(`${error.message}\n`);
+    const hints = error.message.startsWith(`cannot reach ${defaultUrl}:`)
+      ? await labHints(program.name, process.env)
+      : [];
+    process.stderr.write(`${[error.message, ...hints].join('\n')}\n`);
     process.exitCode = program.exitCodeOf(error);
   }
 }
@@ -93,7 +101,10 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
 function commandNamed<T>(program: Program, commands: Readonly<Record<string, T>>, name: string): T {
   const command = ownOf(commands, name);
   if (command === undefined)
-    throw new Failure(exit.noCommand, `unknown command ${JSON.stringify(name)}\n${usage(program)}`);
+    throw new Failure(
+      exit.noCommand,
+      ownOf(program.declined ?? {}, name) ?? `unknown command ${JSON.stringify(name)}\n${usage(program)}`,
+    );
   return command;
 }
 
@@ -107,7 +118,7 @@ export function memberUrl(
   environment: Readonly<Record<string, string | undefined>>,
 ): string {
   const own = environment['KAPACITOR_URL'];
-  if (named === undefined) return own ?? 'http://localhost:9092';
+  if (named === undefined) return own ?? defaultUrl;
   if (environment['KAPACITOR_LAB_DIR'] === undefined || own === undefined) return named;
   if (!URL.canParse(named) || !URL.canParse(own)) return named;
   const [url, lab] = [new URL(named), new URL(own)];

@@ -23,6 +23,11 @@ export function textsOf(object: JsonObject, ...keys: readonly string[]): string[
   return keys.map((key) => textOf(object, key));
 }
 
+/** The warnings in the answer about a task. */
+export function warningsOf({ warnings }: JsonObject): readonly string[] {
+  return Array.isArray(warnings) ? warnings.filter((one) => typeof one === 'string') : [];
+}
+
 export function numberOf(object: JsonObject, key: string): number {
   const value = object[key];
   return typeof value === 'number' ? value : 0;

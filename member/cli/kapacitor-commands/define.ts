@@ -5,7 +5,8 @@ import { handlerKeys, taskKeys } from '../../tasks/load/definition.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { flagsOf, parseFlags, type ParsedFlags } from '../client/flags.ts';
-import { objectOf, selfOf, textOf, type JsonObject } from '../client/shape.ts';
+import { objectOf, selfOf, textOf, warningsOf, type JsonObject } from '../client/shape.ts';
+import { warn } from '../client/warn.ts';
 import { readObjectFile, readText } from './files.ts';
 
 const scriptOptions = [
@@ -36,16 +37,20 @@ export const define: Command = {
     const wanted = file === undefined ? fromFlags(flags) : fromFile(file, id);
     const existing = await find(context, `/tasks/${encodeURIComponent(id)}`);
     if (existing === null) {
-      await context.connection.json('POST', '/tasks', { json: { id, ...wanted, status: 'disabled' } });
+      showWarnings(await context.connection.json('POST', '/tasks', { json: { id, ...wanted, status: 'disabled' } }));
       return;
     }
     const path = selfOf(existing);
-    await context.connection.json('PATCH', path, { json: wanted });
+    showWarnings(await context.connection.json('PATCH', path, { json: wanted }));
     if (textOf(existing, 'status') !== 'enabled' || flags.bool.has('no-reload')) return;
     await context.connection.json('PATCH', path, { json: { status: 'disabled' } });
     await context.connection.json('PATCH', path, { json: { status: 'enabled' } });
   },
 };
+
+function showWarnings(task: JsonObject): void {
+  for (const warning of warningsOf(task)) warn(warning);
+}
 
 /** Kapacitor 1.5.4 accepts and ignores one extra word after a final `-no-reload`, as in `-no-reload x`. */
 function endsWithIgnoredWord(words: readonly string[]): boolean {

@@ -7,13 +7,14 @@ import { parseJson, parseYamlWith, type Syntax } from '../../base/text-checks.ts
 import { readTextFile } from '../../base/text-file.ts';
 import { ignoredKeys } from '../../tasks/load/definition.ts';
 import { failed } from '../client/failure.ts';
+import { warn } from '../client/warn.ts';
 import type { JsonObject } from '../client/shape.ts';
 
 /** @throws Failure with exit code 3, naming the file and the problem. */
 export function readText(path: string, syntax: Syntax): string {
   try {
     const { text, warnings } = readTextFile(fs, path, { syntax });
-    warn(path, warnings);
+    warnAbout(path, warnings);
     return text;
   } catch (error) {
     throw failed(`cannot read ${path}: ${errorText(error)}`);
@@ -31,11 +32,11 @@ export function readObjectFile(path: string, known: readonly string[]): JsonObje
   const read = extension === 'json' ? parseJson(text) : parseYamlWith(() => parseYaml(text, { version: '1.1' }), text);
   if (!read.ok) throw failed(`${path}: ${read.error}`);
   if (!isObject(read.value)) throw failed(`${path}: must contain an object`);
-  warn(path, ignoredKeys(read.value, text, known));
+  warnAbout(path, ignoredKeys(read.value, text, known));
   const inKnownCase = (key: string): string => (known.includes(key.toLowerCase()) ? key.toLowerCase() : key);
   return Object.fromEntries(Object.entries(read.value).map(([key, value]) => [inKnownCase(key), value]));
 }
 
-function warn(path: string, warnings: readonly string[]): void {
-  for (const warning of warnings) process.stderr.write(`warning: ${path}: ${warning}\n`);
+function warnAbout(path: string, warnings: readonly string[]): void {
+  for (const warning of warnings) warn(`${path}: ${warning}`);
 }

@@ -19,15 +19,16 @@ export const level: Command = {
 };
 
 export const stats: Command = {
-  words: 'general|ingress',
-  text: "Prints the member's statistics: general ones, or points received per database and measurement.",
-  choices: ['general', 'ingress'],
+  words: 'general|ingress|unread',
+  text: "Prints the member's statistics: general ones, points received, or points that no task reads.",
+  choices: ['general', 'ingress', 'unread'],
   async run(context, args) {
     const [kind] = args;
-    if (kind === undefined) throw failed('no kind given: it must be general or ingress');
+    if (kind === undefined) throw failed('no kind given: it must be general, ingress or unread');
     const vars = await context.connection.json('GET', '/debug/vars');
     if (kind === 'general') context.out(general(vars));
     if (kind === 'ingress') context.out(ingress(vars));
+    if (kind === 'unread') context.out(unread(vars));
   },
 };
 
@@ -46,15 +47,27 @@ function general(vars: JsonObject): string {
 }
 
 function ingress(vars: JsonObject): string {
-  const rows = Object.values(objectOf(vars['kapacitor']))
-    .map(objectOf)
-    .filter((stat) => textOf(stat, 'name') === 'ingress' && textOf(objectOf(stat['tags']), 'task_master') === 'main')
-    .map((stat) => {
-      const points = String(numberOf(objectOf(stat['values']), 'points_received'));
-      return [...textsOf(objectOf(stat['tags']), 'database', 'retention_policy', 'measurement'), points.padStart(15)];
-    })
-    .sort((a, b) => (a.join('\0') < b.join('\0') ? -1 : 1));
+  const rows = pointCounts(vars, 'ingress', ['database', 'retention_policy', 'measurement'], 'points_received');
   return table({ Database: fitted(), 'Retention Policy': fitted(), Measurement: fitted(), 'Points Received': 0 }, rows);
+}
+
+function unread(vars: JsonObject): string {
+  const rows = pointCounts(vars, 'unread', ['database', 'retention_policy'], 'points');
+  return table({ Database: fitted(), 'Retention Policy': fitted(), 'Points Not Read': 0 }, rows);
+}
+
+/** Sorted rows of these tags and one value. An original also counts for its replays, under other task masters. */
+function pointCounts(vars: JsonObject, name: string, tags: readonly string[], value: string): readonly string[][] {
+  return Object.values(objectOf(vars['kapacitor']))
+    .map(objectOf)
+    .filter(
+      (stat) => textOf(stat, 'name') === name && ['main', ''].includes(textOf(objectOf(stat['tags']), 'task_master')),
+    )
+    .map((stat) => [
+      ...textsOf(objectOf(stat['tags']), ...tags),
+      String(numberOf(objectOf(stat['values']), value)).padStart(15),
+    ])
+    .sort((a, b) => (a.join('\0') < b.join('\0') ? -1 : 1));
 }
 
 export const vars: Command = {

@@ -4,7 +4,7 @@ import type { Command } from '../client/context.ts';
 import { badArguments } from '../client/failure.ts';
 import { parseFlags } from '../client/flags.ts';
 import { dbrpList, fitted, localDate, sentDate, table } from '../client/format.ts';
-import { numberOf, objectOf, objectsOf, textOf, textsOf, type JsonObject } from '../client/shape.ts';
+import { numberOf, objectOf, objectsOf, textOf, textsOf, warningsOf, type JsonObject } from '../client/shape.ts';
 import { handlersOf } from './pages.ts';
 
 export const show: Command = {
@@ -24,6 +24,10 @@ function taskText(task: JsonObject): string {
   return [
     labelled('ID', textOf(task, 'id')),
     labelled('Error', textOf(task, 'error')),
+    ...warningsOf(task).map((warning) => labelled('Warning', warning)),
+    ...Object.entries(objectOf(task['last-errors'])).map(([node, last]) =>
+      labelled(`Last error of ${node}`, textOf(objectOf(last), 'error')),
+    ),
     labelled('Template', textOf(task, 'template-id')),
     labelled('Type', textOf(task, 'type')),
     labelled('Status', textOf(task, 'status')),

@@ -45,6 +45,8 @@ export class CoreBox {
   readonly told = new Map<string, MemberStatus>();
   readonly overrides: CoreOverrides;
   core: Cluster | undefined;
+  /** Whether the member has begun to take data. */
+  isSettled = false;
   /** Why the member shut itself down. */
   stayedOut: string | undefined;
   /** The number of steps so far. Tests use it to crash the member after the nth step. */
@@ -250,6 +252,8 @@ export class CoreWorld {
         box.stayedOut = output.reason;
         return this.crash(box);
       case 'settled':
+        box.isSettled = true;
+        return;
       case 'keys-changed':
       case 'members-changed':
       case 'handlers-changed':

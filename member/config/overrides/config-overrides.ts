@@ -6,7 +6,7 @@
 import { formatGoDuration } from '../../base/duration.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue, StoreRows, StoreWrite } from '../../base/store.ts';
-import { isEmpty, unsetList, unsetMap, type Field } from '../../base/config-fields.ts';
+import { isEmpty, isShown, unsetList, unsetMap, type Field } from '../../base/config-fields.ts';
 import { elementProblem, listProblem } from '../cross-checks.ts';
 import {
   elementsOf,
@@ -193,7 +193,8 @@ export function planOverride(
     set[name] = filled.value;
   }
   const changed =
-    element === undefined
+    // Chronograf adds elements with a trailing slash.
+    element === undefined || action.value.add !== undefined || action.value.remove !== undefined
       ? changedElements(base, overrides, section, action.value)
       : changedOptions(base, overrides, section, element, { ...action.value, set });
   if (!changed.ok) return refused(changed.error);
@@ -237,8 +238,6 @@ function readAction(
   if (isList && path.element !== undefined && path.element !== '') {
     return err('invalid update action: must not provide an element when adding or removing');
   }
-  if (isList && path.element === '')
-    return err("invalid update action: elements are added and removed without a trailing '/'");
   const names = textList(deleted);
   const removed = textList(remove);
   if (set !== undefined && set !== null && !isWireObject(set)) return err('set must be an object');
@@ -327,6 +326,7 @@ export function sectionView(config: MemberConfig, section: SectionName): readonl
     const redacted: string[] = [];
     for (const [key, field] of Object.entries(fieldsOf(section)).sort(([a], [b]) => (a < b ? -1 : 1))) {
       const value = element[key];
+      if (!isShown(field, value)) continue;
       if (field.secret) {
         redacted.push(key);
         options[key] = !isEmpty(value);

@@ -5,6 +5,7 @@ import {
   choiceOf,
   duration,
   float,
+  hiddenUntilSet,
   int,
   list,
   map,
@@ -17,6 +18,7 @@ import {
   tables,
   text,
   tlsClient,
+  unsetList,
   webAddress,
   zeroIsDefault,
   type Check,
@@ -187,6 +189,14 @@ export const alert = {
     check: positiveDuration,
     tradeOff: { gain: 'Less traffic between members.', price: 'A missed change stays unnoticed for longer.' },
   }),
+  'topic-buffer-length': int(
+    'How many events a handler on a standalone member, or in a script, may queue when memory is short. Below 1000 means 5000.',
+    5_000,
+    {
+      ...hiddenUntilSet,
+      tradeOff: { gain: 'Fewer events are dropped in a flood.', price: 'The queues can take more memory.' },
+    },
+  ),
   // Our own options (rule D18). Kapacitor 1.5.4 makes one attempt, and sends one request at a time.
   'handler-retry-for': duration(
     'How long an event is retried while its receiver fails. 0 means one attempt only, so alerts can be lost.',
@@ -258,6 +268,20 @@ export const rpc = {
   // Our own option (rule D28): only a member with the same secret can add this member to a cluster. If no secret is
   // set, this member can be added only while it is new and has nothing to protect (no tasks, for example).
   'join-secret': secret('A member can be added only by one with the same secret.'),
+  'join-addresses': list(
+    'The RPC addresses at which this member finds or founds its cluster. Needs `join-secret`.',
+    unsetList,
+    {
+      ...hiddenUntilSet,
+      takesCommas: true,
+      check: (addresses) =>
+        addresses.every(
+          (address) => /^(\[[\da-f:.]+\]|[\w.-]+):[1-9]\d*$/i.test(address) && addressOrEmpty(address) === null,
+        )
+          ? null
+          : 'a list of addresses with ports, such as ["kapacitor-1:9091"]',
+    },
+  ),
   // Our own options (rule D28): the paths of three PEM files. Set either all three or none. If none is set, members
   // create their own certificates.
   'ssl-ca': text('File with the authority that signs the certificates of all members. Empty: members make their own.'),
@@ -273,6 +297,11 @@ export const enterprise = {
 } as const;
 
 export const auth = {
+  enabled: bool(
+    'If false, the `meta-` options are ignored, and the users come from the users file.',
+    true,
+    hiddenUntilSet,
+  ),
   'cache-expiration': duration('How long an accepted login is remembered.', '10m0s', {
     check: notNegativeDuration,
     tradeOff: { gain: 'Requests are faster.', price: 'A user whose access was removed can still log in for a while.' },
@@ -300,6 +329,11 @@ export const auth = {
   // Introduced in Kapacitor 1.6: an admin login for the meta service, if it requires one.
   'meta-username': text('An administrator of the meta service, if it asks for a login.'),
   'meta-password': secret('The password of that administrator.'),
+  'meta-internal-shared-secret': secret(
+    'Signs the tokens for the meta service. It replaces `meta-username`.',
+    '',
+    hiddenUntilSet,
+  ),
   // Our own option (rule D27): the file listing the users who may use the API when there is no meta service. Empty
   // means `users.json` in `data_dir`.
   'users-file': text('File with the users of this member. Empty means `users.json` in `data_dir`.'),
@@ -321,6 +355,17 @@ export const influxdb = {
   }),
   username: text('The user for queries and subscriptions. It must be an administrator to create subscriptions.'),
   password: secret('The password of that user.'),
+  token: secret('An API token for InfluxDB 2 or 3. It replaces the other logins.', '', hiddenUntilSet),
+  'http-shared-secret': bool(
+    'Logs in as `username` with a JWT instead of a password. The JWT is signed with `[http] shared-secret`.',
+    false,
+    hiddenUntilSet,
+  ),
+  compression: text('How the points that `influxDBOut` writes are compressed: `gzip` or `none`.', 'gzip', {
+    ...choiceOf('gzip', 'none'),
+    ...zeroIsDefault,
+    ...hiddenUntilSet,
+  }),
   ...tlsClient,
   timeout: duration('How long to wait for an answer. 0 means no limit.', '0s', {
     check: notNegativeDuration,
@@ -336,6 +381,7 @@ export const influxdb = {
     'cluster',
     { ...choiceOf('cluster', 'server'), ...zeroIsDefault },
   ),
+  'subscription-path': text('A path for the URL that InfluxDB sends to, if a proxy needs one.', '', hiddenUntilSet),
   'kapacitor-hostname': text('The name under which InfluxDB reaches this member. Empty means `hostname`.'),
   'http-port': int('The port that InfluxDB sends to. 0 means the port of the API.', 0, { check: notNegative }),
   'udp-bind': text('The address on which data arrives by UDP.'),

@@ -238,3 +238,16 @@ export const swarm = {
   servers: list('The addresses of its managers.', undefined, needed),
   ...tlsClient,
 } as const;
+
+const ofFluxTasks = 'Has no effect here. Members run no Flux tasks.';
+
+export const fluxtask = {
+  enabled: bool(ofFluxTasks),
+  'default-influxdb': text(ofFluxTasks),
+  'task-run-influxdb': text(ofFluxTasks),
+  'task-run-bucket': text(ofFluxTasks),
+  'task-run-org': text(ofFluxTasks),
+  'task-run-orgid': text(ofFluxTasks),
+  'task-run-measurement': text(ofFluxTasks),
+  secrets: map(ofFluxTasks, undefined, { secret: true }),
+} as const;

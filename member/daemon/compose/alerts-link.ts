@@ -8,6 +8,7 @@ import type {
   RestoredTables,
 } from '../../alerts/alerts-io.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/messages.ts';
+import type { SilenceRecord } from '../../alerts/silences/records.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import { mayStop } from '../../alerts/stopping.ts';
 import type { MemberId } from '../../base/ids.ts';
@@ -28,6 +29,7 @@ export interface AlertsLinkOptions {
   readonly send: (to: MemberId, message: PeerRequest, timeoutMs: number, done: (result: CallResult) => void) => void;
   readonly onObservation: (observation: Observation) => void;
   readonly onSynced: () => void;
+  readonly onCleared: (cleared: AlertsOutput & { readonly kind: 'cleared' }) => void;
   /** Returns the name under which to save this member's topic state when it is removed from the cluster (rule D11). */
   readonly setAsideName: () => string;
 }
@@ -41,6 +43,9 @@ const tables: readonly AlertsTable[] = [
   'alert-completed',
   'alert-deliveries',
   'alert-announced',
+  'alert-held-back',
+  'alert-silences',
+  'alert-silenced',
   'alert-retries',
   'alert-leaps',
 ];
@@ -80,6 +85,13 @@ export class AlertsLink {
   /** Handles a request from another member. The cluster core has already checked who sent it. */
   request(from: MemberId, message: PeerRequest, answer: (answer: PeerAnswer) => void): void {
     this.step({ kind: 'request', from, token: this.#answers.add(answer), message });
+  }
+
+  /** Resolves once the records are on disk. */
+  saveSilences(records: readonly SilenceRecord[]): Promise<void> {
+    return new Promise((resolve) =>
+      this.step({ kind: 'silences', token: this.#answers.add(() => resolve()), records }),
+    );
   }
 
   /**
@@ -132,6 +144,8 @@ export class AlertsLink {
         return this.#answers.call(output.token, output.message);
       case 'observe':
         return onObservation(output.observation);
+      case 'cleared':
+        return this.#options.onCleared(output);
       case 'synced':
         return onSynced();
       case 'set-aside':

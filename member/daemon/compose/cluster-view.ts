@@ -2,6 +2,7 @@ import type { MembersView } from '../../alerts/alerts-io.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
+import { opinionsVersion } from '../../cluster/versions.ts';
 
 /** The response to `GET /cluster`: the cluster as this member sees it. */
 export function clusterView(cluster: Cluster): ClusterView {
@@ -30,6 +31,7 @@ export function membersView(cluster: Cluster, fullSyncIntervalMs: number): Membe
     members: cluster
       .members()
       .map(({ record, seen }) => ({ id: record.id, status: seen.status, mayOwn: record.mayOwn })),
+    hasOldMembers: cluster.members().some(({ record }) => record.versions.rpc.max < opinionsVersion),
     ownersVersion: cluster.ownersVersion(),
     redundancy,
     delayPerMemberMs,

@@ -4,7 +4,9 @@ import type { HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
 import type { HandlerBacklog } from '../../alerts/handler-backlogs.ts';
 import type { Level, Publication } from '../../alerts/publication.ts';
 import type { Backlog, TopicSummary, Waiting } from '../../alerts/queries.ts';
+import type { SeenState } from '../../alerts/seen.ts';
 import type { ClusterTopics, ClusterView } from '../../api/cluster-routes.ts';
+import type { FiringAlert } from '../../api/firing.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { ClusterId, MemberId } from '../../base/ids.ts';
 import type { Observation, StampedObservation } from '../../base/observation.ts';
@@ -12,13 +14,18 @@ import type { Result } from '../../base/result.ts';
 import type { ClusterOptions } from '../../cluster/cluster-io.ts';
 import type { VersionRanges } from '../../cluster/versions.ts';
 import type { GossipSettings } from '../../gossip/settings.ts';
+import type { LiveTask } from '../../pipeline/live-task.ts';
+import type { SilencesApi } from './silences-api.ts';
 
 /** Includes the cluster core's options, except those that come from the ports or from other cores. */
 export interface MemberOptions extends Omit<ClusterOptions, 'versions' | 'mac' | 'backlog' | 'random' | 'rows'> {
   readonly handlerRetryForMs: Millis;
   readonly persistTopics: boolean;
   /** Memory limits for the alerts core, in bytes. Default: the core's own limits. */
-  readonly alertLimits?: Pick<AlertsOptions, 'statesBytesLimit' | 'outboxBytesLimit' | 'queueBytesLimit'>;
+  readonly alertLimits?: Pick<
+    AlertsOptions,
+    'statesBytesLimit' | 'outboxBytesLimit' | 'queueBytesLimit' | 'queueLimit'
+  >;
   readonly gossipSettings: GossipSettings;
   /** Supported protocol versions (rule D7). Default: those of this build. */
   readonly versions?: VersionRanges;
@@ -67,6 +74,9 @@ export interface RemovedMember {
   readonly undelivered: number;
 }
 
+/** An event's state as people see it. A stale alert is open, and nothing can end it any more (rule D35). */
+export type ShownEvent = SeenState & { readonly isStale: boolean };
+
 export interface TopicsApi {
   /**
    * Lists the topics, sorted by ID. This includes the inline topics that are currently open. (An inline topic holds the
@@ -75,9 +85,14 @@ export interface TopicsApi {
   list(filter: { readonly pattern: string; readonly minLevel: Level }): Result<readonly TopicSummary[], string>;
   get(topic: string): TopicSummary | undefined;
   /** Undefined for an unknown topic. */
-  events(topic: string, minLevel: Level): readonly (EventState & { readonly id: string })[] | undefined;
-  /** Returns an event's state. An alert node uses it to restore its level. */
-  event(topic: string, event: string): EventState | undefined;
+  events(topic: string, minLevel: Level): readonly (ShownEvent & { readonly id: string })[] | undefined;
+  event(topic: string, event: string): ShownEvent | undefined;
+  /** The alerts of all topics that are not OK. */
+  firing(): readonly FiringAlert[];
+  /** The last event that was published with this ID. An alert node starts on its level. */
+  published(topic: string, event: string): SeenState | undefined;
+  /** Ends one alert, and makes its task forget the group (rule D35). */
+  clear(topic: string, event: string): void;
   updateEvent(topic: string, event: string, state: EventState): void;
   delete(topic: string): void;
   /** The response to `GET /cluster/topics`. */
@@ -106,6 +121,17 @@ export interface HandlersApi {
   reconfigure(): void;
 }
 
+export interface TasksApi {
+  /** `act` runs a callback for one of the task's nodes. */
+  liveOf(task: string, act: (work: () => void) => void): LiveTask;
+  /** Call this when points arrive from outside, before the tasks get them. */
+  dataArrived(db: string, rp: string): void;
+  /** Deletes what a task that is not running remembers. */
+  forget(task: string): void;
+  /** Names the tasks that are warming up (rule D32). */
+  warmUpWarnings(): readonly string[];
+}
+
 export interface ObservationsApi {
   /** The stored observations with a sequence number greater than `seq`. */
   after(seq: number): readonly StampedObservation[];
@@ -127,7 +153,8 @@ export interface Member {
   readonly memberId: MemberId;
   /**
    * Resolves once it is certain that no other process with the same member ID is running at this member's previous
-   * address. Until then this member must not receive data. If there is such a process, `onStayOut` is called instead.
+   * address, and the member has had time to find its cluster (rule D37). Until then it must not receive data. If there
+   * is such a process, `onStayOut` is called instead.
    */
   readonly settled: Promise<void>;
   clusterId(): ClusterId;
@@ -159,7 +186,9 @@ export interface Member {
   /** Deletes an inline topic's state. Call this when the task that the topic belongs to has been deleted. */
   deleteInlineTopic(topic: string): void;
 
+  readonly tasks: TasksApi;
   readonly topics: TopicsApi;
+  readonly silences: SilencesApi;
   readonly handlers: HandlersApi;
   readonly observations: ObservationsApi;
 

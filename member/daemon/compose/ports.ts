@@ -6,6 +6,7 @@
  */
 import type { HandlerPort } from '../../alerts/handler-port.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/messages.ts';
+import type { OpinionsAnswer, OpinionsRequest } from '../../alerts/opinions.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { Random } from '../../base/random.ts';
 import type { Result } from '../../base/result.ts';
@@ -19,11 +20,13 @@ import type { GossipNetworkOutput } from '../../gossip/output.ts';
 /** The requests that members send each other by RPC. */
 export type MemberRequest =
   | { readonly service: 'cluster'; readonly message: ClusterRequest }
-  | { readonly service: 'alerts'; readonly message: PeerRequest };
+  | { readonly service: 'alerts'; readonly message: PeerRequest }
+  | { readonly service: 'tasks'; readonly message: OpinionsRequest };
 
 export type MemberResponse =
   | { readonly service: 'cluster'; readonly message: ClusterResponse }
-  | { readonly service: 'alerts'; readonly message: PeerAnswer };
+  | { readonly service: 'alerts'; readonly message: PeerAnswer }
+  | { readonly service: 'tasks'; readonly message: OpinionsAnswer };
 
 export type MemberRpc = RpcPort<MemberRequest, MemberResponse>;
 

@@ -11,11 +11,13 @@ import type { ClusterError } from '../../cluster/cluster-io.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Refusal } from '../../cluster/credentials.ts';
 import type { IncomingCall } from '../../cluster/rpc-port.ts';
+import { opinionsVersion } from '../../cluster/versions.ts';
 import { AlertsLink } from './alerts-link.ts';
 import { ClusterLink, type MemberOutput } from './cluster-link.ts';
 import { clusterView, membersView } from './cluster-view.ts';
 import { GossipLink } from './gossip-link.ts';
 import { handlersApi } from './handlers-api.ts';
+import { LiveTasks } from './live-tasks.ts';
 import type {
   AddedMember,
   HandlersApi,
@@ -27,8 +29,10 @@ import type {
   TopicsApi,
 } from './member.ts';
 import { ObservationLog } from './observation-log.ts';
+import type { OpinionPeers } from './opinion-peers.ts';
 import type { MemberPorts, MemberRequest, MemberResponse } from './ports.ts';
 import { StoreLink } from './store-link.ts';
+import { SilencesApi } from './silences-api.ts';
 import { topicsApi } from './topics-api.ts';
 
 const metadataTimeoutMs = 1_000;
@@ -57,7 +61,9 @@ const statuses = { 'bad-request': 400, 'not-found': 404, conflict: 409, unreacha
 export class RunningMember implements Member {
   readonly memberId: MemberId;
   readonly settled: Promise<void>;
+  readonly tasks: LiveTasks;
   readonly topics: TopicsApi;
+  readonly silences: SilencesApi;
   readonly handlers: HandlersApi;
   readonly observations: ObservationLog;
   readonly #options: MemberOptions;
@@ -90,7 +96,9 @@ export class RunningMember implements Member {
     });
     this.#gossip = this.#linkGossip();
     this.#alerts = this.#linkAlerts();
-    this.topics = topicsApi(this.#alerts);
+    this.tasks = new LiveTasks({ alerts: this.#alerts, store: this.#store, clock: ports.clock, peers: this.#peers() });
+    this.topics = topicsApi(this.#alerts, this.tasks, ports.clock);
+    this.silences = new SilencesApi(this.#alerts, ports);
     this.handlers = handlersApi(this.#cluster, this.#alerts);
   }
 
@@ -127,6 +135,7 @@ export class RunningMember implements Member {
       ...(this.#alerts.state.hasForgottenStates ? [tooManyStates] : []),
       ...(this.#options.handlerRetryForMs === 0 ? [noRetries] : []),
       ...backlogWarnings(this.topics.handlerBacklogs()),
+      ...this.tasks.warnings(),
     ];
   }
 
@@ -163,7 +172,7 @@ export class RunningMember implements Member {
   }
 
   publish(publication: Publication): void {
-    this.#alerts.step({ kind: 'publish', publication });
+    this.tasks.publish(publication);
   }
 
   inhibited(publication: Publication): void {
@@ -188,6 +197,7 @@ export class RunningMember implements Member {
   }
 
   async #stop(): Promise<void> {
+    this.tasks.stop();
     await this.#alerts.finish(finishTimeoutMs);
     this.#isLeaving = true;
     await new Promise<void>((resolve) =>
@@ -230,11 +240,27 @@ export class RunningMember implements Member {
       send: (to, message, timeoutMs, done) => this.#callPeer(to, message, timeoutMs, done),
       onObservation: (observation) => this.observations.add(observation),
       onSynced: () => this.#cluster.step({ kind: 'topics-synced' }),
+      onCleared: (cleared) => this.tasks.noteCleared(cleared),
       setAsideName: () => {
         const departure = this.#cluster.core.departure;
         return `${departure?.clusterId ?? 'none'}.${departure?.epoch ?? 0}.topics`;
       },
     });
+  }
+
+  #peers(): OpinionPeers {
+    const { core } = this.#cluster;
+    const living = () =>
+      core.members().filter(({ record, seen }) => seen.status === 'alive' && record.id !== this.memberId);
+    return {
+      list: () => living().flatMap(({ record }) => (record.versions.rpc.max >= opinionsVersion ? [record.id] : [])),
+      hasOld: () => living().some(({ record }) => record.versions.rpc.max < opinionsVersion),
+      delayMs: () => core.settings().delayPerMemberMs,
+      call: (to, message, timeoutMs, done) =>
+        this.#call(to, { service: 'tasks', message }, timeoutMs, (result) =>
+          done(result !== null && result !== 'rejected' && result.service === 'tasks' ? result.message : null),
+        ),
+    };
   }
 
   /** Returns the gossip encryption keys. The first one encrypts outgoing messages. */
@@ -282,16 +308,23 @@ export class RunningMember implements Member {
   }
 
   #callPeer(to: MemberId, message: PeerRequest, timeoutMs: number, done: (result: CallResult) => void): void {
+    this.#call(to, { service: 'alerts', message }, timeoutMs, (result) => {
+      if (result === null || result === 'rejected') done(result);
+      else done(result.service === 'alerts' ? result.message : null);
+    });
+  }
+
+  /** See `CallResult` for the failures. */
+  #call(
+    to: MemberId,
+    request: MemberRequest,
+    timeoutMs: number,
+    done: (result: MemberResponse | 'rejected' | null) => void,
+  ): void {
     const address = this.#cluster.core.rpcAddress(to);
     if (address === undefined) return done(null);
-    const call = {
-      address,
-      request: { service: 'alerts', message } as const,
-      credentials: this.#cluster.core.credentials(),
-      timeoutMs,
-    };
-    this.#ports.rpc.call(call, (result) => {
-      if (result.ok) return done(result.value.service === 'alerts' ? result.value.message : null);
+    this.#ports.rpc.call({ address, request, credentials: this.#cluster.core.credentials(), timeoutMs }, (result) => {
+      if (result.ok) return done(result.value);
       if (result.error.kind === 'refused')
         this.#cluster.step({ kind: 'refused', member: to, refusal: result.error.refusal });
       done(result.error.kind === 'unreachable' && result.error.isRejected === true ? 'rejected' : null);
@@ -323,6 +356,8 @@ export class RunningMember implements Member {
     // Refuse the call while stopping. A normal response would make the caller assume that this member is still handling
     // events.
     if (this.#isLeaving) return answer(err({ kind: 'failed', reason: 'this member is stopping' }));
+    if (request.service === 'tasks')
+      return answer(ok({ service: 'tasks', message: this.tasks.answer(request.message) }));
     this.#alerts.request(credentials.member, request.message, (message) => answer(ok({ service: 'alerts', message })));
   }
 }

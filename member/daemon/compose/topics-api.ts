@@ -3,6 +3,7 @@ import {
   backlog,
   eventState,
   pendingCount,
+  publishedState,
   topic,
   topicEvents,
   topicOwners,
@@ -12,14 +13,24 @@ import {
 import type { ClusterTopics } from '../../api/cluster-routes.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { AlertsLink } from './alerts-link.ts';
+import { firingAlerts } from './firing.ts';
+import type { LiveTasks } from './live-tasks.ts';
 import type { TopicsApi } from './member.ts';
+import type { ClockPort } from './ports.ts';
 
-export function topicsApi(alerts: AlertsLink): TopicsApi {
+export function topicsApi(alerts: AlertsLink, tasks: LiveTasks, clock: ClockPort): TopicsApi {
   return {
+    firing: () => firingAlerts(alerts.state, clock.wallMs(), (id, event, seen) => tasks.isStale(id, event, seen)),
     list: (filter) => topics(alerts.state, filter),
     get: (id) => topic(alerts.state, id),
-    events: (id, minLevel) => topicEvents(alerts.state, id, minLevel),
-    event: (id, event) => eventState(alerts.state, id, event),
+    events: (id, minLevel) =>
+      topicEvents(alerts.state, id, minLevel)?.map((one) => ({ ...one, isStale: tasks.isStale(id, one.id, one) })),
+    event: (id, event) => {
+      const found = eventState(alerts.state, id, event);
+      return found && { ...found, isStale: tasks.isStale(id, event, found) };
+    },
+    published: (id, event) => publishedState(alerts.state, id, event),
+    clear: (id, event) => tasks.clear(id, event),
     updateEvent: (id, event, state) => alerts.step({ kind: 'update-event', topic: id, event, state }),
     delete: (id) => alerts.step({ kind: 'delete-topic', topic: id }),
     owners: () => ownersView(alerts),

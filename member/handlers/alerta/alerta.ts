@@ -35,6 +35,8 @@ export const alerta = alertService({
     value: option.text(),
     origin: option.text(),
     service: option.list(option.text()),
+    correlate: option.list(option.text()),
+    attributes: option.anyMap(),
     timeout: option.duration(oneDayNs),
   },
   form: {
@@ -46,6 +48,8 @@ export const alerta = alertService({
       group: 'Group',
       value: 'Value',
       service: 'Services',
+      correlate: { label: 'Related events', isRare: true },
+      attributes: { label: 'Attributes', isRare: true },
       origin: { label: 'Origin', isRare: true },
       timeout: { label: 'Expires after', isRare: true },
       token: { label: 'Token', isRare: true },
@@ -65,6 +69,8 @@ export const alerta = alertService({
       value: ['The value that Alerta shows.', `.value('{{ index .Fields "idle" }}')`],
       origin: ['The origin of the event.', ".origin('kapacitor')"],
       services: ['The affected services.', ".services('web')"],
+      correlated: ['The names of related events. Defaults to the measurement.', ".correlated('CPU', 'Load')"],
+      attribute: ['Adds an attribute. A string is a template.', `.attribute('region', '{{ index .Tags "region" }}')`],
       timeout: ['After this time, Alerta closes the alert.', '.timeout(24h)'],
     },
     create: script.withoutArguments,
@@ -77,18 +83,21 @@ export const alerta = alertService({
       value: script.text('value'),
       origin: script.text('origin'),
       services: script.list('service'),
+      correlated: script.list('correlate'),
+      attribute: script.entryOf('attributes'),
       timeout: script.span('timeout'),
     },
   },
   prepare: (options, { zone }) => {
-    const { resource, event: name, environment, group, value, service } = options;
-    const templates = { resource, event: name, environment, group, value, service };
+    const { resource, event: name, environment, group, value, service, correlate, attributes } = options;
+    const templates = { resource, event: name, environment, group, value, service, correlate, attributes };
     return withTemplates(templates, zone, (message, event, configured) => {
       const data = seriesJson(event.series);
       if (!data.ok) return data;
       if (message.resource === '' || message.event === '')
         return err('Resource and Event are required to send an alert');
       const services = service.length === 0 ? [event.name] : message.service;
+      const related = correlate.length === 0 ? [event.name].filter((one) => one !== '') : message.correlate;
       const body = JSON.stringify({
         ...message,
         severity: severities.get(event.level) ?? event.level,
@@ -97,6 +106,8 @@ export const alerta = alertService({
         environment: message.environment || configured.environment,
         origin: options.origin || configured.origin,
         service: services,
+        correlate: related.length === 0 ? undefined : related,
+        attributes: Object.keys(attributes).length === 0 ? undefined : message.attributes,
         timeout: Number(options.timeout / secondNs),
       });
       const post = jsonPost(withPath(configured.url, ['alert']), `{"rawData":${data.value},${body.slice(1)}`);

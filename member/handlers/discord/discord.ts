@@ -17,7 +17,6 @@ const longest = { title: 256, description: 4096, username: 80 } as const;
 
 export const discord = alertService({
   kind: 'discord',
-  isNew: true,
   section: repeating(
     {
       ...enabled,

@@ -9,8 +9,10 @@ import { alertService } from '../alert-service.ts';
 import { tlsOf } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import * as option from '../options.ts';
+import { partitionHashes } from '../ports.ts';
 import * as script from '../script.ts';
 import { enabled, overridable } from '../section-fields.ts';
+import { loginOf, saslFields } from './sasl.ts';
 
 const usualTimeoutMs = 10_000;
 
@@ -28,6 +30,7 @@ export const kafka = alertService({
       'batch-timeout': duration('Has no effect here. Each event is sent at once.', '0s'),
       'use-ssl': bool('Connects with TLS.'),
       ...tlsClient,
+      ...saslFields,
     },
     'id',
     { ...overridable, builtIn: { id: 'default' }, soleIsBuiltIn: true },
@@ -35,7 +38,13 @@ export const kafka = alertService({
   address: ['brokers'],
   concurrency: 16,
   example: { brokers: ['kafka.example.com:9092'] },
-  options: { cluster: option.text(), topic: option.text(), template: option.text() },
+  options: {
+    cluster: option.text(),
+    topic: option.text(),
+    template: option.text(),
+    disablePartitionById: option.flag(),
+    partitionAlgorithm: option.text(),
+  },
   form: {
     title: 'Kafka',
     about: ({ topic }) => withTarget('Kafka', topic),
@@ -43,6 +52,16 @@ export const kafka = alertService({
       cluster: { label: 'Cluster', help: 'The ID of a [[kafka]] section.' },
       topic: 'Kafka topic',
       template: { label: 'Message template', isRare: true },
+      disablePartitionById: {
+        label: 'Use the partitions in turn',
+        help: 'Events of one alert may then be read out of order.',
+        isRare: true,
+      },
+      partitionAlgorithm: {
+        label: 'Partition hash',
+        help: 'crc32 (the default), murmur2, murmur3 or fnv-1a.',
+        isRare: true,
+      },
     },
   },
   script: {
@@ -53,18 +72,35 @@ export const kafka = alertService({
       cluster: ['The Kafka cluster, by its name in the configuration.', ".cluster('default')"],
       kafkaTopic: ['The topic in Kafka.', ".kafkaTopic('alerts')"],
       template: ['The text to send instead of the whole event as JSON.', ".template('{{ .ID }} {{ .Level }}')"],
+      disablePartitionById: [
+        'Uses the partitions in turn, instead of one for each alert ID.',
+        '.disablePartitionById()',
+      ],
+      partitionHashAlgorithm: [
+        'The hash of the alert ID that picks the partition: crc32 (the default), murmur2, murmur3 or fnv-1a.',
+        ".partitionHashAlgorithm('murmur2')",
+      ],
     },
     create: script.withoutArguments,
     properties: {
       cluster: script.text('cluster'),
       kafkaTopic: script.text('topic'),
       template: script.text('template'),
+      disablePartitionById: script.switchOn('disablePartitionById'),
+      partitionHashAlgorithm: script.text('partitionAlgorithm'),
     },
   },
-  prepare: ({ cluster, topic, template }, { zone, inbox }, clusters) => {
+  prepare: ({ cluster, topic, template, disablePartitionById, partitionAlgorithm }, { zone, inbox }, clusters) => {
     // The Kafka cluster must be configured, unless all alerts are redirected to a lab's inbox (`isHere` is null).
     if (inbox?.isHere !== null && !clusters.some(({ enabled: isOn, id }) => isOn && id === cluster))
       return err(`unknown cluster ${goQuote(cluster)}`);
+    const partitionHash = disablePartitionById
+      ? null
+      : partitionHashes.find((name) => name === (partitionAlgorithm || 'crc32'));
+    if (partitionHash === undefined)
+      return err(
+        `the partition algorithm must be one of ${partitionHashes.join(', ')}, not ${goQuote(partitionAlgorithm)}`,
+      );
     const compiled = compileTemplate(template, { name: 'kafka alert template', html: false, zone });
     if (!compiled.ok) return err(`failed to parse template: ${compiled.error}`);
     return ok((event, current) => {
@@ -76,7 +112,9 @@ export const kafka = alertService({
       if (element === undefined) return err(`unknown cluster ${goQuote(cluster)}`);
       const timeoutMs = Number(element.timeout / 1_000_000n) || usualTimeoutMs;
       const tls = element['use-ssl'] ? tlsOf(element) : null;
-      const server = { brokers: element.brokers, timeoutMs, tls };
+      const login = loginOf(element);
+      if (!login.ok) return login;
+      const server = { brokers: element.brokers, timeoutMs, tls, login: login.value, partitionHash };
       return ok({ port: 'kafka', server, message: { topic, key: event.id, value } });
     });
   },

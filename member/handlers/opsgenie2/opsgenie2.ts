@@ -3,7 +3,7 @@
  * closes it.
  */
 import { encodeBase64 } from '../../base/base64.ts';
-import { list, needed, secret, text } from '../../base/config-fields.ts';
+import { bool, hiddenUntilSet, list, needed, secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
 import { jsonPost, withHeader, withPath } from '../http-request.ts';
@@ -22,11 +22,25 @@ export const opsgenie2 = alertService({
     recipients: list('The default recipients for alerts.'),
     url: text('The address of OpsGenie.', 'https://api.opsgenie.com/v2/alerts', alwaysUrl),
     recovery_action: text('What happens when an alert recovers: `notes`, `close` and so on.', 'notes', always),
+    details: bool("Sends the alert's details as the description, instead of its data.", false, hiddenUntilSet),
     ...global,
   }),
   address: ['url'],
-  options: { 'teams-list': option.list(option.text()), 'recipients-list': option.list(option.text()) },
-  form: { title: 'OpsGenie v2', labels: { 'teams-list': 'Teams', 'recipients-list': 'Recipients' } },
+  options: {
+    'teams-list': option.list(option.text()),
+    'recipients-list': option.list(option.text()),
+    recovery_action: option.text(),
+    details: option.flag(),
+  },
+  form: {
+    title: 'OpsGenie v2',
+    labels: {
+      'teams-list': 'Teams',
+      'recipients-list': 'Recipients',
+      recovery_action: { label: 'On recovery', help: 'close or notes. Leave empty to use the configured action.' },
+      details: { label: 'Send the details as the description', isRare: true },
+    },
+  },
   script: {
     name: 'opsGenie2',
     goType: '*pipeline.OpsGenie2Handler',
@@ -34,20 +48,33 @@ export const opsgenie2 = alertService({
       opsGenie2: ['Sends the event to OpsGenie.', '.opsGenie2()'],
       teams: ['The teams to notify.', ".teams('ops')"],
       recipients: ['The people to notify.', ".recipients('anna')"],
+      recoveryAction: ['What a recovery does in OpsGenie: close or notes.', ".recoveryAction('close')"],
+      details: ["Sends the alert's details as the description. With an argument, it sets them instead.", '.details()'],
     },
     create: script.withoutArguments,
-    properties: { teams: script.list('teams-list'), recipients: script.list('recipients-list') },
+    properties: {
+      teams: script.list('teams-list'),
+      recipients: script.list('recipients-list'),
+      recoveryAction: script.text('recovery_action'),
+      details: { ...script.switchOn('details'), rest: 'string', alertProperty: 'details' },
+    },
   },
   prepare: (options) =>
-    ok(({ level, message, id, series }, service) => {
-      const description = seriesJsonWithin(series, longest.description);
+    ok(({ level, message, id, series, details: longText }, service) => {
+      const description =
+        (options.details || service.details) && longText !== ''
+          ? ok(shortText(longText, longest.description))
+          : seriesJsonWithin(series, longest.description);
       if (!description.ok) return description;
       const encoded = encodeBase64(new TextEncoder().encode(id)).replaceAll('+', '-').replaceAll('/', '_');
       const alias = shortId(encoded, longest.alias);
       const post = (url: string, body: object) =>
         ok(withHeader(jsonPost(url, JSON.stringify(body)), 'Authorization', `GenieKey ${service['api-key']}`));
+      const action = ['close', 'notes'].includes(options.recovery_action)
+        ? options.recovery_action
+        : service.recovery_action;
       if (level === 'OK')
-        return post(withPath(service.url, [alias, service.recovery_action], 'identifierType=alias'), {
+        return post(withPath(service.url, [alias, action], 'identifierType=alias'), {
           note: shortText(message, longest.note),
         });
       const teams = options['teams-list'].length === 0 ? service.teams : options['teams-list'];

@@ -62,11 +62,11 @@ export const pagerduty2 = alertService({
       const post = (body: string) =>
         ok(withHeader(jsonPost(service.url, body), 'Accept', 'application/vnd.pagerduty+json;version=2'));
       const head = { routing_key: routingKey || service['routing-key'], dedup_key: shortId(event.id, longest.key) };
-      if (event.level === 'OK') return post(JSON.stringify({ ...head, event_action: 'resolve' }));
+      const isOver = event.level === 'OK';
       const payload = JSON.stringify({
         summary: shortText(event.message, longest.summary),
         source: shortText(event.tags['host'] ?? 'unknown', longest.source),
-        severity: event.level.toLowerCase(),
+        severity: isOver ? 'info' : event.level.toLowerCase(),
         timestamp: withNanoseconds(event.timeNs),
         class: event.task,
         component: '',
@@ -74,7 +74,7 @@ export const pagerduty2 = alertService({
       });
       const rest = JSON.stringify({
         ...head,
-        event_action: 'trigger',
+        event_action: isOver ? 'resolve' : 'trigger',
         images: null,
         // A link with no text shows its URL instead.
         links: links.length === 0 ? null : addresses.map((href, index) => ({ href, text: labels[index] || href })),

@@ -4,15 +4,14 @@ import { repeating } from '../../base/config-section.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { eventTemplateData } from '../event-json.ts';
 import type { AlertEvent } from '../../alerts/event.ts';
-import { bodyJson, compileTemplate, renderTemplate, type Template } from '../../template/template.ts';
-import { mapValues } from '../../alerts/wire.ts';
+import { compileTemplate, postFunctions, renderTemplate } from '../../template/template.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
-import { encodeBase64 } from '../../base/base64.ts';
 import type { HandlerEnvironment, HttpPostEndpoint } from '../environment.ts';
 import { handlerForm } from '../form.ts';
 import { eventLine, sending, type ServiceKind } from '../handler-kind.ts';
-import { jsonPost } from '../http-request.ts';
-import { recordOf, textOf } from '../json-parts.ts';
+import { jsonPost, withLogin } from '../http-request.ts';
+import { asTexts, recordOf, textOf } from '../json-parts.ts';
+import { eventTextFields } from '../option-templates.ts';
 import * as option from '../options.ts';
 import type { Answer, HttpRequest } from '../ports.ts';
 import * as script from '../script.ts';
@@ -32,7 +31,9 @@ type PostOptions = option.ReadOptions<typeof schema>;
 const section = repeating(
   {
     endpoint: text('A name of your choice. Scripts and handlers refer to it.', '', always),
-    url: text('The URL that gets the events.', '', alwaysUrl),
+    url: text('The URL that gets the events, as a template.', '', {
+      check: (url) => (url.includes('{{') ? null : alwaysUrl.check(url)),
+    }),
     headers: map('Headers for each request.', undefined, { check: ofTexts }),
     'basic-auth': map('User and password for the URL.', undefined, {
       check: ofTexts,
@@ -50,12 +51,19 @@ const section = repeating(
 
 export const post: ServiceKind<'httppost', typeof section> = {
   kind: 'post',
-  prepare: (spec, { endpoints }) => {
+  prepare: (spec, { endpoints, zone }) => {
     const options = option.readOptions('*httppost.HandlerConfig', schema, spec.options);
     if (!options.ok) return options;
+    const endpoint = endpoints.find((candidate) => candidate.endpoint === options.value.endpoint);
+    const url = eventTemplate('url', endpoint?.url ?? options.value.url, zone);
+    if (!url.ok) return url;
+    const hasTemplate = endpoint !== undefined && endpoint.alertTemplate !== '';
+    const body = hasTemplate ? eventTemplate('body', endpoint.alertTemplate, zone) : ok(null);
+    if (!body.ok) return body;
+    const target: Target = { endpoint, url: url.value, body: body.value };
     return ok({
       effect: sending(64, timeoutOf(options.value) ?? undefined),
-      render: (event, environment) => render(event, options.value, environment),
+      render: (event, environment) => render(event, target, options.value, environment),
       judge: (answer) => judge(answer, options.value['capture-response']),
       failed: (reason) => `failed to POST alert data: ${reason}`,
       secrets: endpoints.map(({ password }) => password),
@@ -66,7 +74,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
     about: ({ url, endpoint }) =>
       textOf(endpoint) === '' ? `POST to ${placeOf(textOf(url))}` : `POST to endpoint ${textOf(endpoint)}`,
     labels: {
-      url: 'URL',
+      url: { label: 'URL', help: 'It may be a template.' },
       endpoint: { label: 'Endpoint', help: 'The name of an [[httppost]] section, in place of a URL.', isRare: true },
       headers: { label: 'Headers', isRare: true },
       timeout: { label: 'Timeout', isRare: true },
@@ -79,7 +87,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
     goType: '*pipeline.AlertHTTPPostHandler',
     help: {
       post: ['Sends the event to a URL as JSON.', ".post('http://localhost:8080/alerts')"],
-      uRL: ['The URL to send to.', ".URL('http://localhost:8080/alerts')"],
+      uRL: ['The URL to send to. It may be a template.', ".URL('http://localhost:8080/alerts')"],
       endpoint: ['A URL from the configuration, by its name.', ".endpoint('billing')"],
       header: ['Adds a header to each request.', ".header('X-Source', 'kapacitor')"],
       captureResponse: [
@@ -93,9 +101,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
     properties: {
       uRL: script.text('url'),
       endpoint: script.text('endpoint'),
-      header: script.call(['string', 'string'], ([name, value = ''], options) => ({
-        headers: { ...recordOf(options['headers']), [textOf(name)]: value },
-      })),
+      header: script.entryOf('headers', 'string'),
       captureResponse: script.switchOn('capture-response'),
       timeout: script.span('timeout'),
       // Accepted but ignored, as in Kapacitor 1.5.4.
@@ -111,7 +117,6 @@ export const post: ServiceKind<'httppost', typeof section> = {
     section,
     address: ['url'],
     example: {},
-    isListed: () => true,
     testOptions: () => ({
       endpoint: 'example',
       url: 'http://localhost:3000/',
@@ -120,9 +125,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
     }),
     // As in 1.5.4, the service test posts to the URL in its options, not to a configured endpoint.
     test: (options) => {
-      const given = mapValues(recordOf(options['headers']), (one) =>
-        typeof one === 'string' ? one : JSON.stringify(one),
-      );
+      const given = asTexts(recordOf(options['headers']));
       const request = jsonPost(textOf(options['url']), emptyAlert);
       return ok({
         request: { ...request, headers: withoutRepeats([...Object.entries(given), ...request.headers]) },
@@ -164,43 +167,58 @@ function isSuccess(status: number): boolean {
   return Math.floor(status / 100) === 2;
 }
 
-function render(event: AlertEvent, options: PostOptions, environment: HandlerEnvironment): Result<HttpRequest, string> {
-  const endpoint = environment.endpoints.find((candidate) => candidate.endpoint === options.endpoint);
-  const hasTemplate = endpoint !== undefined && endpoint.alertTemplate !== '';
-  const body = hasTemplate ? templateBody(event, endpoint, environment.zone) : eventLine(event);
-  if (!body.ok) return body;
-  const headers: Header[] = [];
-  if (endpoint !== undefined && endpoint.username !== '' && endpoint.password !== '') {
-    const login = new TextEncoder().encode(`${endpoint.username}:${endpoint.password}`);
-    headers.push(['Authorization', `Basic ${encodeBase64(login)}`]);
-  }
-  headers.push(...Object.entries(endpoint?.headers ?? {}), ...Object.entries(options.headers));
-  // As in Kapacitor 1.5.4, a body from a template has a Content-Type only if the user has set that header.
-  if (!hasTemplate) headers.push(['Content-Type', 'application/json']);
-  if (environment.memberId !== null) headers.push(['X-Kapacitor-Member', environment.memberId]);
-  return ok({
-    port: 'http',
-    method: 'POST',
-    url: endpoint?.url ?? options.url,
-    headers: withoutRepeats(headers),
-    body: body.value,
-    timeoutMs: timeoutOf(options),
-    tls: { ca: '', cert: '', key: '', isInsecure: options['skip-ssl-verification'] },
+type EventTemplate = (event: AlertEvent) => Result<string, string>;
+
+interface Target {
+  readonly endpoint: HttpPostEndpoint | undefined;
+  readonly url: EventTemplate;
+  /** Null if the body is the event as JSON. */
+  readonly body: EventTemplate | null;
+}
+
+function eventTemplate(name: 'url' | 'body', source: string, zone: TimeZone): Result<EventTemplate, string> {
+  if (!source.includes('{{')) return ok(() => ok(source));
+  const template = compileTemplate(source, { name, html: false, zone, functions: postFunctions });
+  if (!template.ok) return template;
+  return ok((event) => {
+    // Unlike in Kapacitor 1.8, a URL can also use what the templates of other handlers can, such as `.Tags`.
+    const rendered = renderTemplate(
+      template.value,
+      eventTemplateData(event, name === 'url' ? eventTextFields(event) : {}),
+    );
+    return rendered.ok
+      ? rendered
+      : err(`failed to execute ${name === 'url' ? 'URL' : 'alert'} template: ${rendered.error}`);
   });
 }
 
-/** A cache of compiled body templates. Each entry is dropped along with its endpoint's configuration. */
-const compiled = new WeakMap<HttpPostEndpoint, Result<Template, string>>();
-
-function templateBody(event: AlertEvent, endpoint: HttpPostEndpoint, zone: TimeZone): Result<string, string> {
-  let template = compiled.get(endpoint);
-  if (template === undefined) {
-    const functions = new Map(endpoint.isTemplateFile ? [] : [['json', bodyJson]]);
-    template = compileTemplate(endpoint.alertTemplate, { name: 'body', html: false, zone, functions });
-    compiled.set(endpoint, template);
-  }
-  const rendered = template.ok ? renderTemplate(template.value, eventTemplateData(event)) : template;
-  return rendered.ok ? rendered : err(`failed to execute alert template: ${rendered.error}`);
+function render(
+  event: AlertEvent,
+  target: Target,
+  options: PostOptions,
+  { memberId }: HandlerEnvironment,
+): Result<HttpRequest, string> {
+  const url = target.url(event);
+  if (!url.ok) return url;
+  const body = (target.body ?? eventLine)(event);
+  if (!body.ok) return body;
+  const { endpoint } = target;
+  const request: HttpRequest = {
+    port: 'http',
+    method: 'POST',
+    url: url.value,
+    headers: [],
+    body: body.value,
+    timeoutMs: timeoutOf(options),
+    tls: { ca: '', cert: '', key: '', isInsecure: options['skip-ssl-verification'] },
+  };
+  const headers: Header[] =
+    endpoint === undefined ? [] : [...withLogin(request, endpoint).headers, ...Object.entries(endpoint.headers)];
+  headers.push(...Object.entries(options.headers));
+  // As in Kapacitor 1.5.4, a body from a template has a Content-Type only if the user has set that header.
+  if (target.body === null) headers.push(['Content-Type', 'application/json']);
+  if (memberId !== null) headers.push(['X-Kapacitor-Member', memberId]);
+  return ok({ ...request, headers: withoutRepeats(headers) });
 }
 
 type Header = HttpRequest['headers'][number];

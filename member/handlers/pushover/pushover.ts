@@ -20,6 +20,7 @@ export const pushover = alertService({
   }),
   address: ['url'],
   options: {
+    'user-key': option.secret(),
     device: option.text(),
     title: option.text(),
     url: option.text(),
@@ -32,6 +33,7 @@ export const pushover = alertService({
     labels: {
       device: 'Device',
       title: 'Title',
+      'user-key': { label: 'User key', help: 'Leave empty to use the configured one.', isRare: true },
       sound: { label: 'Sound', isRare: true },
       url: { label: 'Link', isRare: true },
       'url-title': { label: 'Link text', isRare: true },
@@ -51,7 +53,7 @@ export const pushover = alertService({
     },
     create: script.withoutArguments,
     properties: {
-      userKey: script.ignored,
+      userKey: script.text('user-key'),
       device: script.text('device'),
       title: script.text('title'),
       uRL: script.text('url'),
@@ -59,13 +61,12 @@ export const pushover = alertService({
       sound: script.text('sound'),
     },
   },
-  prepare: ({ device, title, url, 'url-title': urlTitle, sound }) =>
+  prepare: ({ 'user-key': user, device, title, url, 'url-title': urlTitle, sound }) =>
     ok(({ message, level }, service) => {
       const priority = priorities.get(level) ?? '0';
-      const { token, 'user-key': user } = service;
       const form = {
-        token,
-        user,
+        token: service.token,
+        user: user || service['user-key'],
         message: shortText(message, longest.message),
         device,
         title: shortText(title, longest.title),

@@ -1,10 +1,11 @@
 /** `slack`: posts a message to a Slack channel. */
-import { secret, text, tlsClient } from '../../base/config-fields.ts';
+import { hiddenUntilSet, secret, text, tlsClient } from '../../base/config-fields.ts';
 import { repeating } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
-import { jsonPost, tlsOf } from '../http-request.ts';
-import { withTarget } from '../json-parts.ts';
+import { jsonPost, tlsOf, withHeader } from '../http-request.ts';
+import { textOf, withTarget } from '../json-parts.ts';
+import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { shortText } from '../shorten.ts';
@@ -20,6 +21,11 @@ export const slack = alertService({
       ...enabled,
       ...workspace,
       url: secret('The webhook of the Slack workspace.', '', urlWhenEnabled),
+      token: secret(
+        'The token of a Slack app. Set `url` to `https://slack.com/api/chat.postMessage` then.',
+        '',
+        hiddenUntilSet,
+      ),
       channel: text('The default channel for alerts, such as `#alerts`.'),
       username: text('The name of the sender.'),
       'icon-emoji': text('The emoji beside the sender, such as `:fire:`.'),
@@ -43,7 +49,7 @@ export const slack = alertService({
     title: 'Slack',
     about: ({ channel }) => withTarget('Slack', channel),
     labels: {
-      channel: 'Channel',
+      channel: { label: 'Channel', help: 'It may be a template.' },
       username: 'Shown as',
       'icon-emoji': 'Icon',
       workspace: { label: 'Workspace', help: 'Leave empty to use the default.', isRare: true },
@@ -55,7 +61,7 @@ export const slack = alertService({
     help: {
       slack: ['Sends a message to Slack.', ".slack()\n    .channel('#ops')"],
       workspace: ['The configured workspace to use.', ".workspace('ops')"],
-      channel: ['The channel or person, such as #ops or @anna.', ".channel('#ops')"],
+      channel: ['The channel or person, such as #ops or @anna. It may be a template.', ".channel('#ops')"],
       username: ['The sender name shown with the message.', ".username('Kapacitor')"],
       iconEmoji: ['The picture shown with the message.', ".iconEmoji(':fire:')"],
     },
@@ -71,23 +77,24 @@ export const slack = alertService({
     const { workspace = '', channel = '' } = workspaceOf(workspaces, '') ?? {};
     return { workspace, channel, message: 'test slack message', level: 'CRITICAL', username: '', 'icon-emoji': '' };
   },
-  prepare: (options) =>
-    ok(({ message, level }, workspaces) => {
+  prepare: (options, { zone }) =>
+    withTemplates({ channel: options.channel }, zone, ({ channel }, { message, level }, workspaces) => {
       const workspace = workspaceOf(workspaces, options.workspace);
       if (workspace === undefined) return err('workspace id not found');
       if (!workspace.enabled) return err(notEnabled);
       const color = level === 'CRITICAL' ? 'danger' : level === 'WARNING' ? 'warning' : 'good';
       const shown = shortText(message, longestMessage);
       const body = {
-        as_user: false,
         attachments: [{ fallback: shown, color, text: shown, mrkdwn_in: ['text'] }],
-        // If an option is empty, the configured value is used.
-        channel: options.channel || workspace.channel,
+        // If an option is empty, the configured value is used. A channel is also empty if its tag is missing.
+        channel: /^[#@]?$/.test(channel) ? workspace.channel : channel,
         icon_emoji: options['icon-emoji'] || workspace['icon-emoji'],
         text: '',
         username: options.username || workspace.username,
       };
-      return ok({ ...jsonPost(workspace.url, JSON.stringify(body)), tls: tlsOf(workspace) });
+      const post = { ...jsonPost(workspace.url, JSON.stringify(body)), tls: tlsOf(workspace) };
+      return ok(workspace.token === '' ? post : withHeader(post, 'Authorization', `Bearer ${workspace.token}`));
     }),
+  errorIn: (response) => (response['ok'] === false ? textOf(response['error']) : null),
   global: (workspaces) => workspaceOf(workspaces, ''),
 });

@@ -13,6 +13,7 @@ import {
 import { err, ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { listed, listOf, textOf } from '../json-parts.ts';
+import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { shortText } from '../shorten.ts';
@@ -44,11 +45,14 @@ export const smtp = alertService({
   // All mails share one connection.
   concurrency: 1,
   example: { host: 'smtp.example.com', from: 'kapacitor@example.com', to: ['you@example.com'] },
-  options: { to: option.list(option.text()) },
+  options: { to: option.list(option.text()), 'to-field': option.list(option.text()) },
   form: {
     title: 'Mail',
     about: ({ to }) => (listOf(to).length === 0 ? 'mail' : `mail to ${listOf(to).map(textOf).join(', ')}`),
-    labels: { to: { label: 'To', help: 'Leave empty to use the configured addresses.' } },
+    labels: {
+      to: { label: 'To', help: 'Leave empty to use the configured addresses.' },
+      'to-field': { label: 'Also to', help: 'Templates, each of which may give one more address.', isRare: true },
+    },
   },
   script: {
     name: 'email',
@@ -56,25 +60,36 @@ export const smtp = alertService({
     help: {
       email: ['Sends an email. The message is its subject, and the details are its body.', ".email('ops@example.com')"],
       to: ['Adds recipients.', ".to('ops@example.com')"],
+      toTemplates: [
+        'Adds recipients from templates. Empty results are left out.',
+        `.toTemplates('{{ index .Tags "owner" }}')`,
+      ],
     },
     create: script.list('to'),
     properties: {
-      to: script.call([], (to, options) => ({ to: [...listOf(options['to']), ...to] }), 'string'),
+      to: script.moreOf('to'),
+      toTemplates: script.moreOf('to-field'),
     },
   },
-  prepare: (options) =>
-    ok(({ message: subject, details: html }, service) => {
-      const to = options.to.length === 0 ? service.to : options.to;
-      if (to.length === 0) return err('not sending email, no recipients defined');
-      const { host, port, username, password, 'no-verify': isInsecure } = service;
-      const idleMs = Number(service['idle-timeout'] / 1_000_000n);
-      const server = { host, port, username, password, isInsecure, idleMs };
-      return ok({
-        port: 'mail',
-        server,
-        message: { subject: shortText(subject, longestSubject), html, from: service.from, to },
-      });
-    }),
+  prepare: (options, { zone }) =>
+    withTemplates(
+      { 'to-field': options['to-field'] },
+      zone,
+      (rendered, { message: subject, details: html }, service) => {
+        // A template prints `<no value>` for a missing field.
+        const own = [...options.to, ...rendered['to-field'].filter((one) => one !== '' && one !== '<no value>')];
+        const to = own.length === 0 ? service.to : own;
+        if (to.length === 0) return err('not sending email, no recipients defined');
+        const { host, port, username, password, 'no-verify': isInsecure } = service;
+        const idleMs = Number(service['idle-timeout'] / 1_000_000n);
+        const server = { host, port, username, password, isInsecure, idleMs };
+        return ok({
+          port: 'mail',
+          server,
+          message: { subject: shortText(subject, longestSubject), html, from: service.from, to },
+        });
+      },
+    ),
   testOptions: ({ to }) => ({ to: listed(to), subject: 'test subject', body: 'test body' }),
   testNames: { subject: 'message', body: 'details' },
 });

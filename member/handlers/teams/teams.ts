@@ -17,7 +17,6 @@ const mostBytes = { name: 1_000, text: 25_000 } as const;
 
 export const teams = alertService({
   kind: 'teams',
-  isNew: true,
   section: serviceSection({
     'channel-url': secret('The webhook of the Teams channel.', '', urlWhenEnabled),
     ...globalWithState,

@@ -17,7 +17,7 @@ export const telegram = alertService({
     url: text('The address of Telegram.', 'https://api.telegram.org/bot', urlWhenEnabled),
     token: secret('The token of your bot.', '', needed),
     'chat-id': text('The default chat for alerts.'),
-    'parse-mode': text('How the text is marked up: `Markdown` or `HTML`.'),
+    'parse-mode': text('How the text is marked up: `Markdown`, `MarkdownV2` or `HTML`.'),
     'disable-web-page-preview': bool('Disables link previews.'),
     'disable-notification': bool('Sends without a sound.'),
     ...globalWithState,
@@ -37,7 +37,7 @@ export const telegram = alertService({
     about: (options) => withTarget('Telegram', options['chat-id']),
     labels: {
       'chat-id': 'Chat ID',
-      'parse-mode': { label: 'Format', help: 'Markdown or HTML. Leave empty for plain text.' },
+      'parse-mode': { label: 'Format', help: 'Markdown, MarkdownV2 or HTML. Leave empty for plain text.' },
       'disable-notification': 'Send silently',
       'disable-web-page-preview': { label: 'Disable link previews', isRare: true },
     },
@@ -48,7 +48,7 @@ export const telegram = alertService({
     help: {
       telegram: ['Sends a message to Telegram.', '.telegram()'],
       chatId: ['The chat that gets the message.', ".chatId('-123456')"],
-      parseMode: ['How the message is formatted: Markdown or HTML.', ".parseMode('Markdown')"],
+      parseMode: ['How the message is formatted: Markdown, MarkdownV2 or HTML.', ".parseMode('Markdown')"],
       disableWebPagePreview: ['Disables link previews.', '.disableWebPagePreview()'],
       disableNotification: ['Delivers the message without a sound.', '.disableNotification()'],
     },
@@ -70,8 +70,8 @@ export const telegram = alertService({
   prepare: (options) =>
     ok(({ message: text }, service) => {
       const parseMode = options['parse-mode'] || service['parse-mode'];
-      if (!['', 'markdown', 'html'].includes(parseMode.toLowerCase()))
-        return err(`parseMode ${parseMode} is not valid, please use 'Markdown' or 'HTML'`);
+      if (!['', 'markdown', 'markdownv2', 'html'].includes(parseMode.toLowerCase()))
+        return err(`parseMode ${parseMode} is not valid, please use 'Markdown', 'MarkdownV2' or 'HTML'`);
       const isSet = (name: 'disable-web-page-preview' | 'disable-notification'): boolean =>
         options[name] || service[name];
       const body = {

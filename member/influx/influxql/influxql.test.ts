@@ -35,6 +35,17 @@ test.each([
   ],
   ['SELECT DISTINCT v FROM d.r.m', `SELECT DISTINCT v FROM d.r.m WHERE ${range}`],
   ['SELECT v FROM d.r.m WHERE a > 0.0000001', `SELECT v FROM d.r.m WHERE a > 0.0000001 AND ${range}`],
+  [
+    "SELECT round(mean(v)) FROM m LIMIT 1 TZ('Europe/Paris')",
+    `SELECT round(mean(v)) FROM m WHERE ${range} LIMIT 1 tz('Europe/Paris')`,
+  ],
+  ['SELECT a / -b, +c % 2 & 4 | 1 ^ - (d) FROM m', `SELECT a / -b, c % 2 & 4 | 1 ^ -(d) FROM m WHERE ${range}`],
+  ["SELECT /* a */ v--5 FROM m/* b */ WHERE t = '--' -- c", `SELECT v - -5 FROM m WHERE t = '--' AND ${range}`],
+  ['SELECT exact::unsigned FROM m', `SELECT "exact"::unsigned FROM m WHERE ${range}`],
+  [
+    'SELECT sum(x) FROM (SELECT last(v) AS x FROM m WHERE a = 1 OR b = 2 GROUP BY time(1m), h fill(0))',
+    `SELECT sum(x) FROM (SELECT last(v) AS x FROM m WHERE a = 1 OR b = 2 GROUP BY time(1m), h fill(0)) WHERE ${range}`,
+  ],
 ])('%s is limited to its time range', (query, expected) => {
   expect(textOf(query)).toBe(expected);
 });
@@ -44,40 +55,25 @@ test.each([
   ['SELECT v\nFRM m', 'found FRM, expected FROM at line 2, char 1'],
   ['SELECT v FROM m; SELECT w FROM m', 'query must be a single select statement, got 2 statements'],
   ['SHOW DATABASES', 'query is not a select statement "SHOW DATABASES"'],
-  ['SELECT mean(v) FROM m GROUP BY time(5s)', 'aggregate functions with GROUP BY time require a WHERE time clause'],
-  ['SELECT v FROM m WHERE time > 0 GROUP BY time(5s)', 'GROUP BY requires at least one aggregate function'],
-  ['SELECT time FROM m', 'at least 1 non-time field must be queried'],
-  ['SELECT v FROM (SELECT v FROM m)', 'found (, expected identifier at line 1, char 15'],
   ['SELECT v FROM m WHERE', 'found EOF, expected identifier, string, number, bool at line 1, char 23'],
   ["SELECT v 'x' FROM m", 'found x, expected FROM at line 1, char 9'],
   ['SELECT v FROM "x', 'found x, expected identifier at line 1, char 14'],
   ['SELECT v FROM m WHERE h =~ /a', 'bad regex:  at line 1, char 27'],
   ['SELECT v FROM m LIMIT -1', 'LIMIT must be >= 0 at line 1, char 23'],
-  ['SELECT mean(v) FROM m WHERE time > 0 GROUP BY time(1m, 5)', 'time dimension offset must be duration or now()'],
-  [
-    'SELECT derivative(v) FROM m WHERE time > 0 GROUP BY time(1m)',
-    'aggregate function required inside the call to derivative',
-  ],
-  [
-    'SELECT top(v, 3) FROM m LIMIT 2',
-    'limit (3) in top function can not be larger than the LIMIT (2) in the select statement',
-  ],
-  ['SELECT bottom(v, h, n) FROM m', 'expected integer as last argument in bottom(), found n'],
-  ['SELECT top(v + 1, 3) FROM m', 'only fields or tags are allowed in top(), found v + 1'],
-  ['SELECT mean(v), n FROM m', 'mixing aggregate and non-aggregate queries is not supported'],
-  ['SELECT max(v), min(n), n FROM m', 'mixing multiple selector functions with tags or fields is not supported'],
-  ['SELECT mean(v, n) FROM m', 'invalid number of arguments for mean, expected 1, got 2'],
-  ['SELECT mean(1) FROM m', 'expected field argument in mean()'],
-  ['SELECT count(distinct(v, n)) FROM m', 'count(distinct <field>) can only have one argument'],
-  ['SELECT distinct(v), n FROM m', 'aggregate function distinct() can not be combined with other functions or fields'],
-  ["SELECT percentile(v, 'a') FROM m", 'expected float argument in percentile()'],
-  ['SELECT sample(v, 1.5) FROM m', 'expected integer argument in sample()'],
-  ['SELECT elapsed(v, 1.5) FROM m', 'second argument to elapsed must be a duration, got *influxql.NumberLiteral'],
-  ['SELECT moving_average(v, 1) FROM m', 'moving_average window must be greater than 1, got 1'],
-  ['SELECT holt_winters(v, 1, 2) FROM m', 'must use aggregate function with holt_winters'],
+  ['SELECT v FROM (SELECT v INTO n FROM m)', 'found INTO, expected FROM at line 1, char 25'],
+  ['SELECT v /* open', 'found /*, expected FROM at line 1, char 10'],
+  ['SELECT v FROM m tz(1)', "tz requires the name of a time zone, e.g.: tz('Europe/Paris')"],
+  ['SELECT - -v FROM m', 'found -, expected identifier, number, duration, ( at line 1, char 10'],
+  [`SELECT v FROM ${'(SELECT v FROM '.repeat(300)}`, 'nested deeper than 200 levels'],
   ['SELECT v FROM m ORDER BY v', 'only ORDER BY time supported at this time'],
-])('refuses %s as the original does', (query, message) => {
+])('refuses %s', (query, message) => {
   expect(textOf(query)).toBe(message);
+});
+
+test('the sources include those of subqueries', () => {
+  expect(RangeQuery.parse('SELECT v FROM a.b.m, (SELECT v FROM (SELECT v FROM c.d.m))')).toMatchObject({
+    value: { sources: [{ database: 'a' }, { database: 'c' }] },
+  });
 });
 
 test("uses the node's grouping and fill", () => {

@@ -10,3 +10,8 @@ const keywords = new Set(
 export function isKeyword(word: string): boolean {
   return keywords.has(word.toUpperCase());
 }
+
+/** Later InfluxDB releases reserve these too. Queries may use them as names, but they are sent in quotes. */
+export function isLaterKeyword(word: string): boolean {
+  return /^(analyze|cardinality|exact)$/i.test(word);
+}

@@ -1,13 +1,11 @@
 /**
- * Parses the subset of InfluxQL that batch queries need: SELECT statements without subqueries or `tz()`. The syntax and
- * error messages match Kapacitor 1.5.4. Parsing has no side effects. Checking function arguments is left to the
- * InfluxDB server that runs the query.
+ * Parses the subset of InfluxQL that batch queries need: SELECT statements, in the syntax of InfluxDB 1.8. As in
+ * Kapacitor 1.8, only the syntax is checked. Functions and their arguments are left to the server that runs the query.
  */
 import { parseDuration } from './duration.ts';
 import { scanRegex, scanToken, skipBlank } from './scan.ts';
 import type { Token } from './scan.ts';
-import type { Expression, Fill, Measurement, Operator, SelectField, SelectStatement } from './tree.ts';
-import { validateSelect } from './validate.ts';
+import type { Expression, Fill, Measurement, Operator, SelectField, SelectStatement, Source } from './tree.ts';
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 
@@ -39,8 +37,12 @@ const precedence: Readonly<Record<Operator, number>> = {
   '>=': 3,
   '+': 4,
   '-': 4,
+  '|': 4,
+  '^': 4,
   '*': 5,
   '/': 5,
+  '%': 5,
+  '&': 5,
 };
 const valueKinds = ['identifier', 'string', 'number', 'bool'];
 /** Limits nesting to prevent a stack overflow. No real query is nested this deeply. */
@@ -79,10 +81,15 @@ class Parser {
       throw new SyntaxRefusal(`query is not a select statement ${JSON.stringify(this.text)}`);
     if (token.text !== 'SELECT' || token.kind !== 'keyword')
       throw this.unexpected(token, ['SELECT', ...otherStatements]);
+    return this.select();
+  }
+
+  /** Parses what follows the word SELECT. */
+  private select(): SelectStatement {
     const fields = this.list(() => this.field());
-    const into = this.take('INTO') ? this.target() : undefined;
+    const into = this.depth === 0 && this.take('INTO') ? this.target() : undefined;
     this.expect('FROM');
-    const statement: SelectStatement = {
+    return {
       fields,
       into,
       sources: this.list(() => this.source()),
@@ -94,10 +101,8 @@ class Parser {
       offset: this.count('OFFSET'),
       seriesLimit: this.count('SLIMIT'),
       seriesOffset: this.count('SOFFSET'),
+      timeZone: this.timeZone(),
     };
-    const problem = validateSelect(statement);
-    if (problem !== undefined) throw new SyntaxRefusal(problem);
-    return statement;
   }
 
   private field(): SelectField {
@@ -122,7 +127,13 @@ class Parser {
     return measurementOf(names, undefined);
   }
 
-  private source(): Measurement {
+  private source(): Source {
+    if (this.take('(')) {
+      this.expect('SELECT');
+      const subquery = this.nested(() => this.select());
+      this.expect(')');
+      return subquery;
+    }
     const pattern = this.regex();
     if (pattern !== undefined) return measurementOf([], pattern.pattern);
     const names = this.segments();
@@ -136,8 +147,7 @@ class Parser {
   }
 
   private fill(): Fill {
-    const token = this.peek();
-    if (token.kind !== 'identifier' || token.text.toLowerCase() !== 'fill') return { kind: 'null' };
+    if (!this.isAtWord('fill')) return { kind: 'null' };
     const call = this.expression();
     if (call.kind !== 'call') throw new SyntaxRefusal('fill must be a function call');
     const [value] = call.args;
@@ -147,6 +157,14 @@ class Parser {
     const word = value.kind === 'reference' ? value.name : '';
     if (word === 'null' || word === 'none' || word === 'previous' || word === 'linear') return { kind: word };
     throw new SyntaxRefusal('expected number argument in fill()');
+  }
+
+  private timeZone(): string | undefined {
+    if (!this.isAtWord('tz')) return undefined;
+    const call = this.expression();
+    const [zone, ...more] = call.kind === 'call' ? call.args : [];
+    if (zone?.kind === 'string' && more.length === 0) return zone.value;
+    throw new SyntaxRefusal("tz requires the name of a time zone, e.g.: tz('Europe/Paris')");
   }
 
   private order(): SelectStatement['order'] {
@@ -174,8 +192,12 @@ class Parser {
   }
 
   private expression(): Expression {
+    return this.nested(() => this.binary(this.operand(), 0));
+  }
+
+  private nested<T>(parse: () => T): T {
     if (++this.depth > depthLimit) throw new SyntaxRefusal(`nested deeper than ${depthLimit} levels`);
-    const parsed = this.binary(this.operand(), 0);
+    const parsed = parse();
     this.depth--;
     return parsed;
   }
@@ -236,13 +258,8 @@ class Parser {
       if (type.text !== 'FIELD' && type.text !== 'TAG') throw this.unexpected(type, ['field', 'tag']);
       return { kind: 'wildcard', type: type.text === 'TAG' ? 'tag' : 'field' };
     }
-    if (token.text === '-' || token.text === '+') {
-      const number = scanToken(this.text, this.at);
-      if (number.kind === 'integer' || number.kind === 'number' || number.kind === 'duration') {
-        this.at = number.end;
-        return this.numeric(number, token.text === '-' ? '-' : '');
-      }
-    }
+    if ((token.text === '-' || token.text === '+') && token.kind === 'symbol')
+      return this.signed(token.text === '-' ? '-' : '');
     if (token.text === '/' && token.kind === 'symbol') {
       this.at = token.start;
       const pattern = this.regex();
@@ -251,12 +268,21 @@ class Parser {
     throw this.unexpected(token, valueKinds);
   }
 
+  private signed(sign: '' | '-'): Expression {
+    const token = this.peek();
+    if (token.kind === 'integer' || token.kind === 'number' || token.kind === 'duration')
+      return this.numeric(this.next(), sign);
+    if (token.kind !== 'identifier' && (token.kind !== 'symbol' || token.text !== '('))
+      throw this.unexpected(token, ['identifier', 'number', 'duration', '(']);
+    return sign === '' ? this.operand() : { kind: 'negated', inner: this.operand() };
+  }
+
   private numeric(token: Token, sign: '' | '-'): Expression {
     const text = sign + token.text;
     if (token.kind === 'number') return { kind: 'number', value: Number(text) };
     if (token.kind === 'duration') return { kind: 'duration', valueNs: parseDuration(text) ?? 0n };
     const value = BigInt(text);
-    if (BigInt.asIntN(64, value) !== value)
+    if (value < -(2n ** 63n) || value >= 2n ** 64n)
       throw new SyntaxRefusal(`unable to parse integer at ${this.placeOf(token.start)}`);
     return { kind: 'integer', value };
   }
@@ -273,7 +299,7 @@ class Parser {
     if (!this.takeAt('::')) return { kind: 'reference', name, type: '' };
     const token = this.next();
     const type = token.text.toLowerCase();
-    const types = ['float', 'integer', 'string', 'boolean', 'field', 'tag'];
+    const types = ['float', 'integer', 'unsigned', 'string', 'boolean', 'field', 'tag'];
     if (!types.includes(type)) throw this.unexpected(token, types);
     return { kind: 'reference', name, type };
   }
@@ -311,6 +337,11 @@ class Parser {
     const token = this.next();
     if (token.kind !== 'identifier') throw this.unexpected(token, ['identifier']);
     return token.text;
+  }
+
+  private isAtWord(word: string): boolean {
+    const token = this.peek();
+    return token.kind === 'identifier' && token.text.toLowerCase() === word;
   }
 
   private peek(): Token {
@@ -370,7 +401,7 @@ function operatorOf({ kind, text }: Token): Operator | undefined {
 
 /** Finds an operator that returns a boolean, such as `=` or `AND`. These aren't allowed in the list after SELECT. */
 function comparison(expression: Expression): Operator | undefined {
-  if (expression.kind === 'paren') return comparison(expression.inner);
+  if (expression.kind === 'paren' || expression.kind === 'negated') return comparison(expression.inner);
   if (expression.kind === 'call') return expression.args.map(comparison).find((found) => found !== undefined);
   if (expression.kind !== 'binary') return undefined;
   if (precedence[expression.operator] <= 3) return expression.operator;

@@ -1,8 +1,8 @@
 /** Converts a statement parsed by `parse.ts` back to text that has the same meaning to InfluxDB. */
 import { formatFloatPlain } from '../../base/plain-float.ts';
 import { formatDuration } from './duration.ts';
-import { isKeyword } from './keywords.ts';
-import type { Expression, Fill, Measurement, SelectStatement } from './tree.ts';
+import { isKeyword, isLaterKeyword } from './keywords.ts';
+import { isSubquery, type Expression, type Fill, type Measurement, type SelectStatement, type Source } from './tree.ts';
 
 /** Prints a SELECT statement. `condition` is the text after `WHERE`, or empty if there is no `WHERE` clause. */
 export function printSelect(statement: SelectStatement, condition: string): string {
@@ -11,7 +11,7 @@ export function printSelect(statement: SelectStatement, condition: string): stri
     .map(({ expression, alias }) => printExpression(expression) + (alias === '' ? '' : ` AS ${printName(alias)}`))
     .join(', ')}`;
   if (into !== undefined) text += ` INTO ${printMeasurement(into)}${into.name === '' ? ':MEASUREMENT' : ''}`;
-  text += ` FROM ${sources.map(printMeasurement).join(', ')}`;
+  text += ` FROM ${sources.map(printSource).join(', ')}`;
   if (condition !== '') text += ` WHERE ${condition}`;
   if (dimensions.length > 0) text += ` GROUP BY ${dimensions.map(printExpression).join(', ')}`;
   text += printFill(fill);
@@ -21,7 +21,13 @@ export function printSelect(statement: SelectStatement, condition: string): stri
   if (statement.offset > 0) text += ` OFFSET ${statement.offset}`;
   if (statement.seriesLimit > 0) text += ` SLIMIT ${statement.seriesLimit}`;
   if (statement.seriesOffset > 0) text += ` SOFFSET ${statement.seriesOffset}`;
+  if (statement.timeZone !== undefined) text += ` tz(${quoteText(statement.timeZone)})`;
   return text;
+}
+
+function printSource(source: Source): string {
+  if (!isSubquery(source)) return printMeasurement(source);
+  return `(${printSelect(source, source.condition === undefined ? '' : printExpression(source.condition))})`;
 }
 
 export function printExpression(expression: Expression): string {
@@ -30,6 +36,8 @@ export function printExpression(expression: Expression): string {
       return `${printExpression(expression.left)} ${expression.operator} ${printExpression(expression.right)}`;
     case 'paren':
       return `(${printExpression(expression.inner)})`;
+    case 'negated':
+      return `-${printExpression(expression.inner)}`;
     case 'reference':
       return printName(expression.name) + (expression.type === '' ? '' : `::${expression.type}`);
     case 'call':
@@ -42,7 +50,7 @@ export function printExpression(expression: Expression): string {
     case 'boolean':
       return String(expression.value);
     case 'string':
-      return `'${expression.value.replaceAll(/[\\']/g, '\\$&').replaceAll('\n', '\\n')}'`;
+      return quoteText(expression.value);
     case 'duration':
       return formatDuration(expression.valueNs);
     case 'regex':
@@ -70,12 +78,17 @@ function printMeasurement({ database, retentionPolicy, name, pattern }: Measurem
 }
 
 function printName(name: string): string {
-  return /^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !isKeyword(name) ? name : quoteName(name);
+  return /^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !isKeyword(name) && !isLaterKeyword(name) ? name : quoteName(name);
 }
 
 /** Puts an InfluxQL identifier in double quotes, and escapes any backslashes, quotes and newlines in it. */
 export function quoteName(name: string): string {
   return `"${name.replaceAll(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`;
+}
+
+/** The same for a string, in single quotes. */
+export function quoteText(text: string): string {
+  return `'${text.replaceAll(/[\\']/g, '\\$&').replaceAll('\n', '\\n')}'`;
 }
 
 function printFill(fill: Fill): string {

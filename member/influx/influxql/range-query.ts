@@ -4,7 +4,7 @@ import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import { parseSelect } from './parse.ts';
 import { printExpression, printSelect } from './print.ts';
-import type { Expression, Fill, SelectStatement } from './tree.ts';
+import { measurementsIn, type Expression, type Fill, type SelectStatement } from './tree.ts';
 
 export interface TimeGrouping {
   readonly intervalNs: bigint;
@@ -34,13 +34,16 @@ export class RangeQuery {
   private readonly condition: string;
 
   private constructor(statement: SelectStatement, settings: RangeQuerySettings) {
-    this.sources = statement.sources;
+    this.sources = measurementsIn(statement);
     this.dimensions = settings.dimensions;
     this.statement = { ...statement, fill: settings.fill ?? statement.fill };
     this.condition = conditionText(statement.condition);
   }
 
-  /** As in Kapacitor 1.5.4, any grouping in the query text is ignored. Only the node's own settings apply. */
+  /**
+   * As in the original, the node's own grouping replaces the one in the query text. Subqueries keep theirs, and InfluxDB
+   * applies the outer time range to them.
+   */
   static parse(text: string): Result<RangeQuery, string> {
     const parsed = parseSelect(text);
     return parsed.ok ? ok(new RangeQuery(parsed.value, { dimensions: [], fill: undefined })) : err(parsed.error);
@@ -52,6 +55,15 @@ export class RangeQuery {
 
   get isGroupedByTime(): boolean {
     return this.dimensions.some((dimension) => dimension.kind === 'time');
+  }
+
+  /**
+   * Whether the text asks for intervals that the node's grouping would silently drop. With a time condition of its own,
+   * such a query has always been accepted, so it doesn't count.
+   */
+  get dropsIntervals(): boolean {
+    const hasIntervals = this.statement.dimensions.some(({ kind }) => kind === 'call');
+    return hasIntervals && !this.isGroupedByTime && !/\btime\b/.test(this.condition);
   }
 
   /**

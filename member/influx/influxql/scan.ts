@@ -6,19 +6,29 @@ import { isKeyword } from './keywords.ts';
 
 export interface Token {
   readonly kind:
-    'end' | 'identifier' | 'keyword' | 'string' | 'number' | 'integer' | 'duration' | 'symbol' | 'regex' | 'bad';
+    | 'end'
+    | 'identifier'
+    | 'keyword'
+    | 'string'
+    | 'number'
+    | 'integer'
+    | 'duration'
+    | 'symbol'
+    | 'regex'
+    | 'bad';
   /** The token's text. Keywords are upper-cased, and strings and names are unquoted and unescaped. */
   readonly text: string;
   readonly start: number;
   readonly end: number;
 }
 
-const blank = /[ \t\r\n]*/y;
+/** Spaces and comments. `a--5` stays a subtraction, as it was before InfluxQL had comments. */
+const blank = /(?:[ \t\r\n]+|--(?!\.?\d)[^\n]*|\/\*[^]*?\*\/)*/y;
 const word = /[A-Za-z_][A-Za-z0-9_]*/y;
 const duration = /\d+[A-Za-zµ][A-Za-zµ0-9]*/y;
 const decimal = /\d*\.\d+|\d+\./y;
 const whole = /\d+/y;
-const symbol = /::|=~|!=|!~|<>|<=|>=|[=<>()*/,;:.+-]/y;
+const symbol = /::|=~|!=|!~|<>|<=|>=|[=<>()*/%&|^,;:.+-]/y;
 
 function matchAt(pattern: RegExp, text: string, at: number): string | undefined {
   pattern.lastIndex = at;
@@ -40,6 +50,8 @@ export function scanToken(text: string, start: number): Token {
   const first = text[start];
   if (first === undefined) return token('end', 0, 'EOF');
   if (first === '"' || first === "'") return scanQuoted(text, start, first === '"' ? 'identifier' : 'string');
+  // `skipBlank` has passed every comment that ends.
+  if (text.startsWith('/*', start)) return token('bad', text.length - start, '/*');
   const name = matchAt(word, text, start);
   if (name !== undefined)
     return isKeyword(name) ? token('keyword', name.length, name.toUpperCase()) : token('identifier', name.length);

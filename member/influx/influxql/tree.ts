@@ -2,6 +2,7 @@
 export type Expression =
   | { readonly kind: 'binary'; readonly operator: Operator; readonly left: Expression; readonly right: Expression }
   | { readonly kind: 'paren'; readonly inner: Expression }
+  | { readonly kind: 'negated'; readonly inner: Expression }
   /** A field or tag. `type` is the word after `::`, or empty. */
   | { readonly kind: 'reference'; readonly name: string; readonly type: string }
   | { readonly kind: 'call'; readonly name: string; readonly args: readonly Expression[] }
@@ -14,7 +15,25 @@ export type Expression =
   | { readonly kind: 'regex'; readonly pattern: string }
   | { readonly kind: 'wildcard'; readonly type: '' | 'field' | 'tag' };
 
-export type Operator = '+' | '-' | '*' | '/' | 'AND' | 'OR' | '=' | '!=' | '=~' | '!~' | '<' | '<=' | '>' | '>=';
+export type Operator =
+  | '+'
+  | '-'
+  | '*'
+  | '/'
+  | '%'
+  | '&'
+  | '|'
+  | '^'
+  | 'AND'
+  | 'OR'
+  | '='
+  | '!='
+  | '=~'
+  | '!~'
+  | '<'
+  | '<='
+  | '>'
+  | '>=';
 
 export interface SelectField {
   readonly expression: Expression;
@@ -30,6 +49,9 @@ export interface Measurement {
   readonly pattern: string | undefined;
 }
 
+/** What stands after FROM: a measurement or a subquery. */
+export type Source = Measurement | SelectStatement;
+
 export type Fill =
   | { readonly kind: 'null' | 'none' | 'previous' | 'linear' }
   | { readonly kind: 'number'; readonly value: number | bigint };
@@ -37,7 +59,7 @@ export type Fill =
 export interface SelectStatement {
   readonly fields: readonly SelectField[];
   readonly into: Measurement | undefined;
-  readonly sources: readonly Measurement[];
+  readonly sources: readonly Source[];
   readonly condition: Expression | undefined;
   readonly dimensions: readonly Expression[];
   readonly fill: Fill;
@@ -47,11 +69,22 @@ export interface SelectStatement {
   readonly offset: number;
   readonly seriesLimit: number;
   readonly seriesOffset: number;
+  /** The argument of `tz()`. */
+  readonly timeZone: string | undefined;
+}
+
+export function isSubquery(source: Source): source is SelectStatement {
+  return 'sources' in source;
+}
+
+/** The measurements that a statement reads, including those in its subqueries. */
+export function measurementsIn({ sources }: SelectStatement): readonly Measurement[] {
+  return sources.flatMap((source) => (isSubquery(source) ? measurementsIn(source) : [source]));
 }
 
 /** The operands of an expression from left to right, without operators and parentheses. A call is one operand. */
 export function operandsOf(expression: Expression, found: Expression[] = []): readonly Expression[] {
-  if (expression.kind === 'paren') operandsOf(expression.inner, found);
+  if (expression.kind === 'paren' || expression.kind === 'negated') operandsOf(expression.inner, found);
   else if (expression.kind === 'binary') {
     operandsOf(expression.left, found);
     operandsOf(expression.right, found);

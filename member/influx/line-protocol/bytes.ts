@@ -10,6 +10,7 @@ export const minus = 0x2d;
 export const dot = 0x2e;
 export const hash = 0x23;
 export const letterI = 0x69;
+export const letterU = 0x75;
 
 export function isDigit(byte: number): boolean {
   return byte >= 0x30 && byte <= 0x39;

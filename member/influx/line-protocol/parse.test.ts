@@ -215,7 +215,10 @@ describe("refuses invalid lines with the original's error messages", () => {
     ['cpu, v=1', 'missing tag key'],
     ['cpu,a=b=c v=1', 'invalid tag format'],
     ['cpu,b=1,a=2,b=3 v=1', 'duplicate tags'],
-    ['cpu v=1u', 'invalid number'],
+    ['cpu v=-1u', 'invalid number'],
+    ['cpu v=1.5u', 'invalid number'],
+    ['cpu v=1u2', 'invalid number'],
+    ['cpu v=18446744073709551616u', 'unable to parse unsigned 18446744073709551616: value out of range'],
     ['cpu v=1i0', 'invalid number'],
     ['cpu v=.', 'invalid number'],
     ['cpu v=NaN', 'invalid number'],
@@ -400,4 +403,23 @@ describe('bodies as people save them', () => {
   test('a body joined from files with byte order marks loses no point', () => {
     expect(parsed('\uFEFFcpu v=1 1\n\uFEFFcpu v=2 2\n')).toEqual(parsed('cpu v=1 1\ncpu v=2 2\n'));
   });
+});
+
+test('reads an unsigned integer as an integer, or as a float if it is too large for one', () => {
+  const { blocks } = new LineProtocolParser().parse(
+    bytes('m a=7u\nm a=8u,b=9223372036854775807u,c=18446744073709551615u'),
+    request(),
+  ).value;
+  const same = new LineProtocolParser().parse(
+    bytes('m a=7i\nm a=8i,b=9223372036854775807i,c=18446744073709551615'),
+    request(),
+  );
+  expect(blocks).toEqual(same.value.blocks);
+});
+
+test('the precision auto finds the unit of each timestamp', () => {
+  const lines = ['', '000', '000000', '000000000', '000000000'].map((zeros) => `m v=1 1700000000${zeros}`);
+  expect(new Set(parsed(lines.join('\n'), 'auto').map((point) => point.timeNs))).toEqual(
+    new Set([1_700_000_000_000_000_000n]),
+  );
 });

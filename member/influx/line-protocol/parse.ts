@@ -23,6 +23,7 @@ import {
   hash,
   isBlank,
   letterI,
+  letterU,
   minus,
   newline,
   quote,
@@ -35,14 +36,14 @@ import { areSame, viewOf } from './same-bytes.ts';
 import { booleanOf } from './scan-value.ts';
 import { lineEnd, scanLine } from './scan-line.ts';
 import type { ScannedLine } from './scan-line.ts';
-import { defaultTime } from './scan-time.ts';
-import type { PointTime, Precision } from './scan-time.ts';
+import { autoRangeSeconds, defaultTime } from './scan-time.ts';
+import type { PointTime, ReadPrecision } from './scan-time.ts';
 import { hashOf, hashStart, SeriesTable } from './series-table.ts';
 
 export interface ParseRequest {
   readonly database: string;
   readonly retentionPolicy: string;
-  readonly precision: Precision;
+  readonly precision: ReadPrecision;
   /** The default timestamp for lines that have none, in nanoseconds since 1970. */
   readonly nowNs: bigint;
 }
@@ -63,6 +64,7 @@ const errorsLimit = 262_144;
 /** Typical length of a line in bytes, to estimate the number of rows in a body. */
 const typicalLineBytes = 100;
 const maxExactDigits = 15;
+const leastAutoSeconds = autoRangeSeconds / 1_000;
 /** Longer series keys (the measurement and tags) take the slow path, which enforces the actual maximum length. */
 const maxPlainKeyLength = 4096;
 const noBytes = new Uint8Array(0);
@@ -79,7 +81,7 @@ export class LineProtocolParser {
   private nowNs = 0n;
   /** The time of lines without a timestamp. Computed for the first such line, because most bodies have none. */
   private fallbackTime: PointTime | undefined;
-  private precision: Precision = 'n';
+  private precision: ReadPrecision = 'n';
   private seconds = 0;
   private nanos = 0;
   private blocks: (Block | undefined)[] = [];
@@ -343,7 +345,7 @@ export class LineProtocolParser {
     return -1;
   }
 
-  /** Reads a number of up to 15 digits, which may contain a decimal point. An `i` suffix marks an integer. */
+  /** Reads a number of up to 15 digits, which may contain a decimal point. An `i` or `u` suffix marks an integer. */
   private readNumber(builder: BlockBuilder, field: number): boolean {
     const buffer = this.buffer;
     let i = this.position;
@@ -375,6 +377,10 @@ export class LineProtocolParser {
       if (digits > maxExactDigits) return false;
       value /= powersOfTen[decimals] ?? 1;
     } else if (digits > maxExactDigits) return false;
+    else if (byte === letterU && !isNegative) {
+      this.position = i + 1;
+      return this.putNumber(builder.column(field, 'int'), builder, value);
+    }
     this.position = i;
     return this.putNumber(builder.column(field, 'float'), builder, isNegative ? -value : value);
   }
@@ -439,6 +445,8 @@ export class LineProtocolParser {
     for (let k = point; k < i; k++) nanos = nanos * 10 + ((buffer[k] ?? 0) - 0x30);
     // Timestamps near or above the 64-bit limit take the slow path, which does an exact range check.
     if (seconds > 9_223_372_035) return false;
+    // So do those that `auto` doesn't read as nanoseconds.
+    if (seconds < leastAutoSeconds && this.precision === 'auto') return false;
     this.seconds = seconds;
     this.nanos = nanos * (nanosPerUnit[this.precision] ?? 1);
     this.position = i + 1;
@@ -575,5 +583,13 @@ const powersOfTen: readonly number[] = [
 ];
 
 /** The number of sub-second digits in a timestamp. -1 if the unit is longer than a second. */
-const fractionDigits: Readonly<Record<Precision, number>> = { n: 9, u: 6, ms: 3, s: 0, m: -1, h: -1 };
-const nanosPerUnit: Readonly<Record<Precision, number>> = { n: 1, u: 1000, ms: 1_000_000, s: 1, m: 1, h: 1 };
+const fractionDigits: Readonly<Record<ReadPrecision, number>> = { n: 9, u: 6, ms: 3, s: 0, m: -1, h: -1, auto: 9 };
+const nanosPerUnit: Readonly<Record<ReadPrecision, number>> = {
+  n: 1,
+  u: 1000,
+  ms: 1_000_000,
+  s: 1,
+  m: 1,
+  h: 1,
+  auto: 1,
+};

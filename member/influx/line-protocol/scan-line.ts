@@ -11,7 +11,7 @@ import { maxFields } from './allowance.ts';
 import { backslash, comma, equals, isBlank, minus, newline, quote, space } from './bytes.ts';
 import { readValue, scanBoolean, scanNumber } from './scan-value.ts';
 import { readTime } from './scan-time.ts';
-import type { PointTime, Precision } from './scan-time.ts';
+import type { PointTime, ReadPrecision } from './scan-time.ts';
 
 export interface ScannedLine {
   /** The series key (the measurement and tags, as in `cpu,host=a`), exactly as written in the line. */
@@ -60,7 +60,7 @@ export function lineEnd(buffer: Uint8Array, start: number): number {
  * Parses one line, which must not have leading spaces or a trailing newline. An error message gives only the reason and
  * does not quote the line.
  */
-export function scanLine(line: Uint8Array, precision: Precision): Result<ScannedLine, string> {
+export function scanLine(line: Uint8Array, precision: ReadPrecision): Result<ScannedLine, string> {
   const key = scanKey(line);
   if (!key.ok) return key;
   const fields = scanFields(line, key.value.end);

@@ -2,7 +2,7 @@ import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import { decodeMixed } from '../../base/text-decoding.ts';
 import type { FieldType, FieldValue } from '../block.ts';
-import { comma, dot, isDigit, letterI, minus, quote, space } from './bytes.ts';
+import { comma, dot, isDigit, letterI, letterU, minus, quote, space } from './bytes.ts';
 
 const invalidNumber = err('invalid number');
 /** For integers with at least this many digits, Kapacitor 1.5.4 checks that the value fits in 64 bits. */
@@ -27,6 +27,7 @@ export function scanNumber(line: Uint8Array, start: number): Result<number, stri
       isInt = true;
       continue;
     }
+    if (byte === letterU) return checkUnsigned(line, start, i + 1);
     if (byte === dot) {
       if (hasDot) return invalidNumber;
       hasDot = true;
@@ -50,6 +51,15 @@ function checkInt(line: Uint8Array, start: number, end: number): Result<number, 
   const text = decodeMixed(line.subarray(start, end - 1));
   const parsed = parseGoInt(text);
   return parsed.ok ? ok(end) : err(`unable to parse integer ${text}: ${parsed.error}`);
+}
+
+/** Kapacitor 1.5.4 has no unsigned integers. InfluxDB 2 and 3 write them as `7u`. */
+function checkUnsigned(line: Uint8Array, start: number, end: number): Result<number, string> {
+  const digits = decodeMixed(line.subarray(start, end - 1));
+  if (!/^\d+$/.test(digits) || (end < line.length && line[end] !== comma && line[end] !== space)) return invalidNumber;
+  // Parsing an extremely long number would take minutes.
+  const fits = digits.replace(/^0+/, '').length <= maxIntDigits + 1 && BigInt(digits) < 2n ** 64n;
+  return fits ? ok(end) : err(`unable to parse unsigned ${digits}: value out of range`);
 }
 
 function checkFloat(line: Uint8Array, start: number, end: number, isScientific: boolean): Result<number, string> {
@@ -84,6 +94,11 @@ export function readValue(bytes: Uint8Array): { type: FieldType; value: FieldVal
   if (bytes[0] === quote) return { type: 'string', value: text.slice(1, -1).replaceAll(/\\(["\\])/g, '$1') };
   if (!'0123456789-.nNiI'.includes(text.charAt(0))) return { type: 'bool', value: booleans.get(text) ?? false };
   if (text.endsWith('i')) return { type: 'int', value: canonicalInt(BigInt(text.slice(0, -1))) };
+  if (text.endsWith('u')) {
+    const value = BigInt(text.slice(0, -1));
+    // Scripts have only signed integers. A larger value becomes a float, which still compares correctly.
+    return value > int64Max ? { type: 'float', value: Number(value) } : { type: 'int', value: canonicalInt(value) };
+  }
   return { type: 'float', value: Number(text) };
 }
 

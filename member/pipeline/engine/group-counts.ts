@@ -20,6 +20,10 @@ export class GroupCounts {
     this.counts[group] = before + points;
   }
 
+  has(group: number): boolean {
+    return this.seen.has(group);
+  }
+
   delete(group: Group): void {
     this.seen.delete(group.number);
     if (group.number < this.counts.length) this.counts[group.number] = 0;

@@ -31,6 +31,11 @@ export class Group {
     return this.space.dimensions;
   }
 
+  /** The measurement, if points are also grouped by it. Otherwise empty. */
+  get name(): string {
+    return this.space.name;
+  }
+
   /** Values of the grouping tags. A missing tag becomes an empty string, as in Kapacitor 1.5.4. */
   get tags(): TagSet {
     return this.space.tags.at(this.tagId);

@@ -16,12 +16,16 @@ import type { Result } from '../../base/result.ts';
 import { spend } from '../../base/work.ts';
 import type { Dbrp } from '../definition.ts';
 import type { LogValue, PipelineEnvironment } from '../environment.ts';
+import type { Filling } from '../memory/filling.ts';
+import type { NodeMemory } from '../memory/node-memory.ts';
+import type { NodeWarmUp } from '../memory/warm-up.ts';
 import type { RunWatch } from '../run.ts';
 import type { Batch } from './batch.ts';
 import { MovingAverage } from './execution-timer.ts';
 import type { ExecutionTimer, TimedSpan } from './execution-timer.ts';
 import type { GroupCounts } from './group-counts.ts';
 import type { Group, GroupTable } from './groups.ts';
+import { NodeErrors, type PointCounts } from './node-errors.ts';
 import type { Rows, RowSelection } from './rows.ts';
 
 /** Signals that no more points with an earlier timestamp will arrive in this group. Created by `barrier` nodes. */
@@ -52,6 +56,11 @@ export interface MachineContext {
   fail(message: string): void;
   /** True if this node or a downstream one has failed. The node then emits nothing. The task run sets this flag. */
   isStopped: boolean;
+  /** True while a task that is being stopped passes on half-joined points. They must not change an alert. */
+  ignoresInput: boolean;
+  /** Both are set before the machine starts, if the task is live and the node has a use for them. */
+  memory: NodeMemory | undefined;
+  warmUp: NodeWarmUp | undefined;
   /** Requests a call to the machine's `flush` before the current step ends. */
   wantsFlush(machine: Machine): void;
   /** Looks up another node in the run by name. All nodes exist once the run has started. */
@@ -92,6 +101,8 @@ export interface Edge {
   collected: number;
   /** The number of points that have passed, per group. Undefined unless a `stats` node needs them. */
   groupCounts: GroupCounts | undefined;
+  /** Follows the child's warm-up. Undefined unless an alert depends on the child's state. */
+  filling: Filling | undefined;
 }
 
 export abstract class Machine<Node = unknown> {
@@ -101,10 +112,15 @@ export abstract class Machine<Node = unknown> {
   readonly inputs: Edge[] = [];
   readonly outputs: Edge[] = [];
   errorCount = 0;
+  readonly errors = new NodeErrors();
   /** Statistics specific to this kind of node, in addition to the common ones. */
   readonly ownStats: Readonly<Record<string, number>> = {};
   readonly executionTime = new MovingAverage();
   isWaitingForFlush = false;
+  private receivedPoints = 0;
+  /** How many of them came in the last block or batch. */
+  private lastPoints = 0;
+  private emittedPoints = 0;
   private selection = new Int32Array(0);
 
   constructor(context: MachineContext, node: Node) {
@@ -181,17 +197,31 @@ export abstract class Machine<Node = unknown> {
   /** Called when the task ends. */
   close(): void {}
 
+  /** A node that can report several errors for one point overrides this. */
+  protected failedPoints(): number {
+    return this.errorCount;
+  }
+
+  // ---- methods that the run calls ----
+
+  pointCounts(): PointCounts {
+    return { received: this.receivedPoints, emitted: this.emittedPoints, failed: this.failedPoints() };
+  }
+
   // ---- methods that a node calls ----
 
   protected emitRows(rows: Rows, selected: Int32Array, count: number): void {
     if (count === 0) return;
     const { context, outputs } = this;
     context.watch?.rows(context, rows, selected, count);
+    this.emittedPoints += count;
     for (let i = 0; i < outputs.length; i++) {
       const edge = outputs[i];
       if (edge === undefined || context.isStopped) return;
       edge.collected += count;
       edge.groupCounts?.addRows(rows.groups, selected, count);
+      edge.filling?.addRows(rows, selected, count);
+      edge.child.receivedPoints += edge.child.lastPoints = count;
       spend(edgeWork + pointWork * count + rowWork * rows.length);
       context.place.machine = edge.child;
       if (context.timer.isDue()) timedRows(edge, rows, selected, count);
@@ -206,11 +236,15 @@ export abstract class Machine<Node = unknown> {
 
   protected emitBatch(batch: Batch): void {
     const { context } = this;
+    const { header } = batch;
     context.watch?.batch(context, batch);
+    this.emittedPoints += batch.count;
     for (const edge of this.outputs) {
       if (context.isStopped) return;
       edge.collected++;
-      edge.groupCounts?.add(batch.header.group.number, batch.count);
+      edge.groupCounts?.add(header.group.number, batch.count);
+      edge.filling?.add(header.group.number, header.seconds + header.nanos / 1e9);
+      edge.child.receivedPoints += edge.child.lastPoints = batch.count;
       spend(edgeWork + pointWork * batch.count);
       context.place.machine = edge.child;
       if (context.timer.isDue()) timedBatch(edge, batch);
@@ -235,6 +269,12 @@ export abstract class Machine<Node = unknown> {
     }
   }
 
+  /** For a node that renames its points: if they are grouped by measurement, the new name makes another group. */
+  protected emitDeleteRenamed(group: Group, name: string): void {
+    if (group.dimensions.byName && name !== '' && name !== group.name)
+      this.emitDeleteGroup(this.context.groups.of(name, group.tags, group.dimensions));
+  }
+
   /** Returns a scratch array for the indexes of at least `count` selected rows. The next call reuses the array. */
   protected roomFor(count: number): Int32Array {
     if (this.selection.length < count) this.selection = new Int32Array(Math.max(1024, count));
@@ -249,6 +289,8 @@ export abstract class Machine<Node = unknown> {
 
   /** Reports an expected error. It is always counted, but not logged if the script sets `.quiet()` on the node. */
   protected report(message: string, error: string, ...fields: readonly (readonly [string, LogValue])[]): void {
+    const before = { ...this.pointCounts(), received: this.receivedPoints - this.lastPoints };
+    this.errors.add({ message, error, timeNs: this.context.environment.clock.wallNs() }, before);
     this.errorCount++;
     if (this.context.isQuiet) return;
     this.context.environment.log({

@@ -71,7 +71,7 @@ export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint 
     for (const { points } of this.moments.values()) yield* points;
   }
 
-  private momentOf(name: string, group: Group): Moment {
+  protected momentOf(name: string, group: Group): Moment {
     let moment = this.moments.get(group.number);
     if (moment === undefined) {
       moment = newMoment(name, group);

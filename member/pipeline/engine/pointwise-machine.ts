@@ -19,7 +19,7 @@ export interface AddedField {
  * kept per group and is reset for each batch.
  */
 export abstract class PointwiseMachine<Node, State> extends Machine<Node> {
-  private readonly states = new GroupStates<State>();
+  protected readonly states = new GroupStates<State>();
 
   /** The field that this node adds to each point, or undefined if points pass through unchanged. */
   protected readonly added: AddedField | undefined;

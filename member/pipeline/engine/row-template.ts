@@ -1,7 +1,7 @@
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
-import { bodyJson, compileTemplate, renderTemplate } from '../../template/template.ts';
+import { postFunctions, compileTemplate, renderTemplate } from '../../template/template.ts';
 import { anyMap, GoSlice, goStruct, GoTime, stringMap } from '../../template/value.ts';
 import type { TemplateValue } from '../../template/value.ts';
 import { rowResultJson } from '../../influx/result-json.ts';
@@ -11,7 +11,7 @@ import type { ResultRow, ResultValue } from '../../influx/result.ts';
 export type RowTemplate = (row: ResultRow) => Result<string, string>;
 
 export function rowTemplate(text: string, zone: TimeZone): Result<RowTemplate, string> {
-  const template = compileTemplate(text, { name: 'body', html: false, zone, functions: new Map([['json', bodyJson]]) });
+  const template = compileTemplate(text, { name: 'body', html: false, zone, functions: postFunctions });
   if (!template.ok) return template;
   return ok((row) => renderTemplate(template.value, dataOf(row)));
 }

@@ -156,3 +156,8 @@ function compactedColumn(column: Column, selected: Int32Array, count: number): C
   const cells = Array.from({ length: count }, (_, i) => values[selected[i] ?? 0] ?? 0);
   return { type, values: cells, present: chosen };
 }
+
+/** A row's time in seconds since 1970. It is accurate to a microsecond, and needs no bigint. */
+export function timeAt({ seconds, nanos }: Rows, row: number): number {
+  return (seconds[row] ?? 0) + (nanos[row] ?? 0) / 1e9;
+}

@@ -17,6 +17,19 @@ export interface Graph {
   readonly deadman: DeadmanSettings;
 }
 
+/**
+ * How much earlier data a node's result depends on: a span of the data's time, a number of points, or the whole `run`
+ * of points that have met a condition.
+ */
+export type Recall = { readonly seconds: number } | { readonly points: number } | 'run';
+
+/** For a node that combines the points of one moment. After a restart, it may lack some of the first moment's. */
+export function momentRecall(toleranceNs: bigint): Recall {
+  return { seconds: Number(toleranceNs) / 1e9 + 0.001 };
+}
+
+const ofTheGraph = new Set(['definition', 'graph', 'parents', 'children', 'id', 'isQuiet']);
+
 export abstract class PipelineNode implements ScriptObject {
   abstract readonly definition: ObjectDefinition;
   /** The node type, such as `http_out`. The node's name is its kind followed by a number. */
@@ -58,6 +71,51 @@ export abstract class PipelineNode implements ScriptObject {
   /** Returns an error message, worded as in Kapacitor 1.5.4, if the properties are invalid. */
   validate(): string | undefined {
     return undefined;
+  }
+
+  /** Undefined if the node's result depends on no earlier data. See `memory/warm-up.ts`. */
+  get recall(): Recall | undefined {
+    return undefined;
+  }
+
+  /** What the node keeps of each group across restarts. See `memory/run-memory.ts`. */
+  get remembers(): 'level' | 'state' | 'groups' | undefined {
+    return undefined;
+  }
+
+  /** The nodes whose output this one depends on. */
+  get feeders(): readonly PipelineNode[] {
+    return this.parents;
+  }
+
+  /** How far the node moves the times of its points. */
+  get shiftSeconds(): number {
+    return 0;
+  }
+
+  /** Whether the times of the node's results depend on when the task was started. */
+  get isUnaligned(): boolean {
+    return false;
+  }
+
+  /**
+   * What decides the node's results. A hash of it is stored, so renaming a node's field makes the tasks that use it
+   * forget their state once.
+   */
+  parameters(): unknown {
+    return Object.entries(this)
+      .filter(([key]) => !ofTheGraph.has(key))
+      .sort(([a], [b]) => (a < b ? -1 : 1));
+  }
+
+  /** The parameters that decide how the node groups its points. */
+  grouping(): readonly unknown[] {
+    return [];
+  }
+
+  /** For a node that `remembers`: what an edit must keep for it to be the same node, from the strictest to the loosest. */
+  identities(): readonly unknown[] {
+    return [null];
   }
 
   /** Whether the node's edges appear in the Graphviz text. */

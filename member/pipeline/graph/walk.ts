@@ -14,6 +14,17 @@ export function walkOrder(graph: Graph): readonly PipelineNode[] {
   return finished.reverse();
 }
 
+/** The nodes above the given ones. */
+export function ancestorsOf(
+  nodes: readonly PipelineNode[],
+  above = (node: PipelineNode): readonly PipelineNode[] => node.parents,
+): ReadonlySet<PipelineNode> {
+  // A set's loop also visits what is added during it.
+  const found = new Set(nodes.flatMap(above));
+  for (const node of found) for (const parent of above(node)) found.add(parent);
+  return found;
+}
+
 /** Graphviz text for a pipeline that is not running. */
 export function graphText(taskId: string, nodes: readonly PipelineNode[]): string {
   const edges = nodes

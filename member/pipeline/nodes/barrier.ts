@@ -33,7 +33,7 @@ const barrierDefinition: ObjectDefinition<BarrierNode> = nodeDefinition({
  * `barrier`: tells downstream nodes how far time has advanced. It is driven by the clock, so it works even if no points
  * arrive.
  */
-class BarrierNode extends PipelineNode {
+export class BarrierNode extends PipelineNode {
   readonly definition = barrierDefinition;
   readonly kind = 'barrier';
   idleNs = 0n;

@@ -6,6 +6,7 @@ import type { MachineContext } from '../engine/machine.ts';
 import { anyNode, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import type { Graph } from '../graph/node.ts';
+import { QueryFluxNode } from './query/query-flux.ts';
 import { QueryNode } from './query/query.ts';
 
 const batchDefinition: ObjectDefinition<BatchNode> = nodeDefinition({
@@ -16,9 +17,14 @@ const batchDefinition: ObjectDefinition<BatchNode> = nodeDefinition({
       'Runs an InfluxQL query on a schedule, and passes on its result.',
       "|query('SELECT mean(usage_idle) FROM telegraf.autogen.cpu')\n    .period(5m)\n    .every(1m)",
     ],
+    queryFlux: [
+      'Has InfluxDB run a Flux script on a schedule. Each table of its result becomes a batch.',
+      "|queryFlux('from(bucket: \"telegraf\") |> range(start: -5m)')\n    .org('acme')\n    .every(1m)",
+    ],
   },
   chainMethods: {
     query: method(['string'], (node: BatchNode, [query]) => node.link(new QueryNode(node.graph, query))),
+    queryFlux: method(['string'], (node: BatchNode, [query]) => node.link(new QueryFluxNode(node.graph, query))),
   },
 });
 

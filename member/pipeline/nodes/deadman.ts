@@ -19,11 +19,13 @@ export function addDeadman(
   const { graph } = node;
   const stats = StatsNode.addTo(node, intervalNs);
   stats.isAligned = true;
+  stats.isOfDeadman = true;
   const rate = stats.link(new DerivativeNode(graph, 'stream', 'emitted'));
   rate.isNonNegative = true;
   rate.unitNs = intervalNs;
   const alert = rate.link(new AlertNode(graph, 'stream'));
   alert.crit = { kind: 'lambda', position: nowhere, expression: condition(threshold, conditions) };
+  alert.watchedName = node.name;
   alert.messageId = graph.deadman.id.replace('NODE_NAME', () => node.name);
   alert.message = graph.deadman.message.replace('INTERVAL', () => formatGoDuration(intervalNs));
   return alert;

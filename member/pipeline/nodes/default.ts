@@ -37,7 +37,7 @@ export interface Default {
 }
 
 /** `default`: sets fields and tags that a point lacks. */
-class DefaultNode extends PipelineNode {
+export class DefaultNode extends PipelineNode {
   readonly definition = defaultDefinition;
   readonly kind = 'default';
   readonly fields = new Map<string, ScriptValue>();

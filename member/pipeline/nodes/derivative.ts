@@ -42,6 +42,10 @@ export class DerivativeNode extends PipelineNode {
     this.as = fieldName;
   }
 
+  override get recall() {
+    return this.wants === 'stream' ? { points: 2 } : undefined;
+  }
+
   override createMachine(context: MachineContext) {
     return ok(new DerivativeMachine(context, this));
   }

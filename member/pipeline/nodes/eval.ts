@@ -33,7 +33,7 @@ const evalDefinition: ObjectDefinition<EvalNode> = nodeDefinition({
 });
 
 /** `eval`: evaluates lambdas in order and stores the results in fields or tags. */
-class EvalNode extends PipelineNode {
+export class EvalNode extends PipelineNode {
   readonly definition = evalDefinition;
   readonly kind = 'eval';
   readonly lambdas: readonly LambdaNode[];

@@ -4,7 +4,7 @@ import { variadicMethod } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { PartBatch } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
-import type { MachineContext } from '../engine/machine.ts';
+import type { Barrier, MachineContext } from '../engine/machine.ts';
 import { PrefixedNames } from '../engine/prefixed-fields.ts';
 import { FieldList } from '../engine/row-output.ts';
 import type { KeptPoint } from '../engine/kept-points.ts';
@@ -12,8 +12,9 @@ import { MomentMachine } from '../engine/moment-machine.ts';
 import type { Moment } from '../engine/moment-machine.ts';
 import { isPresent, tagsAt } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
+import { isEarlier } from '../engine/times.ts';
 import { adding, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
-import { PipelineNode } from '../graph/node.ts';
+import { momentRecall, PipelineNode } from '../graph/node.ts';
 import { durationField, listOf, textField } from '../graph/own-field.ts';
 
 const flattenDefinition: ObjectDefinition<FlattenNode> = nodeDefinition({
@@ -46,6 +47,10 @@ class FlattenNode extends PipelineNode {
   toleranceNs = 0n;
   dropsFieldName = false;
 
+  override get recall() {
+    return this.wants === 'stream' ? momentRecall(this.toleranceNs) : undefined;
+  }
+
   override createMachine(context: MachineContext) {
     return ok(new FlattenMachine(context, this));
   }
@@ -67,6 +72,17 @@ class FlattenMachine extends MomentMachine<FlattenNode> {
     if (last.points.length > 0) this.flatten(last, true);
     last.points = [];
     this.emitBatch(new PartBatch(batch.header, this.output.take()));
+  }
+
+  /** After a later barrier, no more points can come for the waiting one. */
+  override onBarrier(barrier: Barrier): void {
+    const moment = this.momentOf(barrier.name, barrier.group);
+    if (moment.points.length > 0 && isEarlier(moment, barrier)) {
+      this.merge(moment);
+      moment.points = [];
+      this.emitParts(this.output.take());
+    }
+    this.emitBarrier(barrier);
   }
 
   protected override merge(moment: Moment): void {

@@ -92,6 +92,10 @@ export class FromNode extends PipelineNode {
     return checkDimensions(this.dimensions, []);
   }
 
+  override grouping(): readonly unknown[] {
+    return this.dimensions.length > 0 || this.isByMeasurement ? [this.dimensions, this.isByMeasurement] : [];
+  }
+
   override createMachine(context: MachineContext): Result<Machine, string> {
     if (this.condition?.expression === undefined) return ok(new FromMachine(context, this, undefined));
     const predicate = Predicate.compile(this.condition.expression, context.environment);

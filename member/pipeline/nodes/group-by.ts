@@ -5,6 +5,7 @@ import type { ScriptValue } from '../../tick/evaluate/value.ts';
 import { PartBatch } from '../engine/batch.ts';
 import type { Batch, BatchHeader } from '../engine/batch.ts';
 import { checkDimensions, dimensionsFor, Grouper, groupingOf } from '../engine/grouper.ts';
+import type { Group } from '../engine/groups.ts';
 import { inHalves } from '../engine/lambda-input.ts';
 import { Machine } from '../engine/machine.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
@@ -32,7 +33,7 @@ const groupByDefinition: ObjectDefinition<GroupByNode> = nodeDefinition({
 });
 
 /** `groupBy`: regroups points by the given tags. */
-class GroupByNode extends PipelineNode {
+export class GroupByNode extends PipelineNode {
   readonly definition = groupByDefinition;
   readonly kind = 'groupby';
   readonly dimensions: readonly ScriptValue[];
@@ -46,6 +47,10 @@ class GroupByNode extends PipelineNode {
 
   override validate(): string | undefined {
     return checkDimensions(this.dimensions, this.excluded);
+  }
+
+  override grouping(): readonly unknown[] {
+    return [this.dimensions, this.excluded, this.isByMeasurement];
   }
 
   override createMachine(context: MachineContext) {
@@ -110,6 +115,11 @@ class GroupByMachine extends Machine<GroupByNode> {
   override onBarrier(barrier: Barrier): void {
     this.emitBefore(barrier.seconds, barrier.nanos);
     this.emitBarrier(barrier);
+  }
+
+  override onDeleteGroup(group: Group): void {
+    this.buffered.delete(group.number);
+    this.emitDeleteGroup(group);
   }
 
   override cardinality(): number {

@@ -44,7 +44,7 @@ const httpPostDefinition: ObjectDefinition<HttpPostNode> = nodeDefinition({
 const longestHeaders = 16_384;
 
 /** `httpPost`: posts each point or batch in turn, and then passes it on. */
-class HttpPostNode extends PipelineNode {
+export class HttpPostNode extends PipelineNode {
   readonly definition = httpPostDefinition;
   readonly kind = 'http_post';
   readonly urls: readonly string[];
@@ -73,15 +73,21 @@ class HttpPostNode extends PipelineNode {
 
   override createMachine(context: MachineContext): Result<Machine, string> {
     const [url] = this.urls;
-    if (url !== undefined) return ok(new HttpPostMachine(context, this, { kind: 'url', url }, undefined));
     const name = this.endpoints[0] ?? '';
     const { http, clock } = context.environment;
-    const endpoint = http.endpoint(name);
+    const endpoint = url === undefined ? http.endpoint(name) : { url, rowTemplate: '' };
     if (endpoint === undefined) return err(`endpoint '${name}' does not exist`);
-    const template = endpoint.rowTemplate === '' ? ok(undefined) : rowTemplate(endpoint.rowTemplate, clock.zone);
-    return template.ok ? ok(new HttpPostMachine(context, this, { kind: 'endpoint', name }, template.value)) : template;
+    const body = endpoint.rowTemplate === '' ? ok(undefined) : rowTemplate(endpoint.rowTemplate, clock.zone);
+    if (!body.ok) return body;
+    const address = endpoint.url?.includes('{{') === true ? rowTemplate(endpoint.url, clock.zone) : ok(undefined);
+    if (!address.ok) return err(`error in url templating: ${address.error}`);
+    const target: HttpRequest['target'] = url === undefined ? { kind: 'endpoint', name } : { kind: 'url', url };
+    return ok(new HttpPostMachine(context, this, target, { body: body.value, url: address.value }));
   }
 }
+
+/** Undefined stands for the row as JSON, and for a fixed URL. */
+type Templates = Readonly<Record<'body' | 'url', RowTemplate | undefined>>;
 
 type Waiting =
   | { readonly kind: 'point'; readonly rows: Rows; readonly row: number }
@@ -91,21 +97,16 @@ type Waiting =
 
 class HttpPostMachine extends GroupMachine<HttpPostNode> {
   private readonly target: HttpRequest['target'];
-  private readonly template: RowTemplate | undefined;
+  private readonly templates: Templates;
   /** Items that have not been posted yet. While `isPosting` is true, the request for the first item is in flight. */
   private readonly waiting = new Queue<Waiting>();
   private isPosting = false;
   private isClosed = false;
 
-  constructor(
-    context: MachineContext,
-    node: HttpPostNode,
-    target: HttpRequest['target'],
-    template: RowTemplate | undefined,
-  ) {
+  constructor(context: MachineContext, node: HttpPostNode, target: HttpRequest['target'], templates: Templates) {
     super(context, node);
     this.target = target;
-    this.template = template;
+    this.templates = templates;
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
@@ -151,28 +152,33 @@ class HttpPostMachine extends GroupMachine<HttpPostNode> {
       } else if (first.kind === 'delete') {
         if (!this.isClosed) this.emitDeleteGroup(first.group);
       } else {
-        const body = this.body(first.kind === 'point' ? pointRow(first.rows, first.row) : batchRow(first.batch));
-        if (body.ok) {
-          this.send(first, body.value);
+        const request = this.requestFor(
+          first.kind === 'point' ? pointRow(first.rows, first.row) : batchRow(first.batch),
+        );
+        if (request.ok) {
+          this.send(first, request.value);
           return;
         }
-        this.report('failed to POST data', body.error);
+        this.report('failed to POST data', request.error);
         this.emitPosted(first, 0);
       }
       this.waiting.shift();
     }
   }
 
-  private body(row: ResultRow): Result<string, string> {
-    if (this.template === undefined) return plainBody(row);
-    const rendered = this.template(row);
-    return rendered.ok ? rendered : err(`failed to execute template: ${rendered.error}`);
+  private requestFor(row: ResultRow): Result<HttpRequest, string> {
+    const template = this.templates.body;
+    const body = (template ?? plainBody)(row);
+    if (!body.ok) return template === undefined ? body : err(`failed to execute template: ${body.error}`);
+    const url = this.templates.url?.(row);
+    if (url?.ok === false) return err(`failed to execute url template: ${url.error}`);
+    const target = url === undefined ? this.target : { ...this.target, url: url.value };
+    const headers: Record<string, string> = template === undefined ? { 'Content-Type': 'application/json' } : {};
+    for (const [name, value] of this.node.headers) headers[name] = value;
+    return ok({ target, headers, body: body.value, timeoutNs: this.node.timeoutNs });
   }
 
-  private send(posted: Waiting, body: string): void {
-    const headers: Record<string, string> = this.template === undefined ? { 'Content-Type': 'application/json' } : {};
-    for (const [name, value] of this.node.headers) headers[name] = value;
-    const request = { target: this.target, headers, body, timeoutNs: this.node.timeoutNs };
+  private send(posted: Waiting, request: HttpRequest): void {
     this.isPosting = true;
     this.context.environment.http.post(request, (outcome) => {
       const goOn = (): void => {
@@ -217,6 +223,6 @@ class HttpPostMachine extends GroupMachine<HttpPostNode> {
 }
 
 export const httpPostModule = chainMethod('httpPost', addingAll(HttpPostNode, 'string'), [
-  'Sends the data to a URL as JSON.',
+  'Sends the data to a URL as JSON. The URL is a template over .Name, .Tags and .Values.',
   "|httpPost('http://localhost:8080/data')",
 ]);

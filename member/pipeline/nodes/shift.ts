@@ -25,6 +25,10 @@ class ShiftNode extends PipelineNode {
     this.shiftNs = shiftNs;
   }
 
+  override get shiftSeconds(): number {
+    return Number(this.shiftNs) / 1e9;
+  }
+
   override createMachine(context: MachineContext): Result<Machine, string> {
     if (this.shiftNs === 0n) return err('invalid shift value: must be non zero duration');
     return ok(new ShiftMachine(context, this));

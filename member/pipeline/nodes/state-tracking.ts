@@ -2,8 +2,10 @@
  * `stateCount` and `stateDuration`: for each group, how many consecutive points have met a condition, or how long the
  * condition has been true.
  */
+import { never, type Millis } from '../../base/deadline.ts';
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
+import type { JsonValue } from '../../base/store.ts';
 import { method } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import type { LambdaNode } from '../../tick/syntax/node.ts';
@@ -12,7 +14,7 @@ import type { Machine, MachineContext } from '../engine/machine.ts';
 import { PointwiseMachine } from '../engine/pointwise-machine.ts';
 import type { AddedField } from '../engine/pointwise-machine.ts';
 import { Predicate } from '../engine/predicate.ts';
-import type { Rows } from '../engine/rows.ts';
+import { timeAt, type Rows } from '../engine/rows.ts';
 import { nodeDefinition } from '../graph/chain-node.ts';
 import type { NodeModule } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
@@ -37,7 +39,7 @@ const durationDefinition: ObjectDefinition<StateNode> = nodeDefinition({
   },
 });
 
-class StateNode extends PipelineNode {
+export class StateNode extends PipelineNode {
   readonly definition: ObjectDefinition;
   readonly kind: 'state_count' | 'state_duration';
   readonly condition: LambdaNode;
@@ -50,6 +52,19 @@ class StateNode extends PipelineNode {
     this.definition = kind === 'state_count' ? countDefinition : durationDefinition;
     this.condition = condition;
     this.as = kind;
+  }
+
+  /** In a batch, the state begins anew each time. */
+  override get remembers() {
+    return this.wants === 'stream' ? ('state' as const) : undefined;
+  }
+
+  override get recall() {
+    return this.wants === 'stream' ? ('run' as const) : undefined;
+  }
+
+  override identities(): readonly unknown[] {
+    return [this.condition];
   }
 
   override createMachine(context: MachineContext): Result<Machine, string> {
@@ -66,7 +81,12 @@ interface Tracked {
   /** When the condition became true. Undefined while it is false. */
   seconds: number | undefined;
   nanos: number;
+  /** True until a group from the task's earlier run has its first point. */
+  isRestored: boolean;
 }
+
+/** A remembered group that has had no point for this long is gone, such as a container that was replaced. */
+const restoredLastsMs = 24 * 3_600_000;
 
 const isFalse = 0;
 const isTrue = 1;
@@ -81,14 +101,48 @@ class StateMachine extends PointwiseMachine<StateNode, Tracked> {
   };
   private outcomes = new Uint8Array(0);
   private holding = new Int32Array(0);
+  private readonly restored: Group[] = [];
+  private expiresMs = never;
 
   constructor(context: MachineContext, node: StateNode, predicate: Predicate) {
     super(context, node);
     this.predicate = predicate;
   }
 
+  override start(): Result<void, string> {
+    const { memory, warmUp, environment } = this.context;
+    for (const [group, saved] of memory?.restore((number) => this.savedOf(number)) ?? []) {
+      const [count, seconds, nanos] = Array.isArray(saved) ? saved : [];
+      if (typeof count !== 'number' || typeof seconds !== 'number' || typeof nanos !== 'number') continue;
+      this.states.set(group.number, { count, seconds, nanos, isRestored: true });
+      this.restored.push(group);
+      this.expiresMs = environment.clock.monotonicMs() + restoredLastsMs;
+    }
+    // Other members have seen the points that came while this one was down. Alone, it knows all that anybody does.
+    const isExact = memory?.past === 'same' && environment.live?.isClustered() !== true;
+    if (isExact && warmUp?.filling?.recall === 'run') warmUp.filling.isActive = false;
+    return ok(undefined);
+  }
+
+  override onRows(rows: Rows, selected: Int32Array, count: number): void {
+    if (!this.context.ignoresInput) super.onRows(rows, selected, count);
+  }
+
+  override nextDeadline(): Millis {
+    return this.expiresMs;
+  }
+
+  override wake(): void {
+    this.expiresMs = never;
+    for (const group of this.restored.splice(0)) {
+      if (this.states.get(group.number)?.isRestored !== true) continue;
+      this.states.delete(group);
+      this.context.memory?.touch(group.number);
+    }
+  }
+
   protected override newState(): Tracked {
-    return { count: 0, seconds: undefined, nanos: 0 };
+    return { count: 0, seconds: undefined, nanos: 0, isRestored: false };
   }
 
   /** Evaluates the condition for all points at once. */
@@ -103,28 +157,52 @@ class StateMachine extends PointwiseMachine<StateNode, Tracked> {
   protected override visit(rows: Rows, row: number, state: Tracked, values: Float64Array): boolean {
     const outcome = this.outcomes[row];
     if (outcome === isError) return false;
-    if (outcome !== isTrue) {
-      state.count = 0;
-      state.seconds = undefined;
+    state.isRestored = false;
+    const goesOn = outcome === isTrue || this.outlasts(rows, row, state);
+    if (!goesOn) {
       values[row] = -1;
       return true;
     }
-    if (this.node.kind === 'state_count') {
-      values[row] = ++state.count;
-      return true;
-    }
+    const isCount = this.node.kind === 'state_count';
+    if (isCount || state.seconds === undefined) this.context.memory?.touch(rows.groups[row] ?? 0);
     const seconds = rows.seconds[row] ?? 0;
     const nanos = rows.nanos[row] ?? 0;
     if (state.seconds === undefined) {
       state.seconds = seconds;
       state.nanos = nanos;
     }
-    values[row] = ((seconds - state.seconds) * 1e9 + (nanos - state.nanos)) / this.unitNs;
+    state.count++;
+    if (outcome !== isTrue) values[row] = -1;
+    else if (isCount) values[row] = state.count;
+    else values[row] = ((seconds - state.seconds) * 1e9 + (nanos - state.nanos)) / this.unitNs;
     return true;
+  }
+
+  /**
+   * Called for a point that doesn't meet the condition. That ends the state, unless the point comes from a window or
+   * the like that is warming up after a restart or a gap.
+   */
+  private outlasts(rows: Rows, row: number, state: Tracked): boolean {
+    const { memory, warmUp } = this.context;
+    const group = rows.groups[row] ?? 0;
+    const filling = warmUp?.filling;
+    if (filling?.isInputCold(group, timeAt(rows, row)) === true) {
+      if (state.seconds !== undefined && (memory?.past === 'same' || warmUp?.hadGap() === true)) return true;
+    } else if (filling?.recall === 'run') filling.fill(group, timeAt(rows, row));
+    if (state.seconds !== undefined) memory?.touch(group);
+    state.count = 0;
+    state.seconds = undefined;
+    return false;
+  }
+
+  private savedOf(group: number): JsonValue | null {
+    const state = this.states.get(group);
+    return state?.seconds === undefined ? null : [state.count, state.seconds, state.nanos];
   }
 
   override onDeleteGroup(group: Group): void {
     this.predicate.dropGroup(group);
+    this.context.memory?.touch(group.number);
     super.onDeleteGroup(group);
   }
 

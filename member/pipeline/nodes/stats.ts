@@ -16,6 +16,8 @@ import type { NodeModule } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import type { Graph } from '../graph/node.ts';
 import { flag } from '../graph/own-field.ts';
+import { ancestorsOf } from '../graph/walk.ts';
+import { BarrierNode } from './barrier.ts';
 import { NoOpNode } from './no-op.ts';
 
 const statsDefinition: ObjectDefinition<StatsNode> = nodeDefinition({
@@ -33,6 +35,7 @@ export class StatsNode extends PipelineNode {
   readonly of: PipelineNode;
   readonly intervalNs: bigint;
   isAligned = false;
+  isOfDeadman = false;
 
   private constructor(graph: Graph, of: PipelineNode, intervalNs: bigint) {
     super(graph, 'stream');
@@ -51,13 +54,23 @@ export class StatsNode extends PipelineNode {
     return stats;
   }
 
+  override get feeders(): readonly PipelineNode[] {
+    return [this.of];
+  }
+
+  /** A barrier that deletes idle groups would never delete one that it hasn't seen. */
+  override get remembers(): 'groups' | undefined {
+    const near = [...ancestorsOf([this], ({ feeders }) => feeders), ...this.of.children];
+    return near.some((node) => node instanceof BarrierNode && node.isDeleting) ? undefined : 'groups';
+  }
+
   override createMachine(context: MachineContext): Result<Machine, string> {
     if (this.intervalNs <= 0n) return err('non-positive interval for NewTicker');
     return ok(new StatsMachine(context, this));
   }
 }
 
-class StatsMachine extends Machine<StatsNode> {
+export class StatsMachine extends Machine<StatsNode> {
   private readonly intervalMs: Millis = Number(this.node.intervalNs) / 1e6;
   private readonly output = new RowOutput(this.context.groups.tags);
   private readonly fields = new FieldList();
@@ -65,17 +78,27 @@ class StatsMachine extends Machine<StatsNode> {
   private deadline = never;
   /**
    * The time at which the node started. Set only with `align`, and cleared after the first output. As in Kapacitor
-   * 1.5.4, the first points get this time as their timestamp, rounded to the interval.
+   * 1.5.4, the first points get this time as their timestamp, rounded to the interval. Not so in a deadman, whose first
+   * rate would then be half the true one.
    */
   private startNs: bigint | undefined;
+  /** The groups that the task's memory lists. */
+  private readonly remembered = new Set<number>();
+  /** True once a person has cleared a group. Having no groups left is then no news. */
+  private hasForgotten = false;
 
   override start(): Result<void, string> {
     this.watch();
+    const stateOf = (group: number) => (this.remembered.has(group) ? true : null);
+    for (const [{ number }] of this.context.memory?.restore(stateOf) ?? []) {
+      this.remembered.add(number);
+      this.counts.add(number, 0);
+    }
     const { clock } = this.context.environment;
     const { isAligned, intervalNs } = this.node;
     const wall = clock.wallNs();
     const waitNs = isAligned ? truncateNs(wall, intervalNs) + intervalNs - wall : intervalNs;
-    if (isAligned) this.startNs = wall;
+    if (isAligned && !this.node.isOfDeadman) this.startNs = wall;
     this.deadline = clock.monotonicMs() + Number(waitNs) / 1e6;
     return ok(undefined);
   }
@@ -95,13 +118,39 @@ class StatsMachine extends Machine<StatsNode> {
       isEmpty = false;
       this.addPoint(groups.at(number), points, time);
     }
-    if (isEmpty) this.addPoint(groups.none, 0, time);
+    this.remember();
+    if (isEmpty && !this.hasForgotten) this.addPoint(groups.none, 0, time);
     this.emitParts(this.output.take());
   }
 
   /** Stops reporting statistics. Kapacitor 1.5.4 also stops `stats` nodes at the end of a recording. */
   override finish(): void {
     this.deadline = never;
+    this.remember();
+  }
+
+  /** Stops reporting a group, until its next point. */
+  forget(group: Group): void {
+    this.hasForgotten ||= group !== this.context.groups.none;
+    this.counts.delete(group);
+    this.remembered.delete(group.number);
+    this.context.memory?.saveNow(group.number);
+    this.emitDeleteGroup(group);
+  }
+
+  private remember(): void {
+    const { memory } = this.context;
+    if (memory === undefined) return;
+    for (const group of this.remembered) {
+      if (this.counts.has(group)) continue;
+      this.remembered.delete(group);
+      memory.touch(group);
+    }
+    for (const [group] of this.counts.entries()) {
+      if (this.remembered.has(group)) continue;
+      this.remembered.add(group);
+      memory.touch(group);
+    }
   }
 
   /**

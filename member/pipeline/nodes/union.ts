@@ -4,6 +4,7 @@ import { variadicMethod } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { PartBatch } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
+import type { Group } from '../engine/groups.ts';
 import { Machine } from '../engine/machine.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
 import { allRows, compacted, tagsAt } from '../engine/rows.ts';
@@ -34,10 +35,14 @@ class UnionNode extends PipelineNode {
 }
 
 /** Rows, a batch or a barrier, held back until every source has reached the item's timestamp. */
-type Waiting =
+type Waiting = {
+  /** The groups that the source deleted right after this item. */
+  deleted?: Group[];
+} & (
   | { readonly kind: 'rows'; readonly rows: Rows; readonly selected: Int32Array; readonly count: number; next: number }
   | { readonly kind: 'batch'; readonly batch: Batch }
-  | { readonly kind: 'barrier'; readonly barrier: Barrier };
+  | { readonly kind: 'barrier'; readonly barrier: Barrier }
+);
 
 /** What it costs to copy and queue one item, and to find the group of a renamed point (see `spend`). */
 const itemWork = 1_000;
@@ -51,6 +56,8 @@ interface Source {
 
 class UnionMachine extends Machine<UnionNode> {
   private readonly sources = this.node.parents.map((): Source => ({ waiting: [], mark: undefined }));
+  /** How many of the waiting items are rows or batches. */
+  private waitingData = 0;
 
   override onRows(rows: Rows, selected: Int32Array, count: number, source: number): void {
     // Rows may wait a long time and be emitted in many parts. If they make up less than half of their block, they are
@@ -69,8 +76,13 @@ class UnionMachine extends Machine<UnionNode> {
     this.push(source, { kind: 'barrier', barrier });
   }
 
-  /** Group deletions are not forwarded, as in Kapacitor 1.5.4. */
-  override onDeleteGroup(): void {}
+  /** A deletion follows what the source has sent before it. Otherwise those items would bring the group back. */
+  override onDeleteGroup(group: Group, source: number): void {
+    const last = this.sources[source]?.waiting.at(-1);
+    if (last === undefined) this.emitDeleted([group]);
+    else (last.deleted ??= []).push(group);
+    this.emitLastBarriers();
+  }
 
   /** Passes on everything that is still waiting. */
   override finish(): void {
@@ -80,7 +92,27 @@ class UnionMachine extends Machine<UnionNode> {
   private push(source: number, waiting: Waiting): void {
     spend(itemWork);
     this.sources[source]?.waiting.push(waiting);
+    if (waiting.kind !== 'barrier') this.waitingData++;
     this.emitReady(false);
+    this.emitLastBarriers();
+  }
+
+  /** If only barriers are waiting, a deleted group's last one doesn't wait for the other sources, which may stay silent. */
+  private emitLastBarriers(): void {
+    if (this.waitingData > 0) return;
+    for (const source of this.sources) {
+      for (let [head] = source.waiting; head?.deleted !== undefined; [head] = source.waiting) {
+        source.mark = timeOf(head);
+        this.emitUpTo(source, source.mark);
+      }
+    }
+  }
+
+  private emitDeleted(groups: readonly Group[]): void {
+    for (const group of groups) {
+      this.emitDeleteGroup(group);
+      this.emitDeleteRenamed(group, this.node.rename);
+    }
   }
 
   private emitReady(isDraining: boolean): void {
@@ -122,14 +154,13 @@ class UnionMachine extends Machine<UnionNode> {
         let end = start;
         while (end < count && !isEarlier(mark, rowTime(rows, selected[end] ?? 0))) end++;
         head.next = end;
-        if (end === count) source.waiting.shift();
         this.emitRows(rows, start === 0 ? selected : selected.subarray(start, end), end - start);
         if (end < count) return true;
-        continue;
-      }
-      source.waiting.shift();
-      if (head.kind === 'batch') this.emitBatch(head.batch);
+      } else if (head.kind === 'batch') this.emitBatch(head.batch);
       else this.emitBarrier(head.barrier);
+      source.waiting.shift();
+      if (head.kind !== 'barrier') this.waitingData--;
+      if (head.deleted !== undefined) this.emitDeleted(head.deleted);
     }
     return hasEmitted;
   }

@@ -16,7 +16,7 @@ import type { EdgeType, Graph } from '../graph/node.ts';
 const whereDefinition: ObjectDefinition = nodeDefinition({ goType: '*pipeline.WhereNode' });
 
 /** `where`: passes on points for which a lambda is true. */
-class WhereNode extends PipelineNode {
+export class WhereNode extends PipelineNode {
   readonly definition = whereDefinition;
   readonly kind = 'where';
   readonly condition: LambdaNode;

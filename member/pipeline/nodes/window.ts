@@ -41,7 +41,7 @@ const windowDefinition: ObjectDefinition<WindowNode> = nodeDefinition({
 const longestPeriod = 100_000_000n;
 
 /** `window`: creates batches from the points in a time period, or from a fixed number of the latest points. */
-class WindowNode extends PipelineNode {
+export class WindowNode extends PipelineNode {
   readonly definition = windowDefinition;
   readonly kind = 'window';
   periodNs = 0n;
@@ -64,6 +64,14 @@ class WindowNode extends PipelineNode {
     if (this.periodCount < 0n || this.periodCount > longestPeriod)
       return `periodCount must be from 1 to ${longestPeriod}, got ${this.periodCount}`;
     return undefined;
+  }
+
+  override get recall() {
+    return this.periodCount === 0n ? { seconds: Number(this.periodNs) / 1e9 } : { points: Number(this.periodCount) };
+  }
+
+  override get isUnaligned(): boolean {
+    return this.periodNs !== 0n && this.everyNs !== 0n && !this.isAligned;
   }
 
   override createMachine(context: MachineContext): Result<Machine, string> {

@@ -120,10 +120,8 @@ describe('the content of a preview', () => {
   });
 
   test('a task that ends by itself says why', () => {
-    const outcome = show(`stream|from()|alert().id('{{ index .Fields "x" "y" }}').crit(lambda: TRUE)`, {
-      writes: [{ points: lines(2, () => 'm v=1') }],
-    });
-    expect(outcome.taskError).toMatch(/^alert2: /);
+    const outcome = show(`stream|from()|httpOut('o')|httpOut('o')`, { writes: [{ points: lines(2, () => 'm v=1') }] });
+    expect(outcome.taskError).toMatch(/^http_out3: multiple registrations/);
   });
 
   test('curves show the values each alert node checks, with the thresholds of simple conditions', () => {

@@ -107,14 +107,14 @@ function* slicesOf(bodies: readonly WriteBody[], size: number, isStill: boolean)
 }
 
 /** The first row after `start` with a different timestamp, or `limit`. */
-function sameTimeEnd(block: Block, start: number, limit: number): number {
+export function sameTimeEnd(block: Block, start: number, limit: number): number {
   let row = start + 1;
   while (row < limit && block.seconds[row] === block.seconds[start] && block.nanos[row] === block.nanos[start]) row++;
   return row;
 }
 
 /** Returns a range of a block's rows. Blocks are immutable, so the result can share the block's arrays. */
-function part(block: Block, start: number, end: number): Block {
+export function part(block: Block, start: number, end: number): Block {
   if (start === 0 && end === block.length) return block;
   return {
     ...block,

@@ -5,6 +5,7 @@ import { Inhibitors } from '../../alerts/inhibitors.ts';
 import type { Level, Publication } from '../../alerts/publication.ts';
 import type { Millis } from '../../base/deadline.ts';
 import { ok } from '../../base/result.ts';
+import { seededRandom } from '../../base/random.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
 import type { AlertPort, PipelineEnvironment, ServerInfo } from '../environment.ts';
 import type { PipelineRun, RunWatch } from '../run.ts';
@@ -34,6 +35,8 @@ export class PreviewWorld implements RunWatch {
   private readonly options: WorldOptions;
   private readonly handlers = new Map<string, readonly HandlerSpec[]>();
   private readonly events = new Map<string, Map<string, EventState>>();
+  /** A fixed seed, so that a preview or a test always gives the same result. */
+  private readonly random = seededRandom(1);
   private readonly inhibitors = new Inhibitors();
   private readonly answers: (() => void)[] = [];
 
@@ -63,6 +66,7 @@ export class PreviewWorld implements RunWatch {
       server,
       replay: 'preview',
       clock: { wallNs: () => this.wallNs, monotonicMs: () => this.nowMs, zone: this.options.zone },
+      random: this.random,
       alerts: this.alertPort(node),
       ...effectPorts(node, watcher, (answer) => this.answers.push(answer)),
       timingInterval: Number.MAX_SAFE_INTEGER,
@@ -100,13 +104,15 @@ export class PreviewWorld implements RunWatch {
       globalHandlers: () => [],
       closeInlineTopic: () => {},
       publish: (publication) => {
-        this.show(node, publication, false);
+        if (!publication.isSilent) this.show(node, publication, false);
         const { event, level, timeNs, durationNs, message, details } = publication;
         const texts = { message: watcher.cut(message), details: watcher.cut(details) };
         this.eventsOf(publication.topic).set(event, { level, timeNs, durationNs, ...texts });
         return ok(undefined);
       },
-      inhibited: (publication) => this.show(node, publication, true),
+      inhibited: (publication) => {
+        if (!publication.isSilent) this.show(node, publication, true);
+      },
       eventState: (topic, event) => this.events.get(topic)?.get(event),
       updateEvent: (topic, event, state) => {
         this.eventsOf(topic).set(event, state);

@@ -7,10 +7,12 @@ import type { EventState } from '../../alerts/alerts-io.ts';
 import { eventJson } from '../../handlers/event-json.ts';
 import type { HandlerSpec } from '../../alerts/event.ts';
 import type { Level, Publication } from '../../alerts/publication.ts';
-import { err, ok } from '../../base/result.ts';
+import { seededRandom } from '../../base/random.ts';
+import { err, ok, type Result } from '../../base/result.ts';
 import { utc, type TimeZone } from '../../base/time-zone.ts';
 import type { WriteBody } from '../../influx/block.ts';
-import type { ScalingCluster, SideloadFiles } from '../node-ports.ts';
+import type { InfluxQuery } from '../../influx/query.ts';
+import type { ScalingCluster, SideloadFiles, SideloadSource } from '../node-ports.ts';
 import type { UdfPort } from '../nodes/udf/udf-port.ts';
 import type {
   AlertPort,
@@ -40,7 +42,7 @@ export class FakeWorld {
   readonly publications: Publication[] = [];
   readonly server = { hostname: '@HOSTNAME@', clusterId: '@UUID@', serverId: '@UUID@' };
   readonly writes: InfluxWrite[] = [];
-  readonly selects: { readonly statement: string; readonly receiver: AnswerReceiver }[] = [];
+  readonly selects: { readonly statement: InfluxQuery; readonly receiver: AnswerReceiver }[] = [];
   readonly logs: LogEntry[] = [];
   readonly loopbacks: WriteBody[] = [];
   /** If not empty, writes from `kapacitorLoopback` nodes fail with this error. */
@@ -67,6 +69,7 @@ export class FakeWorld {
       server: this.server,
       replay: null,
       clock: { wallNs: () => this.wallNs, monotonicMs: () => this.nowMs, zone: this.zone },
+      random: seededRandom(1),
       alerts: this.alertPort(),
       http: {
         endpoint: () => undefined,
@@ -97,7 +100,8 @@ export class FakeWorld {
         },
       },
       sideload: {
-        open: (url) => {
+        open: (url, loaded) => {
+          if (url.startsWith('http://')) return ok(this.fetchedSideload(url, loaded));
           if (!url.startsWith('file://')) return err(`no such source ${url}`);
           this.openSideloads++;
           return ok({ files: () => this.sideloadFiles, close: () => this.openSideloads-- });
@@ -135,6 +139,15 @@ export class FakeWorld {
       this.topics.set(name, topic);
     }
     return topic;
+  }
+
+  private fetchedSideload(url: string, loaded: (outcome: Result<void, string>) => void): SideloadSource {
+    let files: SideloadFiles | undefined;
+    this.answers.push(() => {
+      if (url.startsWith('http://collector/')) files = this.sideloadFiles;
+      loaded(files === undefined ? err('connection refused') : ok(undefined));
+    });
+    return { files: () => files, close: () => {} };
   }
 
   private scalingCluster(): ScalingCluster {
@@ -177,11 +190,12 @@ export class FakeWorld {
   }
 
   private publish(publication: Publication): void {
-    this.publications.push(publication);
     const { events, handlers } = this.topic(publication.topic);
     const { event, level, timeNs, durationNs, message, details } = publication;
     const previous = events.get(event)?.level ?? 'OK';
     events.set(event, { level, timeNs, durationNs, message, details, previous });
+    if (publication.isSilent) return;
+    this.publications.push(publication);
     for (const handler of handlers) {
       const url = handler.options?.['url'];
       if (handler.kind === 'post' && typeof url === 'string') this.post(url, eventBody(publication, previous), {});

@@ -233,6 +233,18 @@ describe('D30: link faults', () => {
     expect(first.sockets.counters.packetsDropped).toBeGreaterThan(0);
   });
 
+  test('a member that is cut off in one direction answers no stream that another one opens', async () => {
+    const [first, mute, third] = [await start('m1'), await start('m2'), await start('m3')];
+    mute.sockets.setLinkFaults([cutTo(first)]);
+    first.sockets.setLinkFaults([], [cutTo(mute)]);
+    let isJoined = false;
+    void first.join(mute).then(() => (isJoined = true));
+    await first.join(third);
+    expect([isJoined, first.view()['m2'], mute.view()['m1']]).toEqual([false, undefined, undefined]);
+    for (const peer of [first, mute]) peer.sockets.setLinkFaults([]);
+    await until(() => isJoined, Boolean, 20_000);
+  });
+
   test('a new connection over a cut link waits until the link is healed', async () => {
     const [first, second, third] = [await start('m1'), await start('m2'), await start('m3')];
     second.sockets.setLinkFaults([cutTo(first)]);

@@ -152,12 +152,9 @@ export class GossipSockets {
     }
   }
 
-  /**
-   * Sets the simulated faults for outgoing data (rule D30). `incomingCuts` lists the gossip addresses from which all
-   * traffic is blocked.
-   */
-  setLinkFaults(outgoing: readonly LinkFault[], incomingCuts: readonly string[] = []): void {
-    this.#faults.replace(outgoing, incomingCuts);
+  /** Sets the simulated faults of this member's links (rule D30). */
+  setLinkFaults(outgoing: readonly LinkFault[], incoming: readonly LinkFault[] = []): void {
+    this.#faults.replace(outgoing, incoming);
     for (const stream of this.#open) stream.flush();
   }
 

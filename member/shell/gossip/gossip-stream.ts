@@ -15,6 +15,8 @@ export class GossipStream {
   readonly #waiting: { readonly dueMs: number; readonly run: () => void }[] = [];
   /** The peer's gossip address, once it is known. */
   #peer: Endpoint | null;
+  /** The side that dialled applies the delays of both directions, because the other side may never learn who called. */
+  readonly #dialled: Endpoint | null;
   #socket: Socket | null = null;
   #timer: NodeJS.Timeout | undefined;
   #linger: NodeJS.Timeout | undefined;
@@ -22,6 +24,7 @@ export class GossipStream {
 
   constructor(peer: Endpoint | null, faults: LinkFaults, onGone: (stream: GossipStream) => void) {
     this.#peer = peer;
+    this.#dialled = peer;
     this.#faults = faults;
     this.#onGone = onGone;
   }
@@ -36,7 +39,7 @@ export class GossipStream {
    * `adopt`.
    */
   dial(connect: () => void): void {
-    this.#enqueue(connect, this.#delayMs());
+    this.#enqueue(connect, this.#faults.handshakeMs(this.#dialled));
   }
 
   write(to: Endpoint | null, bytes: Uint8Array): void {
@@ -49,7 +52,7 @@ export class GossipStream {
    * restored.
    */
   take(deliver: () => void): void {
-    this.#enqueue(deliver, 0);
+    this.#enqueue(deliver, this.#faults.streamDelayMs('incoming', this.#dialled));
   }
 
   /**
@@ -95,6 +98,6 @@ export class GossipStream {
   }
 
   #delayMs(): number {
-    return this.#faults.streamDelayMs(this.#peer);
+    return this.#faults.streamDelayMs('outgoing', this.#dialled);
   }
 }

@@ -18,6 +18,8 @@ export interface AlertHandlersOptions {
   readonly config: () => MemberConfig;
   /** Returns the member's ID, or an empty string until the member has been created. */
   readonly memberId: () => string;
+  /** From `kapacitord -disable-handlers`. */
+  readonly disabledKinds: readonly string[];
   /** The URL that other members use to reach the API. */
   readonly apiUrl: string;
   readonly logger: Logger;
@@ -103,6 +105,7 @@ function environmentOf(options: AlertHandlersOptions): HandlerEnvironment {
   return {
     config,
     apiUrl: options.apiUrl,
+    disabledKinds: options.disabledKinds,
     endpoints: config.httppost.map((element) => {
       const { username, password } = element['basic-auth'];
       const endpoint = endpointOf(config, element.endpoint);
@@ -113,7 +116,6 @@ function environmentOf(options: AlertHandlersOptions): HandlerEnvironment {
         username: typeof username === 'string' ? username : '',
         password: typeof password === 'string' ? password : '',
         alertTemplate: endpoint?.alertTemplate ?? '',
-        isTemplateFile: element['alert-template'] === '' && element['alert-template-file'] !== '',
       };
     }),
     memberId: memberId === '' ? null : memberId,

@@ -26,6 +26,7 @@ import { ownerChallenge, ownerRefusal, type OwnerGate } from './owner-gate.ts';
 import { parseQuery, withoutPassword } from '../network/query.ts';
 import { BodyError, readBody } from './read-body.ts';
 import type { Router } from './router.ts';
+import { laterWriteError } from './routes/later-writes.ts';
 import type { FastWrite } from './write-lane.ts';
 import type { Admission } from '../users/admission.ts';
 import type { Refusal } from '../users/permissions.ts';
@@ -289,7 +290,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
     const admitted = await options.admit({ method, path, query, authorization: request.headers.authorization });
     if (!admitted.ok) {
       request.resume();
-      return send(response, headers, refusedReply(admitted.error), isGzipped);
+      return send(response, headers, refusedReply(admitted.error, path), isGzipped);
     }
   }
   if (route === undefined) {
@@ -318,7 +319,9 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
   serving.limits.holdAnswer(response);
 }
 
-function refusedReply({ status, message, isPlainText }: Refusal): PlainReply {
+function refusedReply({ status, message, isPlainText }: Refusal, path: string): PlainReply {
+  const later = laterWriteError(path, status, message);
+  if (later !== undefined) return later;
   if (isPlainText === true) return { kind: 'text', status, text: `${message}\n` };
   return compact({ error: message }, status);
 }

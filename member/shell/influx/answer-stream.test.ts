@@ -26,7 +26,7 @@ async function clientOf(answer: (response: ServerResponse) => void): Promise<Inf
   );
   const { port } = server.address() as AddressInfo;
   const tls = { ca: '', cert: '', key: '', isInsecure: false };
-  const settings = { urls: [`http://127.0.0.1:${port}`], username: '', password: '', timeoutMs: null, tls };
+  const settings = { urls: [`http://127.0.0.1:${port}`], authorization: () => undefined, timeoutMs: null, tls };
   const client = createInfluxClient(settings, sender);
   if (!client.ok) throw new Error(client.error);
   return client.value;

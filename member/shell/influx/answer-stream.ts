@@ -11,6 +11,8 @@ export interface AnswerStreamOptions {
   readonly request: () => OutgoingRequest;
   readonly nextUrl: () => void;
   readonly lines: AnswerReceiver;
+  /** Empty lines are skipped in JSON, but not in CSV, where they may be part of a value. */
+  readonly format: 'json' | 'csv';
   readonly errorOf: (status: number, body: string) => string;
 }
 
@@ -25,7 +27,12 @@ export function streamAnswer(options: AnswerStreamOptions): () => void {
     while (!hasRoom()) await delay(roomPollMs);
   };
   const send = (attempt: number): void => {
-    const cutter = new LineCutter((text) => lines.line(text));
+    let hasLine = false;
+    const cutter = new LineCutter((text) => {
+      if (options.format === 'json' && text.trim() === '') return;
+      hasLine = true;
+      lines.line(text);
+    });
     const onBody = (piece: string): Promise<void> | undefined => {
       if (abort.signal.aborted) return undefined;
       cutter.add(piece);
@@ -44,7 +51,7 @@ export function streamAnswer(options: AnswerStreamOptions): () => void {
         return;
       }
       cutter.finish();
-      lines.done(cutter.hasLine ? null : 'failed to decode JSON: EOF');
+      lines.done(hasLine ? null : 'failed to decode JSON: EOF');
     });
   };
   send(1);
@@ -53,7 +60,6 @@ export function streamAnswer(options: AnswerStreamOptions): () => void {
 
 class LineCutter {
   hasBegun = false;
-  hasLine = false;
   private readonly take: (line: string) => void;
   /** The pieces of the current line, buffered until its newline arrives. */
   private pending: string[] = [];
@@ -76,8 +82,6 @@ class LineCutter {
   finish(): void {
     const line = this.pending.join('');
     this.pending = [];
-    if (line.trim() === '') return;
-    this.hasLine = true;
     this.take(line);
   }
 }

@@ -1,6 +1,9 @@
+import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import type { HttpSender, OutgoingRequest } from '../outgoing/http-sender.ts';
 import { createInfluxClient } from './influx-client.ts';
+import { influxAuthorization } from './influx-login.ts';
+import { verifyToken } from '../users/jwt.ts';
 
 test('queries are sent in the URL, with an empty body', async () => {
   const sent: OutgoingRequest[] = [];
@@ -17,8 +20,7 @@ test('queries are sent in the URL, with an empty body', async () => {
   const client = createInfluxClient(
     {
       urls: ['http://i:8086/'],
-      username: '',
-      password: '',
+      authorization: () => undefined,
       timeoutMs: null,
       tls: { ca: '', cert: '', key: '', isInsecure: false },
     },
@@ -49,7 +51,7 @@ test.each(['query', 'write', 'select'])(
     const sender = { exchange, send: (request, done) => void exchange(request).then(done) } as HttpSender;
     const tls = { ca: '', cert: '', key: '', isInsecure: false };
     const made = createInfluxClient(
-      { urls: ['http://down', 'http://up'], username: '', password: '', timeoutMs: null, tls },
+      { urls: ['http://down', 'http://up'], authorization: () => undefined, timeoutMs: null, tls },
       sender,
     );
     if (!made.ok) throw new Error(made.error);
@@ -64,3 +66,32 @@ test.each(['query', 'write', 'select'])(
     expect(hosts).toEqual(['down', 'down', 'up', 'up', 'up']);
   },
 );
+
+test('writes are compressed, Flux goes to the API of InfluxDB 2, and both carry the login', () => {
+  const sent: OutgoingRequest[] = [];
+  const keep = (request) => new Promise(() => sent.push(request));
+  const tls = { ca: '', cert: '', key: '', isInsecure: false };
+  const settings = { urls: ['http://i'], authorization: () => 'Token t', compressesWrites: true, timeoutMs: null, tls };
+  const client = createInfluxClient(settings, { send: (request) => void keep(request), exchange: keep }).value;
+  client.write({ db: 'd' }, 'm v=1\n', () => undefined);
+  client.select({ script: 'from()', nowNs: 0n, org: 'a b', orgId: '' }, {});
+  expect(sent).toMatchObject([
+    { headers: { Authorization: 'Token t', 'Content-Encoding': 'gzip' } },
+    { url: 'http://i/api/v2/query?org=a+b', headers: { Authorization: 'Token t' } },
+  ]);
+  expect(String(gunzipSync(sent[0].body))).toBe('m v=1\n');
+  expect(JSON.parse(sent[1].body)).toMatchObject({ type: 'flux', query: 'from()', now: '1970-01-01T00:00:00Z' });
+});
+
+test('a token wins over a JWT, which lasts ten minutes and wins over a password', () => {
+  const login = (token: string, isJwt: boolean) =>
+    influxAuthorization({ token, 'http-shared-secret': isJwt, username: 'ann', password: 'pw' }, 'sesame', 0);
+  const userAt = (minute: number) =>
+    verifyToken(login('', true).replace('Bearer ', ''), 'sesame', minute * 60_000).value;
+  expect([login('t', true), userAt(10), userAt(11), login('', false)]).toEqual([
+    'Token t',
+    'ann',
+    undefined,
+    'Basic YW5uOnB3',
+  ]);
+});

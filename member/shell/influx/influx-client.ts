@@ -1,18 +1,21 @@
-/** Sends queries and writes to one InfluxDB 1.x installation, using the first of its URLs that works. */
+/** Sends queries and writes to one InfluxDB installation, using the first of its URLs that works. */
+import { gzipSync } from 'node:zlib';
+import { formatRfc3339 } from '../../base/rfc3339.ts';
+import type { FluxQuery, InfluxQuery } from '../../influx/query.ts';
 import type { AnswerReceiver, InfluxFailure } from '../../pipeline/environment.ts';
 import { streamAnswer } from './answer-stream.ts';
 import { isObject } from '../../base/shape.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { TlsOptions } from '../../handlers/ports.ts';
-import { basicAuthorization } from '../network/basic-auth.ts';
 import { jsonObject } from '../json/json-object.ts';
 import type { ClientTls, HttpSender, OutgoingOutcome, OutgoingRequest } from '../outgoing/http-sender.ts';
 import { readTls } from '../outgoing/read-tls.ts';
 
 export interface InfluxSettings {
   readonly urls: readonly string[];
-  readonly username: string;
-  readonly password: string;
+  /** Returns the Authorization header for the next request, or undefined if there is no login. */
+  readonly authorization: () => string | undefined;
+  readonly compressesWrites: boolean;
   /** Null means no limit. */
   readonly timeoutMs: number | null;
   readonly tls: TlsOptions;
@@ -26,11 +29,8 @@ export interface InfluxSeries {
 }
 
 export interface InfluxClient {
-  /**
-   * Runs a query with a chunked response, in which each line is a JSON document. Returns a function that cancels the
-   * query.
-   */
-  select(statement: string, lines: AnswerReceiver): () => void;
+  /** Runs a query whose response is read line by line. Returns a function that cancels the query. */
+  select(statement: InfluxQuery, lines: AnswerReceiver): () => void;
   query(statement: string, database?: string): Promise<Result<readonly InfluxSeries[], string>>;
   /** Runs a statement that returns no result. */
   execute(statement: string, done: (failure: InfluxFailure | null) => void): void;
@@ -74,12 +74,14 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
 
   return ok({
     select(statement, lines) {
-      const asked = queryRequest({ q: statement, chunked: 'true' });
+      const isFlux = typeof statement !== 'string';
+      const asked = isFlux ? fluxRequest(statement) : queryRequest({ q: statement, chunked: 'true' });
       return streamAnswer({
         sender,
         attempts,
         ...walk(asked),
         lines,
+        format: isFlux ? 'csv' : 'json',
         errorOf,
       });
     },
@@ -96,8 +98,7 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
     },
     write(parameters, lines, done) {
       const path = `/write?${new URLSearchParams(parameters).toString()}`;
-      const contentType = 'text/plain; charset=utf-8';
-      void request({ method: 'POST', path, contentType, body: lines }).then((outcome) => {
+      void request({ method: 'POST', path, ...writeBody(lines, settings.compressesWrites) }).then((outcome) => {
         if (outcome.kind === 'failed') return done({ message: outcome.reason, isTransient: true });
         const { status, body } = outcome;
         const isDone = status === 204 || status === 200;
@@ -126,24 +127,42 @@ function queryRequest(parameters: Readonly<Record<string, string>>): Asked {
   return { method: 'POST', path: `/query?${new URLSearchParams({ db: '', ...parameters }).toString()}`, body: '' };
 }
 
+function fluxRequest({ script, nowNs, org, orgId }: FluxQuery): Asked {
+  const parameters = new URLSearchParams(Object.entries({ org, orgID: orgId }).filter(([, value]) => value !== ''));
+  const dialect = { annotations: ['datatype', 'default', 'group'], delimiter: ',', header: true };
+  return {
+    method: 'POST',
+    path: `/api/v2/query?${parameters.toString()}`,
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ type: 'flux', now: formatRfc3339(nowNs), query: script, dialect }),
+  };
+}
+
+function writeBody(lines: string, isCompressed: boolean): Pick<Asked, 'headers' | 'body'> {
+  const headers = { 'Content-Type': 'text/plain; charset=utf-8' };
+  if (!isCompressed) return { headers, body: lines };
+  // The fastest level, because the tasks wait for it.
+  return { headers: { ...headers, 'Content-Encoding': 'gzip' }, body: gzipSync(lines, { level: 1 }) };
+}
+
 interface Asked {
   readonly method: string;
   readonly path: string;
-  readonly contentType?: string;
-  readonly body: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body: string | Uint8Array;
   /** Overrides the configured timeout. */
   readonly timeoutMs?: number;
 }
 
 function outgoing(
-  { urls, username, password, timeoutMs }: InfluxSettings,
+  { urls, authorization, timeoutMs }: InfluxSettings,
   tls: ClientTls | undefined,
   index: number,
-  { method, path, contentType, body, timeoutMs: ownTimeoutMs }: Asked,
+  { method, path, headers: own, body, timeoutMs: ownTimeoutMs }: Asked,
 ): OutgoingRequest {
-  const headers: Record<string, string> = { 'User-Agent': 'KapacitorInfluxDBClient' };
-  if (username !== '') headers['Authorization'] = basicAuthorization(username, password);
-  if (contentType !== undefined) headers['Content-Type'] = contentType;
+  const headers: Record<string, string> = { 'User-Agent': 'KapacitorInfluxDBClient', ...own };
+  const login = authorization();
+  if (login !== undefined) headers['Authorization'] = login;
   return {
     method,
     url: (urls[index] ?? '').replace(/\/$/, '') + path,
@@ -176,15 +195,11 @@ function readAnswer(status: number, body: string): Result<readonly InfluxSeries[
 
 function errorOf(status: number, body: string): string {
   const parsed = jsonObject(body);
-  const error = parsed.ok ? parsed.value['error'] : undefined;
+  // InfluxDB 2 calls it `message`.
+  const error = parsed.ok ? (parsed.value['error'] ?? parsed.value['message']) : undefined;
   return typeof error === 'string' ? error : `invalid response: code ${status}: body: ${body.slice(0, 200).trim()}`;
 }
 
 function listOf(value: unknown): readonly Readonly<Record<string, unknown>>[] {
   return Array.isArray(value) ? value.filter(isObject) : [];
-}
-
-/** Quotes a string for InfluxQL. */
-export function quoteText(text: string): string {
-  return `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'").replaceAll('\n', '\\n')}'`;
 }

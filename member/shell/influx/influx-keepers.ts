@@ -132,13 +132,14 @@ function wantedOf(element: Element, options: KeepersOptions, udpPorts: ReadonlyM
   const host = element['kapacitor-hostname'] === '' ? config.hostname : element['kapacitor-hostname'];
   const protocol = element['subscription-protocol'];
   const port = element['http-port'] === 0 ? options.apiPort : element['http-port'];
+  const path = encodeURI(element['subscription-path']).replace(/^(?=[^/])/, '/');
   const credentials = (db: string): string => (options.tokens ? `${subscriber}:${options.tokens.of(db)}@` : '');
   return {
     name: `kapacitor-${element['subscription-mode'] === 'server' ? member.memberId : member.clusterId()}`,
     destination: (db, rp) =>
       protocol === 'udp'
         ? `udp://${formatHostPort(host, udpPorts.get(placeKey(db, rp)) ?? 0)}`
-        : `${protocol}://${credentials(db)}${formatHostPort(host, port)}`,
+        : `${protocol}://${credentials(db)}${formatHostPort(host, port)}${path}`,
     ownsAddress:
       !isLoopback(host) || element.urls.every((url) => URL.canParse(url) && isLoopback(new URL(url).hostname)),
     included: policies(element.subscriptions),

@@ -2,10 +2,9 @@
  * Compares a member's existing InfluxDB subscriptions with the required ones, and returns the statements needed to
  * reconcile them.
  */
-import { quoteName } from '../../influx/influxql/print.ts';
+import { quoteName, quoteText } from '../../influx/influxql/print.ts';
 import { isUuid } from '../../base/ids.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
-import { quoteText } from './influx-client.ts';
 
 export interface Subscription {
   readonly db: string;
@@ -91,9 +90,11 @@ export function dropStatement({ db, rp, name }: Subscription): string {
   return `DROP SUBSCRIPTION ${quoteName(name)} ON ${quoteName(db)}.${quoteName(rp)}`;
 }
 
-/** Host and port, without the protocol or credentials. */
+/** Host, port and path, without the protocol or credentials. Behind a proxy, members may differ only in the path. */
 function addressOf(destination: string): string {
-  return URL.canParse(destination) ? new URL(destination).host : destination;
+  if (!URL.canParse(destination)) return destination;
+  const { host, pathname } = new URL(destination);
+  return host + pathname.replace(/\/$/, '');
 }
 
 /**

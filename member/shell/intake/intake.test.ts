@@ -72,6 +72,7 @@ function scene(
     runner,
     now: () => made.clock,
     received: (points) => made.received.push(points),
+    written: () => undefined,
     tap: () => undefined,
     settled: () => undefined,
   });

@@ -12,6 +12,7 @@
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import { backlogLimit, type TaskRunner } from '../../tasks/task-runner.ts';
+import { UnreadPoints } from './unread-points.ts';
 
 /**
  * Where points come from: `write_points` for clients and tasks, `stats` for the member's own statistics. The names are
@@ -25,6 +26,8 @@ export interface IntakeOptions {
   readonly now: () => number;
   /** Called for all points that arrive, even if no task reads them. */
   readonly received: (points: number, db: string, rp: string) => void;
+  /** Called for the points that clients write, before the tasks get them. */
+  readonly written: (db: string, rp: string) => void;
   /** Receives every body unmodified, even if no task reads it. */
   readonly tap: (body: WriteBody) => void;
   /** Called after tasks have received data, because a task may have failed or its next deadline may have changed. */
@@ -54,6 +57,7 @@ interface Waiting {
 }
 
 export class Intake {
+  readonly unread: UnreadPoints;
   private readonly options: IntakeOptions;
   private readonly outside: Waiting[] = [];
   private readonly returning: Waiting[] = [];
@@ -66,6 +70,7 @@ export class Intake {
 
   constructor(options: IntakeOptions) {
     this.options = options;
+    this.unread = new UnreadPoints(options.runner, options.now);
   }
 
   /** The number of write bodies that are queued for delivery to tasks. */
@@ -85,6 +90,7 @@ export class Intake {
   ): Promise<void> | undefined => {
     if (body.rowCount === 0) return undefined;
     this.note(body, db, rp, way);
+    if (way === 'write_points') this.options.written(db, rp);
     const entry: Waiting = {
       body,
       targets: this.options.runner.targets(db, rp),
@@ -92,7 +98,9 @@ export class Intake {
       next: 0,
       done: () => undefined,
     };
-    const until = this.options.now() + sliceMs;
+    const now = this.options.now();
+    if (entry.targets.length === 0 && way === 'write_points') this.unread.count(body.rowCount, db, rp, now);
+    const until = now + sliceMs;
     if (this.outside.length === 0 && !this.isHeld() && this.deliver(entry, until)) {
       if (this.returning.length > 0) this.work(until);
       else this.options.settled();

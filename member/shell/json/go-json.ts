@@ -5,7 +5,14 @@
 import { jsonFloat, jsonText } from '../../base/json-text.ts';
 
 export type GoJson =
-  null | undefined | boolean | number | bigint | string | readonly GoJson[] | { readonly [key: string]: GoJson };
+  | null
+  | undefined
+  | boolean
+  | number
+  | bigint
+  | string
+  | readonly GoJson[]
+  | { readonly [key: string]: GoJson };
 
 export function compactJson(value: GoJson): string {
   return encode(value, '');

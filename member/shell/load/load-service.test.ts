@@ -10,7 +10,7 @@ import { formatExpression } from '../../tick/syntax/printer.ts';
 import { parseLambda } from '../../tick/syntax/parser.ts';
 import { applyChange, type Catalog, type CatalogChange } from '../../tasks/catalog.ts';
 import type { ApiError } from '../../tasks/api-error.ts';
-import { createTask, deleteTask, patchTask } from '../../tasks/change-task.ts';
+import { deleteTask, patchTask, replaceTask } from '../../tasks/change-task.ts';
 import { createTemplate, deleteTemplate, patchTemplate } from '../../tasks/change-template.ts';
 import type { Logger } from '../log/log.ts';
 import { LoadService } from './load-service.ts';
@@ -29,6 +29,8 @@ class FakeMember {
   readonly specs = new Map<string, HandlerSpec>();
   /** The error with which the cluster rejects handler changes, or null. */
   refusal: string | null = null;
+  /** If true, another member makes each handler change first. */
+  isOvertaken = false;
   catalog: Catalog = { tasks: new Map(), templates: new Map() };
 
   service(dir: string, logger: Logger): LoadService {
@@ -49,7 +51,7 @@ class FakeMember {
       if (!change.ok) return change;
       this.calls.push(what);
       if (change.value !== undefined) this.catalog = applyChange(this.catalog, change.value);
-      return ok(change.value?.subject ?? '');
+      return change.value?.failure === undefined ? ok(change.value?.subject ?? '') : err(change.value.failure);
     };
     const removed = async (what: string, change: CatalogChange | undefined) => {
       await done(what, ok(change));
@@ -59,7 +61,7 @@ class FakeMember {
       if (this.refusal !== null) return err({ status: 500, message: `${what}: ${this.refusal}` } as const);
       this.calls.push(`${what} ${spec.id}`);
       this.specs.set(`${spec.topic}/${spec.id}`, spec);
-      return ok(spec);
+      return this.isOvertaken ? err({ status: 500, message: 'already exists' } as const) : ok(spec);
     };
     return new LoadService({
       dir,
@@ -67,7 +69,11 @@ class FakeMember {
       retryMs: 1_000,
       tasks: {
         catalog: () => this.catalog,
-        createTask: (body) => done('create task', createTask(this.catalog, body, context)),
+        replaceTask: (id, body) =>
+          done(
+            this.catalog.tasks.has(id) ? `replace ${id}` : 'create task',
+            replaceTask(this.catalog, id, body, context),
+          ),
         patchTask: (id, body) => done(`patch ${id}`, patchTask(this.catalog, id, body, context)),
         deleteTask: (id) => removed(`delete ${id}`, deleteTask(this.catalog, id)),
         createTemplate: (body) => done('create template', createTemplate(this.catalog, body, context)),
@@ -178,11 +184,11 @@ describe('[load]', () => {
     put(everything);
     await load();
     put({ 'handlers/h.yaml': handler('h', '/tmp/c'), 'tasks/a.tick': tick('a2') });
-    expect(await load()).toEqual(['patch a', 'patch a', 'patch a', 'replace handler h']);
+    expect(await load()).toEqual(['replace a', 'replace handler h']);
     expect(member.catalog.tasks.get('a')?.script).toContain('a2');
     expect(await load()).toEqual([]);
     put({ 'templates/t.tick': `${template}// changed` });
-    expect(await load()).toEqual(['patch template t', 'patch c', 'patch c', 'patch c']);
+    expect(await load()).toEqual(['patch template t', 'replace c']);
   });
 
   test('loaded items are removed with their file, even after a restart; items created by users stay', async () => {
@@ -208,16 +214,56 @@ describe('[load]', () => {
     expect(await load()).toEqual([]);
   });
 
-  test('the first file that fails ends the load, and nothing is removed', async () => {
+  test('a bad file is a warning until it is fixed; it keeps what it had defined, and the others load', async () => {
     put(everything);
     await load();
-    put({ 'tasks/a.tick': null, 'tasks/b.tick': 'stream|frm()' });
+    put({
+      'tasks/a.tick': 'stream|frm()',
+      'tasks/c.yaml': null,
+      'tasks/d.tick': tick('d'),
+      'handlers/h.yaml': '{a: [}',
+    });
     expect(await load()).toBe(
-      'failed to load tasks: failed to load file DIR/tasks/b.tick: failed to create task: ' +
+      'failed to load tasks: failed to load file DIR/tasks/a.tick: failed to create task: ' +
         'invalid TICKscript: line 1 char 8: no method or property "frm" on *pipeline.StreamNode',
     );
-    expect(member.catalog.tasks.has('a')).toBe(true);
-    expect([service.errorCount, logged]).toEqual([1, [...Array(4).fill('skipping file'), 'failed to load new files']]);
+    expect([...member.catalog.tasks.keys(), ...member.specs.keys()]).toEqual(['a', 'd', 'system/h', 'cpu/j']);
+    expect(service.warnings()).toEqual([expect.stringContaining('a.tick'), expect.stringContaining('h.yaml')]);
+    put({ 'tasks/a.tick': tick('a'), 'handlers/h.yaml': handler('h') });
+    await load();
+    expect([service.errorCount, service.warnings()]).toEqual([1, []]);
+  });
+
+  test.for([
+    [
+      'a template and its task rename a variable',
+      { 'templates/t.tick': template.replace(/\bm\b/g, 'k'), 'tasks/c.yaml': templated.replace('  m:', '  k:') },
+    ],
+    [
+      'a template needs a new variable, and its task is gone',
+      { 'templates/t.tick': `var x int\n${template}`, 'tasks/c.yaml': null },
+    ],
+    ['a task leaves its template', { 'tasks/c.yaml': null, 'tasks/c.tick': tick('c'), 'templates/t.tick': null }],
+    [
+      'a task drops its variables',
+      { 'templates/t.tick': template.replace('m string', "m = 'x'"), 'tasks/c.yaml': templated.split('vars')[0] },
+    ],
+  ])('a valid folder gives what it gives on a new member: %s', async ([, changes]) => {
+    put(everything);
+    await load();
+    put(changes);
+    expect(await load()).toBeInstanceOf(Array);
+    const fresh = new FakeMember();
+    await fresh.service(dir, logger).load();
+    expect([member.catalog, service.warnings()]).toEqual([fresh.catalog, []]);
+  });
+
+  test('a template that one of its tasks cannot run is a warning, and that task keeps running', async () => {
+    put(everything);
+    await load();
+    put({ 'templates/t.tick': `var x int\n${template}` });
+    for (const _ of [1, 2]) expect(await load()).toContain('c.yaml');
+    expect(member.catalog.tasks.get('c')).toMatchObject({ script: template, status: 'enabled' });
   });
 
   test.each([
@@ -272,6 +318,13 @@ describe('[load]', () => {
       'skipping load: the folder does not exist, so everything loaded before stays',
     ]);
     mkdirSync(dir);
+  });
+
+  test('a handler that another member has just loaded from the same file is no error', async () => {
+    put({ 'handlers/h.yaml': handler('h') });
+    member.isOvertaken = true;
+    await load();
+    expect([service.warnings(), service.definitions().length]).toEqual([[], 1]);
   });
 
   test.each([

@@ -1,9 +1,10 @@
 /**
  * `[load]` creates and updates templates, tasks and handlers from files in a folder, as the API does. It removes them
- * when their files are gone. Loading stops at the first file that can't be loaded, and then nothing is removed. The
- * error contains the file name and the API's message. At startup, such an error keeps the member from starting.
+ * when their files are gone. A file that can't be loaded is a warning until it is corrected: the other files load, and
+ * what it defined before stays as it is.
  * Messages match Kapacitor 1.5.4's, but these rules differ:
  *
+ * - A file replaces its task. So a folder that is valid as a whole loads, whatever was loaded before.
  * - Tasks and templates that have not changed since they were last loaded are left alone. This matters because
  *   `logrotate` may send SIGHUP every night, and a restarted task loses its windows.
  * - A handler whose file is gone is removed regardless of its topic's name.
@@ -12,9 +13,10 @@
  * - In a cluster, a handler change is retried until the topic's owners are alive and this member's clock is correct.
  */
 import fs, { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { HandlerSpec } from '../../alerts/event.ts';
+import type { LoadedDefinition } from '../../api/loaded.ts';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { StoreWrite } from '../../base/store.ts';
@@ -30,12 +32,14 @@ import {
 } from '../../tasks/load/definition.ts';
 import {
   filesToLoad,
+  isTestFile,
   loadFolders,
   skipReason,
   type LoadedFile,
   type LoadFolder,
 } from '../../tasks/load/loaded-file.ts';
 import { itemKey, itemOfRow, loadTable, rowOfItem, type LoadedItem } from '../../tasks/load/loaded-items.ts';
+import type { Task, Template } from '../../tasks/task.ts';
 import { plainJson, type WireObject } from '../../base/wire-value.ts';
 import type { TaskApi } from '../tasks/task-api.ts';
 import { createTopicHandler, replaceTopicHandler, type TopicHandlers } from '../handlers/topic-handlers.ts';
@@ -58,6 +62,7 @@ type Done = Result<void, string>;
 
 const done: Done = ok(undefined);
 const defaultRetryMs = 5_000;
+const mostWarnings = 5;
 
 export class LoadService {
   private readonly options: LoadOptions;
@@ -66,7 +71,7 @@ export class LoadService {
    * For each task or template: its text at the last load, and the object created from it. If neither has changed, the
    * next load skips it.
    */
-  private readonly results = new Map<string, { readonly text: string; readonly made: unknown }>();
+  private readonly results = new Map<string, { readonly text: string; readonly made: Task | Template | undefined }>();
   /** The items defined by the files in the current load. */
   private seen = new Set<string>();
   /** Handler changes to retry later, by handler key. They failed for a temporary reason (see `mustWait`). */
@@ -75,7 +80,12 @@ export class LoadService {
   private queue: Promise<unknown> = Promise.resolve();
   private isClosed = false;
   private errors = 0;
-  private lastError: string | null = null;
+  /** What went wrong in the last load. */
+  private problems: string[] = [];
+  /** The folders in which the current load could not tell which items the files define. */
+  private unknown = new Set<LoadFolder>();
+  /** Templates that were saved although the tasks that use them could not run them, with their scripts. */
+  private readonly unapplied = new Map<string, string>();
 
   constructor(options: LoadOptions) {
     this.options = options;
@@ -86,22 +96,31 @@ export class LoadService {
     }
   }
 
+  /** The definitions that come from the folder. The next load undoes any change that the API makes to them. */
+  definitions(): readonly LoadedDefinition[] {
+    const contentOf = (one: Task | Template | undefined): unknown =>
+      one !== undefined && 'vars' in one ? [one.templateId || one.script, one.vars, one.dbrps] : one?.script;
+    return Array.from(this.items, ([key, { folder, topic, id }]) => {
+      if (folder === 'handlers') return { kind: 'handler', id, topic, edited: false };
+      const [made, held] = [this.results.get(key)?.made, this.options.tasks.catalog()[folder].get(id)];
+      const edited = made !== undefined && !isDeepStrictEqual(contentOf(made), contentOf(held));
+      return { kind: folder === 'tasks' ? 'task' : 'template', id, topic: null, edited };
+    });
+  }
+
   /** Number of failed loads. */
   get errorCount(): number {
     return this.errors;
   }
 
-  /**
-   * Warns about a failed reload. The failure is otherwise easy to miss: the member keeps running for now, but the same
-   * error would prevent its next start.
-   */
   warnings(): readonly string[] {
-    if (this.lastError === null) return [];
-    const advice = 'correct it and reload, or this member may not start again';
-    return [`the [load] folder could not be loaded: ${this.lastError}; ${advice}`];
+    const { problems } = this;
+    const shown = problems.slice(0, mostWarnings).map((problem) => `[load] ${problem}; correct it and reload`);
+    const rest = problems.length - shown.length;
+    return rest === 0 ? shown : [...shown, `[load] has ${rest} more problems; see the log`];
   }
 
-  /** Resolves when everything is loaded, or at the first error. Only one load runs at a time. */
+  /** Resolves to the first error, once every file has been tried. Only one load runs at a time. */
   load(): Promise<Done> {
     const loaded = this.queue.then(() => this.loadNow());
     this.queue = loaded.catch(() => undefined);
@@ -118,7 +137,8 @@ export class LoadService {
     const { logger } = this.options;
     this.seen = new Set();
     this.waiting.clear();
-    this.lastError = null;
+    this.problems = [];
+    this.unknown = new Set();
     const names = listFolder(this.options.dir);
     if (names === undefined) {
       logger.info('skipping load: the folder does not exist, so everything loaded before stays', [
@@ -132,42 +152,44 @@ export class LoadService {
       const others = [...files, ...folders].filter((name) => !loadFolders.some((folder) => folder === name));
       for (const name of others) this.skip(this.options.dir, name, `only ${loadFolders.join('/, ')}/ are loaded`);
     }
-    const loaded = names.ok ? await this.loadFolders() : names;
-    if (!loaded.ok) return this.failed('failed to load new files', loaded.error);
-    const removed = await this.removeMissing();
-    return removed.ok ? removed : this.failed('failed to remove missing', removed.error);
-  }
-
-  private failed(message: string, error: string): Done {
+    if (names.ok) {
+      for (const folder of loadFolders) await this.loadFolder(folder);
+      await this.removeMissing();
+      await this.applyTemplates();
+    } else this.failed(names.error);
+    const [first] = this.problems;
+    if (first === undefined) return done;
     this.errors++;
-    this.lastError = error;
+    return err(first);
+  }
+
+  private failed(error: string, message = 'failed to load new files'): void {
+    this.problems.push(error);
     this.options.logger.error(message, ['err', error]);
-    return err(error);
   }
 
-  private async loadFolders(): Promise<Done> {
-    for (const folder of loadFolders) {
-      this.options.logger.debug(`loading ${folder}`);
-      const loaded = await this.loadFolder(folder);
-      if (!loaded.ok) return folder === 'tasks' ? err(`failed to load tasks: ${loaded.error}`) : loaded;
-    }
-    return done;
-  }
-
-  private async loadFolder(folder: LoadFolder): Promise<Done> {
+  private async loadFolder(folder: LoadFolder): Promise<void> {
+    this.options.logger.debug(`loading ${folder}`);
     const dir = join(this.options.dir, folder);
     const names = listFolder(dir);
-    if (names === undefined) return done;
-    if (!names.ok) return names;
+    if (names === undefined) return;
+    const prefix = folder === 'tasks' ? 'failed to load tasks: ' : '';
+    if (!names.ok) {
+      this.unknown.add(folder);
+      return this.failed(prefix + names.error);
+    }
     for (const name of names.value.folders) this.skip(dir, name, 'subfolders are not loaded');
     for (const name of names.value.files) this.skip(dir, name, skipReason(folder, name));
     for (const file of filesToLoad(folder, names.value.files)) {
       const path = join(dir, file.name);
       this.options.logger.debug('loading object from file', ['object', objectOf(file)], ['file', path]);
       const loaded = await this.loadFile(file, path);
-      if (!loaded.ok) return err(`failed to load file ${path}: ${loaded.error}`);
+      if (loaded.ok) continue;
+      this.failed(`${prefix}failed to load file ${path}: ${loaded.error}`);
+      // A handler's ID is inside its file.
+      if (file.folder === 'handlers') this.unknown.add(folder);
+      else this.seen.add(itemKey({ folder, topic: '', id: file.id }));
     }
-    return done;
   }
 
   /** Hidden files, such as `.gitkeep`, are not worth a line in the log. */
@@ -184,14 +206,20 @@ export class LoadService {
     const read = readText(path, file.format);
     if (!read.ok) return read;
     const { text, warnings } = read.value;
+    if (isTestFile(file.name, text)) {
+      this.skip(dirname(path), file.name, 'it is a script test');
+      return done;
+    }
     this.warn(path, warnings);
     if (file.folder !== 'handlers' && file.id === '') return err('the file has no name before its extension');
     if (file.folder === 'handlers') return this.loadText(file, path, text);
     const { folder, id } = file;
     const key = itemKey({ folder, topic: '', id });
-    const held = (): unknown => this.options.tasks.catalog()[folder].get(id);
+    const held = (): Task | Template | undefined => this.options.tasks.catalog()[folder].get(id);
     const before = this.results.get(key);
-    if (before?.text === text && before.made === held()) return this.loaded({ folder, topic: '', id });
+    const task = folder === 'tasks' ? this.options.tasks.catalog().tasks.get(id) : undefined;
+    const isCurrent = task === undefined || !this.unapplied.has(task.templateId);
+    if (before?.text === text && before.made === held() && isCurrent) return this.loaded({ folder, topic: '', id });
     const loaded = await this.loadText(file, path, text);
     if (loaded.ok) this.results.set(key, { text, made: held() });
     return loaded;
@@ -219,25 +247,43 @@ export class LoadService {
     const { tasks } = this.options;
     const isKnown = tasks.catalog().templates.has(id);
     const made = await (isKnown ? tasks.patchTemplate(id, { script }) : tasks.createTemplate({ id, script }));
-    if (!made.ok) return err(`failed to create template: ${made.error.message}`);
+    if (!made.ok && tasks.catalog().templates.get(id)?.script !== script)
+      return err(`failed to create template: ${made.error.message}`);
+    // Its tasks' files may have changed too, or be gone.
+    if (!made.ok) this.unapplied.set(id, script);
     return this.loaded({ folder: 'templates', topic: '', id });
   }
 
-  /** Creates a task, or updates and restarts it if it already exists. */
+  /** Gives each changed template to those of its tasks that still have the old script. */
+  private async applyTemplates(): Promise<void> {
+    const { tasks } = this.options;
+    for (const [id, script] of this.unapplied) {
+      const isCurrent = tasks.catalog().templates.get(id)?.script === script;
+      const isBehind = [...tasks.catalog().tasks.values()].some(
+        (task) => task.templateId === id && task.script !== script,
+      );
+      const made = isCurrent && isBehind ? await tasks.patchTemplate(id, { script }) : undefined;
+      if (made?.ok === false) this.failed(`failed to load the template ${id}: ${made.error.message}`);
+      else this.unapplied.delete(id);
+    }
+  }
+
   private async loadTask(id: string, body: WireObject): Promise<Done> {
     const { tasks } = this.options;
-    if (!tasks.catalog().tasks.has(id)) {
-      const made = await tasks.createTask({ ...body, id, status: 'enabled' });
-      if (!made.ok) return err(`failed to create task: ${made.error.message}`);
-    } else {
-      const changed = await tasks.patchTask(id, body);
-      if (!changed.ok) return err(`failed to create task: ${changed.error.message}`);
-      for (const status of ['disabled', 'enabled']) {
-        const switched = await tasks.patchTask(id, { status });
-        if (!switched.ok) return err(switched.error.message);
-      }
-    }
+    const before = tasks.catalog().tasks.get(id);
+    let made = await tasks.replaceTask(id, body);
+    // A PATCH would ignore the script of a task that has a template.
+    const mayPatch = before !== undefined && (before.templateId === '' || body['script'] === undefined);
+    if (!made.ok && mayPatch && before === tasks.catalog().tasks.get(id)) made = await this.patchTask(id, body);
+    if (!made.ok) return err(`failed to create task: ${made.error.message}`);
     return this.loaded({ folder: 'tasks', topic: '', id });
+  }
+
+  /** As in Kapacitor 1.5.4, a file may leave out what the task has already, such as its dbrps. */
+  private async patchTask(id: string, body: WireObject): ReturnType<TaskApi['patchTask']> {
+    const { tasks } = this.options;
+    const changed = await tasks.patchTask(id, { ...body, status: 'disabled' });
+    return changed.ok ? tasks.patchTask(id, { status: 'enabled' }) : changed;
   }
 
   private async loadHandler(handler: LoadedHandler): Promise<Done> {
@@ -248,14 +294,18 @@ export class LoadService {
 
   private async setHandler({ topic, id, body }: LoadedHandler): Promise<Done> {
     const { topics } = this.options;
-    const held = topics.handlers.get(topic, id);
+    const isUpToDate = (): boolean => {
+      const held = topics.handlers.get(topic, id);
+      return held !== undefined && isSame(held, body);
+    };
     // Skip an unchanged definition, because replacing it would require confirmation from every owner.
-    if (held !== undefined && isSame(held, body)) return done;
+    if (isUpToDate()) return done;
     const made =
-      held === undefined
+      topics.handlers.get(topic, id) === undefined
         ? await createTopicHandler(topic, body, topics)
         : await replaceTopicHandler({ topic, id }, body, topics);
-    return made.ok ? done : err(made.error.message);
+    // Another member may have loaded the same file in the meantime.
+    return made.ok || isUpToDate() ? done : err(made.error.message);
   }
 
   private async loaded(item: LoadedItem): Promise<Done> {
@@ -271,15 +321,14 @@ export class LoadService {
   }
 
   /** Tasks are removed before their templates, as in 1.5.4. */
-  private async removeMissing(): Promise<Done> {
+  private async removeMissing(): Promise<void> {
     for (const folder of ['tasks', 'templates', 'handlers'] as const) {
       for (const [key, item] of this.items) {
-        if (item.folder !== folder || this.seen.has(key)) continue;
+        if (item.folder !== folder || this.seen.has(key) || this.unknown.has(folder)) continue;
         const removed = await this.orLater(key, () => this.remove(key, item));
-        if (!removed.ok) return removed;
+        if (!removed.ok) this.failed(removed.error, 'failed to remove missing');
       }
     }
-    return done;
   }
 
   private async remove(key: string, { folder, topic, id }: LoadedItem): Promise<Done> {
@@ -322,7 +371,10 @@ export class LoadService {
       if (!result.ok && mustWait(result.error)) continue;
       this.waiting.delete(key);
       if (result.ok) this.options.logger.info('done, after waiting for the cluster', ['what', key]);
-      else this.failed('failed to load new files', result.error);
+      else {
+        this.errors++;
+        this.failed(result.error);
+      }
     }
     if (this.waiting.size > 0) this.scheduleRetry();
   }

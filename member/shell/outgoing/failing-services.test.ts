@@ -66,6 +66,7 @@ function runnerFor(port: number): HandlerRunner {
       if (key === 'addr') return [`addr = "${where}"`];
       if (address.includes(key) && key.endsWith('url'))
         return [`${key} = "${kind === 'mqtt' ? 'tcp' : 'http'}://${where}/${secretOf(key)}"`];
+      if (key === 'app-key') return ['app-key = "app"'];
       return field.secret ? [`${key} = "${secretOf(key)}"`] : [];
     });
     return [section.repeats ? `[[${name}]]` : `[${name}]`, ...options];

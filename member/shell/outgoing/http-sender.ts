@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { urlToHttpOptions } from 'node:url';
 import { errorText } from '../../base/error-text.ts';
 import { authoritiesOf, systemAuthorities } from './authorities.ts';
+import { BlacklistError, type Blacklist } from './blacklist.ts';
 import { followingRedirects } from './redirects.ts';
 import { proxyFor, proxyHeaders, serverNameOf, TunnelAgent, type Environment, type Proxy } from './proxy.ts';
 import { hidePasswords } from '../../base/hide-passwords.ts';
@@ -84,7 +85,7 @@ interface Target extends RequestOptions {
  * Creates a lookup from URL to `Target`. Recent results are cached, because handlers post to the same URLs repeatedly.
  * For an invalid URL, it returns an error message instead.
  */
-function createTargets(environment: Environment): (url: string) => Target | string {
+function createTargets(environment: Environment, blacklist: Blacklist | null): (url: string) => Target | string {
   let kept = new Map<string, Target>();
   return (url) => {
     const known = kept.get(url);
@@ -94,6 +95,7 @@ function createTargets(environment: Environment): (url: string) => Target | stri
     if (parsed.protocol !== 'http:' && parsed.protocol !== 'https:')
       return `unsupported protocol scheme ${JSON.stringify(parsed.protocol.slice(0, -1))}`;
     const { protocol, hostname, port, path, auth } = urlToHttpOptions(parsed);
+    if (blacklist?.blocks(hostname ?? '') === true) return new BlacklistError(hostname ?? '').message;
     const proxy = proxyFor(parsed, environment);
     if (proxy !== null && proxy.protocol !== 'http:' && proxy.protocol !== 'https:')
       return `the proxy's URL must begin with http:// or https://, not ${proxy.protocol}//`;
@@ -110,7 +112,17 @@ function createTargets(environment: Environment): (url: string) => Target | stri
             path: `http://${parsed.host}${path ?? '/'}`,
             proxyHeaders: { Host: parsed.host, ...proxyHeaders(proxy) },
           }
-        : { protocol, hostname, port, path, auth, proxyHeaders: {}, tunnel: proxy, isForwarded: false };
+        : {
+            protocol,
+            hostname,
+            port,
+            path,
+            auth,
+            proxyHeaders: {},
+            tunnel: proxy,
+            isForwarded: false,
+            lookup: blacklist?.lookup,
+          };
     if (kept.size === keptTargets) kept = new Map();
     kept.set(url, target);
     return target;
@@ -129,8 +141,8 @@ function optionsOf(request: OutgoingRequest, target: Target, agent: HttpAgent): 
     ...Object.entries(request.headers),
     ['Content-Length', typeof body === 'string' ? Buffer.byteLength(body) : body.length],
   ]);
-  const { protocol, hostname, port, path, auth, servername } = target;
-  return { protocol, hostname, servername, port, path, auth, method: request.method, headers, agent };
+  const { protocol, hostname, port, path, auth, servername, lookup } = target;
+  return { protocol, hostname, servername, port, path, auth, lookup, method: request.method, headers, agent };
 }
 
 const usualKeptBytes = 16 * 1024 * 1024;
@@ -170,8 +182,11 @@ function createAgents(environment: Environment) {
 }
 
 /** Creates an HTTP sender that takes its proxy settings and the system's certificate authorities from `environment`. */
-export function createHttpSender(environment: Environment = process.env): HttpSender {
-  const targetOf = createTargets(environment);
+export function createHttpSender(
+  environment: Environment = process.env,
+  blacklist: Blacklist | null = null,
+): HttpSender {
+  const targetOf = createTargets(environment, blacklist);
   const { agentOf, close } = createAgents(environment);
   const send = (request: OutgoingRequest, done: (outcome: OutgoingOutcome) => void, isRetry = false): void => {
     const target = targetOf(request.url);
@@ -258,7 +273,8 @@ function settle(
       retry();
       return;
     }
-    finish({ kind: 'failed', reason: `${shownRequest(request)}: ${error.message}` });
+    const reason = `${shownRequest(request)}: ${error.message}`;
+    finish(error instanceof BlacklistError ? { kind: 'failed', reason, cause: 'invalid' } : { kind: 'failed', reason });
   });
   outgoing.on('response', (response) => collect(response, request, finish));
 }

@@ -1,7 +1,8 @@
 /** Sends messages to Kafka clusters. The library is loaded when the first message is sent. */
-import type { Producer } from 'kafkajs';
+import type { Producer, SASLOptions } from 'kafkajs';
 import type { DeliveryAnswer, KafkaRequest } from '../../handlers/ports.ts';
 import { ConnectionPool, type PooledSender } from './connection-pool.ts';
+import { partitionerOf } from './kafka-partitions.ts';
 import { tlsSettings } from './read-tls.ts';
 
 const idleMs = 5 * 60_000;
@@ -17,28 +18,31 @@ export function createKafkaSender(): PooledSender<KafkaRequest> {
     producer.disconnect().catch(() => undefined);
   });
   return {
-    send: ({ server, message: { topic, key, value } }, limitMs) =>
-      connections.use(server, { limitMs, idleMs }, async ({ producer, connected }) => {
-        await connected;
-        try {
-          await producer.send({ topic, messages: [{ key, value }], timeout: server.timeoutMs });
-          return { refusal: null };
-        } catch (error) {
-          const refusal = refusalOf(error);
-          if (refusal === undefined) throw error;
-          return refusal;
-        }
-      }),
+    async send({ server, message: { topic, key, value } }, limitMs) {
+      try {
+        return await connections.use(server, { limitMs, idleMs }, async ({ producer, connected }) => {
+          await connected;
+          return producer
+            .send({ topic, messages: [{ key, value }], timeout: server.timeoutMs })
+            .then(() => ({ refusal: null }), refusalOf);
+        });
+      } catch (error) {
+        // A refused login is handled out here, so that the pool drops its connection.
+        return refusalOf(error);
+      }
+    },
     close: () => connections.close(),
   };
 }
 
-async function open({ brokers, timeoutMs, tls }: KafkaRequest['server']): Promise<Cluster> {
+async function open({ brokers, timeoutMs, tls, login, partitionHash }: KafkaRequest['server']): Promise<Cluster> {
   const { Kafka, logLevel, Partitioners } = await import('kafkajs');
   const kafka = new Kafka({
     clientId: 'kapacitor',
     brokers: [...brokers],
     ...(tls === null ? {} : { ssl: tlsSettings(tls) }),
+    // The cast is safe, because all three mechanisms take the same settings.
+    ...(login === null ? {} : { sasl: login as SASLOptions }),
     connectionTimeout: timeoutMs,
     requestTimeout: timeoutMs,
     // Turn off the library's logging. The handler already reports failures, and the library would log harmless events,
@@ -46,21 +50,24 @@ async function open({ brokers, timeoutMs, tls }: KafkaRequest['server']): Promis
     logLevel: logLevel.NOTHING,
     retry: { retries: 3, initialRetryTime: 100 },
   });
-  const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
+  const producer = kafka.producer({ createPartitioner: partitionerOf(partitionHash, Partitioners.DefaultPartitioner) });
   const connected = producer.connect();
   // Ignore the error here. The call that sends the first message handles it.
   connected.catch(() => undefined);
   return { producer, connected };
 }
 
-/** Finds the broker's own error message. After a retry, the library may have wrapped it in other errors. */
-function refusalOf(error: unknown): DeliveryAnswer | undefined {
+/**
+ * Finds the broker's own error message. After a retry, the library may have wrapped it in other errors.
+ * @throws the error, if it doesn't come from a broker.
+ */
+function refusalOf(error: unknown): DeliveryAnswer {
   for (let cause = error; cause instanceof Error; cause = cause.cause)
-    if (cause.name === 'KafkaJSProtocolError')
+    if (cause.name === 'KafkaJSProtocolError' || cause.name === 'KafkaJSSASLAuthenticationError')
       return {
         refusal: cause.message,
         isTemporary: Reflect.get(cause, 'retriable') === true,
         isTooLarge: Reflect.get(cause, 'type') === 'MESSAGE_TOO_LARGE',
       };
-  return undefined;
+  throw error;
 }

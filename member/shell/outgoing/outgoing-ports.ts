@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { decodeText } from '../../base/text-decoding.ts';
 import { readLimitedFile } from '../../base/text-file.ts';
-import { bodyJson, compileTemplate } from '../../template/template.ts';
+import { postFunctions, compileTemplate } from '../../template/template.ts';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { MemberConfig } from '../../config/config.ts';
@@ -10,6 +10,7 @@ import type { Inbox } from '../../handlers/environment.ts';
 import type { HttpPort, InfluxFailure, InfluxPort } from '../../pipeline/environment.ts';
 import { basicAuthorization } from '../network/basic-auth.ts';
 import { createInfluxClient, type InfluxClient, type InfluxSettings } from '../influx/influx-client.ts';
+import { influxAuthorization } from '../influx/influx-login.ts';
 import type { HttpSender } from './http-sender.ts';
 import { sslOptions } from './read-tls.ts';
 import { sendTcp } from './tcp-sender.ts';
@@ -56,13 +57,12 @@ export function texts(map: Readonly<Record<string, unknown>>): Record<string, st
 /** Returns an error if one of an endpoint's templates is unreadable or invalid. */
 export function endpointProblem(config: MemberConfig): string | undefined {
   for (const element of config.httppost) {
-    for (const name of ['alert-template', 'row-template'] as const) {
-      const path = element[`${name}-file`];
+    for (const name of ['url', 'alert-template', 'row-template'] as const) {
+      const path = name === 'url' ? '' : element[`${name}-file`];
       const place = `[[httppost]] ${JSON.stringify(element.endpoint)} ${path === '' ? name : `${name}-file`}`;
       try {
         const text = path === '' ? element[name] : readTemplate(path);
-        const functions = new Map([['json', bodyJson]]);
-        const template = compileTemplate(text, { name: 'body', html: false, ...(path === '' ? { functions } : {}) });
+        const template = compileTemplate(text, { name: 'body', html: false, functions: postFunctions });
         if (!template.ok) return `${place}: ${template.error}`;
       } catch (error) {
         return `${place}: ${errorText(error)}`;
@@ -106,12 +106,13 @@ export function createHttpPort(sender: HttpSender, config: () => MemberConfig, m
       const endpoint = endpointOf(config(), name);
       // If the lab redirects all alerts to its inbox, the endpoint does not have to be configured.
       if (endpoint === undefined) return inboxOf(config())?.isHere === null ? { rowTemplate: '' } : undefined;
-      return { rowTemplate: endpoint.rowTemplate };
+      return { url: endpoint.url, rowTemplate: endpoint.rowTemplate };
     },
     post(request, done) {
       const inbox = inboxOf(config());
       const endpoint = request.target.kind === 'endpoint' ? endpointOf(config(), request.target.name) : undefined;
-      const target = request.target.kind === 'url' ? request.target.url : endpoint?.url;
+      const target =
+        request.target.kind === 'url' ? request.target.url : endpoint && (request.target.url ?? endpoint.url);
       const isCaught = inbox !== null && (target === undefined || inbox.isHere?.(hostOf(target)) !== true);
       const url = isCaught ? `${inbox.url}/posts` : target;
       if (url === undefined) {
@@ -130,11 +131,11 @@ export function createHttpPort(sender: HttpSender, config: () => MemberConfig, m
   };
 }
 
-function influxSettings(element: MemberConfig['influxdb'][number]): InfluxSettings {
+function influxSettings(element: MemberConfig['influxdb'][number], { http }: MemberConfig): InfluxSettings {
   return {
     urls: element.urls,
-    username: element.username,
-    password: element.password,
+    authorization: () => influxAuthorization(element, http['shared-secret'], Date.now()),
+    compressesWrites: element.compression === 'gzip',
     timeoutMs: element.timeout === 0n ? null : Number(element.timeout / 1_000_000n),
     tls: sslOptions(element),
   };
@@ -143,7 +144,7 @@ function influxSettings(element: MemberConfig['influxdb'][number]): InfluxSettin
 /** Returns an error if a certificate for an enabled `[[influxdb]]` element can't be read. */
 export function influxProblem(config: MemberConfig, sender: HttpSender): string | undefined {
   for (const element of config.influxdb) {
-    const client = element.enabled ? createInfluxClient(influxSettings(element), sender) : undefined;
+    const client = element.enabled ? createInfluxClient(influxSettings(element, config), sender) : undefined;
     if (client?.ok === false) return `${element.name}: ${client.error}`;
   }
   return undefined;
@@ -183,7 +184,7 @@ export function createInfluxClusters(sender: HttpSender, config: () => MemberCon
       return err(name === '' ? 'no default InfluxDB cluster is configured' : `no such InfluxDB config ${name}`);
     let held = clients.get(element.name);
     if (held === undefined) {
-      held = createInfluxClient(influxSettings(element), sender);
+      held = createInfluxClient(influxSettings(element, config()), sender);
       clients.set(element.name, held);
     }
     return held;

@@ -182,7 +182,7 @@ describe.skipIf(!existsSync(kcat))("librdkafka's broker (needs kcat)", () => {
     const found = await until(() => /replaced with (127\.0\.0\.1:\d+)/.exec(output()));
     const request = (value: string): KafkaRequest => ({
       port: 'kafka',
-      server: { brokers: [found?.[1] ?? ''], timeoutMs: 10_000, tls: null },
+      server: { brokers: [found?.[1] ?? ''], timeoutMs: 10_000, tls: null, login: null, partitionHash: 'crc32' },
       message: { topic: 'alerts', key: 'cpu', value },
     });
     for (const value of ['one', 'größe'])

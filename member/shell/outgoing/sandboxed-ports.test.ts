@@ -68,9 +68,10 @@ test('a copied task scales nothing, but reads back the replica counts it has set
   expect(await new Promise((resolve) => found.value.replicas(web, resolve))).toEqual(ok(7));
 });
 
-test('a copied task reads local folders, but no network shares', () => {
+test('a copied task reads local folders, but no network shares or web addresses', () => {
   const port = sandboxedSideload({ open: () => err('opened') }, setting(true).sandbox);
   expect(port.open('file:///etc/kapacitor')).toEqual(err('opened'));
   for (const url of ['file:////host/share', 'file:///%5Chost/share'])
     expect(port.open(url)).toEqual(err(expect.stringContaining('network share')));
+  expect(port.open('https://host/limits')).toEqual(err(expect.stringContaining('may not fetch')));
 });

@@ -3,11 +3,13 @@
  * must not affect the systems that the real tasks control, so InfluxDB writes and autoscaling requests are logged
  * instead of sent.
  */
+import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok } from '../../base/result.ts';
 import type { InfluxPort } from '../../pipeline/environment.ts';
 import type { AutoscalePort, ScalingCluster, SideloadPort } from '../../pipeline/node-ports.ts';
 import type { Logger } from '../log/log.ts';
 import { sourceFolder } from '../sideload/source-folder.ts';
+import { isWebSource } from '../sideload/web-sources.ts';
 
 interface Sandbox {
   /**
@@ -47,17 +49,19 @@ export function sandboxedScaling(port: AutoscalePort, { isSandboxed, logger }: S
 }
 
 /**
- * Prevents tasks that were copied into a lab from reading network shares. On Windows, reading a path such as
- * `//host/share` would log in to that host with the user's credentials.
+ * Prevents tasks that were copied into a lab from reading web addresses and network shares. On Windows, reading a path
+ * such as `//host/share` would log in to that host with the user's credentials.
  */
 export function sandboxedSideload(port: SideloadPort, { isSandboxed }: Sandbox): SideloadPort {
   return {
-    open(url) {
+    open(url, loaded) {
+      if (isSandboxed() && isWebSource(url))
+        return err(`imported tasks may not fetch ${hidePasswords(url)}; use a local folder`);
       const folder = sourceFolder(url);
       const isRefused = isSandboxed() && folder.ok && /^\/[/\\?]/.test(folder.value);
       return isRefused
         ? err(`imported tasks may not read the network share ${url}; use a local folder`)
-        : port.open(url);
+        : port.open(url, loaded);
     },
   };
 }

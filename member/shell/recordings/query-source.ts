@@ -1,8 +1,9 @@
 /** Reads InfluxDB's query results as batches, for recordings and replays. Failures are thrown as `WorkFailure`. */
 import { err, ok, type Result } from '../../base/result.ts';
-import { AnswerReader } from '../../influx/answer-reader.ts';
 import { parseSelect } from '../../influx/influxql/parse.ts';
+import { measurementsIn } from '../../influx/influxql/tree.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
+import { readerFor, type InfluxQuery } from '../../influx/query.ts';
 import type { Dbrp, QueryPlan } from '../../pipeline/definition.ts';
 import type { InfluxPort } from '../../pipeline/environment.ts';
 
@@ -17,7 +18,7 @@ export async function* plannedBatches(influx: QueryPort, plan: QueryPlan): Async
   if (!usable.ok) throw new WorkFailure(usable.error);
   for (const { statement, stopNs } of plan.ranges) {
     for (const batch of await answerOf(influx, { cluster: plan.cluster, statement, byName: plan.isByMeasurement })) {
-      yield batch.timeNs === null || !plan.isGroupedByTime ? { ...batch, timeNs: stopNs } : batch;
+      yield batch.timeNs === null || !plan.keepsBatchTime ? { ...batch, timeNs: stopNs } : batch;
     }
   }
 }
@@ -42,7 +43,7 @@ export async function placedAnswer(influx: QueryPort, statement: string, cluster
 function placeOf(statement: string): Result<Dbrp, string> {
   const select = parseSelect(statement);
   if (!select.ok) return err(select.error);
-  const [source, ...others] = select.value.sources;
+  const [source, ...others] = measurementsIn(select.value);
   if (source === undefined || others.length > 0 || source.database === '' || source.retentionPolicy === '')
     return err('could not determine database and retention policy. Is the query fully qualified?');
   return ok({ db: source.database, rp: source.retentionPolicy });
@@ -50,13 +51,13 @@ function placeOf(statement: string): Result<Dbrp, string> {
 
 interface Question {
   readonly cluster: string;
-  readonly statement: string;
+  readonly statement: InfluxQuery;
   readonly byName: boolean;
 }
 
 function answerOf(influx: QueryPort, { cluster, statement, byName }: Question): Promise<readonly QueriedBatch[]> {
   return new Promise((resolve, reject) => {
-    const reader = new AnswerReader(byName);
+    const reader = readerFor(statement, byName);
     const batches: QueriedBatch[] = [];
     let failure: string | undefined;
     influx.select(cluster, statement, {

@@ -4,40 +4,38 @@ import type { Endpoint } from '../../gossip/input.ts';
 import { LinkFaults } from '../gossip/link-faults.ts';
 
 /**
- * Applies link faults to RPC messages (rule D30). While a link is cut, requests and responses are held until it is
- * restored. On a slow link they are delayed. Nothing is rejected.
+ * Applies link faults to RPC messages (rule D30). While a link is cut in either direction, requests and responses are
+ * held until it is restored. On a slow or lossy link they are delayed. Nothing is rejected.
  */
 export class LinkGate {
   readonly #faults: LinkFaults;
   readonly #timers = new Set<NodeJS.Timeout>();
-  #held: { readonly to: string; readonly run: () => void }[] = [];
+  #held: { readonly peer: string; readonly run: () => void }[] = [];
 
   constructor(random: Random) {
     this.#faults = new LinkFaults(random);
   }
 
-  replace(faults: readonly LinkFault[]): void {
-    this.#faults.replace(faults);
+  replace(outgoing: readonly LinkFault[], incoming: readonly LinkFault[]): void {
+    this.#faults.replace(outgoing, incoming);
     const held = this.#held;
     this.#held = [];
-    for (const { to, run } of held) this.pass(to, run);
+    for (const { peer, run } of held) this.whenOpen(peer, run);
   }
 
-  /** Calls `run` once the link allows it, or immediately if the link has no fault. */
+  /** Calls `run` as soon as the link with this address isn't cut. */
+  whenOpen(peer: string, run: () => void): void {
+    if (this.#faults.isStalled(endpointOf(peer))) this.#held.push({ peer, run });
+    else run();
+  }
+
+  /** Calls `run` when a message to this address would arrive, or immediately if the link has no fault. */
   pass(to: string, run: () => void): void {
-    const peer = endpointOf(to);
-    if (this.#faults.isStalled(peer)) {
-      this.#held.push({ to, run });
-      return;
-    }
-    const delayMs = this.#faults.streamDelayMs(peer);
-    if (delayMs === 0) {
-      run();
-      return;
-    }
+    const delayMs = this.#faults.streamDelayMs('outgoing', endpointOf(to));
+    if (delayMs === 0) return this.whenOpen(to, run);
     const timer = setTimeout(() => {
       this.#timers.delete(timer);
-      run();
+      this.whenOpen(to, run);
     }, delayMs);
     this.#timers.add(timer);
   }

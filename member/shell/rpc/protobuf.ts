@@ -152,11 +152,12 @@ function writeFields(writer: BinaryWriter, fields: WireFields, values: Values): 
 }
 
 function writeField(writer: BinaryWriter, number: number, wire: Wire, value: unknown): void {
+  if (value === undefined) return;
   if (typeof wire === 'string') {
     if (value !== formats[wire].initial) writePart(writer, number, wire, value);
     return;
   }
-  if (value === undefined || value === null) return;
+  if (value === null) return;
   if ('list' in wire) for (const item of value as readonly unknown[]) writePart(writer, number, wire.list, item);
   else if ('map' in wire)
     for (const [name, item] of Object.entries(value))

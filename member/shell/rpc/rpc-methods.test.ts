@@ -42,7 +42,7 @@ const entry = { key: 'cpu:é/slack', stamp, definition, acks: [] };
 const tombstone = { key: 'cpu/gone', stamp, definition: null, acks: [`${a}@1`] };
 
 const clusterRequests: readonly ClusterRequest[] = [
-  { kind: 'hello', member: a, rpc: 'kapacitor-1:9091', clusterId: cluster, versions },
+  { kind: 'hello', member: a, rpc: 'kapacitor-1:9091', clusterId: cluster, versions, isSeeking: false },
   {
     kind: 'invite',
     adder: a,
@@ -69,6 +69,7 @@ const clusterResponses: readonly ClusterResponse[] = [
     member: a,
     rpc: 'kapacitor-1:9091',
     upMs: 0,
+    isSeeking: false,
     clusterId: cluster,
     state: 'uninitialized',
     epoch: 1,

@@ -2,7 +2,8 @@
 import type { MethodDefinition } from '@grpc/grpc-js';
 import { peerAnswer, peerRequests, readPeerAnswer, readPeerRequest } from '../../alerts/message-reader.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/messages.ts';
-import { ok, type Result } from '../../base/result.ts';
+import { opinionsAnswer, opinionsRequest, type OpinionsAnswer, type OpinionsRequest } from '../../alerts/opinions.ts';
+import { err, ok, type Result } from '../../base/result.ts';
 import type { Check } from '../../base/shape.ts';
 import {
   clusterRequests,
@@ -16,11 +17,13 @@ import { decodeMessage, encodeMessage } from './protobuf.ts';
 /** All requests between members. */
 export type MemberRequest =
   | { readonly service: 'cluster'; readonly message: ClusterRequest }
-  | { readonly service: 'alerts'; readonly message: PeerRequest };
+  | { readonly service: 'alerts'; readonly message: PeerRequest }
+  | { readonly service: 'tasks'; readonly message: OpinionsRequest };
 
 export type MemberResponse =
   | { readonly service: 'cluster'; readonly message: ClusterResponse }
-  | { readonly service: 'alerts'; readonly message: PeerAnswer };
+  | { readonly service: 'alerts'; readonly message: PeerAnswer }
+  | { readonly service: 'tasks'; readonly message: OpinionsAnswer };
 
 /**
  * One gRPC method, as used by both client and server. It encodes the messages of the cluster and alerts cores as bytes,
@@ -55,11 +58,24 @@ const alertsMethods: Readonly<Record<PeerRequest['kind'], RpcMethod>> = {
   sync: alertsMethod('sync', 'Sync'),
 };
 
+const opinionsMethod: RpcMethod = {
+  path: '/kapacitor.member.v1.Tasks/Opinions',
+  writeRequest: ({ message }) => encodeMessage(opinionsRequest, message),
+  readRequest: (bytes) => inService('tasks', readOpinions<OpinionsRequest>(opinionsRequest, bytes)),
+  writeResponse: ({ message }) => encodeMessage(opinionsAnswer, message),
+  readResponse: (bytes) => inService('tasks', readOpinions<OpinionsAnswer>(opinionsAnswer, bytes)),
+};
+
 export function methodOf(request: MemberRequest): RpcMethod {
+  if (request.service === 'tasks') return opinionsMethod;
   return request.service === 'cluster' ? clusterMethods[request.message.kind] : alertsMethods[request.message.kind];
 }
 
-export const allMethods: readonly RpcMethod[] = [...Object.values(clusterMethods), ...Object.values(alertsMethods)];
+export const allMethods: readonly RpcMethod[] = [
+  ...Object.values(clusterMethods),
+  ...Object.values(alertsMethods),
+  opinionsMethod,
+];
 
 /** The method in grpc-js's format. It passes raw bytes through, because we convert and validate messages ourselves. */
 export function definitionOf({ path }: RpcMethod): MethodDefinition<Buffer, Buffer> {
@@ -96,6 +112,12 @@ function alertsMethod(kind: PeerRequest['kind'], name: string): RpcMethod {
     writeResponse: ({ message }) => encodeMessage(peerAnswer, message),
     readResponse: (bytes) => inService('alerts', readPeerAnswer(read(peerAnswer, bytes))),
   };
+}
+
+function readOpinions<Message>(type: Check, bytes: Uint8Array): Result<Message, string> {
+  const message = { ...read(type, bytes), kind: 'opinions' };
+  const problem = type(message, 'message');
+  return problem === null ? ok(message as Message) : err(problem);
 }
 
 function inService<Service extends string, Message>(

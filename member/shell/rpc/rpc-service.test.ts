@@ -185,15 +185,15 @@ describe('gRPC between members', () => {
     expect((await stalled).ok).toBe(true);
   });
 
-  test('D30: a cut in one direction blocks only the answers in that direction', async () => {
+  test('D30: a cut in one direction stalls calls in both, because a connection needs both', async () => {
     const [a, b] = [await open(), await open()];
     const seen: IncomingCall<MemberRequest>[] = [];
     answering(a, seen);
     answering(b, seen);
     cut(b, a);
     const stalled = call(a, b);
-    await until(() => seen.length === 1);
-    expect(await call(a, b, 200)).toEqual({ ok: false, error: { kind: 'timeout' } });
+    const timeout = { ok: false, error: { kind: 'timeout' } };
+    expect([await call(b, a, 50), await call(a, b, 200), seen]).toEqual([timeout, timeout, []]);
     b.setLinkFaults([]);
     expect((await stalled).ok).toBe(true);
   });

@@ -43,8 +43,8 @@ export interface RpcService {
   /** The port that was bound. */
   readonly port: number;
   readonly calls: MemberCalls;
-  /** Sets the faults that apply to the requests and responses this member sends (rule D30). */
-  setLinkFaults(faults: readonly LinkFault[]): void;
+  /** Sets the simulated faults of this member's links (rule D30). */
+  setLinkFaults(outgoing: readonly LinkFault[], incoming?: readonly LinkFault[]): void;
 }
 
 /** The grace period for in-flight calls when the member stops. */
@@ -107,7 +107,7 @@ class GrpcService implements RpcService {
       const definition = definitionOf(method);
       this.#server.addService(
         { [method.path]: definition },
-        { [method.path]: (call: Unary, answer: sendUnaryData<Buffer>) => this.#called(method, call, answer) },
+        { [method.path]: (call: Unary, answer: sendUnaryData<Buffer>) => this.#arrived(method, call, answer) },
       );
     }
   }
@@ -121,8 +121,17 @@ class GrpcService implements RpcService {
     this.#address = `${host}:${this.#port}`;
   }
 
-  setLinkFaults(faults: readonly LinkFault[]): void {
-    this.#gate.replace(faults);
+  setLinkFaults(outgoing: readonly LinkFault[], incoming: readonly LinkFault[] = []): void {
+    this.#gate.replace(outgoing, incoming);
+  }
+
+  /** A caller that has just been thawed may not know yet that its link is cut, so requests are held on this side too. */
+  #arrived(method: RpcMethod, call: Unary, answer: sendUnaryData<Buffer>): void {
+    let wasHeld = false;
+    this.#gate.whenOpen(callerAddress(call.metadata), () => {
+      if (!(wasHeld && call.cancelled)) this.#called(method, call, answer);
+    });
+    wasHeld = true;
   }
 
   #called(method: RpcMethod, call: Unary, answer: sendUnaryData<Buffer>): void {

@@ -43,6 +43,7 @@ const greeted: MemberResponse = {
     replacedKeys: [],
     versions: ownVersionRanges,
     clusteringRefusal: null,
+    isSeeking: false,
   },
 };
 

@@ -90,10 +90,27 @@ test('reads an export from InfluxDB, and warns about a misspelt key', async () =
 });
 
 test.each([
-  ['time,v\n1,2\n', 'line 1: this looks like CSV, but the data must be line protocol'],
+  ['when,v\n1,2\n', 'line 1: this looks like CSV, but its first line names no column "time"'],
   ['\ncpu\tv=1\t1\n', 'line 2: line protocol separates its parts with spaces, not tabs'],
   ['cpu v=1 1772445601\n', 'line 1: times must be in nanoseconds. If this one is in seconds, add 9 zeros'],
 ])('a failed test says what is wrong with data such as %j', async (data, warning) => {
   change('web-03-runs-hot.lp', () => data);
   expect((await run(folder))[0]?.warnings).toEqual([`web-03-runs-hot.lp: ${warning}`]);
+});
+
+test.each([
+  ['time,cpu.v', '1', ['data centre']],
+  ['time,cpu.mean_v,data centre', '1,a', ['v']],
+  ['time,cpu.v,data centre', '1,a', []],
+])('a failed test names what the script reads and the CSV "%s" lacks', async (header, values, names) => {
+  change(
+    'cpu_high.tick',
+    () => `dbrp "d"."r"
+    stream|from().where(lambda: "data centre" == 'a' AND hour("time") > 1)|window().period(1s)
+    |eval(lambda: "v" * 2.0, lambda: "w").as('w', 'x')|alert().crit(lambda: "x" > 9)`,
+  );
+  change('web-03-runs-hot.lp', () => `${header}\n1772445600,${values}\n`);
+  expect((await run(folder))[0]?.warnings).toEqual(
+    names.map((name) => expect.stringContaining(`the script reads "${name}", but the CSV has no such column`)),
+  );
 });

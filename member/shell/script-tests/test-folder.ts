@@ -1,18 +1,23 @@
 /** Finds the tests in a folder and runs each one with the files it references (script-tests.md). */
 import fs from 'node:fs';
-import { readdir } from 'node:fs/promises';
-import { basename, dirname, extname, join, relative } from 'node:path';
+import { readdir, stat } from 'node:fs/promises';
+import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
-import { err, type Result } from '../../base/result.ts';
+import { err, ok, type Result } from '../../base/result.ts';
 import { sizeLimits } from '../../base/size-limits.ts';
 import { readTextFile, type TextOptions } from '../../base/text-file.ts';
 import { runScriptTest, type TestContent, type TestResult } from '../../tasks/script-tests/run-test.ts';
-import { ignoredAlertKeys, readScriptTest } from '../../tasks/script-tests/script-test.ts';
+import { ignoredAlertKeys, readScriptTest, type ScriptTest } from '../../tasks/script-tests/script-test.ts';
 import { dataMistakes, readTestData } from '../../tasks/script-tests/test-data.ts';
 import { readRecording } from '../recordings/feed.ts';
 import { RecordingFiles } from '../recordings/recording-files.ts';
+import { testEnding } from '../../base/project-files.ts';
+import { definePipeline } from '../../pipeline/define.ts';
+import { csvToLines, isCsv } from '../../tasks/script-tests/csv-data.ts';
+import { missingColumns } from '../../tasks/script-tests/missing-columns.ts';
+import { projectOf } from '../project/check-files.ts';
+import { readProject } from '../project/read-project.ts';
 
-const ending = /\.test\.ya?ml$/i;
 /** Names that were probably meant to be tests, such as `cpu.test.yml.txt` and `cpu_test.yml`. */
 const nearMiss = /[._-]tests?\.ya?ml(?:\.txt)?$/i;
 
@@ -25,20 +30,53 @@ export interface FinishedTest {
   readonly warnings: readonly string[];
 }
 
+type TaskParts = Pick<ScriptTest, 'script' | 'vars'>;
+
+/** What the window has instead of the saved files. */
+export interface CurrentScripts {
+  /** Unsaved texts, by their path relative to the folder. */
+  readonly drafts?: Readonly<Record<string, string>>;
+  /** The lab's tasks by ID. They replace the copy of the script that was saved with a test. */
+  readonly tasks?: Readonly<Record<string, TaskParts>>;
+  /** If set, only the tests with these paths run. */
+  readonly only?: readonly string[];
+}
+
 /** Runs the tests in this folder and all subfolders, sorted by name. Throws if the folder can't be read. */
-export async function* runTestsIn(folder: string, onSkipped: (file: string) => void): AsyncGenerator<FinishedTest> {
+export async function* runTestsIn(
+  folder: string,
+  onSkipped: (file: string) => void,
+  { drafts = {}, tasks = {}, only }: CurrentScripts = {},
+): AsyncGenerator<FinishedTest> {
+  const unsaved = new Map(Object.entries(drafts).map(([path, text]) => [resolve(folder, path), text]));
   for (const file of await filesIn(folder)) {
-    if (ending.test(file)) {
-      const files = new TestFiles();
-      const result = await runTest(file, files).catch((error: unknown) => err(errorText(error)));
+    if (only?.some((path) => resolve(folder, path) === resolve(file)) === false) continue;
+    if (testEnding.test(file)) {
+      const files = new TestFiles(unsaved);
+      const result = await runTest(file, files, new Map(Object.entries(tasks))).catch((error: unknown) =>
+        err(errorText(error)),
+      );
       const warnings = hasPassed(result) ? files.warnings : [...files.warnings, ...files.mistakes];
-      yield { name: relative(folder, file).replace(ending, ''), result, warnings };
+      yield { name: relative(folder, file).replace(testEnding, ''), result, warnings };
     } else if (nearMiss.test(file)) onSkipped(relative(folder, file));
   }
 }
 
 export function hasPassed(result: FinishedTest['result']): boolean {
   return result.ok && result.value.missing.length + result.value.unexpected.length === 0;
+}
+
+/** A text that changes whenever a file changes that a test in this folder could use. */
+export async function folderStamp(folder: string): Promise<string> {
+  const files = (await filesIn(folder)).filter((file) => /\.(tick|ya?ml|json|lp|csv|txt|[sb]rpl)$/i.test(file));
+  // A file that has just been deleted counts as changed.
+  const stamps = files.map((file) =>
+    stat(file).then(
+      ({ mtimeMs, size }) => `${file} ${mtimeMs} ${size}`,
+      () => '',
+    ),
+  );
+  return `${folder}\n${(await Promise.all(stamps)).join('\n')}`;
 }
 
 async function filesIn(folder: string): Promise<readonly string[]> {
@@ -52,19 +90,34 @@ async function filesIn(folder: string): Promise<readonly string[]> {
   return found;
 }
 
-async function runTest(file: string, files: TestFiles): Promise<Result<TestResult, string>> {
+async function runTest(
+  file: string,
+  files: TestFiles,
+  tasks: ReadonlyMap<string, TaskParts>,
+): Promise<Result<TestResult, string>> {
+  const read = await readTest(file, files, tasks);
+  return read.ok ? runScriptTest(read.value.test, read.value.content, () => performance.now()) : read;
+}
+
+/** Reads a test with its script and data. Throws if one of the files can't be read. */
+export async function readTest(
+  file: string,
+  files = new TestFiles(new Map()),
+  tasks: ReadonlyMap<string, TaskParts> = new Map(),
+): Promise<Result<{ readonly test: ScriptTest; readonly content: TestContent }, string>> {
   const test = readScriptTest(files.text(file, { syntax: 'yaml' }));
   if (!test.ok) return test;
   files.warnings.push(...about(file, ignoredAlertKeys(test.value)));
   const folder = dirname(file);
-  const script = files.text(join(folder, test.value.script), { syntax: 'tick' });
+  const { script, ...settings } =
+    tasks.get(test.value.task) ?? files.tested(join(folder, test.value.script), test.value);
   const content: { writes: TestContent['writes'][number][]; queries: string[] } = { writes: [], queries: [] };
   for (const name of test.value.data) {
-    const data = await files.data(join(folder, name));
+    const data = await files.data(join(folder, name), script);
     content.writes.push(...data.writes);
     content.queries.push(...data.queries);
   }
-  return runScriptTest(test.value, { script, ...content }, () => performance.now());
+  return ok({ test: { ...test.value, ...settings }, content: { script, ...content } });
 }
 
 /** Reads the files of one test, and collects what there is to say about them. */
@@ -73,7 +126,33 @@ class TestFiles {
   /** Guesses that only matter if the test fails. */
   readonly mistakes: string[] = [];
 
+  private readonly drafts: ReadonlyMap<string, string>;
+
+  constructor(drafts: ReadonlyMap<string, string>) {
+    this.drafts = drafts;
+  }
+
+  /** A task of a project may have its variables in a file of its own, or come from a template. The test's own values win. */
+  tested(file: string, test: ScriptTest): TaskParts & Partial<ScriptTest> {
+    const { dir, path } = projectOf(file);
+    const hasSettings =
+      path.startsWith('tasks/') &&
+      ['yaml', 'yml', 'json'].some((ending) => fs.existsSync(file.replace(/[^.]*$/, ending)));
+    if (!hasSettings) return { script: this.text(file, { syntax: 'tick' }), vars: test.vars };
+    const drafts = Object.fromEntries([...this.drafts].map(([name, text]) => [projectOf(name).path, text]));
+    const found = readProject(dir, { drafts, isWanted: (other) => other === path }).find((one) => one.path === path);
+    if (found?.definition === null || found === undefined) throw new Error(found?.error ?? `there is no ${path}`);
+    const { script, vars, dbrps } = found.definition.body as unknown as ScriptTest;
+    return {
+      script,
+      vars: { ...vars, ...test.vars },
+      dbrps: test.dbrps.length > 0 || /^\s*dbrp\s/m.test(script) ? test.dbrps : dbrps,
+    };
+  }
+
   text(file: string, options: TextOptions): string {
+    const draft = this.drafts.get(resolve(file));
+    if (draft !== undefined) return draft;
     try {
       const { text, warnings } = readTextFile(fs, file, options);
       this.warnings.push(...about(file, warnings));
@@ -85,9 +164,9 @@ class TestFiles {
 
   /**
    * `.srpl` and `.brpl` files are a member's recordings, `.json` files contain the batches of one query, and all other
-   * files contain points.
+   * files contain points, as line protocol or CSV.
    */
-  async data(file: string): Promise<Omit<TestContent, 'script'>> {
+  async data(file: string, script: string): Promise<Omit<TestContent, 'script'>> {
     const kind = extname(file);
     if (kind === '.srpl' || kind === '.brpl') {
       const [files, type] = [new RecordingFiles(dirname(file)), kind === '.srpl' ? 'stream' : 'batch'] as const;
@@ -96,6 +175,13 @@ class TestFiles {
     }
     const text = this.text(file, { limitBytes: sizeLimits.testDataBytes });
     if (kind.toLowerCase() === '.json') return { writes: [], queries: [text] };
+    if (isCsv(text)) {
+      const defined = definePipeline(script, { isTemplate: true });
+      const lines = csvToLines(text, (defined.ok ? defined.value.measurements[0] : undefined) ?? '');
+      if (!lines.ok) throw new Error(`${basename(file)}: ${lines.error}`);
+      if (defined.ok) this.mistakes.push(...about(file, missingColumns(defined.value.nodes, lines.value)));
+      return { writes: [{ place: null, lines: lines.value }], queries: [] };
+    }
     this.mistakes.push(...about(file, dataMistakes(text)));
     return { writes: readTestData(text), queries: [] };
   }

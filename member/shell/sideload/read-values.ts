@@ -2,8 +2,9 @@
  * Reads the values in sideload files in the same way as Kapacitor 1.5.4, which parses YAML 1.1 and converts it to JSON.
  */
 import { err, ok, type Result } from '../../base/result.ts';
+import { isObject } from '../../base/shape.ts';
 import { parseJson } from '../../base/text-checks.ts';
-import type { SideloadValue } from '../../pipeline/node-ports.ts';
+import type { SideloadFiles, SideloadValue } from '../../pipeline/node-ports.ts';
 import { firstDocument } from '../yaml/go-yaml.ts';
 
 export type Values = ReadonlyMap<string, SideloadValue>;
@@ -28,8 +29,24 @@ function prefixed(what: string, path: string, values: Result<Values, string>): R
 
 function json(text: string): Result<Values, string> {
   const read = parseJson(text);
+  return read.ok ? objectValues(read.value) : read;
+}
+
+/** Parses what a web source returns: a JSON object from each file's path to its values. */
+export function readFiles(text: string): Result<SideloadFiles, string> {
+  const read = parseJson(text);
   if (!read.ok) return read;
-  const parsed = read.value;
+  if (!isObject(read.value)) return err('the response must be a JSON object, with an object of values for each path');
+  const files = new Map<string, Values>();
+  for (const [path, content] of Object.entries(read.value)) {
+    const values = prefixed('failed to unmarshal json values', path, objectValues(content));
+    if (!values.ok) return values;
+    files.set(path, values.value);
+  }
+  return ok(files);
+}
+
+function objectValues(parsed: unknown): Result<Values, string> {
   if (parsed === null) return ok(none);
   if (typeof parsed !== 'object' || Array.isArray(parsed)) return err(notAMap(parsed));
   return ok(new Map(Object.entries(parsed).map(([key, value]) => [key, valueOf(value)])));

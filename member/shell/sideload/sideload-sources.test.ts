@@ -31,36 +31,36 @@ const plain = (files: SideloadFiles): unknown =>
   Object.fromEntries([...files].map(([path, values]) => [path, Object.fromEntries(values)]));
 
 test('reads all files below the folder, by their relative path', () => {
-  expect(plain(opened(createSideloadSources(logger)).files())).toEqual({
+  expect(plain(opened(createSideloadSources(logger, {})).files())).toEqual({
     'all.json': { limit: 2 },
     'host/a.yml': { limit: 1 },
   });
 });
 
-test("a reload reads the files' current content", () => {
-  const sources = createSideloadSources(logger);
+test("a reload reads the files' current content", async () => {
+  const sources = createSideloadSources(logger, {});
   const source = opened(sources);
   const before = source.files();
   writeFileSync(join(folder, 'host/a.yml'), 'limit: 3');
   expect(source.files()).toBe(before);
-  expect(sources.reload()).toEqual(ok(undefined));
+  expect(await sources.reload()).toEqual(ok(undefined));
   expect(plain(source.files())).toEqual({ 'all.json': { limit: 2 }, 'host/a.yml': { limit: 3 } });
 });
 
-test('a failed reload says why and keeps the previous values', () => {
-  const sources = createSideloadSources(logger);
+test('a failed reload says why and keeps the previous values', async () => {
+  const sources = createSideloadSources(logger, {});
   const source = opened(sources);
   const before = source.files();
   writeFileSync(join(folder, 'host/a.yml'), '- 1');
   const problem = `failed to unmarshal yaml values "${folder}/host/a.yml": error unmarshaling JSON: json: cannot unmarshal array into Go value of type map[string]interface {}`;
-  expect(sources.reload()).toEqual(
+  expect(await sources.reload()).toEqual(
     err(`failed to update source "${folder}": failed to update sideload cache for source "${folder}": ${problem}`),
   );
   expect(source.files()).toBe(before);
 });
 
-test('a source is shared while it is used, and read again after its last user has left', () => {
-  const sources = createSideloadSources(logger);
+test('a source is shared while it is used, and read again after its last user has left', async () => {
+  const sources = createSideloadSources(logger, {});
   const first = opened(sources);
   const second = opened(sources, `file://${folder}/`);
   expect(second.files()).toBe(first.files());
@@ -69,11 +69,11 @@ test('a source is shared while it is used, and read again after its last user ha
   writeFileSync(join(folder, 'host/a.yml'), 'limit: 9');
   expect(opened(sources).files()).toBe(second.files());
   second.close();
-  expect(sources.reload()).toEqual(ok(undefined));
+  expect(await sources.reload()).toEqual(ok(undefined));
 });
 
 test('refuses the task if the folder is missing or contains a hidden file', () => {
-  const sources = createSideloadSources(logger);
+  const sources = createSideloadSources(logger, {});
   expect(sources.open(`file://${folder}/nowhere`)).toEqual(
     err(
       `failed to update sideload cache for source "${folder}/nowhere": lstat ${folder}/nowhere: no such file or directory`,
@@ -90,11 +90,11 @@ test.each([
   ['FILE:///a%20b?x#y', ok('/a b')],
   ['file://host/a', ok('/a')],
   ['file:/a', ok('/a')],
-  ['/nowhere', err(`unsupported source scheme "", must be 'file'`)],
-  ['http://host/a', err(`unsupported source scheme "http", must be 'file'`)],
+  ['/nowhere', err(`unsupported source scheme "", must be 'file', 'http', or 'https'`)],
+  ['ftp://host/a', err(`unsupported source scheme "ftp", must be 'file', 'http', or 'https'`)],
   ['file://side', err('sideload source path must be absolute ""')],
   ['file:side', err('sideload source path must be absolute ""')],
-  ['', err(`unsupported source scheme "", must be 'file'`)],
+  ['', err(`unsupported source scheme "", must be 'file', 'http', or 'https'`)],
   [':x', err('parse :x: missing protocol scheme')],
   ['file:///%zz', err('parse file:///%zz: invalid URL escape "%zz"')],
 ])('the source %j', (url, wanted) => {
@@ -114,13 +114,16 @@ test.each([
 test.each(savedForms('{\n"site": "Büro"}\n'))('reads files saved with %s', (_, bytes) => {
   for (const name of ['host/a.yml', 'all.json']) writeFileSync(join(folder, name), bytes);
   const values = { site: 'Büro' };
-  expect(plain(opened(createSideloadSources(logger)).files())).toEqual({ 'all.json': values, 'host/a.yml': values });
+  expect(plain(opened(createSideloadSources(logger, {})).files())).toEqual({
+    'all.json': values,
+    'host/a.yml': values,
+  });
 });
 
 test('mentions a skipped file and a no-break space', () => {
   writeFileSync(join(folder, 'b.YML'), 'limit: 3');
   writeFileSync(join(folder, 'c.yml'), 'limit: 3\u00A0');
-  opened(createSideloadSources(logger));
+  opened(createSideloadSources(logger, {}));
   expect(logged).toEqual([
     expect.stringMatching(/skipping.*b\.YML.*in lower case/),
     expect.stringMatching(/c\.yml.*line 1: there is a no-break space/),

@@ -1,7 +1,7 @@
 /**
  * The folders that `sideload` nodes read. Each is read once, shared by all nodes that reference it, and reloaded on
  * request. Files are read only when a task starts or on a reload, so points never wait for the disk. A failed reload
- * keeps the previous values.
+ * keeps the previous values. Sources that are not folders go to `web-sources.ts`.
  */
 import fs, { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -16,10 +16,11 @@ import type { Logger } from '../log/log.ts';
 import { laterDocuments } from '../yaml/go-yaml.ts';
 import { readValues, syntaxOf, type Values } from './read-values.ts';
 import { sourceFolder } from './source-folder.ts';
+import { createWebSources, isWebSource, type WebAccess } from './web-sources.ts';
 
 export interface SideloadSources extends SideloadPort {
   /** Reloads all open sources. The error names the first source that failed. */
-  reload(): Result<void, string>;
+  reload(): Promise<Result<void, string>>;
 }
 
 interface Shared {
@@ -27,10 +28,12 @@ interface Shared {
   users: number;
 }
 
-export function createSideloadSources(logger: Logger): SideloadSources {
+export function createSideloadSources(logger: Logger, access: WebAccess): SideloadSources {
+  const web = createWebSources(access);
   const open = new Map<string, Shared>();
   return {
-    open(url) {
+    open(url, loaded) {
+      if (isWebSource(url)) return web.open(url, loaded);
       const named = sourceFolder(url);
       if (!named.ok) return named;
       // Different ways of writing a path must map to the same source.
@@ -45,8 +48,8 @@ export function createSideloadSources(logger: Logger): SideloadSources {
       shared.users++;
       return ok(sourceOf(shared, () => open.delete(folder)));
     },
-    reload() {
-      let failure: string | undefined;
+    async reload() {
+      let [failure] = await web.reload();
       for (const [folder, shared] of open) {
         const files = readFolder(folder, logger);
         if (files.ok) shared.files = files.value;

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../base/result.ts';
 
 /**
- * The folder that a sideload source refers to. As in 1.5.4, `file:///path/to/folder` is the only supported form, and
+ * The folder that a sideload source refers to. As in 1.5.4, it has the form `file:///path/to/folder`, and
  * the host, query and fragment are ignored. Error messages also match those in 1.5.4. On Windows, the path may
  * begin with a drive: `file:///C:/data`.
  */
@@ -10,7 +10,7 @@ export function sourceFolder(url: string, platform = process.platform): Result<s
   if (withoutFragment.startsWith(':')) return err(`parse ${url}: missing protocol scheme`);
   const scheme = /^([A-Za-z][A-Za-z0-9+.-]*):/.exec(withoutFragment)?.[1] ?? '';
   if (scheme.toLowerCase() !== 'file')
-    return err(`unsupported source scheme ${JSON.stringify(scheme.toLowerCase())}, must be 'file'`);
+    return err(`unsupported source scheme ${JSON.stringify(scheme.toLowerCase())}, must be 'file', 'http', or 'https'`);
   const [rest = ''] = withoutFragment.slice(scheme.length + 1).split('?');
   // In `file://C:/data`, the drive would be ignored as a host, and the folder would be looked for on another drive.
   const whole = platform === 'win32' ? rest.replace(/^\/\/(?=[A-Za-z]:[/\\])/, '///') : rest;

@@ -24,6 +24,8 @@ export const storeFormat: StoreFormat = {
     // Format 2 adds the handlers' queues and their progress. The rows of format 1 are valid as they are, and the alerts
     // core moves those in `alert-retries` when their handlers start.
     2: () => [],
+    // Format 3 adds what tasks remember, the levels that are held back, silences, and each event's origin. Older rows lack these.
+    3: () => [],
   },
 };
 

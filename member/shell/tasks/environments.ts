@@ -11,16 +11,20 @@ import type {
   PipelineEnvironment,
   ServerInfo,
 } from '../../pipeline/environment.ts';
+import type { LiveTask } from '../../pipeline/live-task.ts';
 import type { AutoscalePort, LoopbackPort, SideloadPort } from '../../pipeline/node-ports.ts';
 import type { UdfPort, UdfReceiver } from '../../pipeline/nodes/udf/udf-port.ts';
 import type { LogField, LogMap } from '../log/log-event.ts';
 import type { Logger } from '../log/log.ts';
 import type { Task } from '../../tasks/task.ts';
+import { createSystemRandom } from '../crypto/system-random.ts';
 import { systemClock } from '../time/system-clock.ts';
+import { withoutRepeats } from './error-log.ts';
 import { createTurns } from './turns.ts';
 
 export interface PipelinePorts {
   readonly alerts: AlertPort;
+  readonly liveOf: (task: string, act: Act) => LiveTask;
   readonly http: HttpPort;
   readonly influx: InfluxPort;
   readonly loopback: LoopbackPort;
@@ -53,6 +57,7 @@ export type EnvironmentOf = (task: Task, replay?: ReplayContext) => PipelineEnvi
 export function createEnvironments(ports: PipelinePorts): EnvironmentOf {
   const logger = ports.logger.with(['service', 'kapacitor']);
   const nextTurn = createTurns();
+  const random = createSystemRandom();
   return (task, replay) => {
     const act: Act = replay?.act ?? ((work): void => ports.act(task.id, work));
     const taskMaster = replay?.id ?? 'main';
@@ -62,7 +67,9 @@ export function createEnvironments(ports: PipelinePorts): EnvironmentOf {
       server: ports.server,
       replay: replay?.id ?? null,
       clock: { wallNs: systemClock.wallNs, monotonicMs: systemClock.nowMs, zone: systemClock.zone },
+      random,
       alerts: ports.alerts,
+      live: replay === undefined ? ports.liveOf(task.id, act) : undefined,
       http: {
         endpoint: (name) => ports.http.endpoint(name),
         post: (request, done) => ports.http.post(request, taking(act, done)),
@@ -80,11 +87,11 @@ export function createEnvironments(ports: PipelinePorts): EnvironmentOf {
       },
       // As in 1.5.4, points that a replay writes with `kapacitorLoopback` do not reach other tasks.
       loopback: replay === undefined ? ports.loopback : { write: () => ok(undefined) },
-      sideload: ports.sideload,
+      sideload: { open: (source, loaded) => ports.sideload.open(source, taking(act, loaded)) },
       autoscale: autoscalePort(ports.autoscale, act),
       udf: { open: (name, receiver) => ports.udf.open(name, udfReceiver(act, receiver)) },
       nextTurn: (work) => nextTurn(() => act(work)),
-      log: (entry) => writeLog(logger, taskMaster, task.id, entry),
+      log: withoutRepeats((entry) => writeLog(logger, taskMaster, task.id, entry)),
       timingInterval: ports.timingInterval,
     };
   };

@@ -1,6 +1,6 @@
 /** What the task service offers to the HTTP routes and to the load service. */
 import type { Result } from '../../base/result.ts';
-import type { WireValue } from '../../base/wire-value.ts';
+import type { WireObject, WireValue } from '../../base/wire-value.ts';
 import type { ApiError } from '../../tasks/api-error.ts';
 import type { Catalog, TaskLanguage } from '../../tasks/catalog.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
@@ -14,6 +14,8 @@ export interface TaskApi {
   catalog(): Catalog;
   createTask(body: WireValue): Promise<Result<string, ApiError>>;
   patchTask(id: string, body: WireValue): Promise<Result<string, ApiError>>;
+  /** Creates and starts the task, in place of any that has this ID. */
+  replaceTask(id: string, body: WireObject): Promise<Result<string, ApiError>>;
   deleteTask(id: string): Promise<Result<void, ApiError>>;
   createTemplate(body: WireValue): Promise<Result<string, ApiError>>;
   patchTemplate(id: string, body: WireValue): Promise<Result<string, ApiError>>;
@@ -34,4 +36,6 @@ export interface ViewContext {
   readonly language: TaskLanguage & ScriptPrinter;
   readonly runner: TaskRunner;
   readonly nowNs: () => bigint;
+  /** Whether the member is in a cluster with others. */
+  readonly isClustered: () => boolean;
 }

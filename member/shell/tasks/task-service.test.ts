@@ -44,6 +44,7 @@ function serviceOn(store: DurableStore, own: Partial<TaskServiceOptions> = {}): 
     logger: createLog({ sink: { write: () => undefined, close: async () => undefined }, level: 'error', now: () => 0 }),
     observe: () => undefined,
     onDeleted: () => undefined,
+    forget: () => undefined,
     settled: () => undefined,
     ...own,
   });

@@ -20,9 +20,17 @@ import {
   type CatalogChange,
   type ChangeContext,
 } from '../../tasks/catalog.ts';
-import { createTask, defineTask, deleteTask, patchTask, recordError, startProblem } from '../../tasks/change-task.ts';
+import {
+  createTask,
+  defineTask,
+  deleteTask,
+  patchTask,
+  recordError,
+  replaceTask,
+  startProblem,
+} from '../../tasks/change-task.ts';
 import { createTemplate, deleteTemplate, patchTemplate } from '../../tasks/change-template.ts';
-import type { WireValue } from '../../base/wire-value.ts';
+import type { WireObject, WireValue } from '../../base/wire-value.ts';
 import { snapshotTable, taskTable, templateTable, type Task } from '../../tasks/task.ts';
 
 export interface TaskServiceOptions {
@@ -37,6 +45,8 @@ export interface TaskServiceOptions {
    * deleted too.
    */
   readonly onDeleted: (task: Task) => void;
+  /** Deletes what a stopped task remembers of its groups. */
+  readonly forget: (task: string) => void;
   /** Called after tasks have started or stopped, so that the timer that wakes the tasks can be rescheduled. */
   readonly settled: () => void;
 }
@@ -74,6 +84,10 @@ export class TaskService implements TaskApi {
 
   patchTask(id: string, body: WireValue): Promise<Result<string, ApiError>> {
     return this.change(() => patchTask(this.current, id, body, this.context()));
+  }
+
+  replaceTask(id: string, body: WireObject): Promise<Result<string, ApiError>> {
+    return this.change(() => replaceTask(this.current, id, body, this.context()));
   }
 
   deleteTask(id: string): Promise<Result<void, ApiError>> {
@@ -115,7 +129,9 @@ export class TaskService implements TaskApi {
 
   /** Stops the running task with the most groups (the highest cardinality), if there is one. */
   endLargest(reasonOf: (groups: number) => string): void {
-    this.view.runner.endLargest(reasonOf);
+    const ended = this.view.runner.endLargest(reasonOf);
+    // Otherwise its next run would begin with as many groups.
+    if (ended !== undefined) this.options.forget(ended);
     this.options.settled();
   }
 
@@ -176,6 +192,7 @@ export class TaskService implements TaskApi {
       // them.
       const isRenamed = wanted.tasks.size > 1;
       for (const [id, task] of wanted.tasks) {
+        if (task === null) this.options.forget(id);
         const gone = task === null && !isRenamed ? held.get(id) : undefined;
         if (gone?.status === 'enabled') this.options.onDeleted(gone);
       }

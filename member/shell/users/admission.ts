@@ -7,6 +7,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { readCredentials, subscriber, type Credentials } from './credentials.ts';
 import { verifyToken } from './jwt.ts';
 import type { Query } from '../network/query.ts';
+import { writeTargetOf } from '../network/write-target.ts';
 import type { Logger } from '../log/log.ts';
 import { costOf, isPassword } from './bcrypt.ts';
 import { everything, refusalOf, type Refusal, type User } from './permissions.ts';
@@ -69,7 +70,7 @@ export function createAdmission(options: AdmissionOptions): Admission {
   return ({ method, path, query, authorization }) => {
     const credentials = readCredentials(authorization, query);
     if (!credentials.ok) return refused(credentials.error);
-    const database = query.get('db');
+    const { database } = writeTargetOf(path, query);
     const permit = (identity: Identity): Identity => {
       const refusal = identity.ok ? refusalOf(identity.value, method, path, database) : null;
       return refusal === null ? identity : err(refusal);

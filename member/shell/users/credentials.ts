@@ -15,10 +15,9 @@ export type Credentials =
 /** Returns the credentials, or the error text for a 401 response. */
 export function readCredentials(authorization: string | undefined, query: Query): Result<Credentials, string> {
   if (authorization !== undefined) {
-    const words = authorization.split(' ');
-    const [scheme = '', token = ''] = words;
-    if (words.length === 2 && scheme === 'Bearer') return ok({ kind: 'bearer', token });
-    const basic = readBasic(authorization);
+    const basic = loginIn(authorization);
+    const [, token] = /^(?:Bearer|Token) (\S*)$/.exec(authorization) ?? [];
+    if (basic === undefined && token !== undefined) return ok({ kind: 'bearer', token });
     if (basic?.name === '') return err('username required');
     if (basic?.name === subscriber) return ok({ kind: 'subscription', token: basic.password });
     if (basic !== undefined) return ok({ kind: 'password', ...basic });
@@ -28,9 +27,18 @@ export function readCredentials(authorization: string | undefined, query: Query)
   return err('unable to parse authentication credentials');
 }
 
+/** The clients of InfluxDB 2 and 3 have only a token, so it may be `name:password`. A JSON Web Token has no colon. */
+function loginIn(authorization: string): ReturnType<typeof readBasic> {
+  const [, name, password] = /^(?:Bearer|Token) ([^:]*):(.*)$/.exec(authorization) ?? [];
+  if (name === undefined || password === undefined) return readBasic(authorization);
+  // Node reads a header's bytes as Latin-1.
+  const decoded = (text: string): string => Buffer.from(text, 'latin1').toString();
+  return { name: decoded(name), password: decoded(password) };
+}
+
 /** The user name for the access log, or `-` if there are no credentials. Credentials are not verified here. */
 export function nameForLog(authorization: string | undefined, query: Query): string {
-  const basic = authorization === undefined ? undefined : readBasic(authorization);
+  const basic = authorization === undefined ? undefined : loginIn(authorization);
   const name = basic?.name ?? query.get('u');
   return name === '' ? '-' : name;
 }

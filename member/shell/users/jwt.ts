@@ -12,6 +12,13 @@ const hashes: ReadonlyMap<string, string> = new Map([
   ['HS512', 'sha512'],
 ]);
 
+/** Makes a token for another server that knows the secret. */
+export function signToken(claims: Readonly<Record<string, string | number>>, secret: string): string {
+  const encoded = (part: object): string => Buffer.from(JSON.stringify(part)).toString('base64url');
+  const content = `${encoded({ alg: 'HS512', typ: 'JWT' })}.${encoded(claims)}`;
+  return `${content}.${createHmac('sha512', secret).update(content).digest('base64url')}`;
+}
+
 /** Returns the user name from the token. `nowMs` is the wall-clock time. */
 export function verifyToken(token: string, secret: string, nowMs: number): Result<string, string> {
   if (secret === '') return err('invalid token: [http] shared-secret is not set');

@@ -2,6 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import { ok } from '../../base/result.ts';
 import { createHttpSender } from '../outgoing/http-sender.ts';
 import { freePorts } from '../testing/free-ports.ts';
+import { verifyToken } from './jwt.ts';
 import { openMetaService, type MetaSettings } from './meta-service.ts';
 import { startMetaStandIn, type StandInOptions } from './meta-stand-in.ts';
 import type { UserSource } from './user-source.ts';
@@ -72,4 +73,22 @@ test('if a service does not answer, the error does not contain the password', as
     ok: false,
     error: `the meta service 127.0.0.1:${port}: GET /authorized: connect ECONNREFUSED 127.0.0.1:${port}`,
   });
+});
+
+test('a shared secret replaces the login with a token that is valid for five minutes', async () => {
+  const seen = [];
+  const exchange = ({ headers }) =>
+    Promise.resolve({ kind: 'answer', status: seen.push(headers.Authorization) && 404 });
+  const tls = { ca: '', cert: '', key: '', isInsecure: false };
+  await openMetaService(
+    { address: 'meta.test:8091', tls, username: 'a', password: 'b', sharedSecret: 's' },
+    { exchange },
+  ).value.find('x');
+  const judged = (secret, laterMs) => verifyToken(seen[0].replace('Bearer ', ''), secret, Date.now() + laterMs).error;
+  // The token is genuine, but names no user.
+  expect([judged('s', 0), judged('s', 301_000), judged('t', 0)]).toEqual([
+    'token must contain a username',
+    'invalid token: Token is expired',
+    'invalid token: signature is invalid',
+  ]);
 });

@@ -7,6 +7,8 @@ import type { TlsOptions } from '../../handlers/ports.ts';
 import { basicAuthorization } from '../network/basic-auth.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
 import { readTls } from '../outgoing/read-tls.ts';
+import { systemClock } from '../time/system-clock.ts';
+import { signToken } from './jwt.ts';
 import { joined, readUsers, rolePermissions, type UserSource } from './user-source.ts';
 
 export interface MetaSettings {
@@ -17,21 +19,22 @@ export interface MetaSettings {
   /** The name of an administrator in the meta service. Empty if the service requires no credentials. */
   readonly username: string;
   readonly password: string;
+  /** If set, a token signed with this secret replaces the administrator's login. */
+  readonly sharedSecret?: string;
 }
 
 const timeoutMs = 5_000;
+const tokenSeconds = 300;
 /** Maximum number of redirects to follow. Meta service followers redirect to their leader. */
 const mostRedirects = 5;
 
 export function openMetaService(settings: MetaSettings, sender: HttpSender): Result<UserSource, string> {
   const tls = readTls(settings.tls);
   if (!tls.ok) return err(`[auth] meta-ca, meta-cert or meta-key: ${tls.error}`);
-  const { username, password } = settings;
-  const headers: Record<string, string> = { Accept: 'application/json' };
-  if (username !== '') headers['Authorization'] = basicAuthorization(username, password);
 
   /** Sends a GET request. Error messages omit the query parameters, which may contain a password. */
   const get = async (path: string, parameters: Readonly<Record<string, string>>): Promise<Answer> => {
+    const headers = { Accept: 'application/json', ...loginOf(settings) };
     const place = `the meta service ${settings.address}`;
     const query = new URLSearchParams(parameters).toString();
     let url = `${settings.usesTls ? 'https' : 'http'}://${settings.address}${path}?${query}`;
@@ -73,6 +76,12 @@ export function openMetaService(settings: MetaSettings, sender: HttpSender): Res
       return status === 401 || status === 403 ? ok(false) : unexpected('/authorized', `status ${status}`);
     },
   });
+}
+
+function loginOf({ username, password, sharedSecret = '' }: MetaSettings): Record<string, string> {
+  if (sharedSecret === '') return username === '' ? {} : { Authorization: basicAuthorization(username, password) };
+  const exp = Math.floor(systemClock.wallMs() / 1_000) + tokenSeconds;
+  return { Authorization: `Bearer ${signToken({ username: '', exp }, sharedSecret)}` };
 }
 
 type Answer = Result<{ readonly status: number; readonly body: string }, string>;

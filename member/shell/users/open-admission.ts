@@ -11,6 +11,7 @@ import type { DurableStore } from '../store/lmdb-store.ts';
 import { createAdmission, type Admission } from './admission.ts';
 import { openMetaService } from './meta-service.ts';
 import { openSubscriptionTokens, type SubscriptionTokens } from './subscription-tokens.ts';
+import { UserAccounts } from './user-accounts.ts';
 import { openUserFile } from './user-file.ts';
 import type { UserSource } from './user-source.ts';
 import { systemClock } from '../time/system-clock.ts';
@@ -51,13 +52,26 @@ export async function openAdmission(needs: Needs): Promise<Result<Admitting | un
  * The path of the file that lists the users. The file is not used if the users come from an InfluxDB Enterprise meta
  * service.
  */
-export function usersFile({ auth, data_dir: dataDir }: MemberConfig): string {
+function usersFile({ auth, data_dir: dataDir }: MemberConfig): string {
   return auth['users-file'] === '' ? join(dataDir, 'users.json') : auth['users-file'];
 }
 
 /** The configured bcrypt cost. Zero selects the default, as in 1.5.4. */
-export function bcryptCost({ auth }: MemberConfig): number {
+function bcryptCost({ auth }: MemberConfig): number {
   return auth['bcrypt-cost'] === 0 ? 10 : auth['bcrypt-cost'];
+}
+
+function usesMetaService({ auth }: MemberConfig): boolean {
+  return auth.enabled && auth['meta-addr'] !== '';
+}
+
+/** Null if the users come from a meta service. */
+export function userAccountsOf(config: MemberConfig): UserAccounts | null {
+  return usesMetaService(config) ? null : fileAccountsOf(config);
+}
+
+export function fileAccountsOf(config: MemberConfig): UserAccounts {
+  return new UserAccounts(usersFile(config), bcryptCost(config));
 }
 
 function openUsers({ config, sender, logger }: Needs): Result<UserSource | 'anybody', string> {
@@ -66,12 +80,19 @@ function openUsers({ config, sender, logger }: Needs): Result<UserSource | 'anyb
     logger.error('every name with any password may use the API', ['option', '[auth] accept-any-user']);
     return ok('anybody');
   }
-  if (auth['meta-addr'] !== '') {
+  if (usesMetaService(config)) {
     const { 'meta-ca': ca, 'meta-cert': cert, 'meta-key': key, 'meta-insecure-skip-verify': isInsecure } = auth;
     const tls = { ca, cert, key, isInsecure };
     const { 'meta-addr': address, 'meta-use-tls': usesTls } = auth;
     return openMetaService(
-      { address, usesTls, tls, username: auth['meta-username'], password: auth['meta-password'] },
+      {
+        address,
+        usesTls,
+        tls,
+        username: auth['meta-username'],
+        password: auth['meta-password'],
+        sharedSecret: auth['meta-internal-shared-secret'],
+      },
       sender,
     );
   }

@@ -3,8 +3,12 @@
  * apply to all databases (scope "") or to a single one; the distinction matters only for writing points.
  */
 import { basePath } from '../../api/paths.ts';
+import { writePaths } from '../network/write-target.ts';
 
 export const knownPermissions = ['KapacitorAPI', 'KapacitorConfigAPI', 'WriteData'] as const;
+
+/** Marks a user of the type `admin`, who has every permission. InfluxDB Enterprise has no permission of this name. */
+export const adminPermission = 'KapacitorAdmin';
 
 export interface User {
   readonly name: string;
@@ -27,13 +31,15 @@ export interface Refusal {
 /**
  * The part of the API that a path belongs to. Unlisted paths, such as those for tasks and handlers, belong to `api`.
  */
-export type Area = 'ping' | 'write' | 'config' | 'api';
+export type Area = 'ping' | 'write' | 'config' | 'users' | 'api';
 
 export function areaOf(path: string): Area {
   const place = path.startsWith(`${basePath}/`) ? path.slice(basePath.length) : path;
   // Treat `/metrics` like `/ping`: the user must be authenticated, but any permission to read or write is enough.
   if (path === '/metrics') return 'ping';
-  if (place === '/ping' || place === '/write') return place === '/ping' ? 'ping' : 'write';
+  if (place === '/ping') return 'ping';
+  if (writePaths.has(path)) return 'write';
+  if (place === '/users' || place.startsWith('/users/')) return 'users';
   return place === '/config' || place.startsWith('/config/') ? 'config' : 'api';
 }
 
@@ -64,12 +70,16 @@ function mayEnter(user: User, area: Area): boolean {
       return hasAnywhere('KapacitorAPI') || hasAnywhere('WriteData');
     case 'config':
       return hasAnywhere('KapacitorConfigAPI');
+    case 'users':
+      // Whoever can change users can grant any permission, and so must have them all.
+      return knownPermissions.every((permission) => has(user, permission, ''));
     case 'api':
       return hasAnywhere('KapacitorAPI');
   }
 }
 
 function has({ permissions }: User, permission: string, scope: string): boolean {
+  if (permissions['']?.includes(adminPermission) === true) return true;
   return Object.hasOwn(permissions, scope) && permissions[scope]?.includes(permission) === true;
 }
 

@@ -16,9 +16,9 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: 'an owner sends a stale copy without asking (rule D19)',
     file: 'alerts/owning.ts',
-    right: 'doubt(state, { key, sentWallMs, isNewOwner })',
-    wrong: 'null',
-    seed: 129,
+    right: 'rank > 0 || pending.askFirst !== null',
+    wrong: 'rank > 0 || pending.askFirst === "same-level"',
+    seed: 31,
   },
   {
     name: 'an outbox entry is dropped after one acknowledgement',
@@ -39,7 +39,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'cluster/membership-keeper.ts',
     right: 'memberships.every((membership) => acks.includes(membership))',
     wrong: 'acks.length > 1',
-    seed: 144,
+    seed: 28,
   },
   {
     name: 'a failed attempt counts as delivered',
@@ -53,7 +53,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/delivery/sending.ts',
     right: 'delivery.failure = failure;',
     wrong: 'delivery.failure = failure; delivery.line.deliveries.push(delivery.line.deliveries.shift());',
-    seed: 1,
+    seed: 3,
   },
   {
     name: "a topic's state advances before the event is delivered",
@@ -74,13 +74,13 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/turns.ts',
     right: 'if ([...pending.union].some(mayStillTry)) return false;',
     wrong: '',
-    seed: 30,
+    seed: 34,
   },
   {
     name: 'a stale attempt is not corrected (rule D31)',
     file: 'alerts/stale-attempts.ts',
     right: 'context.publish(',
     wrong: 'Array.of(',
-    seed: 123,
+    seed: 16,
   },
 ];

@@ -1,7 +1,7 @@
 /** Determines which files in the `[load]` folder are loaded, in what order, and what each one defines. */
+import { loadFolders, queryDataEnding, testEnding } from '../../base/project-files.ts';
 
-/** The subfolders, in load order. Templates come first because tasks may use them. */
-export const loadFolders = ['templates', 'tasks', 'handlers'] as const;
+export { loadFolders };
 
 export type LoadFolder = (typeof loadFolders)[number];
 
@@ -39,6 +39,7 @@ const endings: Readonly<Record<LoadFolder, string>> = {
  * must not start a task that has never run.
  */
 export function skipReason(folder: LoadFolder, name: string): string | undefined {
+  if (queryDataEnding.test(name)) return 'it is the data of a script test';
   return fileOf(folder, name) === undefined ? `its name must end in ${endings[folder]}, in lower case` : undefined;
 }
 
@@ -46,7 +47,12 @@ function fileOf(folder: LoadFolder, name: string): LoadedFile | undefined {
   const [, id = '', extension = ''] = /^(.*)\.([^.]*)$/s.exec(name) ?? [];
   if (extension === 'tick')
     return folder === 'handlers' ? undefined : { folder, name, id, content: 'script', format: 'tick' };
-  if (folder === 'templates') return undefined;
+  if (folder === 'templates' || queryDataEnding.test(name)) return undefined;
   if (extension === 'yaml' || extension === 'yml') return { folder, name, id, content: 'definition', format: 'yaml' };
   return extension === 'json' ? { folder, name, id, content: 'definition', format: 'json' } : undefined;
+}
+
+/** Tests may lie beside their scripts. A definition that merely has such a name is still loaded. */
+export function isTestFile(name: string, text: string): boolean {
+  return testEnding.test(name) && !/^["']?(template-id|topic)["']?\s*:/im.test(text);
 }

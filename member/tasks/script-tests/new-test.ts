@@ -9,6 +9,8 @@ export interface NewTest {
   readonly name: string;
   readonly task: string;
   readonly script: string;
+  /** The name of the script's file, if the test is saved beside it. Otherwise the test gets a copy of the script. */
+  readonly scriptFile?: string;
   readonly dbrps: readonly Dbrp[];
   /** The script's variables, in the API's JSON format. */
   readonly vars: Readonly<Record<string, unknown>>;
@@ -31,6 +33,13 @@ export function newTestFiles(test: NewTest): readonly TestFile[] {
       : data.queries.map((text, index) => ({ name: `${name}.query${index + 1}.json`, text }));
   const scriptFile = { name: `${task}.tick`, text: script.endsWith('\n') ? script : `${script}\n` };
   const files = dataFiles.map((file) => file.name);
-  const text = writeScriptTest({ script: scriptFile.name, data: files, task, dbrps, vars, alerts });
-  return [{ name: `${name}.test.yml`, text }, scriptFile, ...dataFiles];
+  const text = writeScriptTest({
+    script: test.scriptFile ?? scriptFile.name,
+    data: files,
+    task,
+    dbrps,
+    vars: test.scriptFile === undefined ? vars : {},
+    alerts,
+  });
+  return [{ name: `${name}.test.yml`, text }, ...(test.scriptFile === undefined ? [scriptFile] : []), ...dataFiles];
 }

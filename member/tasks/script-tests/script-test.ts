@@ -1,5 +1,5 @@
 /** A script test, as read from its `NAME.test.yml` file (script-tests.md). */
-import { parse, stringify } from 'yaml';
+import { parse, parseDocument, stringify } from 'yaml';
 import { formatVersions, newerFile } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
@@ -112,7 +112,7 @@ function readPlace(value: string): Dbrp {
 }
 
 function nameOfScript(file: string): string {
-  return file.slice(file.lastIndexOf('/') + 1).replace(/\.tick$/i, '');
+  return file.slice(file.lastIndexOf('/') + 1).replace(/\.(tick|ya?ml|json)$/i, '');
 }
 
 /** Serializes a test, omitting properties that have their default value. */
@@ -127,4 +127,22 @@ export function writeScriptTest({ script, data, task, dbrps, vars, alerts }: Omi
     alerts: alerts.map(({ message, ...alert }) => (message === null ? alert : { ...alert, message })),
   };
   return `# Run it with: kapacitor-lab test\n${stringify(written, { lineWidth: 0 })}`;
+}
+
+type Differences = Readonly<
+  Record<'missing' | 'unexpected', readonly (Omit<TestAlert, 'level'> & { readonly level: string })[]>
+>;
+
+/** Changes a test, so that it expects what the script has raised. Its other settings and comments stay. */
+export function withExpectedAlerts(content: string, { missing, unexpected }: Differences): string {
+  const test = readScriptTest(content);
+  if (!test.ok) return content;
+  const isMissing = ({ time, level, id }: TestAlert): boolean =>
+    missing.some((one) => one.time === time && one.level === level && one.id === id);
+  const alerts = [...test.value.alerts.filter((alert) => !isMissing(alert)), ...unexpected]
+    .toSorted((a, b) => Number((parseRfc3339(a.time) ?? 0n) - (parseRfc3339(b.time) ?? 0n)))
+    .map(({ message, ...alert }) => (message === null ? alert : { ...alert, message }));
+  const document = parseDocument(content);
+  document.set('alerts', alerts);
+  return document.toString({ lineWidth: 0 });
 }

@@ -61,7 +61,7 @@ export function dataMistakes(content: string): readonly string[] {
   const said = (text: string): readonly string[] => [`line ${index + 1}: ${text}`];
   if (/\t[^\t=]+=/.test(line)) return said('line protocol separates its parts with spaces, not tabs');
   if (/[,;\t]/.test(line) && !line.includes('='))
-    return said('this looks like CSV, but the data must be line protocol');
+    return said('this looks like CSV, but its first line names no column "time"');
   const digits = / (\d+)\s*$/.exec(line)?.[1]?.length ?? 0;
   const unit = { 10: 'seconds', 13: 'milliseconds', 16: 'microseconds' }[digits];
   return unit === undefined

@@ -115,7 +115,8 @@ export interface FieldDefinition<Self extends ScriptObject = ScriptObject> {
 }
 
 export type PropertyDefinition<Self extends ScriptObject = ScriptObject> =
-  FieldDefinition<Self> | MethodDefinition<Self>;
+  | FieldDefinition<Self>
+  | MethodDefinition<Self>;
 
 /** A method with fixed arguments. */
 export function method<Self extends ScriptObject, const A extends readonly ArgType[]>(

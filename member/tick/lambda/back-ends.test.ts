@@ -165,6 +165,7 @@ describe('both back ends', () => {
 
   it('have a test for every function', () => {
     const unknown = [...functionLibrary.keys()].filter((name) => !referenceFunctions.includes(name));
-    expect(unknown.toSorted()).toEqual([...approximated].toSorted());
+    // No model can predict `rand`. Its test is in pipeline/nodes/eval.test.ts.
+    expect(unknown.toSorted()).toEqual([...approximated, 'rand'].toSorted());
   });
 });

@@ -61,6 +61,8 @@ export function closureOf(typed: Typed, context: KernelContext): RowClosure {
       const right = closureOf(typed.right, context);
       return (columns, row) => left(columns, row) === true || (context.fault === undefined && right(columns, row));
     }
+    case 'choice':
+      return choiceClosure(typed, context);
     case 'apply':
       return applyClosure(typed, context);
   }
@@ -85,6 +87,24 @@ function failClosure(typed: Typed & { op: 'fail' }, context: KernelContext): Row
     }
     context.fault = message;
     return nothing;
+  };
+}
+
+function choiceClosure(typed: Typed & { op: 'choice' }, context: KernelContext): RowClosure {
+  const condition = closureOf(typed.condition, context);
+  const yes = closureOf(typed.yes, context);
+  const no = closureOf(typed.no, context);
+  const branch = (of: RowClosure, isChosen: boolean, columns: readonly Column[], row: number): Operand => {
+    if (context.fault !== undefined) return nothing;
+    const value = of(columns, row);
+    if (!isChosen) context.fault = undefined;
+    return value;
+  };
+  return (columns, row) => {
+    const isYes = condition(columns, row) === true;
+    const a = branch(yes, isYes, columns, row);
+    const b = branch(no, !isYes, columns, row);
+    return isYes ? a : b;
   };
 }
 

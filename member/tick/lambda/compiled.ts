@@ -8,6 +8,7 @@
  *     const columns = program.value.references.map((name) => block.columnOf(name));
  *     const kept = program.value.forColumns(columns).filter(columns, selection, count, into, run);
  */
+import type { Random } from '../../base/random.ts';
 import type { Cell, Column, Int, ValueType } from './column.ts';
 import type { OutputColumn } from './output-column.ts';
 import type { LambdaStates } from './state.ts';
@@ -63,6 +64,8 @@ export interface LambdaOptions {
   readonly backEnd?: 'generated' | 'closures' | undefined;
   /** The time zone for time functions. Default: UTC. To match Kapacitor 1.5.4, pass the process's time zone. */
   readonly zone?: ZoneOffset;
+  /** For `rand()`. Default: a fixed sequence. */
+  readonly random?: Random;
   /**
    * Names of zero-argument functions that return a value from the row (`level()` in a handler's match). Each is listed
    * in `references` with its parentheses, as `level()`, and read from a column like a field.

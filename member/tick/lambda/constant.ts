@@ -1,3 +1,4 @@
+import { seededRandom } from '../../base/random.ts';
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import type { Node } from '../syntax/node.ts';
@@ -25,7 +26,9 @@ export function evaluateConstant(expression: Node, now: Int, zone: ZoneOffset): 
   const typed = typeExpression(root, { references, types: references.map(() => 'undefined'), scopeNames: [] }, 'value');
   const state = newFunctionState();
   const shared = Array.from({ length: nestedLambdas }, newFunctionState);
-  const context: KernelContext = { fault: undefined, now, state, own: state, shared, zone };
+  const { line, char } = expression.position;
+  const random = seededRandom(Number(BigInt.asUintN(32, BigInt(now))) + 1_000 * line + char);
+  const context: KernelContext = { fault: undefined, now, state, own: state, shared, zone, random };
   const value = closureOf(typed, context)([], 0);
   if (context.fault !== undefined) return err(context.fault);
   return typeof value === 'object' ? err('expression returned unexpected type regex') : ok({ type: typed.type, value });

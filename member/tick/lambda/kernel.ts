@@ -1,3 +1,4 @@
+import type { Random } from '../../base/random.ts';
 import type { Pattern } from '../text/pattern.ts';
 import type { Cell, Int, ValueType } from './column.ts';
 import type { ZoneOffset } from './compiled.ts';
@@ -20,6 +21,7 @@ export interface KernelContext {
   own: FunctionState;
   shared: readonly FunctionState[];
   readonly zone: ZoneOffset;
+  readonly random: Random;
 }
 
 export type Operand = Cell | Pattern;

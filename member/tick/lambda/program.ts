@@ -1,3 +1,4 @@
+import { seededRandom } from '../../base/random.ts';
 import { ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import type { Node } from '../syntax/node.ts';
@@ -11,7 +12,7 @@ import type { Specialized, TypedForms } from './specialized.ts';
 import { LambdaStates, newFunctionState } from './state.ts';
 import { typeExpression } from './typing.ts';
 
-const statefulFunctions = ['count', 'sigma', 'spread'];
+export const statefulFunctions = ['count', 'sigma', 'spread'];
 
 /** A lambda expression, validated as far as is possible without input data. `compiled.ts` shows how to use it. */
 export class LambdaProgram {
@@ -80,7 +81,8 @@ export class LambdaProgram {
 
   private newContext(): KernelContext {
     const state = newFunctionState();
-    return { fault: undefined, now: 0, state, own: state, shared: [], zone: this.options.zone ?? (() => 0) };
+    const { zone = () => 0, random = seededRandom(1) } = this.options;
+    return { fault: undefined, now: 0, state, own: state, shared: [], zone, random };
   }
 }
 

@@ -74,12 +74,40 @@ function typeOf(node: Node, row: ReferenceRow): Type {
       return operationType(typeOf(node.left, row), node.operator, typeOf(node.right, row));
     }
     case 'call': {
-      const types = node.args.map((arg) => typeOf(arg, row));
-      return referenceSignature(node.name, types)?.result ?? failRow('signature');
+      return referenceSignature(node.name, argumentTypes(node, row))?.result ?? failRow('signature');
     }
     default:
       return failRow(node.kind);
   }
+}
+
+/** A branch of `if()` that has no type takes that of the other branch. */
+function argumentTypes({ name, args }: Node & { kind: 'call' }, row: ReferenceRow): readonly Type[] {
+  const [condition, ...branches] = args;
+  if (name !== 'if' || condition === undefined || branches.length !== 2) return args.map((arg) => typeOf(arg, row));
+  const [yes = 'missing', no = 'missing'] = branches.map((arg) => attempt(() => typeOf(arg, row)));
+  return [typeOf(condition, row), yes === 'missing' ? no : yes, no === 'missing' ? yes : no];
+}
+
+function attempt<Value>(work: () => Value): Value | undefined {
+  try {
+    return work();
+  } catch (thrown) {
+    if (thrown instanceof RowFailure) return undefined;
+    throw thrown;
+  }
+}
+
+function evaluateChoice(args: readonly Node[], context: ReferenceContext): ReferenceValue {
+  const [condition, ...branches] = args;
+  const chosen = condition === undefined ? undefined : evaluateNode(condition, context);
+  const isYes = chosen?.type === 'bool' && chosen.value;
+  const values = branches.map((branch, index) => {
+    const evaluate = () =>
+      typeOf(branch, context.row) === 'missing' ? failRow('missing') : evaluateNode(branch, context);
+    return (index === 0) === isYes ? evaluate() : attempt(evaluate);
+  });
+  return values[isYes ? 0 : 1] ?? failRow('if');
 }
 
 /** A row, its group's state, and the wall clock. */
@@ -206,8 +234,9 @@ function intOperation(a: bigint, operator: string, b: bigint): bigint {
 }
 
 function evaluateCall(node: Node & { kind: 'call' }, context: ReferenceContext): ReferenceValue {
-  const types = node.args.map((arg) => typeOf(arg, context.row));
+  const types = argumentTypes(node, context.row);
   const signature = referenceSignature(node.name, types) ?? failRow('signature');
+  if (node.name === 'if') return evaluateChoice(node.args, context);
   const args = node.args.map((arg, index): ReferenceValue =>
     types[index] === 'missing' ? { type: 'missing' } : evaluateNode(arg, context),
   );

@@ -102,11 +102,12 @@ class Emitter {
   readonly statements: string[] = [];
   readonly constants: Operand[] = [];
   readonly kernels: KernelFunction[] = [];
-  private readonly bail: string;
+  /** Returns the statements that report an error and abandon what is being evaluated. */
+  private failure: (message: string) => string;
   private temporaries = 0;
 
   constructor(bailOut: string) {
-    this.bail = bailOut;
+    this.failure = (message) => `run.onError(row, ${message}); ${bailOut}`;
   }
 
   declarations(): string[] {
@@ -133,7 +134,7 @@ class Emitter {
         return 'false';
       case 'fail':
         for (const part of typed.before) this.statements.push(`${this.expression(part)};`);
-        this.statements.push(`run.onError(row, ${this.constant(typed.message)}); ${this.bail}`);
+        this.statements.push(this.failure(this.constant(typed.message)));
         return zeroOf(typed.type);
       case 'not':
         return `!${this.operand(typed.operand)}`;
@@ -145,6 +146,8 @@ class Emitter {
         return this.logical(typed.left, typed.right, '&&');
       case 'or':
         return this.logical(typed.left, typed.right, '||');
+      case 'choice':
+        return this.choice(typed);
       case 'apply':
         return this.apply(typed);
     }
@@ -165,6 +168,25 @@ class Emitter {
     return result;
   }
 
+  /** Each branch is a labelled block, which an error leaves quietly unless the branch is the chosen one. */
+  private choice({ condition, yes, no, type }: Typed & { op: 'choice' }): string {
+    const isYes = this.temporary(this.expression(condition));
+    const result = this.temporary(zeroOf(type));
+    const outer = this.failure;
+    for (const [branch, isChosen] of [
+      [yes, isYes],
+      [no, `!${isYes}`],
+    ] as const) {
+      const label = `b${this.temporaries++}`;
+      this.failure = (message) => `if (${isChosen}) { ${outer(message)} } break ${label};`;
+      this.statements.push(`${label}: {`);
+      const value = this.expression(branch);
+      this.statements.push(`if (${isChosen}) ${result} = ${value};`, '}');
+    }
+    this.failure = outer;
+    return result;
+  }
+
   private apply({ kernel, args, prefix, slot }: Typed & { op: 'apply' }): string {
     // `expression` emits anything with a side effect as a separate statement, in order. The expressions that it returns
     // have no side effects, so they can be combined in any order.
@@ -178,7 +200,7 @@ class Emitter {
     if (kernel.canFail === true) {
       const message = prefix === '' ? 'fault' : `${this.constant(prefix)} + fault`;
       this.statements.push(
-        `if (c.fault !== undefined) { const fault = c.fault; c.fault = undefined; run.onError(row, ${message}); ${this.bail} }`,
+        `if (c.fault !== undefined) { const fault = c.fault; c.fault = undefined; ${this.failure(message)} }`,
       );
     }
     return result;

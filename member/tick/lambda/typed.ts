@@ -25,6 +25,8 @@ export type Typed =
   | (Common & { readonly op: 'negate'; readonly operand: Typed })
   | (Common & { readonly op: 'and'; readonly left: Typed; readonly right: Typed })
   | (Common & { readonly op: 'or'; readonly left: Typed; readonly right: Typed })
+  /** An `if()` whose branches can fail. Both are evaluated, but only an error in the chosen one counts. */
+  | (Common & { readonly op: 'choice'; readonly condition: Typed; readonly yes: Typed; readonly no: Typed })
   | (Common & {
       readonly op: 'apply';
       readonly kernel: Kernel;

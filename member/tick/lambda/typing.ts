@@ -81,11 +81,26 @@ class Typing {
         const result = resultOf(left.value, expression.operator, right.value);
         return result === 'invalid' ? err(mismatch(left.value, expression.operator, right.value)) : ok(result);
       }
-      case 'call':
-        return this.callType(expression);
+      case 'call': {
+        const type = this.callType(expression);
+        const chosen = type.ok ? undefined : this.choiceType(expression);
+        return chosen === undefined ? type : ok(chosen);
+      }
       case 'literal':
         return ok(expression.type);
     }
+  }
+
+  /** The type of an `if()` whose branches agree on it, or of which only one has a value. */
+  private choiceType({ name, args }: Expression & { kind: 'call' }): ValueType | undefined {
+    if (name !== 'if' || args.length !== 3) return undefined;
+    const [condition, yes, no] = args.map((arg) => this.valueType(arg));
+    return condition === 'bool' && (yes ?? no) === (no ?? yes) ? (yes ?? no) : undefined;
+  }
+
+  private valueType(expression: Expression): ValueType | undefined {
+    const type = this.typeOf(expression);
+    return type.ok && type.value !== 'missing' && type.value !== 'invalid' ? type.value : undefined;
   }
 
   private callType({ name, args }: Expression & { kind: 'call' }): TypeResult {
@@ -143,7 +158,7 @@ class Typing {
       case 'binary':
         return this.buildBinary(expression, wanted, prefix);
       case 'call':
-        return this.buildCall(expression, wanted, prefix);
+        return this.buildChoice(expression, wanted, prefix) ?? this.buildCall(expression, wanted, prefix);
       case 'lambda': {
         const type = this.typeOf(expression);
         if (!type.ok) return fail(wanted, prefix + type.error);
@@ -205,6 +220,21 @@ class Typing {
     // As in 1.5.4, this error message names only these three types. Any other type appears as `<nil>`.
     const name = ['bool', 'int', 'float'].includes(typed.type) ? goTypes[typed.type] : '<nil>';
     return fail(wanted, `${prefix}expression returned unexpected type ${name}`, [typed]);
+  }
+
+  /** Undefined unless the call is an `if()` that has a value of the wanted type. */
+  private buildChoice(call: Expression & { kind: 'call' }, wanted: ValueType, prefix: string): Typed | undefined {
+    if (this.choiceType(call) !== wanted) return undefined;
+    const strict = this.callType(call);
+    const [condition, yes, no] = call.args.map((arg, index) => {
+      const type = this.valueType(arg);
+      if (type === undefined) return fail(wanted, strict.ok ? prefix : prefix + strict.error);
+      return this.build(arg, type, `${prefix}Failed to handle ${index + 1} argument: `);
+    });
+    const signature = signatureFor(functionLibrary.get('if')?.signatures ?? [], ['bool', wanted, wanted]);
+    if (condition === undefined || yes === undefined || no === undefined || signature === undefined) return undefined;
+    if (!canAnyFail([yes, no])) return apply(signature.kernel, [condition, yes, no]);
+    return { op: 'choice', type: wanted, canFail: true, condition, yes, no };
   }
 
   private buildCall({ name, args, slot }: Expression & { kind: 'call' }, wanted: ValueType, prefix: string): Typed {

@@ -9,7 +9,30 @@ import type { CallNode, Comment, LambdaNode, Node, Program, ReferenceNode, State
 const step = '    ';
 
 export function formatProgram(program: Program): string {
-  return program.statements.map((statement) => `${print(statement, '', true)}\n`).join('\n');
+  return program.statements
+    .map((statement, index) => `${print(index === 0 ? statement : separated(statement), '', true)}\n`)
+    .join('\n');
+}
+
+/**
+ * A statement that begins with `*`, `/` or `-` would be read as an operator that continues the statement before it.
+ * Such a start keeps the parentheses that it must have had in the script.
+ */
+function separated<N extends StatementNode>(node: N): N | Node {
+  const statement: StatementNode = node;
+  if (statement.kind === 'binary' && !statement.hasParens) return { ...statement, left: separated(statement.left) };
+  const isMinus = statement.kind === 'unary' && statement.operator === '-';
+  if (!isMinus && statement.kind !== 'star' && statement.kind !== 'regex') return node;
+  const { position, comment } = statement;
+  return {
+    kind: 'call',
+    callKind: 'global',
+    name: '',
+    args: [{ ...statement, comment: undefined }],
+    isMultiLine: false,
+    position,
+    comment,
+  };
 }
 
 /**

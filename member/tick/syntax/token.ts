@@ -32,7 +32,21 @@ export type TokenType =
 
 /** Binary operators. `-` can also be unary. `multiply` is the token for a `*` between two values. */
 export type BinaryToken =
-  '+' | '-' | 'multiply' | '/' | '%' | 'AND' | 'OR' | '==' | '!=' | '<' | '>' | '<=' | '>=' | '=~' | '!~';
+  | '+'
+  | '-'
+  | 'multiply'
+  | '/'
+  | '%'
+  | 'AND'
+  | 'OR'
+  | '=='
+  | '!='
+  | '<'
+  | '>'
+  | '<='
+  | '>='
+  | '=~'
+  | '!~';
 
 export interface LexedToken {
   readonly type: TokenType;

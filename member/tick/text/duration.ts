@@ -1,11 +1,12 @@
 /**
- * Durations in the notation of TICKscript and InfluxQL: `1h30m`, with the units u µ ms s m h d w. Values are
- * nanoseconds.
+ * Durations in the notation of TICKscript and InfluxQL: `1h30m`, with the units u µ ms s m h d w. Strings may
+ * also have ns. Values are nanoseconds.
  */
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 
 const unitNs = {
+  ns: 1n,
   u: 1_000n,
   µ: 1_000n,
   ms: 1_000_000n,
@@ -16,7 +17,7 @@ const unitNs = {
   w: 604_800_000_000_000n,
 } as const;
 
-const part = /(\d+)(ms|[uµsmhdw])/y;
+const part = /(\d+)(ns|ms|[uµsmhdw])/y;
 const int64Max = 2n ** 63n - 1n;
 
 /** Parses a duration. As in Kapacitor 1.5.4, intermediate results wrap at 64 bits. Error messages match 1.5.4 too. */

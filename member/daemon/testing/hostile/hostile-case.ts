@@ -107,6 +107,8 @@ const places = [
   ['POST', '/templates'],
   ['POST', '/alerts/topics/h/handlers'],
   ['PATCH', '/alerts/topics/h/handlers/h'],
+  ['POST', '/alerts/silences'],
+  ['POST', '/alerts/acknowledgements'],
   ['POST', '/config/influxdb/default'],
   ['POST', '/config/slack'],
   ['POST', '/recordings/stream'],
@@ -119,6 +121,7 @@ const places = [
   ['POST', '/service-tests/slack'],
   ['POST', '/service-tests/alerta'],
   ['POST', '/loglevel'],
+  ['POST', '/users'],
   ['POST', '/write?db=d&rp=r'],
   ['POST', '/cluster/members'],
 ] as const;

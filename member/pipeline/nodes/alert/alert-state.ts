@@ -1,9 +1,15 @@
+import type { EventState } from '../../../alerts/alerts-io.ts';
+import { levelRank } from '../../../alerts/level.ts';
+import type { Millis } from '../../../base/deadline.ts';
+import { flag, integer, matching, shape, text } from '../../../base/shape.ts';
 import { zeroTimeNs } from '../../../base/rfc3339.ts';
 import { spend } from '../../../base/work.ts';
 import type { Inhibitor } from '../../../alerts/inhibitors.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
+import type { Group } from '../../engine/groups.ts';
 import type { AlertNode } from './alert.ts';
-import type { LevelRank } from './levels.ts';
+import type { Evaluation } from './evaluation.ts';
+import { critical, unknownLevel, type LevelRank } from './levels.ts';
 import type { EventSubject } from './templates.ts';
 
 /** In the flapping calculation, the ratio of the newest change's weight to the oldest change's weight. */
@@ -22,14 +28,47 @@ const longestNs = 2n ** 63n - 1n;
  */
 export interface NamedEvent {
   readonly clusterId: string;
-  readonly measurement: string;
   readonly tags: TagSet;
   readonly subject: EventSubject;
   readonly id: string;
 }
 
+/** What a task remembers of an open alert. Times are nanoseconds. */
+export type SavedAlert = {
+  readonly id: string;
+  readonly name: string;
+  /** The name of the node that a deadman watched when it rendered the ID. */
+  readonly watched: string;
+  readonly level: LevelRank;
+  readonly sent: LevelRank;
+  readonly wasInhibited: boolean;
+  readonly first: string;
+  readonly last: string;
+  readonly sentAt: string;
+};
+
+const rank = integer(0, critical);
+const time = matching((value) => /^-?\d+$/.test(value), 'a time');
+const savedAlert = shape({
+  id: text,
+  name: text,
+  watched: text,
+  level: rank,
+  sent: rank,
+  wasInhibited: flag,
+  first: time,
+  last: time,
+  sentAt: time,
+});
+
+export const isSavedAlert = (value: unknown): value is SavedAlert => savedAlert(value, 'row') === null;
+
 /** What an alert node stores about a group. */
 export class AlertState {
+  readonly group: Group;
+  /** The measurement and the ID of the group's last event, or of its first point. */
+  name: string;
+  id: string;
   private readonly node: AlertNode;
   /**
    * The most recent levels. This is a plain array because a typed array would use three times as much memory for every
@@ -50,9 +89,39 @@ export class AlertState {
    * tend to have the same tags.
    */
   named: NamedEvent | undefined;
+  /** See `SavedAlert`. An alert ends under the ID that it began with, even if an edit has renumbered that node. */
+  private watched: string;
 
-  constructor(node: AlertNode, inhibitors: readonly Inhibitor[]) {
+  /** The level and time of the last event that was published. The level differs from `level` while it is held back. */
+  sent: LevelRank = 0;
+  sentNs = zeroTimeNs;
+  wasInhibited = false;
+  /** True if the level was taken from a topic, and this member's data has not confirmed it yet. */
+  isAdopted = false;
+  /** Another group's alert with the same ID. This group joins it only if its first evaluation is not OK. */
+  offered: EventState | undefined;
+
+  /** The last evaluation, whatever became of it. Its time and interval are in seconds, and 0 if unknown. */
+  computed: LevelRank = 0;
+  time = 0;
+  interval = 0;
+  heardMs: Millis = 0;
+  /** How often in a row the current level's own lambda has failed. */
+  failures = 0;
+
+  /** The evaluations that wait for the other members' opinion, and what came of the last such question. */
+  waiting: Evaluation[] | undefined;
+  overruledLevel: LevelRank = 0;
+  overruledUntilMs: Millis = 0;
+  /** When the level is next compared with the shared topic's. */
+  compareAtMs: Millis = 0;
+
+  constructor(node: AlertNode, group: Group, inhibitors: readonly Inhibitor[], name: string, id: string) {
     this.node = node;
+    this.group = group;
+    this.name = name;
+    this.id = id;
+    this.watched = node.watchedName;
     // Without flapping detection, only the last two levels are needed.
     const length = node.usesFlapping ? Math.max(2, Number(node.history)) : 2;
     spend(levelWork * length);
@@ -62,6 +131,76 @@ export class AlertState {
 
   get level(): LevelRank {
     return this.history[this.index] ?? 0;
+  }
+
+  /** The level that the next evaluation starts from. */
+  get newestLevel(): LevelRank {
+    return this.waiting?.at(-1)?.level ?? this.level;
+  }
+
+  get isOpen(): boolean {
+    return this.level !== 0 || this.sent !== 0;
+  }
+
+  get keepsId(): boolean {
+    return this.watched !== this.node.watchedName;
+  }
+
+  /** Whether this level is neither a change, nor owed, nor in doubt. */
+  isSettledOn(level: LevelRank): boolean {
+    return level === this.sent && level === this.level && this.waiting === undefined && !this.isAdopted;
+  }
+
+  /** Records an evaluation. Returns false if it has no level. */
+  hear(level: LevelRank, seconds: number, nowMs: Millis): boolean {
+    this.heardMs = nowMs;
+    if (level === unknownLevel) {
+      this.failures++;
+      return false;
+    }
+    this.failures = 0;
+    this.computed = level;
+    if (this.offered !== undefined) {
+      if (level !== 0) this.adopt(this.offered);
+      this.offered = undefined;
+    }
+    if (seconds <= this.time) return true;
+    if (this.time !== 0) this.interval = seconds - this.time;
+    this.time = seconds;
+    return true;
+  }
+
+  adopt({ level, timeNs, durationNs }: EventState): void {
+    this.addEvent(levelRank(level));
+    this.trigger(timeNs);
+    this.firstTriggeredNs = timeNs - durationNs;
+    this.noteSent(timeNs);
+  }
+
+  resume(saved: SavedAlert, nowMs: Millis): void {
+    this.history.fill(saved.level);
+    this.trigger(BigInt(saved.last));
+    this.firstTriggeredNs = BigInt(saved.first);
+    this.sent = saved.sent;
+    this.sentNs = BigInt(saved.sentAt);
+    this.wasInhibited = saved.wasInhibited;
+    this.watched = saved.watched;
+    this.heardMs = nowMs;
+  }
+
+  /** Null if there is nothing to remember. */
+  saved(): SavedAlert | null {
+    if (!this.isOpen) return null;
+    const { id, name, watched, level, sent, wasInhibited } = this;
+    const [first, last, sentAt] = [String(this.firstTriggeredNs), String(this.lastTriggeredNs), String(this.sentNs)];
+    return { id, name, watched, level, sent, wasInhibited, first, last, sentAt };
+  }
+
+  noteSent(timeNs: bigint): void {
+    this.sent = this.level;
+    this.sentNs = timeNs;
+    this.wasInhibited = false;
+    if (this.sent === 0) this.watched = this.node.watchedName;
   }
 
   /**
@@ -90,11 +229,11 @@ export class AlertState {
       elapsed(timeNs, this.lastTriggeredNs) >= stateChangesIntervalNs;
   }
 
-  /** Call this when an event is sent. */
+  /** Call this for each event, even if it is inhibited. */
   trigger(timeNs: bigint): void {
     this.lastTriggeredNs = timeNs;
     const previous = this.index === 0 ? this.history.length - 1 : this.index - 1;
-    if (this.history[previous] === 0) this.firstTriggeredNs = timeNs;
+    if (this.history[previous] === 0 && this.level !== 0) this.firstTriggeredNs = timeNs;
     for (const inhibitor of this.inhibitors) inhibitor.isInhibiting = this.level !== 0;
   }
 

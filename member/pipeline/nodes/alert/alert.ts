@@ -187,6 +187,25 @@ export class AlertNode extends PipelineNode {
   stateChangesIntervalNs = 0n;
   readonly inhibits: InhibitRule[] = [];
   readonly handlers: InlineHandler[] = [];
+  /** How many alert nodes before this one publish to the same topic. */
+  ordinal = 0;
+  /** For a deadman, the name of the node that it watches. That name is part of its default ID. */
+  watchedName = '';
+
+  override get remembers() {
+    return 'level' as const;
+  }
+
+  /** Texts and handlers are left out, because they don't decide the level. */
+  override parameters(): unknown {
+    const { info, warn, crit, infoReset, warnReset, critReset, isAll } = this;
+    return [this.kind, info, warn, crit, infoReset, warnReset, critReset, isAll];
+  }
+
+  override identities(): readonly unknown[] {
+    const id = this.watchedName === '' ? this.messageId : this.messageId.replace(this.watchedName, '');
+    return [[id, this.topic], id];
+  }
 
   /** SNMP trap handlers are validated before the other handlers, as in 1.5.4. */
   override validate(): string | undefined {
@@ -208,6 +227,14 @@ export class AlertNode extends PipelineNode {
       return err('alert flap thresholds are percentages and should be between 0 and 1');
     }
     return ok(new AlertMachine(context, this, templates.value, levels.value));
+  }
+}
+
+export function numberAlerts(nodes: readonly PipelineNode[]): void {
+  const counts = new Map<string, number>();
+  for (const node of nodes.filter((one) => one instanceof AlertNode).sort((a, b) => a.id - b.id)) {
+    node.ordinal = counts.get(node.topic) ?? 0;
+    counts.set(node.topic, node.ordinal + 1);
   }
 }
 

@@ -9,7 +9,7 @@ import { isPresent, tagsAt } from '../../engine/rows.ts';
 import type { Rows, RowSelection } from '../../engine/rows.ts';
 import type { RowsBuilder } from '../../engine/rows-builder.ts';
 import type { AlertNode } from './alert.ts';
-import type { EventMark } from './alert-machine.ts';
+import type { EventMark } from './alert-events.ts';
 
 /**
  * Adds an event's level, ID, message and duration to the points that are passed on, if the node is configured to do so.

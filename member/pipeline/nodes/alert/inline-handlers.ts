@@ -5,6 +5,7 @@
 import type { HandlerSpec } from '../../../alerts/event.ts';
 import type { HelpTable } from '../../../base/help.ts';
 import type { JsonValue } from '../../../base/store.ts';
+import { textOf } from '../../../handlers/json-parts.ts';
 import { handlerKinds } from '../../../handlers/registry.ts';
 import type { ScriptCall, ScriptField, ScriptHandler, ScriptProperty } from '../../../handlers/script.ts';
 import type {
@@ -58,7 +59,9 @@ function callOf<Self extends ScriptObject>(
 function propertyOf(property: ScriptProperty): PropertyDefinition<InlineHandler> {
   if (property.kind === 'call') {
     return callOf(property, (handler: InlineHandler, values) => {
-      handler.set(property.set(values, handler.options));
+      const { alertProperty } = property;
+      if (alertProperty !== undefined && values.length > 0) handler.alert[alertProperty] = textOf(values[0]);
+      else handler.set(property.set(values, handler.options));
       return undefined;
     });
   }

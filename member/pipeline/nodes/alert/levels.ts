@@ -9,6 +9,8 @@ import type { AlertNode } from './alert.ts';
 export type LevelRank = number;
 
 export const critical: LevelRank = 3;
+/** The result if the current level's own lambda fails. Such a point says nothing about the fault. */
+export const unknownLevel: LevelRank = -1;
 
 type OnLevelError = (level: LevelRank, message: string, isReset: boolean) => void;
 
@@ -16,6 +18,9 @@ type OnLevelError = (level: LevelRank, message: string, isReset: boolean) => voi
 export class Levels {
   private readonly levels: readonly (Condition | undefined)[];
   private readonly resets: readonly (Condition | undefined)[];
+
+  /** The level whose lambda has failed last. */
+  private failed = unknownLevel;
 
   private constructor(levels: readonly (Condition | undefined)[], resets: readonly (Condition | undefined)[]) {
     this.levels = levels;
@@ -60,14 +65,17 @@ export class Levels {
    * in Kapacitor 1.5.4, the current level's expression may be evaluated twice.
    */
   of(row: number, current: LevelRank, onError: OnLevelError): LevelRank {
+    this.failed = unknownLevel;
     const higher = this.firstHolding(critical, current - 1, row, onError);
     if (higher > 0) return higher;
+    const isUnknown = this.failed === current;
     const reset = this.resets[current];
     if (reset !== undefined) {
       const passes = reset.test(row, (message) => onError(current, message, true));
       if (passes === false) return current;
     }
-    return this.firstHolding(current, 0, row, onError);
+    const lower = this.firstHolding(current, 0, row, onError);
+    return isUnknown && lower < current ? unknownLevel : lower;
   }
 
   /**
@@ -78,7 +86,9 @@ export class Levels {
     for (let level = start; level > Math.max(0, stop); level--) {
       const condition = this.levels[level];
       if (condition === undefined) continue;
-      if (condition.test(row, (message) => onError(level, message, false)) === true) return level;
+      const holds = condition.test(row, (message) => onError(level, message, false));
+      if (holds === true) return level;
+      if (holds === undefined) this.failed = level;
     }
     return 0;
   }

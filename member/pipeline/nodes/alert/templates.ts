@@ -1,7 +1,8 @@
 import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import type { Level } from '../../../alerts/publication.ts';
-import { compileTemplate, detailsJson, renderTemplate } from '../../../template/template.ts';
+import { htmlEscape } from '../../../template/functions.ts';
+import { compileTemplate, detailsFunctions, renderTemplate } from '../../../template/template.ts';
 import type { Template } from '../../../template/template.ts';
 import { anyMap, GoDuration, goStruct, GoTime, nilMap, stringMap } from '../../../template/value.ts';
 import type { GoMap, GoStruct, TemplateValue } from '../../../template/value.ts';
@@ -25,7 +26,9 @@ export interface EventOccurrence {
   readonly durationNs: bigint;
 }
 
-/** The three templates of an alert node. */
+type Report = (message: string, error: string) => void;
+
+/** The three templates of an alert node. If one fails, the error is reported and the alert gets a plain text. */
 export class AlertTemplates {
   private readonly id: Template;
   private readonly message: Template;
@@ -55,20 +58,24 @@ export class AlertTemplates {
       name: 'details',
       html: true,
       zone,
-      functions: new Map([['json', detailsJson]]),
+      functions: detailsFunctions,
     });
     if (!details.ok) return details;
     return ok(new AlertTemplates([id.value, message.value, details.value], node, environment));
   }
 
-  renderId(subject: EventSubject): Result<string, string> {
-    return renderTemplate(this.id, this.idInfo(subject));
+  renderId(subject: EventSubject, report: Report): string {
+    const id = renderTemplate(this.id, this.idInfo(subject));
+    if (id.ok) return id.value;
+    report('failed to render the alert ID', id.error);
+    return `${this.taskId}:${subject.name}:${subject.group === '' ? 'nil' : subject.group}`;
   }
 
   renderTexts(
     subject: EventSubject,
     occurrence: EventOccurrence,
-  ): Result<{ message: string; details: string }, string> {
+    report: Report,
+  ): { message: string; details: string } {
     const messageInfo = goStruct('kapacitor.messageInfo', {
       idInfo: this.idInfo(subject),
       ID: occurrence.id,
@@ -77,13 +84,12 @@ export class AlertTemplates {
       Time: new GoTime(occurrence.timeNs),
       Duration: new GoDuration(occurrence.durationNs),
     });
-    const message = renderTemplate(this.message, messageInfo);
-    if (!message.ok) return message;
-    const details = renderTemplate(
-      this.details,
-      goStruct('kapacitor.detailsInfo', { messageInfo, Message: message.value }),
-    );
-    return details.ok ? ok({ message: message.value, details: details.value }) : details;
+    const rendered = renderTemplate(this.message, messageInfo);
+    if (!rendered.ok) report('failed to render the alert message', rendered.error);
+    const message = rendered.ok ? rendered.value : `${occurrence.id} is ${occurrence.level}`;
+    const details = renderTemplate(this.details, goStruct('kapacitor.detailsInfo', { messageInfo, Message: message }));
+    if (!details.ok) report('failed to render the alert details', details.error);
+    return { message, details: details.ok ? details.value : htmlEscape(message) };
   }
 
   private idInfo({ name, group, tags }: EventSubject): GoStruct {

@@ -27,7 +27,9 @@ interface Point {
 }
 
 type Waiting =
-  Point | { readonly kind: 'barrier'; readonly barrier: Barrier } | { readonly kind: 'delete'; readonly group: Group };
+  | Point
+  | { readonly kind: 'barrier'; readonly barrier: Barrier }
+  | { readonly kind: 'delete'; readonly group: Group };
 
 interface ResourceState {
   readonly current: number;

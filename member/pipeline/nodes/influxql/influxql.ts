@@ -5,7 +5,7 @@ import type { MethodDefinition, ObjectDefinition } from '../../../tick/evaluate/
 import type { MachineContext } from '../../engine/machine.ts';
 import { nodeDefinition } from '../../graph/chain-node.ts';
 import type { NodeModule } from '../../graph/chain-node.ts';
-import { PipelineNode } from '../../graph/node.ts';
+import { momentRecall, PipelineNode } from '../../graph/node.ts';
 import type { EdgeType } from '../../graph/node.ts';
 import { flag, textField } from '../../graph/own-field.ts';
 import { AggregateMachine } from './aggregate-machine.ts';
@@ -59,6 +59,11 @@ export class InfluxqlNode extends PipelineNode {
 
   override validate(): string | undefined {
     return this.problem;
+  }
+
+  override get recall() {
+    if (this.wants !== 'stream') return undefined;
+    return 'points' in this.work ? { points: this.work.points } : momentRecall(0n);
   }
 
   override createMachine(context: MachineContext) {

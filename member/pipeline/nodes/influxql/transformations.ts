@@ -18,20 +18,30 @@ export interface Transformer {
 }
 
 export interface Transformation {
+  /** How many points a result depends on. */
+  readonly points: number;
   resultType(type: ValueType): ValueType | undefined;
   create(type: ValueType): Transformer;
 }
 
 export function elapsed(unitNs: bigint): Transformation {
-  return { resultType: toInt, create: () => new Elapsed(unitNs) };
+  return { points: 2, resultType: toInt, create: () => new Elapsed(unitNs) };
 }
 
-export const differenceOf: Transformation = { resultType: numbersOnly, create: (type) => new Difference(type) };
+export const differenceOf: Transformation = {
+  points: 2,
+  resultType: numbersOnly,
+  create: (type) => new Difference(type),
+};
 
-export const cumulativeSum: Transformation = { resultType: numbersOnly, create: (type) => new CumulativeSum(type) };
+export const cumulativeSum: Transformation = {
+  points: Number.POSITIVE_INFINITY,
+  resultType: numbersOnly,
+  create: (type) => new CumulativeSum(type),
+};
 
 export function movingAverage(window: number): Transformation {
-  return { resultType: toFloat, create: (type) => new MovingAverage(window, type) };
+  return { points: window, resultType: toFloat, create: (type) => new MovingAverage(window, type) };
 }
 
 class Elapsed implements Transformer {

@@ -5,7 +5,8 @@ import type { Time } from '../../engine/times.ts';
 
 /** A point or batch that is waiting to be joined. Its timestamp is rounded to a multiple of the tolerance. */
 export type Joinable = { readonly time: Time } & (
-  ({ readonly kind: 'point' } & KeptPoint) | { readonly kind: 'batch'; readonly batch: Batch }
+  | ({ readonly kind: 'point' } & KeptPoint)
+  | { readonly kind: 'batch'; readonly batch: Batch }
 );
 
 /** The data from all parents for one timestamp, with at most one item per parent. */
@@ -49,6 +50,14 @@ export class JoinGroup {
 
   finish(emit: (set: JoinSet) => void): void {
     for (const set of this.sets.splice(0)) emit(set);
+  }
+
+  /** Before the group is deleted: emits the sets that lack only parents which have already moved on. */
+  emitSettled(emit: (set: JoinSet) => void): void {
+    for (const set of this.sets.splice(0)) {
+      const isPast = (head: Time | undefined): boolean => head !== undefined && isEarlier(set.time, head);
+      if (this.heads.every((head, source) => set.values[source] !== undefined || isPast(head))) emit(set);
+    }
   }
 
   *points(): Iterable<KeptPoint> {

@@ -82,8 +82,16 @@ export class JoinMachine extends Machine<JoinNode> {
     this.emitBarrier(barrier);
   }
 
-  /** Group deletions are not forwarded, as in Kapacitor 1.5.4. */
-  override onDeleteGroup(): void {}
+  override onDeleteGroup(group: Group): void {
+    this.emitting = group;
+    this.groups.delete(group)?.emitSettled(this.emit);
+    this.on?.delete(group.number, this.commonGroup(group.name, group).number);
+    if (this.node.deletesAll === true) this.on?.forgetMarks();
+    this.commonGroups.delete(group);
+    this.flush();
+    this.emitDeleteGroup(group);
+    this.emitDeleteRenamed(group, this.node.streamName);
+  }
 
   override flush(): void {
     this.emitParts(this.output.take());

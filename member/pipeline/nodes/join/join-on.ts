@@ -60,6 +60,17 @@ export class JoinOn {
     else this.arriveGeneral(waiting, arrival);
   }
 
+  /** Drops what waits in a deleted group. `common` is the same number if the group has only the `on()` tags. */
+  delete(group: number, common: number): void {
+    const waiting = this.waiting.get(common);
+    if (group === common) this.waiting.delete(common);
+    else if (waiting !== undefined) waiting.specific = waiting.specific.filter((arrival) => arrival.group !== group);
+  }
+
+  forgetMarks(): void {
+    for (const { marks } of this.waiting.values()) marks.clear();
+  }
+
   *points(): Iterable<KeptPoint> {
     for (const { specific, general } of this.waiting.values()) {
       for (const { value } of [...specific, ...general]) if (value.kind === 'point') yield value;

@@ -1,6 +1,6 @@
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
-import { variadicMethod } from '../../../tick/evaluate/describe.ts';
+import { method, variadicMethod } from '../../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../../tick/evaluate/describe.ts';
 import type { ScriptValue } from '../../../tick/evaluate/value.ts';
 import { intFromBig } from '../../../tick/lambda/int64.ts';
@@ -21,6 +21,10 @@ const joinDefinition: ObjectDefinition<JoinNode> = nodeDefinition({
     streamName: ['The measurement of the joined points.', ".streamName('error_rate')"],
     tolerance: ['Points count as simultaneous if their times differ by less than this.', '.tolerance(1s)'],
     fill: ["What to use if one input has no point: a number, 'null' or 'none'.", '.fill(0.0)'],
+    deleteAll: [
+      'With on(): when a barrier deletes one group, forgets how far time has advanced in all.',
+      '.deleteAll(TRUE)',
+    ],
   },
   properties: {
     as: listOf('string', 'names'),
@@ -29,6 +33,9 @@ const joinDefinition: ObjectDefinition<JoinNode> = nodeDefinition({
     streamName: textField('streamName'),
     tolerance: durationField('toleranceNs'),
     fill: anyField('fill'),
+    deleteAll: method(['bool'], (node, [deletesAll]) => {
+      node.deletesAll = deletesAll;
+    }),
   },
 });
 
@@ -48,6 +55,8 @@ export class JoinNode extends PipelineNode {
   streamName = '';
   toleranceNs = 0n;
   fill: ScriptValue = nilValue;
+  /** Absent unless the script sets it, so that the stored hash of other joins stays valid (see `parameters`). */
+  declare deletesAll?: boolean;
 
   override validate(): string | undefined {
     const { names, delimiter } = this;
@@ -63,6 +72,17 @@ export class JoinNode extends PipelineNode {
     }
     const isDoubled = new Set(names).size < names.length;
     return isDoubled ? 'cannot use the same prefix name see .as() property method' : undefined;
+  }
+
+  /** Whether a point or batch without partners is passed on. Without `fill`, a batch is then passed on empty. */
+  get passesHalves(): boolean {
+    const fill = fillOf(this.fill);
+    return this.wants === 'batch' || (fill.ok && fill.value !== 'none');
+  }
+
+  /** The first point after a restart may have lost its partners. */
+  override get recall() {
+    return this.wants === 'stream' && this.passesHalves ? { points: this.parents.length } : undefined;
   }
 
   override createMachine(context: MachineContext): Result<Machine, string> {

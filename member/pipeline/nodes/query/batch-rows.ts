@@ -1,5 +1,6 @@
 import { nanosOf, secondsOf } from '../../../influx/block.ts';
-import type { QueriedBatch } from '../../../influx/queried-batch.ts';
+import type { QueriedBatch, QueriedValue } from '../../../influx/queried-batch.ts';
+import { intFromBig } from '../../../tick/lambda/int64.ts';
 import { PartBatch } from '../../engine/batch.ts';
 import type { Batch } from '../../engine/batch.ts';
 import type { GroupTable } from '../../engine/groups.ts';
@@ -30,8 +31,16 @@ function putFields(builder: RowsBuilder, batch: QueriedBatch, index: number): bo
   for (const { name, values } of batch.fields) {
     const value = values[index] ?? null;
     if (value === null) continue;
-    const type = typeof value === 'number' ? 'float' : typeof value === 'string' ? 'string' : 'bool';
-    if (!builder.setField(name, type, value)) return false;
+    if (!putField(builder, name, value)) return false;
   }
   return true;
+}
+
+function putField(builder: RowsBuilder, name: string, value: NonNullable<QueriedValue>): boolean {
+  if (typeof value === 'bigint') return builder.setField(name, 'int', intFromBig(value));
+  return builder.setField(
+    name,
+    typeof value === 'number' ? 'float' : typeof value === 'string' ? 'string' : 'bool',
+    value,
+  );
 }

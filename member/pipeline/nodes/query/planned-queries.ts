@@ -1,28 +1,28 @@
 /** The queries that a batch task would have run in a time range, for recordings and replays. */
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
-import type { RangeQuery } from '../../../influx/influxql/range-query.ts';
 import type { Dbrp, PlanOptions, QueryPlan, QueryRange } from '../../definition.ts';
-import { readSettings } from './query-settings.ts';
-import type { QuerySettings } from './query-settings.ts';
-import type { QueryNode } from './query.ts';
+import type { QuerySettings, ScheduledQueryNode } from './scheduled-query.ts';
 
 /** One plan for each query node, in order. */
-export function planQueries(nodes: readonly QueryNode[], options: PlanOptions): Result<readonly QueryPlan[], string> {
+export function planQueries(
+  nodes: readonly ScheduledQueryNode[],
+  options: PlanOptions,
+): Result<readonly QueryPlan[], string> {
   const plans: QueryPlan[] = [];
-  const settings = new Map<QueryNode, QuerySettings>();
+  const settings = new Map<ScheduledQueryNode, QuerySettings>();
   for (const node of nodes) {
-    const read = readSettings(node);
+    const read = node.settings();
     if (!read.ok) return read;
     settings.set(node, read.value);
   }
   for (const [node, own] of settings) {
-    const refused = refusedSource(own.query, options.dbrps);
+    const refused = refusedSource(own, options.dbrps);
     if (refused !== undefined) return err(refused);
     plans.push({
       cluster: node.cluster,
-      isByMeasurement: node.isByMeasurement,
-      isGroupedByTime: own.query.isGroupedByTime,
+      isByMeasurement: own.isByMeasurement,
+      keepsBatchTime: own.keepsBatchTime,
       ranges: { [Symbol.iterator]: () => ranges(node, own, options) },
     });
   }
@@ -30,8 +30,8 @@ export function planQueries(nodes: readonly QueryNode[], options: PlanOptions): 
 }
 
 /** Returns an error if the query reads data that the task has no access to. Undefined if the query is allowed. */
-export function refusedSource(query: RangeQuery, dbrps: readonly Dbrp[]): string | undefined {
-  for (const { database, retentionPolicy } of query.sources) {
+export function refusedSource({ sources }: QuerySettings, dbrps: readonly Dbrp[]): string | undefined {
+  for (const { database, retentionPolicy } of sources) {
     if (dbrps.some(({ db, rp }) => db === database && rp === retentionPolicy)) continue;
     const place = `${JSON.stringify(database)}.${JSON.stringify(retentionPolicy)}`;
     return `batch query is not allowed to request data from ${place}`;
@@ -39,14 +39,13 @@ export function refusedSource(query: RangeQuery, dbrps: readonly Dbrp[]): string
   return undefined;
 }
 
-function* ranges(node: QueryNode, { query, schedule }: QuerySettings, options: PlanOptions): Generator<QueryRange> {
+function* ranges(node: ScheduledQueryNode, settings: QuerySettings, options: PlanOptions): Generator<QueryRange> {
+  const { schedule } = settings;
   let current = schedule.next(options.startNs);
   while (current !== undefined && current <= options.stopNs) {
     const stopNs = current - node.offsetNs;
     if (stopNs > options.nowNs) return;
-    // This reproduces a quirk of Kapacitor 1.5.4: `alignGroup` shifts the `GROUP BY time` intervals for a live task,
-    // but not for a recording.
-    yield { stopNs, statement: query.text(stopNs - node.periodNs, stopNs, false) };
+    yield { stopNs, statement: settings.queryFor(stopNs, options.isLive === true) };
     current = schedule.next(current);
   }
 }

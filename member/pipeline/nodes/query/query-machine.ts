@@ -7,17 +7,16 @@ import { never } from '../../../base/deadline.ts';
 import type { Millis } from '../../../base/deadline.ts';
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
-import { AnswerReader } from '../../../influx/answer-reader.ts';
-import type { AnswerError } from '../../../influx/answer-reader.ts';
+import type { AnswerError, BatchReader } from '../../../influx/answer-reader.ts';
 import type { QueriedBatch } from '../../../influx/queried-batch.ts';
+import { readerFor } from '../../../influx/query.ts';
 import type { Batch } from '../../engine/batch.ts';
 import { Machine } from '../../engine/machine.ts';
 import type { MachineContext } from '../../engine/machine.ts';
 import { nextTick, truncateNs } from '../../engine/times.ts';
 import { batchOf } from './batch-rows.ts';
 import { refusedSource } from './planned-queries.ts';
-import type { QuerySettings } from './query-settings.ts';
-import type { QueryNode } from './query.ts';
+import type { QuerySettings, ScheduledQueryNode } from './scheduled-query.ts';
 
 /**
  * The system clock may be changed while the node waits for the next run, so the clock is checked at least this often.
@@ -25,13 +24,13 @@ import type { QueryNode } from './query.ts';
 const longestWaitMs = 60_000;
 
 interface OpenQuery {
-  readonly reader: AnswerReader;
+  readonly reader: BatchReader;
   readonly stopNs: bigint;
   readonly startedMs: Millis;
   readonly cancel: () => void;
 }
 
-export class QueryMachine extends Machine<QueryNode> {
+export class QueryMachine extends Machine<ScheduledQueryNode> {
   private readonly settings: QuerySettings;
   private readonly isLive = this.context.environment.replay === null;
   private deadline: Millis = never;
@@ -42,14 +41,14 @@ export class QueryMachine extends Machine<QueryNode> {
   private readonly queried = { batches_queried: 0, points_queried: 0 };
   override readonly ownStats = this.isLive ? this.queried : {};
 
-  constructor(context: MachineContext, node: QueryNode, settings: QuerySettings) {
+  constructor(context: MachineContext, node: ScheduledQueryNode, settings: QuerySettings) {
     super(context, node);
     this.settings = settings;
   }
 
   override start(): Result<void, string> {
     if (!this.isLive) return ok(undefined);
-    const refused = refusedSource(this.settings.query, this.context.dbrps);
+    const refused = refusedSource(this.settings, this.context.dbrps);
     if (refused !== undefined) return err(refused);
     const usable = this.context.environment.influx.check(this.node.cluster);
     if (usable.ok) this.schedule();
@@ -129,15 +128,15 @@ export class QueryMachine extends Machine<QueryNode> {
   private run(tickNs: bigint): void {
     const { environment, outside } = this.context;
     const stopNs = tickNs - this.node.offsetNs;
-    const statement = this.settings.query.text(stopNs - this.node.periodNs, stopNs, this.node.isGroupAligned);
+    const statement = this.settings.queryFor(stopNs, true);
     const { name } = this.context;
     environment.log({
       level: 'debug',
       message: 'starting next batch query',
       node: name,
-      fields: [['query', statement]],
+      fields: [['query', typeof statement === 'string' ? statement : statement.script]],
     });
-    const reader = new AnswerReader(this.node.isByMeasurement);
+    const reader = readerFor(statement, this.settings.isByMeasurement);
     const cancel = environment.influx.select(this.node.cluster, statement, {
       line: (text) => outside(() => this.take(reader, text)),
       done: (error) => outside(() => this.finishQuery(reader, error)),
@@ -145,14 +144,14 @@ export class QueryMachine extends Machine<QueryNode> {
     this.open = { reader, stopNs, startedMs: environment.clock.monotonicMs(), cancel };
   }
 
-  private take(reader: AnswerReader, line: string): void {
+  private take(reader: BatchReader, line: string): void {
     if (this.open?.reader !== reader) return;
     const read = reader.read(line);
     if (read.ok) for (const batch of read.value) this.deliver(batch, this.open.stopNs);
     else this.reportAnswer(read.error);
   }
 
-  private finishQuery(reader: AnswerReader, error: string | null): void {
+  private finishQuery(reader: BatchReader, error: string | null): void {
     const { open } = this;
     if (open?.reader !== reader) return;
     if (error === null) for (const batch of reader.finish()) this.deliver(batch, open.stopNs);
@@ -166,7 +165,7 @@ export class QueryMachine extends Machine<QueryNode> {
   private deliver(batch: QueriedBatch, stopNs: bigint): void {
     this.queried.batches_queried++;
     this.queried.points_queried += batch.timesNs.length;
-    const hasTime = batch.timeNs !== null && this.settings.query.isGroupedByTime;
+    const hasTime = batch.timeNs !== null && this.settings.keepsBatchTime;
     this.collect(hasTime ? batch : { ...batch, timeNs: stopNs });
   }
 

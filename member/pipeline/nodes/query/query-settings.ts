@@ -8,13 +8,7 @@ import { goTypeOf } from '../../../tick/evaluate/value.ts';
 import type { ScriptValue } from '../../../tick/evaluate/value.ts';
 import { TimeDimension } from '../../graph/time-dimension.ts';
 import type { QueryNode } from './query.ts';
-import { cronSchedule, everySchedule } from './schedule.ts';
-import type { Schedule } from './schedule.ts';
-
-export interface QuerySettings {
-  readonly query: RangeQuery;
-  readonly schedule: Schedule;
-}
+import type { QuerySettings } from './scheduled-query.ts';
 
 /** Validates the properties in the same order as Kapacitor 1.5.4. */
 export function readSettings(node: QueryNode): Result<QuerySettings, string> {
@@ -26,16 +20,18 @@ export function readSettings(node: QueryNode): Result<QuerySettings, string> {
   const fill = readFill(node.fill);
   if (!fill.ok) return fill;
   const settled = query.value.with({ dimensions: dimensions.value, fill: fill.value });
-  const schedule = readSchedule(node);
-  return schedule.ok ? ok({ query: settled, schedule: schedule.value }) : schedule;
-}
-
-function readSchedule({ everyNs, cron, isAligned }: QueryNode): Result<Schedule, string> {
-  if (everyNs !== 0n && cron !== '') return err("must not set both 'every' and 'cron' properties");
-  if (cron !== '') return cronSchedule(cron);
-  if (everyNs === 0n) return err("must define one of 'every' or 'cron'");
-  // Kapacitor 1.5.4 crashes if the interval is negative.
-  return everyNs < 0n ? err("'every' must be greater than 0s") : ok(everySchedule(everyNs, isAligned));
+  if (settled.dropsIntervals)
+    return err("GROUP BY time in a query's text has no effect; use .groupBy(time(…)) instead");
+  const schedule = node.schedule();
+  if (!schedule.ok) return schedule;
+  return ok({
+    schedule: schedule.value,
+    sources: settled.sources,
+    isByMeasurement: node.isByMeasurement,
+    keepsBatchTime: settled.isGroupedByTime,
+    // As in Kapacitor 1.5.4, `alignGroup` shifts the `GROUP BY time` intervals for a live task, but not for a recording.
+    queryFor: (stopNs, isLive) => settled.text(stopNs - node.periodNs, stopNs, isLive && node.isGroupAligned),
+  });
 }
 
 function readFill(value: ScriptValue): Result<Fill | undefined, string> {

@@ -197,3 +197,33 @@ test('the next run is always later than the given time', () => {
   const minutes = cronSchedule('*/5 * * * ? 2017-2030');
   expect(minutes.ok && minutes.value.next(1_500_000_000n * second)).toBe(1_500_000_300n * second);
 });
+
+test('queryFlux sends its script with the time, and trickle passes its rows on one by one', () => {
+  const flux = new RunningScript(`batch|queryFlux('from()').org('acme').every(4s).offset(1s)
+    |trickle()|eval(lambda: "_value" * 2).as('v')|httpPost('http://collector/{{ .Name }}-{{ index .Tags "h" }}')`);
+  flux.passTo(4_000);
+  const [{ statement, receiver }] = flux.world.selects;
+  expect(statement).toEqual({ script: 'from()', nowNs: flux.world.wallNs - 1_000_000_000n, org: 'acme', orgId: '' });
+  const csv = ['#datatype,string,long,long,string,string', '#group,false,false,false,true,true'];
+  for (const line of [...csv, ',result,table,_value,_measurement,h', ',,0,1,m,a', ',,0,2,m,a']) receiver.line(line);
+  receiver.done(null);
+  flux.world.answerAll();
+  expect(flux.posted('m-a')).toMatchObject(
+    [2, 4].map((v) => ({ series: [{ name: 'm', tags: { h: 'a' }, values: [['2027-01-15T08:00:03Z', v]] }] })),
+  );
+});
+
+test('a subquery may read only what the task may read', () => {
+  expect(start('.every(1s)', 'SELECT v FROM (SELECT v FROM db.other.m)')).toEqual({
+    ok: false,
+    error: 'batch query is not allowed to request data from "db"."other"',
+  });
+});
+
+test("GROUP BY time in the text is refused, unless the node's grouping has intervals too", () => {
+  const query = 'SELECT mean(v) FROM db.rp.m GROUP BY time(5s)';
+  expect([start('.every(1s)', query), start('.every(1s).groupBy(time(5s))', query)]).toMatchObject([
+    { error: expect.stringContaining('use .groupBy(time(') },
+    { ok: true },
+  ]);
+});

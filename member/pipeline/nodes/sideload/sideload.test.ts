@@ -180,3 +180,17 @@ test.each([
   const made = converted(value, type);
   expect(made.ok ? made.value : made.error).toBe(wanted);
 });
+
+test('points wait for the first values from a web address, and never get the defaults in their place', () => {
+  const after = (url: string) => {
+    const text = script("        .field('limit', 0)").replace('file:///side', url);
+    const running = new RunningScript(text, worldOf({ 'all.yml': { limit: 7 } }));
+    running.write('m v=1 1');
+    return [running.posted('o'), running.run.error()];
+  };
+  expect(after('http://collector/values')).toMatchObject([
+    [{ series: [{ values: [[expect.any(String), 7, 1]] }] }],
+    null,
+  ]);
+  expect(after('http://down/values')).toEqual([[], 'sideload2: connection refused']);
+});

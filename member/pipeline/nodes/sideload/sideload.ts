@@ -11,8 +11,9 @@ import type { Cell } from '../../../tick/lambda/column.ts';
 import { goTypeOfCell } from '../../../tick/lambda/functions/refusal.ts';
 import { PartBatch } from '../../engine/batch.ts';
 import type { Batch } from '../../engine/batch.ts';
+import type { Group } from '../../engine/groups.ts';
 import { Machine } from '../../engine/machine.ts';
-import type { MachineContext } from '../../engine/machine.ts';
+import type { Barrier, MachineContext } from '../../engine/machine.ts';
 import { Retagger } from '../../engine/retagger.ts';
 import { tagsAt, withField } from '../../engine/rows.ts';
 import type { Rows, RowSelection } from '../../engine/rows.ts';
@@ -29,7 +30,10 @@ import { lookUp } from './lookup.ts';
 const sideloadDefinition: ObjectDefinition<SideloadNode> = nodeDefinition({
   goType: '*pipeline.SideloadNode',
   help: {
-    source: ['The folder with the files, as a file:// URL.', ".source('file:///etc/kapacitor/hosts')"],
+    source: [
+      'A folder as a file:// URL, or an http(s) URL or an [[httppost]] endpoint that returns a JSON object of the files.',
+      ".source('file:///etc/kapacitor/hosts')",
+    ],
     order: [
       'The files to search, in order. Their paths may contain tags.',
       ".order('host/{{ .host }}.yml', 'default.yml')",
@@ -46,7 +50,7 @@ const sideloadDefinition: ObjectDefinition<SideloadNode> = nodeDefinition({
 });
 
 /** `sideload`: adds fields and tags from files. Each point's tags determine which files are used. */
-class SideloadNode extends PipelineNode {
+export class SideloadNode extends PipelineNode {
   readonly definition = sideloadDefinition;
   readonly kind = 'sideload';
   source = '';
@@ -107,6 +111,9 @@ class SideloadMachine extends Machine<SideloadNode> {
   private source: SideloadSource | undefined;
   private files: SideloadFiles = new Map();
   private loaded = new WeakMap<TagSet, Loaded>();
+  /** What arrived before the first values did. With the defaults in their place, it could raise false alerts. */
+  private held: (() => void)[] | undefined;
+  private heldRows = 0;
 
   constructor(context: MachineContext, node: SideloadNode, templates: readonly OrderTemplate[]) {
     super(context, node);
@@ -114,24 +121,61 @@ class SideloadMachine extends Machine<SideloadNode> {
   }
 
   override start(): Result<void, string> {
-    const opened = this.context.environment.sideload.open(this.node.source);
+    const opened = this.context.environment.sideload.open(this.node.source, (outcome) =>
+      this.context.outside(() => this.release(outcome)),
+    );
     if (!opened.ok) return opened;
     this.source = opened.value;
+    if (this.source.files() === undefined) this.held = [];
     return ok(undefined);
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
-    this.emitParts(this.sideloaded({ rows, selected, count }, true));
+    const part = { rows, selected: this.held === undefined ? selected : selected.slice(0, count), count };
+    this.whenLoaded(count, () => this.emitParts(this.sideloaded(part, true)));
   }
 
   /** Only the points' tags change, not the batch's own tags. */
   override onBatch(batch: Batch): void {
-    const parts = batch.parts().flatMap((part) => this.sideloaded(part, false));
-    this.emitBatch(new PartBatch(batch.header, parts));
+    const given = batch.parts();
+    this.whenLoaded(1, () => {
+      const parts = given.flatMap((part) => this.sideloaded(part, false));
+      this.emitBatch(new PartBatch(batch.header, parts));
+    });
+  }
+
+  override onBarrier(barrier: Barrier): void {
+    this.whenLoaded(0, () => this.emitBarrier(barrier));
+  }
+
+  override onDeleteGroup(group: Group): void {
+    this.whenLoaded(0, () => this.emitDeleteGroup(group));
+  }
+
+  override backlog(): number {
+    return this.heldRows;
+  }
+
+  override isFinishing(): boolean {
+    return (this.held?.length ?? 0) > 0;
   }
 
   override close(): void {
     this.source?.close();
+  }
+
+  private whenLoaded(rows: number, work: () => void): void {
+    if (this.held === undefined) return work();
+    this.held.push(work);
+    this.heldRows += rows;
+  }
+
+  private release(outcome: Result<void, string>): void {
+    const { held = [] } = this;
+    this.held = undefined;
+    this.heldRows = 0;
+    if (outcome.ok) for (const work of held) work();
+    else this.context.fail(outcome.error);
   }
 
   /**

@@ -29,7 +29,8 @@ export interface UdfMark {
 }
 
 export type UdfData =
-  { readonly kind: 'point'; readonly point: UdfPoint } | { readonly kind: 'begin' | 'end'; readonly mark: UdfMark };
+  | { readonly kind: 'point'; readonly point: UdfPoint }
+  | { readonly kind: 'begin' | 'end'; readonly mark: UdfMark };
 
 export type UdfResponse =
   | UdfData

@@ -55,6 +55,18 @@ const handlers: readonly (readonly [call: Call, options: readonly Call[]])[] = [
   [() => '.talk()', []],
   [() => '.teams()', [(draw) => `.channelURL(${text(draw)})`]],
   [() => '.discord()', [(draw) => `.workspace(${text(draw)})`, (draw) => `.embedTitle(${value.template(draw)})`]],
+  [
+    () => '.bigPanda()',
+    [(draw) => `.host(${value.template(draw)})`, (draw) => `.attribute(${text(draw)}, ${value.scalar(draw)})`],
+  ],
+  [
+    () => '.serviceNow()',
+    [(draw) => `.node(${value.template(draw)})`, (draw) => `.additionalInfo(${text(draw)}, ${value.scalar(draw)})`],
+  ],
+  [
+    () => '.zenoss()',
+    [(draw) => `.tid(${value.int(draw)})`, (draw) => `.customField(${text(draw)}, ${value.template(draw)})`],
+  ],
 ];
 
 export function handlerCalls(draw: Draw): readonly string[] {

@@ -1,6 +1,7 @@
 /** A fake API server on loopback that records its requests. */
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { gunzipSync } from 'node:zlib';
 
 export interface Asked {
   readonly method: string;
@@ -27,7 +28,9 @@ export async function standIn(answer: (asked: Asked) => Answer): Promise<StandIn
     request.on('data', (piece: Buffer) => pieces.push(piece));
     request.on('end', () => {
       const { method = '', url = '', headers } = request;
-      const one: Asked = { method, path: url, headers, body: Buffer.concat(pieces).toString('utf8') };
+      const sent = Buffer.concat(pieces);
+      const text = String(headers['content-encoding'] === 'gzip' ? gunzipSync(sent) : sent);
+      const one: Asked = { method, path: url, headers, body: text };
       asked.push(one);
       const { status = 200, body } = answer(one);
       response.writeHead(status).end(body);

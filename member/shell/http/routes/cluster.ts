@@ -1,10 +1,12 @@
 /** The `/cluster` routes: membership and this member's observations (http-api.md#cluster). */
 import type { ServerResponse } from 'node:http';
+import { crc32 } from 'node:zlib';
 import type { ClusterTopics, ClusterTraffic, ClusterView } from '../../../api/cluster-routes.ts';
+import type { LoadedDefinition } from '../../../api/loaded.ts';
 import type { StampedObservation } from '../../../base/observation.ts';
 import type { Result } from '../../../base/result.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath } from '../../../api/paths.ts';
+import { basePath, loadedPath } from '../../../api/paths.ts';
 import { failure, json, noContent, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import type { GoJson } from '../../json/go-json.ts';
@@ -31,6 +33,7 @@ export interface ClusterApi {
    */
   warnings(): readonly string[];
   traffic(): ClusterTraffic;
+  loaded(): readonly LoadedDefinition[];
   readonly observations: {
     after(seq: number): readonly StampedObservation[];
     subscribe(listener: (observation: StampedObservation) => void): () => void;
@@ -65,6 +68,7 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
       handle: async () => replyOf(await api.rotateKeys(), (members) => json({ 'waiting-for': members })),
     },
     { method: 'GET', pattern: `${cluster}/removed`, handle: async () => json({ removed: await api.setAside() }) },
+    { method: 'GET', pattern: basePath + loadedPath, handle: () => json({ loaded: api.loaded() }) },
     { method: 'GET', pattern: `${cluster}/traffic`, handle: () => json({ ...api.traffic() }) },
     { method: 'GET', pattern: `${cluster}/topics`, handle: () => json(topicsJson(api.topics())) },
     {
@@ -75,9 +79,12 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
         const after = exchange.query.get('after');
         if (after !== '' && !/^\d{1,15}$/.test(after))
           return failure(400, `invalid after parameter ${JSON.stringify(after)}: must be the number of an observation`);
+        const oneIn = exchange.query.get('one-in') || '1';
+        if (!/^[1-9]\d{0,8}$/.test(oneIn))
+          return failure(400, `invalid one-in parameter ${JSON.stringify(oneIn)}: must be a whole number from 1`);
         return {
           kind: 'stream',
-          write: (response) => streamObservations(response, after === '' ? 0 : Number(after), api),
+          write: (response) => streamObservations(response, { after: Number(after), oneIn: Number(oneIn) }, api),
         };
       },
     },
@@ -118,16 +125,23 @@ function topicsJson({ topics, backlogs = [] }: ClusterTopics): GoJson {
 
 /**
  * Streams observations as JSON lines until the client disconnects. Past observations with a number higher than `after`
- * are sent first, followed by new ones as they occur.
+ * are sent first, followed by new ones as they occur. All members choose the same one in `oneIn` alert events.
  */
-async function streamObservations(response: ServerResponse, after: number, api: ClusterApi): Promise<void> {
+async function streamObservations(
+  response: ServerResponse,
+  { after, oneIn }: { readonly after: number; readonly oneIn: number },
+  api: ClusterApi,
+): Promise<void> {
   response.writeHead(200, { 'Content-Type': 'application/x-ndjson; charset=utf-8', 'Cache-Control': 'no-store' });
   response.flushHeaders();
   const addLine = lineBatcher((chunk) => {
     if (!response.destroyed && !response.writableEnded) response.write(chunk);
     if (response.writableLength > backlogLimitBytes) response.destroy();
   });
-  const write = (observation: StampedObservation): void => addLine(JSON.stringify(observation));
+  const write = (observation: StampedObservation): void => {
+    const isChosen = oneIn === 1 || !('key' in observation) || crc32(observation.key) % oneIn === 0;
+    if (isChosen) addLine(JSON.stringify(observation));
+  };
   for (const observation of api.observations.after(after)) write(observation);
   const unsubscribe = api.observations.subscribe(write);
   await new Promise<void>((resolve) => response.once('close', resolve));

@@ -57,7 +57,7 @@ export function listPage<T extends { readonly id: string }>(
   exchange: Exchange,
   name: string,
   usualFields: readonly string[],
-  all: Iterable<T>,
+  all: readonly T[],
   valueOf: (item: T, field: string) => GoJson,
   knownFields = usualFields,
 ): PlainReply {

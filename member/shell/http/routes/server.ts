@@ -1,5 +1,6 @@
 /** Routes for the server itself: ping, the list of routes, log level, profiles (http-api.md#server). */
 import { parseLogLevel, type LogLevel } from '../../log/log-event.ts';
+import { declined } from '../../../base/declined.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
 import { basePath, previewPath } from '../../../api/paths.ts';
 import { failure, json, noContent } from '../exchange.ts';
@@ -18,6 +19,14 @@ export function serverRoutes(api: ServerApi): readonly Route[] {
   return [
     { method: 'GET', pattern: `${basePath}/ping`, isForEverybody: true, handle: () => noContent },
     { method: 'HEAD', pattern: `${basePath}/ping`, isForEverybody: true, handle: () => noContent },
+    // InfluxDB's clients ask here, and InfluxDB needs no login for it.
+    ...(['GET', 'HEAD'] as const).map((method) => ({
+      method,
+      pattern: '/ping',
+      isForEverybody: true,
+      needsNoLogin: true,
+      handle: () => noContent,
+    })),
     { method: 'GET', pattern: `${basePath}/:routes`, handle: () => json(allRoutes(api)) },
     {
       method: 'POST',
@@ -32,6 +41,12 @@ export function serverRoutes(api: ServerApi): readonly Route[] {
         return noContent;
       },
     },
+    // Chronograf reads the status 404 as "Flux tasks are switched off".
+    ...(['GET', 'POST'] as const).map((method) => ({
+      method,
+      pattern: `${basePath}/api/v2/tasks`,
+      handle: () => failure(404, declined.fluxTasks),
+    })),
     ...pprofRoutes(api.commandLine),
   ];
 }

@@ -1,7 +1,6 @@
 /** `/service-tests`: tests a configured service (http-api.md#storage-and-service-tests). */
 import { ownOf } from '../../../base/own-members.ts';
 import { compileGlob } from '../../../base/glob.ts';
-import { alertServices } from '../../../handlers/registry.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
 import { basePath } from '../../../api/paths.ts';
 import { compact, failure, type Exchange, type PlainReply } from '../exchange.ts';
@@ -35,7 +34,7 @@ function list(exchange: Exchange, api: ServiceTestApi): PlainReply {
   const pattern = compileGlob(exchange.query.get('pattern'));
   if (!pattern.ok) return failure(400, `bad pattern: ${pattern.error}`);
   const services = Object.entries(serviceTestOptions(api.config()))
-    .filter(([name]) => pattern.value(name) && alertServices.get(name)?.isListed(api.config()) !== false)
+    .filter(([name]) => pattern.value(name))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, options]) => serviceJson(name, options));
   return compact({ link: selfLink(testsPath), services: services.length === 0 ? null : services });

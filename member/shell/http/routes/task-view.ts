@@ -2,6 +2,7 @@
 import { byteOrder } from '../../../base/byte-order.ts';
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import type { DotView, RunStats } from '../../../pipeline/run.ts';
+import { unalignedWarning } from '../../../pipeline/unaligned.ts';
 import { mapValues } from '../../../alerts/wire.ts';
 import { defineTask } from '../../../tasks/change-task.ts';
 import { defineTemplate } from '../../../tasks/change-template.ts';
@@ -52,6 +53,24 @@ const taskValues: Values<Task, ReturnType<typeof defineTask>> = {
   'last-enabled': ({ lastEnabledNs }) => (lastEnabledNs === null ? zeroTime : formatRfc3339(lastEnabledNs)),
 };
 
+/** The fields that Kapacitor 1.5.4 lacks. They are left out while they are empty, and lists have them only on request. */
+const addedValues: Values<Task, ReturnType<typeof defineTask>> = {
+  warnings(_task, { isClustered, define }) {
+    const definition = isClustered() ? define() : undefined;
+    const unaligned = definition?.ok === true ? definition.value.unaligned : [];
+    return unaligned.length === 0 ? undefined : unaligned.map(unalignedWarning);
+  },
+  'last-errors'({ id }, { runner }) {
+    const errors = (runner.stats(id)?.nodes ?? []).flatMap(({ name, values, lastError }) => {
+      if (lastError === undefined) return [];
+      const { message, error, timeNs } = lastError;
+      return [[name, { message, error, count: values['errors'], time: formatRfc3339(timeNs) }] as const];
+    });
+    return errors.length === 0 ? undefined : Object.fromEntries(errors);
+  },
+};
+const allValues = { ...taskValues, ...addedValues };
+
 const templateValues: Values<Template, ReturnType<typeof defineTemplate>> = {
   link: ({ id }) => selfLink(`/kapacitor/v1/templates/${id}`),
   id: ({ id }) => id,
@@ -70,13 +89,14 @@ const templateValues: Values<Template, ReturnType<typeof defineTemplate>> = {
   modified: ({ modifiedNs }) => formatRfc3339(modifiedNs),
 };
 
-export const taskFields: readonly string[] = Object.keys(taskValues);
+export const taskFields: readonly string[] = Object.keys(allValues);
+export const usualTaskFields: readonly string[] = Object.keys(taskValues);
 export const templateFields: readonly string[] = Object.keys(templateValues);
 /** The default fields for template lists. Variables are included only on request, as in 1.5.4. */
 export const usualTemplateFields: readonly string[] = templateFields.filter((field) => field !== 'vars');
 
 export function taskField(task: Task, field: string, options: ViewOptions, context: ViewContext): GoJson {
-  return taskValues[field]?.(task, { ...context, ...options, define: () => taskDefinition(task, context) });
+  return allValues[field]?.(task, { ...context, ...options, define: () => taskDefinition(task, context) });
 }
 
 export function templateField(template: Template, field: string, options: ViewOptions, context: ViewContext): GoJson {
@@ -86,9 +106,7 @@ export function templateField(template: Template, field: string, options: ViewOp
 
 export function taskView(task: Task, options: ViewOptions, context: ViewContext): GoJson {
   const definition = taskDefinition(task, context);
-  const values = mapValues(taskValues, (valueOf) =>
-    valueOf(task, { ...context, ...options, define: () => definition }),
-  );
+  const values = mapValues(allValues, (valueOf) => valueOf(task, { ...context, ...options, define: () => definition }));
   const { link, id, ...rest } = values;
   return {
     link,

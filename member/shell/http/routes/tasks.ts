@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../../base/result.ts';
 import { queryResultJson } from '../../../influx/result-json.ts';
 import type { DotView } from '../../../pipeline/run.ts';
 import { inOrder } from '../../../tasks/catalog.ts';
-import type { Template } from '../../../tasks/task.ts';
+import type { Task, Template } from '../../../tasks/task.ts';
 import type { TaskRunner } from '../../../tasks/task-runner.ts';
 import { basePath } from '../../../api/paths.ts';
 import { failure, json, type Exchange, type PlainReply } from '../exchange.ts';
@@ -18,6 +18,7 @@ import {
   templateField,
   templateFields,
   templateView,
+  usualTaskFields,
   usualTemplateFields,
   type ViewOptions,
 } from './task-view.ts';
@@ -106,9 +107,12 @@ function getTemplate(exchange: Exchange, id: string, api: TaskApi): PlainReply {
 function listTasks(exchange: Exchange, api: TaskApi): PlainReply {
   const options = viewOptions(exchange.query);
   if (!options.ok) return failure(400, options.error);
-  return listPage(exchange, 'tasks', taskFields, inOrder(api.catalog().tasks), (task, field) =>
-    taskField(task, field, options.value, api.view),
-  );
+  // A client that asks for `template-id` gets it even if it is empty, so it can tell that this member knows the field.
+  const noTemplate = exchange.query.all('fields').length === 0 ? undefined : '';
+  const valueOf = (task: Task, field: string): GoJson =>
+    field === 'template-id' ? task.templateId || noTemplate : taskField(task, field, options.value, api.view);
+  const known = [...taskFields, 'template-id'];
+  return listPage(exchange, 'tasks', [...usualTaskFields, 'template-id'], inOrder(api.catalog().tasks), valueOf, known);
 }
 
 function listTemplates(exchange: Exchange, api: TaskApi): PlainReply {

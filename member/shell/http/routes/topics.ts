@@ -24,13 +24,16 @@ interface TopicSummary {
   readonly collected: number;
 }
 
+type ShownState = EventState & { readonly isStale: boolean };
+
 /** The member operations that these routes use. Each error string is the complete message for the response. */
 export interface TopicApi extends TopicHandlers {
   readonly topics: {
     list(filter: { readonly pattern: string; readonly minLevel: Level }): Result<readonly TopicSummary[], string>;
     get(topic: string): TopicSummary | undefined;
-    events(topic: string, minLevel: Level): readonly (EventState & { readonly id: string })[] | undefined;
-    event(topic: string, event: string): EventState | undefined;
+    events(topic: string, minLevel: Level): readonly (ShownState & { readonly id: string })[] | undefined;
+    event(topic: string, event: string): ShownState | undefined;
+    clear(topic: string, event: string): void;
     delete(topic: string): void;
   };
 }
@@ -62,9 +65,10 @@ interface TopicPath {
 
 function pathBelow(exchange: Exchange): TopicPath {
   const [topic = '', collection, id, ...more] = exchange.path.slice(topicsPath.length + 1).split('/');
+  // An event's ID may contain slashes, as in `disk:path=/var`.
+  if (collection === 'events' && id !== undefined) return { topic, part: 'event', id: [id, ...more].join('/') };
   if (more.length === 0 && (collection === 'events' || collection === 'handlers')) {
-    if (id === undefined) return { topic, part: collection, id: '' };
-    return { topic, part: collection === 'events' ? 'event' : 'handler', id };
+    return id === undefined ? { topic, part: collection, id: '' } : { topic, part: 'handler', id };
   }
   return { topic, part: 'topic', id: '' };
 }
@@ -149,7 +153,8 @@ async function patchHandler(exchange: Exchange, path: TopicPath, api: TopicApi):
 
 async function remove({ topic, part, id }: TopicPath, api: TopicApi): Promise<PlainReply> {
   if (part === 'handler') return replyOf(await api.handlers.delete(topic, id));
-  api.topics.delete(topic);
+  if (part === 'event') api.topics.clear(topic, id);
+  else api.topics.delete(topic);
   return noContent;
 }
 
@@ -180,7 +185,7 @@ function topicJson(topic: TopicSummary): GoJson {
   };
 }
 
-function eventJson(topic: string, id: string, state: EventState): GoJson {
+function eventJson(topic: string, id: string, state: ShownState): GoJson {
   return {
     link: selfLink(`${topicsPath}/${topic}/events/${id}`),
     id,
@@ -190,6 +195,7 @@ function eventJson(topic: string, id: string, state: EventState): GoJson {
       time: formatRfc3339(state.timeNs),
       duration: formatGoDuration(state.durationNs),
       level: state.level,
+      ...(state.isStale ? { stale: true } : {}),
     },
   };
 }

@@ -1,35 +1,25 @@
 /**
- * `POST /write` and `POST /kapacitor/v1/write` (http-api.md#writing-points). All points that are sent over HTTP arrive
- * here.
+ * The routes that take points (http-api.md#writing-points). This file answers `POST /write`, with or without the prefix.
  */
-import type { LineProtocolParser } from '../../../influx/line-protocol/parse.ts';
 import { precisionOf } from '../../../influx/line-protocol/scan-time.ts';
-import type { WriteBody } from '../../../influx/block.ts';
-import { basePath } from '../../../api/paths.ts';
+import { writePaths } from '../../network/write-target.ts';
 import { noContent, type Exchange, type PlainReply } from '../exchange.ts';
 import { BodyError } from '../read-body.ts';
 import type { Route } from '../router.ts';
 import type { FastWrite } from '../write-lane.ts';
-
-export interface WriteApi {
-  /**
-   * Returns undefined if every task has already processed the body. Otherwise returns a promise that resolves when the
-   * response can be sent. The delay applies backpressure to the writer.
-   */
-  accept(body: WriteBody, database: string, retentionPolicy: string): Promise<void> | undefined;
-  readonly parser: LineProtocolParser;
-  readonly defaultRetentionPolicy: string;
-  readonly nowNs: () => bigint;
-}
+import { laterWrite } from './later-writes.ts';
+import type { WriteApi } from './write-api.ts';
 
 export function writeRoutes(api: WriteApi): readonly Route[] {
-  const handle = (exchange: Exchange): Promise<PlainReply> => write(exchange, api);
-  return [
-    { method: 'POST', pattern: `${basePath}/write`, isForEverybody: true, handle },
-    { method: 'OPTIONS', pattern: `${basePath}/write`, handle: () => noContent },
-    { method: 'POST', pattern: '/write', isForEverybody: true, handle },
-    { method: 'OPTIONS', pattern: '/write', handle: () => noContent },
-  ];
+  return [...writePaths].flatMap(([pattern, protocol]): Route[] => [
+    {
+      method: 'POST',
+      pattern,
+      isForEverybody: true,
+      handle: (exchange) => (protocol === 1 ? write(exchange, api) : laterWrite(exchange, protocol, api)),
+    },
+    { method: 'OPTIONS', pattern, handle: () => noContent },
+  ]);
 }
 
 async function write(exchange: Exchange, api: WriteApi): Promise<PlainReply> {

@@ -115,6 +115,10 @@ export const functionHelp: HelpTable = {
   ...times,
   if: ['The second value if the condition is true, otherwise the third.', "if(\"idle\" < 10, 'hot', 'fine')"],
   isPresent: ['Whether the point has this field or tag.', 'isPresent("load")'],
+  rand: [
+    'A random integer from 0 to just below the limit, if one is given. Each member draws its own.',
+    'rand(100) < 5',
+  ],
   count: ['How many points the expression has seen, for each group.', 'count()'],
   sigma: ['How many standard deviations the value is away from the mean so far.', 'sigma("load") > 3.0'],
   spread: ['The largest value so far minus the smallest.', 'spread("temperature")'],

@@ -1,4 +1,4 @@
-/** Kapacitor 1.5.4's function library: names, signatures, implementations, and errors for invalid arguments. */
+/** Kapacitor's function library: names, signatures, implementations, and errors for invalid arguments. */
 import { formatFloatPlain } from '../../../base/plain-float.ts';
 import type { Pattern } from '../../text/pattern.ts';
 import { utf8Length } from '../../../base/utf8.ts';
@@ -8,6 +8,7 @@ import { kernel } from '../kernel.ts';
 import type { Apply, Kernel, KernelContext, Traits } from '../kernel.ts';
 import { besselJ, besselY } from './bessel.ts';
 import * as conversion from './conversion.ts';
+import { rand, randBelow } from './rand.ts';
 import { count as countUp, sigma, spread } from './running.ts';
 import { refuseConversion, refuseDuration, refuseIf, refusePositions } from './refusal.ts';
 import * as special from './special.ts';
@@ -215,6 +216,14 @@ table.set('unixNano', {
 table.set('now', {
   signatures: [{ args: [], kernel: kernel('time', (context: KernelContext) => context.now) }],
   refuse: () => 'now expects exactly zero argument',
+});
+
+table.set('rand', {
+  signatures: [
+    { args: [], kernel: kernel('int', rand) },
+    { args: ['int'], kernel: kernel('int', randBelow, { canFail: true }) },
+  ],
+  refuse: () => 'rand expects no argument or one integer',
 });
 
 table.set('humanBytes', {

@@ -1,9 +1,35 @@
-import type { Expression, SelectStatement } from './tree.ts';
-import { operandsOf } from './tree.ts';
-import { callProblem } from './validate-calls.ts';
+/** The InfluxQL that Kapacitor 1.5.4 refuses, although later releases and our members accept it. */
+import { operandsOf, type Expression, type SelectStatement } from '../../influx/influxql/tree.ts';
+import { callProblem } from './influxql-1.5-calls.ts';
 
-/** Validates the statement as a whole. Error messages match Kapacitor 1.5.4. */
-export function validateSelect(statement: SelectStatement): string | undefined {
+/** Returns the reason for the refusal. `query` is the statement's text. */
+export function refusalIn15(query: string, statement: SelectStatement): string | undefined {
+  const later = laterSyntax(query, statement);
+  return later === undefined ? statementProblem(statement) : `${later} came with a later release`;
+}
+
+function laterSyntax(query: string, { timeZone, fields, condition }: SelectStatement): string | undefined {
+  if (timeZone !== undefined) return 'tz()';
+  const withoutTexts = query.replace(/'(\\.|[^'\\])*'|"(\\.|[^"\\])*"|[~.]\s*\/(?!\*)(\\.|[^/\\])*\//g, '');
+  if (/--(?!\.?\d)|\/\*/.test(withoutTexts)) return 'comments';
+  return laterOperator([...fields.map(({ expression }) => expression), ...(condition ? [condition] : [])]);
+}
+
+function laterOperator(expressions: readonly Expression[]): string | undefined {
+  const waiting = [...expressions];
+  for (const expression of waiting) {
+    if (expression.kind === 'negated') return 'a minus before a field';
+    if (expression.kind === 'paren') waiting.push(expression.inner);
+    if (expression.kind === 'call') for (const arg of expression.args) waiting.push(arg);
+    if (expression.kind !== 'binary') continue;
+    if ('%&|^'.includes(expression.operator)) return `the operator ${expression.operator}`;
+    waiting.push(expression.left, expression.right);
+  }
+  return undefined;
+}
+
+/** Error messages match Kapacitor 1.5.4. */
+function statementProblem(statement: SelectStatement): string | undefined {
   const names = statement.fields.flatMap((field) => namesIn(field.expression));
   if (names.length === 1 && names[0] === 'time') return 'at least 1 non-time field must be queried';
   for (const { expression } of statement.fields) {

@@ -1,6 +1,6 @@
-/** Validates the combination of functions in a SELECT, and their arguments. Error messages match Kapacitor 1.5.4. */
-import { printExpression } from './print.ts';
-import { operandsOf, type Expression, type SelectStatement } from './tree.ts';
+/** The functions and arguments that Kapacitor 1.5.4 refuses in a SELECT, with its error messages. */
+import { printExpression } from '../../influx/influxql/print.ts';
+import { operandsOf, type Expression, type SelectStatement } from '../../influx/influxql/tree.ts';
 
 type CallExpression = Extract<Expression, { readonly kind: 'call' }>;
 type Problem = string | undefined;
@@ -18,6 +18,7 @@ const selectors: ReadonlySet<string> = new Set([
 const goTypes: Readonly<Record<Expression['kind'], string>> = {
   binary: '*influxql.BinaryExpr',
   paren: '*influxql.ParenExpr',
+  negated: '*influxql.BinaryExpr',
   reference: '*influxql.VarRef',
   call: '*influxql.Call',
   distinct: '*influxql.Distinct',
@@ -30,10 +31,6 @@ const goTypes: Readonly<Record<Expression['kind'], string>> = {
   wildcard: '*influxql.Wildcard',
 };
 
-/**
- * Validates a statement's function calls and returns any error. Unlike in Kapacitor 1.5.4, nested functions don't need
- * `GROUP BY time` in the query text, because the node's `groupBy` adds it.
- */
 export function callProblem(statement: SelectStatement): Problem {
   const distinct = distinctProblem(statement);
   if (distinct !== undefined) return distinct;

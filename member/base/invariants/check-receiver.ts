@@ -2,26 +2,31 @@
  * Judges a run where the person on call would: at the receiver (invariant 8 in resources/docs/reference/cluster.md). Every change
  * of level must have been accepted, in order, and the last one must be the true level.
  */
-import type { StampedObservation } from '../base/observation.ts';
-import { parseRfc3339 } from '../base/rfc3339.ts';
-import type { Ledger, LedgerWatcher, StoredEvent } from './ledger.ts';
-import type { ChangingAlert, Episode, LevelChanges } from './level-changes.ts';
-import type { Delivery } from './sim-receiver.ts';
-import type { SimMember } from './sim-world.ts';
-import { handlersOf } from './workload.ts';
+import type { StampedObservation } from '../observation.ts';
+import { parseRfc3339 } from '../rfc3339.ts';
+import {
+  isDowntime,
+  type Changes,
+  type ChangingAlert,
+  type Delivery,
+  type Episode,
+  type RunFacts,
+  type StoredEvent,
+} from './judged-run.ts';
 
 /** A member that crashes this soon after a request may not have stored that it made the request. */
-const unsavedMs = 500;
+export const unsavedMs = 500;
 
-export class ReceiverJudge implements LedgerWatcher {
-  readonly #ledger: Ledger;
-  readonly #changes: LevelChanges;
+export class ReceiverJudge {
+  readonly #ledger: RunFacts;
+  readonly #changes: Changes;
+  readonly #handlersOf: (topic: string) => readonly string[];
   /** The accepted requests, by handler and alert ID. */
   readonly #accepted = new Map<string, Delivery[]>();
   /** The episodes that each member holds or has seen completed. */
   readonly #known = new Map<string, Set<Episode>>();
   readonly #durable = new Map<string, Set<Episode>>();
-  /** Episodes that could no longer be sent in order, because an owner that lacked them went on to a later one. */
+  /** Episodes that could no longer be sent in order, because an owner that could not get them went on to a later one. */
   readonly #overtaken = new Set<Episode>();
   /** The episodes that a handler has given up on with good reason, as `handler ID number`. */
   readonly #givenUp = new Set<string>();
@@ -31,7 +36,8 @@ export class ReceiverJudge implements LedgerWatcher {
   /** The alerts with a request that has timed out, as `handler ID`. */
   readonly #timedOut = new Set<string>();
 
-  constructor(ledger: Ledger, changes: LevelChanges) {
+  constructor(ledger: RunFacts, changes: Changes, handlersOf: (topic: string) => readonly string[]) {
+    this.#handlersOf = handlersOf;
     this.#ledger = ledger;
     this.#changes = changes;
   }
@@ -41,8 +47,8 @@ export class ReceiverJudge implements LedgerWatcher {
     this.#accepted.set(key, [...(this.#accepted.get(key) ?? []), delivery]);
   }
 
-  onAttempt({ member, event }: Delivery): void {
-    this.#goesOn(member, event.topic, event.id, this.#changes.episodeOf(event.topic, event.id, event.timeNs));
+  onAttempt({ member, event, atMs }: Delivery): void {
+    this.#goesOn(member, event.topic, event.id, this.#changes.episodeOf(event.topic, event.id, event.timeNs), atMs);
   }
 
   onStored(member: string, { topic, event, timeNs }: StoredEvent): void {
@@ -52,7 +58,7 @@ export class ReceiverJudge implements LedgerWatcher {
     setOf(this.#durable, member).add(episode);
   }
 
-  onObservation({ name }: SimMember, observation: StampedObservation): void {
+  onObservation({ name }: { readonly name: string }, observation: StampedObservation, atMs: number): void {
     if (observation.kind === 'cluster-state') this.#known.set(name, new Set(this.#durable.get(name)));
     if (!('eventTime' in observation)) return;
     const { topic, event } = observation;
@@ -60,7 +66,7 @@ export class ReceiverJudge implements LedgerWatcher {
     if (episode === undefined) return;
     if (observation.kind === 'publication-received') setOf(this.#known, name).add(episode);
     else if (observation.kind === 'duplicate-dropped' && observation.reason === 'no-change')
-      this.#goesOn(name, topic, event, episode);
+      this.#goesOn(name, topic, event, episode, atMs);
     else if (observation.kind === 'delivery-dropped' && this.#mayGiveUp(observation, episode))
       this.#givenUp.add(`${topic}/${observation.handler} ${event} ${episode.number}`);
     else if (observation.kind === 'published') this.#ownerCounts.set(observation.key, observation.owners.length);
@@ -83,17 +89,23 @@ export class ReceiverJudge implements LedgerWatcher {
     return reason === 'handler-deleted';
   }
 
-  #goesOn(member: string, topic: string, id: string, episode: Episode | undefined): void {
+  #goesOn(member: string, topic: string, id: string, episode: Episode | undefined, atMs: number): void {
     const alert = this.#changes.alerts.find((one) => one.topic === topic && one.id === id);
     for (const earlier of alert?.episodes.slice(0, episode?.number ?? 0) ?? [])
-      if (!setOf(this.#known, member).has(earlier) && this.#ledger.wasDisturbed(earlier.fromMs))
-        this.#overtaken.add(earlier);
+      if (!setOf(this.#known, member).has(earlier) && this.#isOutOfReach(earlier, atMs)) this.#overtaken.add(earlier);
+  }
+
+  /** An owner's own downtime is no excuse, as long as a member that has the episode could be asked (rule D38). */
+  #isOutOfReach({ durableAt, fromMs }: Episode, atMs: number): boolean {
+    const isAway = (holder: string): boolean =>
+      this.#ledger.wasDisturbed(fromMs, atMs, (fault) => isDowntime(fault) && fault.member !== holder);
+    return this.#ledger.wasDisturbed(fromMs) && [...durableAt].every(isAway);
   }
 
   /** Call this when all faults have ended and the members have sent what they had. */
   check(): void {
     for (const alert of this.#changes.alerts)
-      for (const handler of handlersOf(alert.topic)) {
+      for (const handler of this.#handlersOf(alert.topic)) {
         const accepted = this.#accepted.get(`${handler} ${alert.id}`) ?? [];
         const problem =
           this.#missing(alert, handler, accepted) ??

@@ -1,11 +1,9 @@
 /** Connects the alert nodes of all pipelines to the member's alerts core. */
-import type { PrepareHandler } from '../alerts/event.ts';
-import { Inhibitors } from '../alerts/inhibitors.ts';
-import { err, ok } from '../base/result.ts';
-import type { MemberConfig } from '../config/config.ts';
-import type { AlertPort } from '../pipeline/environment.ts';
-import type { Member } from './compose/member.ts';
-import { globalHandlers } from './global-handlers.ts';
+import type { PrepareHandler } from '../../alerts/event.ts';
+import { Inhibitors } from '../../alerts/inhibitors.ts';
+import { err, ok } from '../../base/result.ts';
+import type { AlertPort } from '../../pipeline/environment.ts';
+import type { Member } from './member.ts';
 
 /** For each handler kind, the error prefix that Kapacitor 1.5.4 uses when it rejects such a handler in a script. */
 const inlineRefusals: ReadonlyMap<string, string> = new Map([
@@ -18,9 +16,13 @@ const inlineRefusals: ReadonlyMap<string, string> = new Map([
   ['snmptrap', 'failed to create SNMP handler: '],
 ]);
 
-export function createAlertPort(member: Member, prepareHandler: PrepareHandler, config: () => MemberConfig): AlertPort {
+export function createAlertPort(
+  member: Member,
+  prepareHandler: PrepareHandler,
+  globalHandlers: AlertPort['globalHandlers'],
+): AlertPort {
   return {
-    globalHandlers: () => globalHandlers(config()),
+    globalHandlers,
     registerInlineTopic(topic, handlers) {
       for (const handler of handlers) {
         const prepared = prepareHandler(handler);
@@ -35,7 +37,7 @@ export function createAlertPort(member: Member, prepareHandler: PrepareHandler, 
       return ok(undefined);
     },
     inhibited: (publication) => member.inhibited(publication),
-    eventState: (topic, event) => member.topics.event(topic, event),
+    eventState: (topic, event) => member.topics.published(topic, event),
     updateEvent: (topic, event, state) => member.topics.updateEvent(topic, event, state),
     inhibitors: new Inhibitors(),
   };

@@ -1,0 +1,111 @@
+/** Keeps the silences and acknowledgements, passes changes on to the other members, and finds those that apply. */
+import type { MemberId } from '../../base/ids.ts';
+import type { StepContext } from '../context.ts';
+import type { Publication } from '../publication.ts';
+import { shownState } from '../seen.ts';
+import type { AlertsState } from '../state.ts';
+import { MatchIndex } from './matching.ts';
+import { alertKey, overMs, type ActiveSilences, type SilenceRecord } from './records.ts';
+import { windowAt } from './schedule.ts';
+
+/** An ended record must outlive the copies on members that are down, or they would bring it back. */
+const keptMs = 30 * 86_400_000;
+
+/** Merges new or ended records. `from` is the member that sent them. */
+export function mergeRecords(context: StepContext, records: readonly SilenceRecord[], from: MemberId | null): void {
+  const { state, out } = context;
+  for (const record of records) {
+    const known = state.silences.records.get(record.id);
+    const isNews = known === undefined || (record.endedMs ?? Infinity) < (known.endedMs ?? Infinity);
+    if (!isNews || state.wallMs - overMs(record) > keptMs) continue;
+    placeRecord(state, record);
+    out.write('alert-silences', record.id, record);
+    // Everybody passes it on, because the sender may not reach all members.
+    for (const peer of state.peers.values()) if (peer.id !== from) peer.silences.add(record.id);
+  }
+}
+
+export function placeRecord({ silences }: AlertsState, record: SilenceRecord): void {
+  silences.records.set(record.id, record);
+  if (record.acknowledgement === null) {
+    silences.active = null;
+    return;
+  }
+  const key = alertKey(record.acknowledgement);
+  const ids = silences.acknowledged.get(key) ?? new Set();
+  if (record.endedMs === null) ids.add(record.id);
+  else {
+    ids.delete(record.id);
+    silences.checked = null;
+  }
+  if (ids.size === 0) silences.acknowledged.delete(key);
+  else silences.acknowledged.set(key, ids);
+}
+
+/** Sends all records to a member that has asked for a sync. */
+export function shareRecords({ peers, silences }: AlertsState, to: MemberId): void {
+  for (const id of silences.records.keys()) peers.get(to)?.silences.add(id);
+}
+
+export function pruneRecords(context: StepContext): void {
+  const { state, out } = context;
+  for (const record of state.silences.records.values()) {
+    if (state.wallMs - overMs(record) > keptMs) {
+      state.silences.records.delete(record.id);
+      out.write('alert-silences', record.id, null);
+    } else if (isOrphan(state, record)) endRecord(context, record);
+  }
+}
+
+/** True for an old acknowledgement whose alert has gone without another event, for example with its task. */
+function isOrphan(state: AlertsState, { acknowledgement, endedMs, createdMs }: SilenceRecord): boolean {
+  if (acknowledgement === null || endedMs !== null || state.wallMs - createdMs < keptMs) return false;
+  const topic = state.topics.get(acknowledgement.topic);
+  return topic === undefined || shownState(state, topic, acknowledgement.event)?.level !== acknowledgement.level;
+}
+
+export function endRecord(context: StepContext, record: SilenceRecord): void {
+  mergeRecords(context, [{ ...record, endedMs: context.state.wallMs }], null);
+}
+
+/** The result is cached until a silence starts, ends or changes. */
+export function activeSilences({ silences }: AlertsState, wallMs: number): ActiveSilences {
+  const { active } = silences;
+  if (active !== null && active.startMs <= wallMs && wallMs < active.endMs) return active;
+  const index: ActiveSilences['index'] = new MatchIndex();
+  let endMs = Infinity;
+  for (const { id, silence, endedMs, createdMs } of silences.records.values()) {
+    if (silence === null || endedMs !== null) continue;
+    // A silence that starts "now" also applies at once on a member whose clock is behind.
+    const window = windowAt(silence.startMs <= createdMs ? { ...silence, startMs: 0 } : silence, wallMs);
+    if (window === null) continue;
+    if (window.startMs <= wallMs) index.add(silence.match, { id, untilMs: window.endMs });
+    endMs = Math.min(endMs, window.startMs <= wallMs ? window.endMs : window.startMs);
+  }
+  return (silences.active = { index, startMs: wallMs, endMs });
+}
+
+type Alert = Pick<Publication, 'topic' | 'event' | 'task' | 'tags'>;
+
+/** Of the silences that cover this alert, the one that lasts longest. */
+export function silenceOf(
+  state: AlertsState,
+  { topic, event: id, task, tags }: Alert,
+  wallMs: number,
+): { readonly id: string; readonly untilMs: number } | undefined {
+  const { index } = activeSilences(state, wallMs);
+  const named = state.silences.namedTopics.get(topic);
+  const own = index.find({ topic, id, task, tags });
+  const found = named === undefined ? own : [...own, ...index.find({ topic: named, id, task, tags })];
+  return found.length <= 1 ? found[0] : found.reduce((a, b) => (b.untilMs > a.untilMs ? b : a));
+}
+
+const none: readonly SilenceRecord[] = [];
+
+export function acknowledgementsOf(
+  { silences }: AlertsState,
+  alert: Pick<Alert, 'topic' | 'event'>,
+): readonly SilenceRecord[] {
+  const ids = silences.acknowledged.size === 0 ? undefined : silences.acknowledged.get(alertKey(alert));
+  return ids === undefined ? none : [...ids].flatMap((id) => silences.records.get(id) ?? []);
+}

@@ -1,0 +1,87 @@
+/** Decides which alerts a silence is about. The window's preview uses the same code as the member. */
+
+/** An empty field matches every alert. In the others, `*` stands for any text. */
+export type Match = {
+  readonly topic: string;
+  readonly id: string;
+  readonly task: string;
+  readonly tags: { readonly [name: string]: string };
+};
+
+/** An alert has the same fields, without patterns. */
+export type Matched = Match;
+
+export function compileMatch({ topic, id, task, tags }: Match): (alert: Matched) => boolean {
+  const [isTopic, isId, isTask] = [pattern(topic || '*'), pattern(id || '*'), pattern(task || '*')];
+  const wanted = Object.entries(tags).map(([name, value]) => [name, pattern(value)] as const);
+  return (alert) =>
+    isId(alert.id) &&
+    isTopic(alert.topic) &&
+    isTask(alert.task) &&
+    wanted.every(([name, isValue]) => Object.hasOwn(alert.tags, name) && isValue(alert.tags[name] ?? ''));
+}
+
+/** Unlike in the API's lists, `*` also matches `/`, because IDs often contain paths. No other character is special. */
+function pattern(source: string): (text: string) => boolean {
+  const [first = '', ...middle] = source.split('*');
+  const last = middle.pop();
+  if (last === undefined) return (text) => text === source;
+  return (text) => {
+    if (!text.startsWith(first)) return false;
+    let at = first.length;
+    for (const part of middle) {
+      const found = text.indexOf(part, at);
+      if (found < 0) return false;
+      at = found + part.length;
+    }
+    return text.length - at >= last.length && text.endsWith(last);
+  };
+}
+
+interface Entry<T> {
+  readonly matches: (alert: Matched) => boolean;
+  readonly value: T;
+}
+
+/** Finds the silences that match an alert without trying them all. Each is filed under one field without a pattern. */
+export class MatchIndex<T> {
+  readonly #fields = {
+    id: new Map<string, Entry<T>[]>(),
+    task: new Map<string, Entry<T>[]>(),
+    topic: new Map<string, Entry<T>[]>(),
+  };
+  readonly #tags = new Map<string, Map<string, Entry<T>[]>>();
+  readonly #others: Entry<T>[] = [];
+
+  add(match: Match, value: T): void {
+    this.#listFor(match).push({ matches: compileMatch(match), value });
+  }
+
+  find(alert: Matched): readonly T[] {
+    const found: T[] = [];
+    const look = (entries: readonly Entry<T>[] | undefined): void => {
+      if (entries !== undefined) for (const { matches, value } of entries) if (matches(alert)) found.push(value);
+    };
+    look(this.#fields.id.get(alert.id));
+    for (const [name, values] of this.#tags) look(values.get(alert.tags[name] ?? ''));
+    look(this.#fields.task.get(alert.task));
+    look(this.#fields.topic.get(alert.topic));
+    look(this.#others);
+    return found;
+  }
+
+  #listFor(match: Match): Entry<T>[] {
+    const isExact = (text: string): boolean => text !== '' && !text.includes('*');
+    if (isExact(match.id)) return entryOf(this.#fields.id, match.id, []);
+    const tag = Object.entries(match.tags).find(([, value]) => isExact(value));
+    if (tag !== undefined) return entryOf(entryOf(this.#tags, tag[0], new Map<string, Entry<T>[]>()), tag[1], []);
+    const field = (['task', 'topic'] as const).find((name) => isExact(match[name]));
+    return field === undefined ? this.#others : entryOf(this.#fields[field], match[field], []);
+  }
+}
+
+function entryOf<V>(map: Map<string, V>, key: string, empty: V): V {
+  const value = map.get(key) ?? empty;
+  map.set(key, value);
+  return value;
+}

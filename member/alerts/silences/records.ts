@@ -1,0 +1,67 @@
+/**
+ * Silences and acknowledgements (rule D36). A record never changes, except that it can be ended. So any member can make
+ * or end one without asking the others, and copies merge in any order.
+ */
+import type { Level, Publication } from '../publication.ts';
+import type { Match, MatchIndex } from './matching.ts';
+import type { Schedule, Window } from './schedule.ts';
+
+export type Silence = Schedule & { readonly match: Match; readonly reason: string };
+
+/** Holds back the repeats of one alert while it stays on this level. `timeNs` is that of its event at the time. */
+export type Acknowledgement = {
+  readonly topic: string;
+  readonly event: string;
+  readonly level: Level;
+  readonly timeNs: string;
+};
+
+/** Either `silence` or `acknowledgement` is set. */
+export type SilenceRecord = {
+  readonly id: string;
+  readonly author: string;
+  readonly createdMs: number;
+  /** When it was ended early. It then no longer applies, whatever this member's clock says. */
+  readonly endedMs: number | null;
+  readonly silence: Silence | null;
+  readonly acknowledgement: Acknowledgement | null;
+};
+
+/** The silences that apply between two times on the wall clock. */
+export interface ActiveSilences extends Window {
+  readonly index: MatchIndex<{ readonly id: string; readonly untilMs: number }>;
+}
+
+/** The newest event of one group that was not published. `Origin` is set if a handler has forwarded it. */
+export interface HeldEvent<Origin> {
+  readonly publication: Publication;
+  readonly origin: Origin | null;
+}
+
+export interface SilencesState<Origin> {
+  readonly records: Map<string, SilenceRecord>;
+  /** The IDs of the acknowledgements that have not ended, by `alertKey`. */
+  readonly acknowledged: Map<string, Set<string>>;
+  /** Null after a change. */
+  active: ActiveSilences | null;
+  /** By `alertKey`, with one event for each group. */
+  readonly held: Map<string, readonly HeldEvent<Origin>[]>;
+  /** The silences for which `held` was last checked. Null if it must be checked again. */
+  checked: ActiveSilences | null;
+  /** For an inline topic, the topic that its alert node also publishes to. A silence for that topic covers both. */
+  readonly namedTopics: Map<string, string>;
+}
+
+export function noSilences<Origin>(): SilencesState<Origin> {
+  const [records, acknowledged, held, namedTopics] = [new Map(), new Map(), new Map(), new Map()];
+  return { records, acknowledged, active: null, held, checked: null, namedTopics };
+}
+
+export function alertKey({ topic, event }: Pick<Publication, 'topic' | 'event'>): string {
+  return `${topic.length} ${topic}${event}`;
+}
+
+/** When the record stopped applying, or will. Infinite if it has no end. */
+export function overMs({ endedMs, silence }: SilenceRecord): number {
+  return Math.min(endedMs ?? Infinity, silence?.endMs ?? Infinity);
+}

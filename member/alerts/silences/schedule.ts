@@ -1,0 +1,91 @@
+/** Works out when a silence holds alerts back. All times are wall-clock milliseconds. */
+
+export type Weekly = {
+  /** The days on which the window starts. Monday is 0. */
+  readonly days: readonly number[];
+  /** Minutes after midnight on the zone's clocks. If `to` is not after `from`, the window ends on the next day. */
+  readonly from: number;
+  readonly to: number;
+  /** A name such as `Europe/Berlin`. */
+  readonly zone: string;
+};
+
+export type Schedule = {
+  readonly startMs: number;
+  /** Only a weekly silence may have no end. */
+  readonly endMs: number | null;
+  readonly weekly: Weekly | null;
+};
+
+export interface Window {
+  readonly startMs: number;
+  readonly endMs: number;
+}
+
+export const weekDays: readonly string[] = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
+
+const [minuteMs, dayMs] = [60_000, 86_400_000];
+
+/** The window that contains `atMs`, or else the next one. Null if there is no such window. */
+export function windowAt({ startMs, endMs, weekly }: Schedule, atMs: number): Window | null {
+  const fromMs = Math.max(atMs, startMs);
+  const window = weekly === null ? { startMs, endMs: Infinity } : weeklyWindow(weekly, fromMs);
+  if (window === null) return null;
+  const cut = { startMs: Math.max(window.startMs, startMs), endMs: Math.min(window.endMs, endMs ?? Infinity) };
+  return cut.endMs > Math.max(fromMs, cut.startMs) ? cut : null;
+}
+
+function weeklyWindow({ days, from, to, zone }: Weekly, atMs: number): Window | null {
+  // Another member's runtime may know a zone that this one doesn't. Holding nothing back is the safe choice.
+  if (!isZone(zone)) return null;
+  const today = Math.floor((atMs + offsetMs(zone, atMs)) / dayMs);
+  for (let day = today - 1; day <= today + 14; day++) {
+    // 1 January 1970 was a Thursday.
+    if (!days.includes((day + 3) % 7)) continue;
+    const startMs = instantOf(zone, day * dayMs + from * minuteMs);
+    const endMs = instantOf(zone, (to > from ? day : day + 1) * dayMs + to * minuteMs);
+    if (endMs > Math.max(atMs, startMs)) return { startMs, endMs };
+  }
+  return null;
+}
+
+/** When the zone's clocks show this time. A time that occurs twice means the first. A skipped one moves forward. */
+function instantOf(zone: string, clockMs: number): number {
+  const [before, after] = [offsetMs(zone, clockMs - dayMs), offsetMs(zone, clockMs + dayMs)];
+  const isAfterChange =
+    before !== after && offsetMs(zone, clockMs - before) !== before && offsetMs(zone, clockMs - after) === after;
+  return clockMs - (isAfterChange ? after : before);
+}
+
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+function formatOf(timeZone: string): Intl.DateTimeFormat {
+  const format = formats.get(timeZone) ?? new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
+  formats.set(timeZone, format);
+  return format;
+}
+
+function offsetMs(zone: string, atMs: number): number {
+  const [, sign, hours = '0', minutes = '0'] = /GMT([+-])(\d+):(\d+)/.exec(formatOf(zone).format(atMs)) ?? [];
+  return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * minuteMs;
+}
+
+export function isZone(zone: string): boolean {
+  try {
+    formatOf(zone);
+    return true;
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
+}
+
+/** Parses `01:30`. */
+export function minutesOf(timeOfDay: string): number {
+  const [hours = 0, minutes = 0] = timeOfDay.split(':').map(Number);
+  return hours * 60 + minutes;
+}
+
+export function timeOfDay(minutes: number): string {
+  return [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0')).join(':');
+}

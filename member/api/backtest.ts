@@ -1,0 +1,78 @@
+/** What the program that runs backtests is given, and what it reports (backtest.md). Times are milliseconds since 1970. */
+import { z } from 'zod';
+
+export const scriptVersion = z.object({
+  /** The task's ID, for templates such as `{{ .TaskName }}`. */
+  task: z.string(),
+  script: z.string(),
+  /** Ignored if the script declares its own databases. */
+  dbrps: z.array(z.object({ db: z.string(), rp: z.string() })),
+  /** In the JSON format of the members' API. */
+  vars: z.record(z.string(), z.unknown()),
+});
+
+export const backtestJob = z.object({
+  /** The address of InfluxDB. It may contain a user and a password, or a token as the password. */
+  influx: z.string().min(1).max(8_192),
+  skipVerify: z.boolean(),
+  fromMs: z.number().int(),
+  toMs: z.number().int(),
+  draft: scriptVersion,
+  deployed: scriptVersion.nullable(),
+});
+
+/** Asks for the data itself instead of the alerts. Only series with these tags are read. */
+export const sampleJob = backtestJob.extend({ tags: z.record(z.string(), z.string()) });
+
+export const historySample = z.object({
+  writes: z.array(z.object({ db: z.string(), rp: z.string(), lines: z.string() })),
+  /** For a batch script: the answers to each query, one batch per line. */
+  queries: z.array(z.string()),
+});
+
+export const backtestEstimate = z.object({
+  queries: z.array(z.string()),
+  /** How many points the stream scripts would get, judged by a few samples. Null if there is no stream script. */
+  points: z.number().nullable(),
+  /** How many queries the batch scripts would run. */
+  batchQueries: z.number(),
+});
+
+/** An event whose level differs from the previous event with the same ID. */
+const levelChange = z.object({
+  version: z.enum(['draft', 'deployed']),
+  at: z.number(),
+  id: z.string(),
+  level: z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']),
+  message: z.string(),
+  tags: z.record(z.string(), z.string()),
+});
+
+const progress = z.object({
+  kind: z.literal('progress'),
+  /** Everything before this time has been read. */
+  reachedMs: z.number(),
+  /** These three count from the start. */
+  points: z.number(),
+  series: z.number(),
+  /** The draft's events, including repeats of the same level. */
+  events: z.number(),
+  /** The changes and the gaps in the data since the previous report. */
+  changes: z.array(levelChange),
+  gaps: z.array(z.object({ fromMs: z.number(), toMs: z.number() })),
+});
+
+export const backtestNotice = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('started'), queries: z.array(z.string()) }),
+  progress,
+  z.object({ kind: z.literal('done'), warnings: z.array(z.string()) }),
+  z.object({ kind: z.literal('failed'), message: z.string() }),
+]);
+
+export type ScriptVersion = z.infer<typeof scriptVersion>;
+export type BacktestJob = z.infer<typeof backtestJob>;
+export type BacktestEstimate = z.infer<typeof backtestEstimate>;
+export type SampleJob = z.infer<typeof sampleJob>;
+export type HistorySample = z.infer<typeof historySample>;
+export type LevelChange = z.infer<typeof levelChange>;
+export type BacktestNotice = z.infer<typeof backtestNotice>;

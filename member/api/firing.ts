@@ -1,0 +1,26 @@
+/** The response to `GET /alerts/firing`: every alert that is not OK, as this member sees it (http-api.md#firing). */
+import { z } from 'zod';
+
+const firingAlert = z.object({
+  topic: z.string(),
+  id: z.string(),
+  level: z.enum(['INFO', 'WARNING', 'CRITICAL']),
+  message: z.string(),
+  /** When the alert left OK, by the time of its data. */
+  since: z.string(),
+  /** Both are missing if an earlier version raised the alert. */
+  task: z.string().optional(),
+  tags: z.record(z.string(), z.string()).optional(),
+  /** True if each member keeps this alert for itself, as with an inline handler. */
+  local: z.boolean().optional(),
+  stale: z.boolean().optional(),
+  delivery: z.enum(['delivered', 'waiting', 'failing', 'no-handler', 'unknown']),
+  /** For `failing`: the first handler whose last attempt has failed. */
+  failure: z.object({ handler: z.string(), error: z.string(), since: z.string(), attempts: z.number() }).optional(),
+  silence: z.object({ id: z.string(), until: z.string() }).optional(),
+  acknowledgement: z.object({ id: z.string(), author: z.string(), time: z.string() }).optional(),
+});
+
+export const firingList = z.object({ alerts: z.array(firingAlert) });
+
+export type FiringAlert = z.infer<typeof firingAlert>;

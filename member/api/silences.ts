@@ -1,0 +1,43 @@
+/** Request and response bodies of `/alerts/silences` and `/alerts/acknowledgements` (http-api.md#silences). */
+import { z } from 'zod';
+
+/** An empty field matches every alert. In the others, `*` stands for any text. */
+const match = z.object({ topic: z.string(), id: z.string(), task: z.string(), tags: z.record(z.string(), z.string()) });
+
+/** Days are `mon` to `sun`, and times are like `01:30`. If `to` is not after `from`, the window ends on the next day. */
+const weekly = z.object({ days: z.array(z.string()), from: z.string(), to: z.string(), zone: z.string() });
+
+export interface SilenceRequest {
+  readonly match: Partial<z.infer<typeof match>>;
+  /** Now, if it is missing. */
+  readonly start?: string | undefined;
+  readonly end?: string | undefined;
+  /** Instead of `end`: a duration such as `2h`, which doesn't depend on the client's clock. */
+  readonly for?: string | undefined;
+  readonly weekly?: z.infer<typeof weekly> | undefined;
+  readonly reason: string;
+  readonly author: string;
+  /** The ID of a silence that ends in the same moment. That is how a silence is changed. */
+  readonly replaces?: string | undefined;
+}
+
+const silenceView = z.object({
+  id: z.string(),
+  status: z.enum(['active', 'upcoming', 'ended']),
+  match,
+  start: z.string(),
+  end: z.string().nullable(),
+  weekly: weekly.nullable(),
+  /** The current or next time in which alerts are held back. Null once the silence has ended. */
+  window: z.object({ start: z.string(), end: z.string() }).nullable(),
+  /** When somebody ended it early. */
+  ended: z.string().nullable(),
+  reason: z.string(),
+  author: z.string(),
+});
+
+export const silenceList = z.object({ silences: z.array(silenceView), warnings: z.array(z.string()) });
+
+export const acknowledgementList = z.object({ acknowledgements: z.array(z.object({ id: z.string() })) });
+
+export type SilenceView = z.infer<typeof silenceView>;

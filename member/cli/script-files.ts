@@ -1,0 +1,121 @@
+#!/usr/bin/env node
+/**
+ * Works on script files for `kapacitor-lab` and the window, which don't include the language. The first argument is
+ * the job: `check`, `fmt`, `lsp`, or `project`, which answers each folder that its parent sends with that folder's files.
+ */
+import fs from 'node:fs';
+import { text } from 'node:stream/consumers';
+import { parseArgs } from 'node:util';
+import { createConnection } from 'vscode-languageserver/node';
+import { errorText } from '../base/error-text.ts';
+import { readTextFile } from '../base/text-file.ts';
+import type { CheckOptions } from '../pipeline/check/finding.ts';
+import { placeOf } from '../pipeline/check/script-text.ts';
+import { formatScript } from '../pipeline/editing/format-script.ts';
+import { serveLanguage } from '../shell/language-server/language-server.ts';
+import { checkFiles, filesBelow } from '../shell/project/check-files.ts';
+import { readProject } from '../shell/project/read-project.ts';
+import type { ProjectFile } from '../api/project.ts';
+import { err, ok, type Result } from '../base/result.ts';
+
+// Editors add options of their own, such as --stdio.
+const { values, positionals } = parseArgs({
+  strict: false,
+  allowPositionals: true,
+  options: { for: { type: 'string' } },
+});
+const [job, ...paths] = positionals;
+const original = values.for === '1.5' || values.for === '1.8' ? ({ original: values.for } as const) : {};
+const target: Pick<CheckOptions, 'isCluster' | 'original'> = { isCluster: values['cluster'] === true, ...original };
+
+const say = (line: string): boolean => process.stdout.write(`${line}\n`);
+const amount = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+function wantedFiles(): readonly string[] {
+  const missing = paths.find((path) => !fs.existsSync(path));
+  if (missing !== undefined) throw new Error(`there is no file or folder ${missing}`);
+  const files = [...new Set(paths.flatMap(filesBelow))];
+  if (files.length === 0)
+    throw new Error(`there are no scripts in ${paths.join(', ')}: their names must end with .tick`);
+  return files;
+}
+
+function check(): number {
+  const checked = checkFiles(wantedFiles(), target);
+  const found = checked.flatMap(({ file, text: script, findings }) =>
+    findings.map(({ from, severity, rule, message, fix }) => ({
+      file,
+      ...placeOf(script, from),
+      severity,
+      rule,
+      message,
+      fix: fix?.title ?? null,
+    })),
+  );
+  for (const finding of found) {
+    const { file, line, column, severity, rule, message, fix } = finding;
+    if (values['json'] === true) say(JSON.stringify({ event: 'finding', ...finding }));
+    else
+      say(
+        `${file}:${line}:${column}: ${severity}: ${message}${fix === null ? '' : ` Fix: ${fix}`}${rule === 'error' ? '' : ` [${rule}]`}`,
+      );
+  }
+  const errors = found.filter(({ severity }) => severity === 'error').length;
+  if (values['json'] !== true)
+    say(`${amount(checked.length, 'file')}, ${amount(errors, 'error')}, ${amount(found.length - errors, 'warning')}`);
+  return found.length === 0 ? 0 : 1;
+}
+
+async function format(): Promise<number> {
+  const isPiped = paths[0] === '-';
+  let code = 0;
+  for (const file of isPiped
+    ? ['-']
+    : wantedFiles().filter(
+        (name) => name.endsWith('.tick') || (paths.includes(name) && !/\.(ya?ml|json)$/.test(name)),
+      )) {
+    const script = isPiped ? await text(process.stdin) : readTextFile(fs, file).text;
+    const formatted = formatScript(script);
+    if (!formatted.ok) {
+      process.stderr.write(`${file}: ${formatted.error}\n`);
+      code = 1;
+    } else if (isPiped && values['check'] !== true) process.stdout.write(formatted.value);
+    else if (formatted.value !== script) {
+      say(file);
+      if (values['check'] === true) code = 1;
+      else replace(fs.realpathSync(file), formatted.value);
+    }
+  }
+  return code;
+}
+
+/** A running lab may follow this file, and must never see half of it. */
+function replace(file: string, content: string): void {
+  const part = `${file}.${process.pid}.part`;
+  fs.writeFileSync(part, content, { mode: fs.statSync(file).mode });
+  fs.renameSync(part, file);
+}
+
+function filesOf(dir: string): Result<readonly ProjectFile[], string> {
+  try {
+    return ok(readProject(dir).map(({ findings: _findings, ...file }) => file));
+  } catch (error) {
+    return err(errorText(error));
+  }
+}
+
+async function main(): Promise<number | undefined> {
+  if (job === 'check') return check();
+  if (job === 'fmt') return format();
+  if (job === 'project') process.on('message', (dir: string) => process.send?.(filesOf(dir)));
+  else serveLanguage(createConnection(process.stdin, process.stdout), target);
+  return undefined;
+}
+
+main().then(
+  (code) => (process.exitCode = code),
+  (error: unknown) => {
+    process.stderr.write(`kapacitor-lab: ${errorText(error)}\n`);
+    process.exitCode = 1;
+  },
+);

@@ -1,0 +1,163 @@
+/**
+ * Finds or founds this member's cluster from `[rpc] join-addresses` (rule D37). A member without a cluster calls every
+ * address, proves that it knows the join secret, and says that it is seeking. A member of a cluster answers such a call
+ * with the usual `member add`. `founding.ts` decides what happens if nobody has a cluster yet.
+ */
+import { earliest, never, type Millis } from '../base/deadline.ts';
+import type { Adder } from './adding.ts';
+import type { ClusterContext } from './cluster-context.ts';
+import type { CallResult } from './cluster-io.ts';
+import { inFoundingOrder, memberToAdd, type Found } from './founding.ts';
+import type { MembershipKeeper } from './membership-keeper.ts';
+import type { HelloRequest } from './messages.ts';
+
+/** One of the listed addresses. */
+interface Place {
+  readonly address: string;
+  found: Found;
+  /** What people are told about it. */
+  note: string;
+  /** Undefined unless a cluster has answered there. */
+  clusterId: string | undefined;
+  /** `never` while a call is under way. */
+  nextAtMs: Millis;
+}
+
+const callTimeoutMs = 2_000;
+const seekingIntervalMs = 500;
+/** A member of a cluster keeps calling, only to notice a second cluster. */
+const watchingIntervalMs = 60_000;
+/** How long a new member waits for silent addresses before it founds a cluster without them. */
+const patienceMs = 10_000;
+/** How long it looks for a cluster before it begins to work alone, and warns. */
+const aloneAfterMs = 15_000;
+
+export class Discovery {
+  readonly #context: ClusterContext;
+  readonly #keeper: MembershipKeeper;
+  readonly #adder: Adder;
+  readonly #places: readonly Place[];
+  #hasLogged = false;
+
+  constructor(context: ClusterContext, keeper: MembershipKeeper, adder: Adder) {
+    this.#context = context;
+    this.#keeper = keeper;
+    this.#adder = adder;
+    this.#places = inFoundingOrder(context.options.joinAddresses ?? []).map((address) => {
+      const isOwn = address === context.options.addresses.rpc;
+      return { address, found: isOwn ? 'self' : 'nothing', note: 'no answer yet', clusterId: undefined, nextAtMs: 0 };
+    });
+  }
+
+  /** While this is true, the member takes no data, because alone it would repeat the alerts that the others send. */
+  get isAboutToJoin(): boolean {
+    return this.#context.isSeeking && this.#context.upMs < aloneAfterMs && this.#called().length > 0;
+  }
+
+  nextDeadline(): Millis {
+    return earliest(...this.#called().map(({ nextAtMs }) => nextAtMs));
+  }
+
+  progress(): void {
+    const context = this.#context;
+    for (const place of this.#called()) {
+      if (context.nowMs < place.nextAtMs) continue;
+      place.nextAtMs = never;
+      const hello = { ...context.hello(), isSeeking: context.isSeeking };
+      context.callNewcomer({ kind: 'discovering', address: place.address }, place.address, hello, callTimeoutMs);
+    }
+    this.#removePredecessor();
+  }
+
+  /** Call this for a `hello` whose caller has proved that it knows the join secret. */
+  greeted({ isSeeking, rpc }: HelloRequest): void {
+    const { isInitialized, options } = this.#context;
+    if (isSeeking && isInitialized && options.joinSecret !== '') this.#adder.addSeeker(rpc);
+  }
+
+  answered(address: string, result: CallResult): void {
+    const context = this.#context;
+    const place = this.#places.find((one) => one.address === address);
+    if (place === undefined) return;
+    const nextAtMs = context.nowMs + (context.isSeeking ? seekingIntervalMs : watchingIntervalMs);
+    Object.assign(place, this.#read(result), { nextAtMs });
+    if (!context.isSeeking) return;
+    const found = this.#places.map((one) => one.found);
+    const other = this.#places[memberToAdd(found, context.upMs >= patienceMs) ?? -1];
+    if (other !== undefined) this.#adder.addSeeker(other.address);
+    const [reason] = this.#hasLogged ? [] : this.warnings();
+    if (reason === undefined) return;
+    this.#hasLogged = true;
+    context.observe({ kind: 'health-warning', reason });
+  }
+
+  warnings(): readonly string[] {
+    const { isInitialized, isSeeking, identity, options } = this.#context;
+    const others = this.#places.filter(({ found }) => found !== 'self');
+    if (others.length === 0) return [];
+    if (isInitialized)
+      return others
+        .filter(({ clusterId }) => clusterId !== undefined && clusterId !== identity.clusterId)
+        .map(({ address }) => describeSecondCluster(address));
+    if (!isSeeking)
+      return [`this member ignores [rpc] join-addresses, because ${options.clusteringRefusal ?? removed}`];
+    const notes = others.map(({ address, note }) => `${address}: ${note}`).join('; ');
+    return this.isAboutToJoin ? [] : [`this member has not found its cluster, and sends its alerts alone (${notes})`];
+  }
+
+  /** Call this when the member has left its cluster, which also ends the calls under way. */
+  clear(): void {
+    for (const place of this.#places) Object.assign(place, { clusterId: undefined, nextAtMs: 0 });
+  }
+
+  #called(): readonly Place[] {
+    const { isSeeking, isInitialized } = this.#context;
+    return isSeeking || isInitialized ? this.#places.filter(({ found }) => found !== 'self') : [];
+  }
+
+  #read(result: CallResult): Pick<Place, 'found' | 'note' | 'clusterId'> {
+    const hello = result.ok && result.value.kind === 'hello' ? result.value : undefined;
+    if (hello === undefined) return { found: 'nothing', note: describeFailure(result), clusterId: undefined };
+    if (hello.member === this.#context.self) return { found: 'self', note: '', clusterId: undefined };
+    if (hello.state === 'initialized') {
+      const note = 'in a cluster, but has not added this member; see its log';
+      return { found: 'clustered', note, clusterId: hello.clusterId };
+    }
+    return hello.isSeeking
+      ? { found: 'seeking', note: 'is looking too', clusterId: undefined }
+      : { found: 'apart', note: 'is not looking for a cluster', clusterId: undefined };
+  }
+
+  /**
+   * A member that has lost its data comes back under a new ID. Its old ID would stay a dead owner of topics forever. So
+   * the member that now has the listed address removes it, unless gossip has found it running somewhere else.
+   */
+  #removePredecessor(): void {
+    const context = this.#context;
+    const { rpc } = context.options.addresses;
+    if (!this.#places.some(({ address }) => address === rpc)) return;
+    for (const { id, epoch, rpc: address } of context.peers()) {
+      const { isInGossip, status } = context.statuses.of(id);
+      const mayRun = isInGossip ? status === 'alive' || status === 'suspect' : context.upMs < patienceMs;
+      if (address !== rpc || mayRun) continue;
+      // Nobody can tell it at that address. If it ever returns, it learns of its removal as usual (rule D10).
+      this.#keeper.remove(context.removal({ id, epoch, by: context.self, rpc, isTold: true }));
+    }
+  }
+}
+
+const removed = 'it was removed from its cluster; add it with `kapacitorctl member add`, or empty its data folder';
+
+function describeFailure(result: CallResult): string {
+  if (result.ok || result.error.kind === 'timeout') return 'no answer';
+  const failure = result.error;
+  if (failure.kind === 'untrusted') return 'has another join secret';
+  return failure.kind === 'unreachable' ? failure.reason : `refuses the call: ${failure.refusal.kind}`;
+}
+
+function describeSecondCluster(address: string): string {
+  return (
+    `${address} is in [rpc] join-addresses, but belongs to another cluster, so alerts may be sent twice. Correct the ` +
+    'list, or restart the members of one cluster with empty data folders'
+  );
+}

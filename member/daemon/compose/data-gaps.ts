@@ -1,0 +1,153 @@
+/**
+ * Notices that this member gets no data while others do, for example because it has lost its subscription (rule D33).
+ * While points arrive at their usual pace, that costs no call.
+ */
+import type { Arrival, Source } from '../../alerts/opinions.ts';
+import { never, type Millis } from '../../base/deadline.ts';
+import { askAll, type OpinionPeers } from './opinion-peers.ts';
+import type { ClockPort, Timer } from './ports.ts';
+
+/** The same points may reach the members this far apart. */
+const marginMs = 750;
+/** A silence that lasts is asked about four times as long after its start each time, but within these limits. */
+const shortestRepeatMs = 1_000;
+const longestRepeatMs = 10_000;
+/** A member that has not run for this long was frozen, and may have missed data without noticing. */
+const frozenMs = 5_000;
+/** The usual pause between two writes is the longest recent one. Its memory fades with this half-life. */
+const pauseHalfLifeMs = 120_000;
+
+interface Flow extends Source {
+  /** How many tasks with alerts read the source. */
+  readers: number;
+  /** When points last arrived, or else when the first of those tasks started. */
+  lastMs: Millis;
+  hasArrived: boolean;
+  usualPauseMs: Millis;
+  askAtMs: Millis;
+  /** True if another member has had newer data for a while, and again after `marginMs`. */
+  isBehind: boolean;
+  isBlind: boolean;
+}
+
+export class DataGaps {
+  readonly #peers: OpinionPeers;
+  readonly #clock: ClockPort;
+  readonly #onGap: (source: Source) => void;
+  readonly #flows = new Map<string, Map<string, Flow>>();
+  #timer: Timer | undefined;
+  #timerAtMs: Millis = never;
+
+  /** `onGap` is called repeatedly during a gap, and once more before the first points after it. */
+  constructor(peers: OpinionPeers, clock: ClockPort, onGap: (source: Source) => void) {
+    this.#peers = peers;
+    this.#clock = clock;
+    this.#onGap = onGap;
+  }
+
+  /** Call the result when the task stops. */
+  watch({ db, rp }: Source): () => void {
+    const policies = this.#flows.get(db) ?? new Map<string, Flow>();
+    const lastMs = this.#clock.nowMs();
+    const flow = policies.get(rp) ?? {
+      db,
+      rp,
+      readers: 0,
+      lastMs,
+      hasArrived: false,
+      usualPauseMs: 0,
+      askAtMs: lastMs + shortestRepeatMs,
+      isBehind: false,
+      isBlind: false,
+    };
+    this.#flows.set(db, policies.set(rp, flow));
+    flow.readers++;
+    this.#wakeBy(flow.askAtMs);
+    return () => {
+      if (--flow.readers === 0) policies.delete(rp);
+    };
+  }
+
+  /** Call this when points arrive from outside, before the tasks get them. */
+  arrived(db: string, rp: string): void {
+    const flow = this.#flows.get(db)?.get(rp);
+    if (flow === undefined) return;
+    const nowMs = this.#clock.nowMs();
+    const wasFrozen = nowMs - flow.askAtMs > frozenMs && flow.hasArrived && this.#peers.list().length > 0;
+    if (flow.isBlind || wasFrozen) this.#onGap(flow);
+    const pauseMs = nowMs - flow.lastMs;
+    const fadedMs = flow.usualPauseMs * 0.5 ** (pauseMs / pauseHalfLifeMs);
+    // One long silence must not hide the next one.
+    flow.usualPauseMs = Math.max(fadedMs, Math.min(pauseMs, 2 * flow.usualPauseMs + shortestRepeatMs));
+    flow.lastMs = nowMs;
+    flow.hasArrived = true;
+    flow.isBehind = flow.isBlind = false;
+    flow.askAtMs = nowMs + 1.25 * flow.usualPauseMs + marginMs;
+    this.#wakeBy(flow.askAtMs);
+  }
+
+  /** The answer for another member. */
+  arrival({ db, rp }: Source): Arrival {
+    const flow = this.#flows.get(db)?.get(rp);
+    return { agoMs: flow?.hasArrived === true && !flow.isBlind ? this.#clock.nowMs() - flow.lastMs : -1 };
+  }
+
+  warnings(): readonly string[] {
+    return this.#all()
+      .filter(({ isBlind }) => isBlind)
+      .map(
+        ({ db, rp }) =>
+          `this member gets no data for ${JSON.stringify(db)}.${JSON.stringify(rp)} while other members do: check its subscription`,
+      );
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+    this.#timerAtMs = 0;
+  }
+
+  #all(): readonly Flow[] {
+    return [...this.#flows.values()].flatMap((policies) => [...policies.values()]);
+  }
+
+  #wakeBy(atMs: Millis): void {
+    if (atMs >= this.#timerAtMs) return;
+    this.#timer?.cancel();
+    this.#timerAtMs = atMs;
+    const wake = (): void => this.#clock.afterPendingIo(() => this.#askAboutSilent());
+    this.#timer = this.#clock.startTimer(Math.max(0, atMs - this.#clock.nowMs()), wake);
+  }
+
+  #askAboutSilent(): void {
+    if (this.#timerAtMs === 0) return;
+    this.#timerAtMs = never;
+    const askedMs = this.#clock.nowMs();
+    const silent = this.#all().filter(({ askAtMs }) => askAtMs <= askedMs);
+    for (const flow of silent)
+      flow.askAtMs = askedMs + Math.min(Math.max(shortestRepeatMs, (askedMs - flow.lastMs) / 4), longestRepeatMs);
+    for (const { askAtMs } of this.#all()) this.#wakeBy(askAtMs);
+    if (silent.length === 0) return;
+    const sources = silent.map(({ db, rp }) => ({ db, rp }));
+    askAll(this.#peers, { kind: 'opinions', questions: [], sources }, (answers) => {
+      for (const [index, flow] of silent.entries()) {
+        const agos = answers.map((answer) => answer?.arrivals[index]?.agoMs ?? -1).filter((agoMs) => agoMs >= 0);
+        if (flow.lastMs <= askedMs) this.#compare(flow, askedMs - Math.min(...agos));
+      }
+    });
+  }
+
+  #compare(flow: Flow, othersLastMs: Millis): void {
+    if (othersLastMs <= flow.lastMs + marginMs) {
+      flow.isBehind = false;
+      return;
+    }
+    if (flow.isBehind) {
+      flow.isBlind = true;
+      return this.#onGap(flow);
+    }
+    // The same points may be on their way here.
+    flow.isBehind = true;
+    flow.askAtMs = this.#clock.nowMs() + marginMs;
+    this.#wakeBy(flow.askAtMs);
+  }
+}

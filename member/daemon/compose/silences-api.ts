@@ -1,0 +1,135 @@
+/** Makes, ends and lists silences and acknowledgements. A change needs no other member (rule D36). */
+import { eventState } from '../../alerts/queries.ts';
+import { acknowledgementsOf } from '../../alerts/silences/book.ts';
+import { overMs, type Silence, type SilenceRecord } from '../../alerts/silences/records.ts';
+import { timeOfDay, weekDays, windowAt } from '../../alerts/silences/schedule.ts';
+import type { OperationError } from '../../api/operation-error.ts';
+import type { SilenceView } from '../../api/silences.ts';
+import { randomUuid } from '../../base/ids.ts';
+import type { Random } from '../../base/random.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import type { AlertsLink } from './alerts-link.ts';
+import { wallTime } from './firing.ts';
+import type { ClockPort } from './ports.ts';
+
+type Outcome<T> = Promise<Result<T, OperationError>>;
+
+interface AlertName {
+  readonly topic: string;
+  readonly id: string;
+}
+
+const mostSilences = 10_000;
+
+/** Each change resolves once it is on this member's disk. */
+export class SilencesApi {
+  readonly #alerts: AlertsLink;
+  readonly #clock: ClockPort;
+  readonly #random: Random;
+
+  constructor(alerts: AlertsLink, { clock, random }: { readonly clock: ClockPort; readonly random: Random }) {
+    this.#alerts = alerts;
+    this.#clock = clock;
+    this.#random = random;
+  }
+
+  wallMs(): number {
+    return Math.floor(this.#clock.wallMs());
+  }
+
+  /** Oldest first. */
+  list(): readonly SilenceView[] {
+    const wallMs = this.wallMs();
+    return this.#records()
+      .sort((a, b) => a.createdMs - b.createdMs || (a.id < b.id ? -1 : 1))
+      .flatMap((record) => (record.silence === null ? [] : [viewOf(record, record.silence, wallMs)]));
+  }
+
+  warnings(): readonly string[] {
+    const old = 'a member runs an earlier version, which knows no silences and still sends the alerts of its own tasks';
+    return this.#alerts.state.view.hasOldMembers ? [old] : [];
+  }
+
+  /** The silence that it replaces ends in the same transaction, so no alert gets out in between. */
+  async add(silence: Silence, author: string, replaces?: string): Outcome<SilenceView> {
+    const wallMs = this.wallMs();
+    const old = replaces === undefined ? [] : this.#ended(replaces, 'silence');
+    if (old === undefined) return unknown('silence', replaces ?? '');
+    const { records } = this.#alerts.state.silences;
+    const isOpen = (one: SilenceRecord): boolean => one.silence !== null && overMs(one) > wallMs;
+    if (records.size >= mostSilences && this.#records().filter(isOpen).length - old.length >= mostSilences)
+      return err({ status: 409, message: `there are already ${mostSilences} silences` });
+    const record = { ...this.#newRecord(author), silence };
+    await this.#alerts.saveSilences([record, ...old]);
+    return ok(viewOf(record, silence, wallMs));
+  }
+
+  /** Alerts that are not firing are left out of the result, which lists the IDs of the acknowledgements. */
+  async acknowledge(alerts: readonly AlertName[], author: string): Promise<readonly string[]> {
+    const { state } = this.#alerts;
+    const records = alerts.flatMap(({ topic, id: event }) => {
+      const seen = eventState(state, topic, event);
+      if (seen === undefined || seen.level === 'OK') return [];
+      const known = acknowledgementsOf(state, { topic, event }).find(
+        (one) => one.acknowledgement?.level === seen.level,
+      );
+      const acknowledgement = { topic, event, level: seen.level, timeNs: seen.timeNs.toString() };
+      return [known ?? { ...this.#newRecord(author), acknowledgement }];
+    });
+    await this.#alerts.saveSilences(records);
+    return records.map(({ id }) => id);
+  }
+
+  async end(id: string, kind: 'silence' | 'acknowledgement'): Outcome<void> {
+    const ended = this.#ended(id, kind);
+    if (ended === undefined) return unknown(kind, id);
+    await this.#alerts.saveSilences(ended);
+    return ok(undefined);
+  }
+
+  /** Undefined for an unknown ID. Two members may have acknowledged the same alert, and both records end together. */
+  #ended(id: string, kind: string): readonly SilenceRecord[] | undefined {
+    const { state } = this.#alerts;
+    const record = state.silences.records.get(id);
+    if (record === undefined || (kind === 'acknowledgement' && record.acknowledgement === null)) return undefined;
+    const endedMs = this.wallMs();
+    if (record.endedMs !== null || overMs(record) <= endedMs) return [];
+    const all = record.acknowledgement === null ? [record] : acknowledgementsOf(state, record.acknowledgement);
+    return all.map((one) => ({ ...one, endedMs }));
+  }
+
+  #newRecord(author: string): SilenceRecord {
+    const id = randomUuid(this.#random).replace('-', '').slice(0, 12);
+    return { id, author, createdMs: this.wallMs(), endedMs: null, silence: null, acknowledgement: null };
+  }
+
+  #records(): SilenceRecord[] {
+    return [...this.#alerts.state.silences.records.values()];
+  }
+}
+
+function unknown(kind: string, id: string): Result<never, OperationError> {
+  return err({ status: 404, message: `unknown ${kind}: ${JSON.stringify(id)}` });
+}
+
+function viewOf({ id, author, endedMs }: SilenceRecord, silence: Silence, wallMs: number): SilenceView {
+  const { match, startMs, endMs, weekly, reason } = silence;
+  const window = endedMs === null ? windowAt(silence, wallMs) : null;
+  return {
+    id,
+    status: window === null ? 'ended' : window.startMs <= wallMs ? 'active' : 'upcoming',
+    match,
+    start: wallTime(startMs),
+    end: endMs === null ? null : wallTime(endMs),
+    weekly: weekly && {
+      days: weekly.days.map((day) => weekDays[day] ?? ''),
+      from: timeOfDay(weekly.from),
+      to: timeOfDay(weekly.to),
+      zone: weekly.zone,
+    },
+    window: window && { start: wallTime(window.startMs), end: wallTime(window.endMs) },
+    ended: endedMs === null ? null : wallTime(endedMs),
+    reason,
+    author,
+  };
+}

@@ -1,0 +1,20 @@
+/** The flags that limit what tasks and handlers may do. They are no options, so the API can't lift them. */
+import { ok, type Result } from '../base/result.ts';
+import { handlerKind } from '../handlers/registry.ts';
+import { readBlacklist, type Blacklist } from '../shell/outgoing/blacklist.ts';
+
+export interface Restrictions {
+  readonly disabledHandlers: readonly string[];
+  readonly blacklist: Blacklist | null;
+  readonly warnings: readonly string[];
+}
+
+export function readRestrictions(flags: ReadonlyMap<string, string>): Result<Restrictions, string> {
+  const blacklist = readBlacklist(flags.get('blacklist-cidrs') ?? '');
+  if (!blacklist.ok) return blacklist;
+  const disabledHandlers = flags.get('disable-handlers')?.match(/[^,\s]+/g) ?? [];
+  const warnings = disabledHandlers
+    .filter((kind) => handlerKind(kind) === undefined)
+    .map((kind) => `-disable-handlers ${kind} has no effect, because there is no such kind of handler`);
+  return ok({ disabledHandlers, blacklist: blacklist.value, warnings });
+}

@@ -1,0 +1,185 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { namesIn } from '../editing/data-names.ts';
+import { formatScript } from '../editing/format-script.ts';
+import { firedEvents } from '../preview/fired-events.ts';
+import { preview } from '../preview/preview.ts';
+import { findProblems } from './check-script.ts';
+import { applyFix } from './finding.ts';
+import { handlerDifferences } from './handler-differences.ts';
+
+const cpu = `stream|from().measurement('cpu').groupBy('host')`;
+const minute = `|window().period(1m).every(1m).align()`;
+const other = `var b = stream|from().measurement('mem').groupBy('host')\n`;
+const query = (text, more = '') =>
+  `batch|query('''${text}''').period(1m).every(1m).align()${more}|alert().crit(lambda: TRUE).topic('t')`;
+const options = {
+  isCluster: true,
+  handledTopics: ['t'],
+  names: namesIn([{ db: 'd', rp: 'r', lines: 'cpu,host=a idle=1.5,procs=3i' }]),
+};
+const rules = (script, more = {}) => findProblems(script, { ...options, ...more }).map(({ rule }) => rule);
+
+// Each row has the rule, a script with the trap, and one without it. Null stands for the result of the offered fix.
+const traps = [
+  ['mixed-types', `${cpu}|eval(lambda: "idle" * 100).as('x')`, null],
+  ['mixed-types', `${cpu}|eval(lambda: "procs" / 2.0).as('x')`, null],
+  ['mixed-types', `// größe\nvar n = 2\n${cpu}${minute}|mean('x')|where(lambda: "mean" * n > 1)`, null],
+  [
+    'mixed-types',
+    `${cpu}|eval(lambda: "idle" * 100).as('x')`,
+    `${cpu}|eval(lambda: "unknown" * 100, lambda: "idle" > 1).as('x', 'y')`,
+  ],
+  ['quoted-field', `${cpu}|where(lambda: 'host' == 'web-01')`, null],
+  ['quoted-field', `${cpu}|alert().crit(lambda: 'idle' < 10).topic('t')`, null],
+  ['quoted-field', `${cpu}|where(lambda: 'host' =~ /web/)`, `var env = 'prod'\n${cpu}|where(lambda: env == 'prod')`],
+  ['missing-field', `${cpu}${minute}|mean('idle')|alert().crit(lambda: "idle" < 10).topic('t')`, null],
+  ['alert-id', `${cpu}|alert().id('{{ .TaskName }}').topic('t')`, null],
+  ['alert-id', `var id = 'x'\n${cpu}|groupBy(*)|alert().id(id).topic('t')`, null],
+  ['alert-id', `${cpu}|alert().id('x').topic('t')`, `${cpu}.where(lambda: "host" == 'a')|alert().id('x').topic('t')`],
+  ['unaligned', `${cpu}|window().period(1m).every(1m)|mean('idle')|alert().topic('t')`, null],
+  ['unaligned', `batch|query('SELECT v FROM d.r.m').period(1m).every(1m)|alert().topic('t')`, null],
+  ['inline-handler', `${cpu}|alert().slack()`, `${cpu}|alert().topic('t')`],
+  ['silent-parent', `${other}${cpu}|union(b)|log()`, null],
+  ['silent-parent', `${other}${cpu}|join(b).as('a', 'b').fill(0.0)`, `${other}${cpu}|join(b).as('a', 'b')`],
+  ['stuck-count', `${cpu}${minute}|count('idle')|alert().crit(lambda: "count" > 2).topic('t')`, null],
+  ['stuck-count', query('SELECT count(v) FROM d.r.m'), query('SELECT mean(v) FROM d.r.m')],
+  ['unhandled-topic', `${cpu}|alert().topic('typo')`, `${cpu}|alert().topic('t')`],
+  ['topic-template', `${cpu}|alert().topic('{{ .Name }}')`, `${cpu}|alert().topic('t')`],
+  ['template-types', `${cpu}|alert().message('{{ index .Fields "procs" | printf "%.1f" }}').topic('t')`, null],
+  ['template-types', `${cpu}|alert().message('{{ if gt (index .Fields "idle") 90 }}x{{ end }}').topic('t')`, null],
+  [
+    'template-types',
+    `${cpu}${minute}|mean('idle')|alert().message('{{ .Fields.idle }}').topic('t')`,
+    `${cpu}|alert().message('{{ .Fields.idle }}').topic('t')`,
+  ],
+];
+
+function fixed(script) {
+  return applyFix(script, findProblems(script, options)[0].fix);
+}
+
+function levels(script, points) {
+  const outcome = preview(
+    { script, type: null, wallNs: 0n, writes: [{ points }], restNs: 600_000_000_000n, ending: 'open' },
+    () => 0,
+  );
+  return firedEvents(outcome).map(({ level }) => level);
+}
+
+describe('a check', () => {
+  it.each(traps)('finds %s in %s', (rule, script, without) => {
+    expect(rules(script)).toEqual([rule]);
+    expect(rules(without ?? fixed(script))).toEqual([]);
+  });
+
+  it('offers a barrier that lets a count recover', () => {
+    const script = `${cpu}${minute}|count('idle')|alert().crit(lambda: "count" > 2).stateChangesOnly().topic('t')`;
+    const points = [1, 2, 3, 61].map((second) => `cpu,host=a idle=1 ${second}000000000`).join('\n');
+    expect(levels(script, points)).toEqual(['CRITICAL']);
+    expect(levels(fixed(script), points)).toEqual(['CRITICAL', 'OK']);
+  });
+
+  it.each([`|union(b)`, `|join(b).as('a', 'b').fill(0.0)`])('offers barriers that let points pass %s', (merge) => {
+    const script = `${other}${cpu}${merge}|alert().crit(lambda: TRUE).topic('t')`;
+    const points = 'mem,host=a v=1 1000000000\ncpu,host=a v=1 1000000000\ncpu,host=a v=1 5000000000';
+    expect(levels(fixed(script), points).length).toBeGreaterThan(levels(script, points).length);
+  });
+
+  it('leaves out the warnings about clusters for a single member, and those that a comment turns off', () => {
+    expect(rules(`${cpu}|window().period(1m).every(1m)|alert().slack()`, { isCluster: false })).toEqual([]);
+    expect(rules(`// check-ignore: inline-handler\n${cpu}|alert().slack()`)).toEqual([]);
+  });
+
+  it('warns only about the traps that the samples really have', () => {
+    const folder = join(import.meta.dirname, '../../../resources/samples');
+    const found = readdirSync(folder, { recursive: true })
+      .filter((file) => file.endsWith('.tick'))
+      .flatMap((file) =>
+        findProblems(readFileSync(join(folder, file), 'utf8'), { isCluster: true }).map(
+          ({ rule }) => `${file.replaceAll('\\', '/')} ${rule}`,
+        ),
+      );
+    expect(found.toSorted()).toEqual(['cpu_inline.tick inline-handler', 'error-rate/script.tick silent-parent']);
+  });
+
+  it.each([
+    [`${cpu}|window().period(5)`, 'period() needs a duration, not an integer.'],
+    [
+      `${cpu}|percentile('v', 95)`,
+      'percentile() needs a float, not an integer. Write the number with a decimal point, as in 5.0.',
+    ],
+    [`${cpu}|window().perod(5s)`, 'window() has no property or node named perod.'],
+    [`${cpu}|alert().id('x').slack().chanel('a')`, 'slack() has no property or node named chanel.'],
+    [`${cpu}|httpOut('a').x()`, 'httpOut() has no property or node named x.'],
+    [`${cpu}|mean()`, 'mean() has too few arguments.'],
+    [`${cpu}|mean("v")`, 'Use single quotes here. Double quotes name a field, inside a lambda.'],
+    [`${cpu}|where('x')`, 'where() needs a lambda, not a string.'],
+    [`${cpu}|alert().message('{{ .ID ')`, 'template: message:1: unclosed action'],
+  ])('explains the error in %s without Go types', (script, message) => {
+    expect(findProblems(script)).toMatchObject([{ severity: 'error', message }]);
+  });
+});
+
+describe('a check for an original', () => {
+  it.each([
+    [`${cpu}|alert().teams()`, ['error'], ['warning']],
+    [`${cpu}|shift(1m)|shift(1m)`, ['error'], ['error']],
+    [`${cpu}${minute}|trickle()`, ['error'], []],
+    [`batch|queryFlux('from(bucket: "b")').every(1m)`, ['error'], []],
+    [query('SELECT v FROM (SELECT v FROM d.r.m)'), ['error'], ['error']],
+    [query('SELECT pow(v, 2) FROM d.r.m'), ['error'], []],
+    [query('SELECT v FROM d.r.m GROUP BY host'), ['warning'], ['warning']],
+    [`${cpu}|sideload().source('http://example.com/limits')`, ['error'], []],
+    [`${cpu}|barrier().idle(1m)|flatten().on('host')`, ['warning'], []],
+    [`${cpu}|eval(lambda: duration('5ns', 1s)).as('d')`, ['warning'], []],
+    [query('SELECT derivative(mean(v)) FROM d.r.m', '.groupBy(time(10s))'), ['error'], []],
+    [query(`SELECT v FROM d.r.m WHERE a = 'x' OR b = 1`), ['warning'], ['warning']],
+    [query('SELECT v FROM d.r.m WHERE v > 0.0001'), ['warning'], ['warning']],
+    [`${cpu}|barrier().idle(1m)|deadman(0.0, 1m)`, ['warning'], []],
+    [`${cpu}${minute}|top(2, 'v', 'host')`, [], ['warning']],
+    [`${cpu}|httpPost('http://example.com/{{ .Name }}')`, ['warning'], []],
+    [`${cpu}${minute}|top(2, 'v')|alert().slack()`, [], []],
+    [`${cpu}|alert().zenoss()`, ['error'], []],
+    [`${cpu}|alert().post('http://example.com/{{ .Level }}')`, ['warning'], []],
+    [`${cpu}|alert().post('http://example.com/{{ .Tags.host }}')`, ['warning'], ['warning']],
+    [`${cpu}|alert().slack().channel('#{{ .Name }}')`, ['warning'], ['warning']],
+    [`${cpu}|alert().telegram().parseMode('MarkdownV2')`, ['warning'], ['warning']],
+    [`${cpu}|alert().pushover().userKey('a')`, ['warning'], []],
+    [`${cpu}|alert().alerta().value('{{ .Details }}')`, ['warning'], []],
+    [`${cpu}|alert().details('{{ jsonCompact . }}')`, ['error'], []],
+    [`${cpu}|alert().opsGenie2().details()`, ['error'], ['warning']],
+    [`${cpu}|alert().opsGenie2().details('text')`, [], ['error']],
+    [`${cpu}|alert().details('text').opsGenie2()`, [], []],
+  ])('judges %s', (script, in15, in18) => {
+    const severities = (original) => findProblems(script, { original }).map(({ severity }) => severity);
+    expect([severities('1.5'), severities('1.8')]).toEqual([in15, in18]);
+  });
+
+  it('judges topic handlers', () => {
+    expect(handlerDifferences({ kind: 'discord', match: '' }, '1.5')).toMatchObject([{ severity: 'error' }]);
+    expect(handlerDifferences({ kind: 'log', match: 'duration() > 5m' }, '1.8')).toMatchObject([
+      { severity: 'warning' },
+    ]);
+    expect(handlerDifferences({ kind: 'discord', match: '' }, '1.8')).toEqual([]);
+    const later = { kind: 'smtp', match: 'alertDuration() > 5m', options: { 'to-field': ['{{ .Name }}'] } };
+    expect(handlerDifferences(later, '1.5')).toMatchObject([{ message: 'Kapacitor 1.5 refuses the option to-field.' }]);
+    expect(handlerDifferences(later, '1.8')).toEqual([]);
+  });
+});
+
+describe('formatting a file', () => {
+  it.each([
+    ['9(*)', '9\n\n(*)\n'],
+    ['9(-1) + 2', '9\n\n(-1) + 2\n'],
+    ['9(/a/)', '9\n\n(/a/)\n'],
+    [`// it's\r\nstream|from()`, `// it's\r\nstream\r\n    |from()\r\n`],
+  ])('keeps the meaning and the line endings of %j', (script, value) => {
+    expect(formatScript(script)).toEqual({ ok: true, value });
+  });
+
+  it('refuses to drop a comment', () => {
+    expect(formatScript(`stream|where(lambda: 1 <\n// why\nabs("v"))`).error).toContain('"why"');
+  });
+});

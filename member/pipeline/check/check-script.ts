@@ -1,0 +1,97 @@
+/**
+ * Finds the errors and traps in a script without data (check.md). The window, `kapacitor-lab check`, the language server
+ * and rollouts all use this. A warning is given only if the script or the options prove it.
+ */
+import { parseScript } from '../../tick/syntax/parser.ts';
+import { definePipeline } from '../define.ts';
+import type { DefineError, PipelineDefinition } from '../definition.ts';
+import { noNames } from '../editing/data-names.ts';
+import type { PipelineNode } from '../graph/node.ts';
+import { preview } from '../preview/preview.ts';
+import { queriedPlaces } from '../nodes/query/queried-places.ts';
+import { alertTraps } from './alert-traps.ts';
+import { refused, type Checked, type CheckOptions, type Finding, type Span } from './finding.ts';
+import { lambdaTraps, quotedFields } from './lambda-traps.ts';
+import { laterCallsIn, originalDifferences } from './original-differences.ts';
+import { plainError } from './plain-error.ts';
+import { offsetOf, ScriptText } from './script-text.ts';
+import { inputShapes } from './shapes.ts';
+import { timingTraps } from './timing-traps.ts';
+
+/** The findings, in the order of the text. */
+export function findProblems(script: string, options: CheckOptions = {}): readonly Finding[] {
+  if (script.trim() === '') return [];
+  const defined = definePipeline(script, { vars: options.vars, isTemplate: options.isTemplate ?? false });
+  const program = parseScript(script);
+  if (!program.ok) return [errorAt(script, program.error)];
+  const text = new ScriptText(script);
+  const later = options.original === '1.5' ? laterCallsIn(program.value, text) : [];
+  const found = [
+    ...later.map((call) => refused('1.5', call, `${call.name}(), which came with a later release`)),
+    ...quotedFields(program.value, text),
+    ...(defined.ok ? trapsIn(defined.value, text, options) : notCompiled(script, defined.error)),
+  ];
+  // A trap may be the reason why the task can't start. It then has the better message, and a fix.
+  const isExplained = found.some(({ rule }) => rule === 'quoted-field' || rule === 'mixed-types');
+  const refusal = defined.ok ? startError(script, defined.value, options) : undefined;
+  if (refusal !== undefined && !isExplained) found.push(errorAt(script, { message: refusal, line: 0, char: 0 }));
+  const distinct = new Map(found.map((finding) => [`${finding.from} ${finding.message}`, finding]));
+  return [...distinct.values()]
+    .map((finding) =>
+      refusal !== undefined && /^(quoted-field|mixed-types)$/.test(finding.rule)
+        ? { ...finding, severity: 'error' as const }
+        : finding,
+    )
+    .filter((finding) => finding.severity === 'error' || !ignoredRules(script).includes(finding.rule))
+    .sort((a, b) => a.from - b.from);
+}
+
+function ignoredRules(script: string): readonly string[] {
+  return [...script.matchAll(/\/\/\s*check-ignore:(.*)/g)].flatMap(([, rules = '']) => rules.split(/[\s,]+/));
+}
+
+function trapsIn(definition: PipelineDefinition, text: ScriptText, options: CheckOptions): readonly Finding[] {
+  const spanOf = (node: PipelineNode): Span => {
+    const position = definition.places.get(node.name);
+    return (position && text.tokenAt(position)) ?? wordAt(text.script, firstWord(text.script));
+  };
+  const inputOf = inputShapes(definition.nodes, options.names ?? noNames);
+  const checked: Checked = { definition, text, options, spanOf, inputOf };
+  return [
+    ...lambdaTraps(checked),
+    ...alertTraps(checked),
+    ...timingTraps(checked),
+    ...(options.original === undefined ? [] : originalDifferences(checked, options.original)),
+  ];
+}
+
+function notCompiled(script: string, error: DefineError): readonly Finding[] {
+  const finding = errorAt(script, error);
+  // Only the members know the user-defined functions.
+  return script.charAt(finding.from - 1) === '@' ? [] : [finding];
+}
+
+/** Templates, lambdas and queries are compiled only when a task starts. */
+function startError(script: string, definition: PipelineDefinition, options: CheckOptions): string | undefined {
+  if (options.isTemplate === true) return undefined;
+  const known = [...definition.dbrps, ...(options.dbrps ?? [])];
+  const dbrps = known.length > 0 ? known : queriedPlaces(definition.nodes);
+  const input = { script, type: null, dbrps, wallNs: 0n, limits: { nodes: Infinity }, ending: 'open' } as const;
+  const outcome = preview({ ...input, vars: options.vars ?? new Map() }, () => 0);
+  return outcome.kind === 'refused' ? outcome.message : (outcome.taskError ?? undefined);
+}
+
+function errorAt(script: string, { message, line, char }: Omit<DefineError, 'kind'>): Finding {
+  const from = line === 0 ? firstWord(script) : offsetOf(script, line, char);
+  return { severity: 'error', rule: 'error', ...wordAt(script, from), message: plainError(message) };
+}
+
+function wordAt(script: string, from: number): Span {
+  const [word = ''] = /^[\p{L}\p{N}_]+/u.exec(script.slice(from)) ?? [];
+  return { from, to: from + Math.max(1, word.length) };
+}
+
+/** The position of the script's first word, where errors about the whole script are shown. */
+function firstWord(script: string): number {
+  return /^(\s|\/\/.*\r?\n)*/.exec(script)?.[0].length ?? 0;
+}

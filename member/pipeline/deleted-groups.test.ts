@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { postedRows } from './testing/random-series.ts';
+import { RunningScript } from './testing/run-script.ts';
+
+const deleting = '|barrier().idle(2s).delete(TRUE)';
+
+function running(nodes: string, { a = ".groupBy('h')", b = a, afterB = deleting } = {}) {
+  const script = new RunningScript(`var a = stream|from().measurement('a')${a}${deleting}
+    var b = stream|from().measurement('b')${b}${afterB}
+    ${nodes}|httpOut('o')|httpPost('http://collector/o')`);
+  return {
+    script,
+    groups: () => script.run.httpOutput('o')?.series?.filter(Boolean).length ?? 0,
+    passTo: (ms: number) => {
+      script.passTo(ms);
+      script.world.answerAll();
+    },
+    posted: () =>
+      postedRows(script.posted('o'))
+        .flat()
+        .map(({ values }) => values),
+  };
+}
+
+const byName = { a: ".groupBy('h').groupByMeasurement()" };
+
+test.each([
+  ["a|join(b).as('a', 'b')", {}],
+  ["a|join(b).as('a', 'b')|eval(lambda: 1).as('v')|groupBy('h')", {}],
+  ["a|join(b).as('a', 'b').on('h').deleteAll(TRUE)", { a: ".groupBy('h', 'disk')", b: ".groupBy('h')" }],
+  ["a|join(a).as('a', 'b').streamName('c')", byName],
+  ['a|union(b)', {}],
+  ['a|union(b)', { afterB: '' }],
+  ["a|union(b).rename('c')", byName],
+])('a deleted group leaves %s and the nodes after it (%j)', (nodes, options) => {
+  const { script, groups, passTo } = running(nodes, options);
+  script.write('a,h=x,disk=1 v=1 1000000000', 'b,h=x v=2 1000000000');
+  const before = groups();
+  passTo(2_000);
+  expect([before, groups()]).toEqual([1, 0]);
+});
+
+test('a union passes on its waiting points before it deletes their group', () => {
+  const { script, groups, passTo, posted } = running('a|union(b)');
+  script.write('a,h=x v=1 1000000000', 'b,h=y v=2 2000000000', 'b,h=y v=3 2500000000');
+  passTo(2_000);
+  expect([posted().map(({ v }) => v), groups()]).toEqual([[1, 2, 3], 0]);
+});
+
+test('an outer join fills a point whose partner has fallen silent, before it deletes the group', () => {
+  const { script, passTo, posted } = running("a|join(b).as('a', 'b').fill(0.0)");
+  script.write('a,h=x v=1 1000000000', 'b,h=x v=2 1000000000');
+  passTo(1_000);
+  script.write('a,h=x v=3 2000000000');
+  passTo(2_000);
+  expect([posted().at(-1), script.stat('join6', 'working_cardinality')]).toMatchObject([{ 'a.v': 3, 'b.v': 0 }, 0]);
+});
+
+test('flatten emits its waiting point at a barrier', () => {
+  const { script, passTo, posted } = running("a|flatten().on('disk')");
+  script.write('a,h=x,disk=1 v=1 1000000000', 'a,h=x,disk=2 v=2 1000000000');
+  passTo(2_000);
+  expect(posted()).toMatchObject([{ '1.v': 1, '2.v': 2 }]);
+});

@@ -1,0 +1,103 @@
+/** Follows how far one node's state has filled with data since the task started, or since a gap. */
+import { grown } from '../../base/grown.ts';
+import type { Rows } from '../engine/rows.ts';
+import { timeAt } from '../engine/rows.ts';
+import type { Recall } from '../graph/node.ts';
+
+/** No warm-up lasts longer, neither by the data's time nor by the clock. */
+export const longestWarmUpSeconds = 15 * 60;
+/** Times are seconds since 1970 as floats, which are off by less than this. */
+const rounding = 1e-6;
+
+/** Says whether a result depends on data that this member has missed. */
+export type IsCold = (group: number, time: number) => boolean;
+
+const unseen = 0;
+const filling = 1;
+const known = 2;
+
+export class Filling {
+  readonly recall: Recall;
+  readonly isInputCold: IsCold;
+  isActive = true;
+  /** For each group, whether it is `known` yet from which time on the state is full. */
+  private phases = new Uint8Array(0);
+  /** That time, or the end of the longest warm-up while it is not known. */
+  private fullAt: Float64Array = new Float64Array(0);
+  private counts: Float64Array = new Float64Array(0);
+  private fillingCount = 0;
+  private lastLimit = Number.NEGATIVE_INFINITY;
+  private lastFullAt = Number.NEGATIVE_INFINITY;
+  private newest = Number.NEGATIVE_INFINITY;
+
+  constructor(recall: Recall, isInputCold: IsCold) {
+    this.recall = recall;
+    this.isInputCold = isInputCold;
+  }
+
+  /** Whether data has arrived, and has filled the state of all its groups. */
+  get isFull(): boolean {
+    return this.fillingCount === 0 && this.newest > Number.NEGATIVE_INFINITY && this.newest >= this.lastFullAt;
+  }
+
+  restart(): void {
+    this.isActive = true;
+    this.phases.fill(unseen);
+    this.counts.fill(0);
+    this.fillingCount = 0;
+    this.lastLimit = this.lastFullAt = this.newest = Number.NEGATIVE_INFINITY;
+  }
+
+  addRows(rows: Rows, selected: Int32Array, count: number): void {
+    if (!this.isActive) return;
+    for (let i = 0; i < count; i++) {
+      const row = selected[i] ?? 0;
+      const group = rows.groups[row] ?? 0;
+      if (this.phases[group] !== known) this.add(group, timeAt(rows, row));
+    }
+    this.newest = Math.max(this.newest, timeAt(rows, selected[count - 1] ?? 0));
+  }
+
+  add(group: number, time: number): void {
+    if (!this.isActive || this.phases[group] === known) return;
+    if (group >= this.phases.length) this.reserve(2 * group + 64);
+    if (this.phases[group] === unseen) {
+      this.phases[group] = filling;
+      this.fillingCount++;
+      this.fullAt[group] = time + longestWarmUpSeconds;
+      this.lastLimit = Math.max(this.lastLimit, time + longestWarmUpSeconds);
+    }
+    this.newest = Math.max(this.newest, time);
+    const { recall } = this;
+    if (time >= (this.fullAt[group] ?? 0)) return this.fill(group, time);
+    if (recall === 'run' || this.isInputCold(group, time)) return;
+    if ('seconds' in recall) return this.fill(group, time + recall.seconds);
+    const count = (this.counts[group] ?? 0) + 1;
+    this.counts[group] = count;
+    if (count >= recall.points) this.fill(group, time);
+  }
+
+  /** From this time on, the group's state holds nothing from before the warm-up. */
+  fill(group: number, time: number): void {
+    if (this.phases[group] !== filling) return;
+    const fullAt = Math.min(time, this.fullAt[group] ?? 0);
+    this.phases[group] = known;
+    this.fillingCount--;
+    this.fullAt[group] = fullAt;
+    this.lastFullAt = Math.max(this.lastFullAt, fullAt);
+  }
+
+  /** A group that this node hasn't seen comes from regrouping further down, and may depend on any of its groups. */
+  isCold(group: number, time: number): boolean {
+    if (!this.isActive) return false;
+    if ((this.phases[group] ?? unseen) !== unseen) return time + rounding < (this.fullAt[group] ?? 0);
+    if (this.newest === Number.NEGATIVE_INFINITY) return true;
+    return time + rounding < (this.fillingCount > 0 ? this.lastLimit : this.lastFullAt);
+  }
+
+  private reserve(groups: number): void {
+    this.phases = grown(this.phases, groups);
+    this.fullAt = grown(this.fullAt, groups);
+    this.counts = grown(this.counts, groups);
+  }
+}

@@ -1,0 +1,75 @@
+/** Gives the nodes of a live task their memory and their warm-up, and attaches its alerts to the member. */
+import type { Dbrp, TaskType } from '../definition.ts';
+import type { GroupTable } from '../engine/groups.ts';
+import type { Machine } from '../engine/machine.ts';
+import type { PipelineEnvironment } from '../environment.ts';
+import type { PipelineNode, Recall } from '../graph/node.ts';
+import { readParameters, type Parameters } from '../graph/parameters.ts';
+import { ancestorsOf } from '../graph/walk.ts';
+import type { LiveTask } from '../live-task.ts';
+import { AlertMachine, inlineTopicOf } from '../nodes/alert/alert-machine.ts';
+import { RunMemory } from './run-memory.ts';
+import { WarmUp } from './warm-up.ts';
+
+export interface LiveRunOptions {
+  readonly live: LiveTask;
+  readonly environment: PipelineEnvironment;
+  readonly type: TaskType;
+  readonly dbrps: readonly Dbrp[];
+  readonly groups: GroupTable;
+  /** Parents come before their children. */
+  readonly machines: ReadonlyMap<PipelineNode, Machine>;
+}
+
+export class LiveRun {
+  readonly memory: RunMemory;
+  readonly warmUp: WarmUp;
+  private readonly options: LiveRunOptions;
+  private detach: (() => void) | undefined;
+
+  /** Call this before the machines start. */
+  constructor(options: LiveRunOptions) {
+    this.options = options;
+    const { live, environment, machines, groups, dbrps } = options;
+    const { clock } = environment;
+    const alerts = [...machines.keys()].filter(({ remembers }) => remembers === 'level');
+    const feeding = ancestorsOf(alerts, ({ feeders }) => feeders);
+    const nodes = [...machines.keys()].filter((node) => node.remembers === 'level' || feeding.has(node));
+    const parameters = new Map(nodes.map((node) => [node, readParameters(node.parameters())]));
+    const parametersOf = (node: PipelineNode): Parameters => parameters.get(node) ?? readParameters(node.parameters());
+    const remembering = [...machines.keys()].filter(
+      (node) => node.remembers !== undefined && (node.remembers === 'state' || parameters.has(node)),
+    );
+    this.memory = new RunMemory(remembering, { port: live.memory, clock, groups, dbrps, parametersOf });
+    const recallOf = (node: PipelineNode): Recall | undefined =>
+      parametersOf(node).isStateful ? { points: Number.POSITIVE_INFINITY } : node.recall;
+    this.warmUp = new WarmUp(nodes, recallOf, clock.monotonicMs());
+    for (const [node, { context, inputs }] of machines) {
+      context.memory = this.memory.ofNode.get(node);
+      context.warmUp = this.warmUp.ofNode.get(node);
+      for (const edge of inputs) edge.filling = context.warmUp?.filling;
+    }
+    const renamed = [...this.memory.renamed].filter(([name]) => name.startsWith('alert'));
+    const topicOf = (name: string): string => inlineTopicOf(environment, name);
+    if (renamed.length > 0) live.renameInlineTopics(new Map(renamed.map(([from, to]) => [topicOf(from), topicOf(to)])));
+  }
+
+  /** Call this once the machines have started. */
+  attach(): void {
+    const { live, environment, type, dbrps, machines } = this.options;
+    const alerts = [...machines.values()].filter((machine) => machine instanceof AlertMachine);
+    if (alerts.length === 0) return;
+    const isResumed = alerts.some(({ context }) => context.memory?.past === 'same');
+    this.detach = live.attach({
+      sources: type === 'stream' ? dbrps : [],
+      alerts: alerts.map((machine) => machine.attachment()),
+      noteGap: () => this.warmUp.restart(environment.clock.monotonicMs()),
+      isWarmingUp: () => this.warmUp.isWarmingUp(environment.clock.monotonicMs(), isResumed),
+    });
+  }
+
+  close(): void {
+    this.detach?.();
+    this.memory.save();
+  }
+}

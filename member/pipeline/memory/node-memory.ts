@@ -1,0 +1,95 @@
+/** One node's part of a task's memory: a row for each group that has something to remember. */
+import { joinKey } from '../../alerts/event-key.ts';
+import { flag, integer, list, shape, text } from '../../base/shape.ts';
+import type { JsonValue } from '../../base/store.ts';
+import type { Group, GroupTable } from '../engine/groups.ts';
+
+export type GroupRow = {
+  readonly slot: number;
+  /** The group's measurement, if `byName` is true. */
+  readonly name: string;
+  readonly byName: boolean;
+  readonly tagNames: readonly string[];
+  readonly tagValues: readonly string[];
+  readonly state: JsonValue;
+};
+
+const groupRow = shape({
+  slot: integer(0, Number.MAX_SAFE_INTEGER),
+  name: text,
+  byName: flag,
+  tagNames: list(text),
+  tagValues: list(text),
+});
+
+export const isGroupRow = (value: unknown): value is GroupRow => groupRow(value, 'row') === null;
+
+export interface NodeMemoryOptions {
+  readonly slot: number;
+  /** `same` if the node has run before, `edited` if it had other lambdas or parameters then. */
+  readonly past: 'none' | 'same' | 'edited';
+  readonly groups: GroupTable;
+  readonly set: (key: string, row: GroupRow | null) => void;
+  readonly saveSoon: () => void;
+}
+
+export class NodeMemory {
+  readonly past: NodeMemoryOptions['past'];
+  /** The rows from the earlier run, until `restore` takes them. */
+  readonly stored: GroupRow[] = [];
+  /** The memories of the nodes above this one. */
+  feeders: readonly NodeMemory[] = [];
+  private readonly options: NodeMemoryOptions;
+  private readonly changed = new Set<number>();
+  private stateOf: (group: number) => JsonValue | null = () => null;
+
+  constructor(options: NodeMemoryOptions) {
+    this.options = options;
+    this.past = options.past;
+  }
+
+  /**
+   * Returns each group's state from the earlier run. From now on, `stateOf` is asked for a group's state whenever that
+   * is saved. It returns null if there is nothing to remember.
+   */
+  restore(stateOf: (group: number) => JsonValue | null): readonly (readonly [Group, JsonValue])[] {
+    this.stateOf = stateOf;
+    const { groups } = this.options;
+    return this.stored.splice(0).map(({ name, byName, tagNames, tagValues, state }) => {
+      const space = groups.space(name, { tagNames, byName });
+      return [groups.ofTags(space, tagNames, tagValues), state];
+    });
+  }
+
+  /** Call this when a group's state has changed. It is saved within seconds. */
+  touch(group: number): void {
+    if (this.changed.size === 0) this.options.saveSoon();
+    this.changed.add(group);
+  }
+
+  /** Saves the group's state, and the states that it depends on, with the next event that is published. */
+  saveNow(group: number): void {
+    for (const feeder of this.feeders) if (feeder.changed.delete(group)) feeder.write(group);
+    this.changed.delete(group);
+    this.write(group);
+  }
+
+  /** Returns the number of rows. */
+  saveChanged(): number {
+    const { size } = this.changed;
+    for (const group of this.changed) this.write(group);
+    this.changed.clear();
+    return size;
+  }
+
+  private write(number: number): void {
+    const { slot, groups, set } = this.options;
+    const group = groups.at(number);
+    const key = joinKey([String(slot), group.id]);
+    const state = this.stateOf(number);
+    if (state === null) return set(key, null);
+    const { tagNames, byName } = group.dimensions;
+    const tagValues = tagNames.map((tag) => group.tags.get(tag) ?? '');
+    set(key, { slot, name: group.name, byName, tagNames, tagValues, state });
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * Recognizes the nodes of a task's earlier run. Their names can't be used, because adding one node renumbers all that
+ * follow it. A node is known by what it computes instead: its own parameters, and those of the nodes above it.
+ */
+import { integer, list, shape, text } from '../../base/shape.ts';
+import type { Dbrp } from '../definition.ts';
+import type { PipelineNode } from '../graph/node.ts';
+import { readParameters, type Parameters } from '../graph/parameters.ts';
+import { ancestorsOf } from '../graph/walk.ts';
+
+/** What is stored about a node that remembers something. */
+export type NodeRecord = {
+  /** The number by which the node's rows refer to it. */
+  readonly slot: number;
+  readonly name: string;
+  /** Hashes of `PipelineNode.identities`. */
+  readonly identities: readonly string[];
+  /** A hash of how the node's points are grouped. */
+  readonly grouping: string;
+  /** The hashes of everything that decides which points reach the node, and what it makes of them. */
+  readonly lineage: readonly string[];
+};
+
+const record = shape({
+  slot: integer(0, Number.MAX_SAFE_INTEGER),
+  name: text,
+  identities: list(text),
+  grouping: text,
+  lineage: list(text),
+});
+
+export const isNodeRecord = (value: unknown): value is NodeRecord => record(value, 'row') === null;
+
+export interface Described extends Omit<NodeRecord, 'slot'> {
+  readonly node: PipelineNode;
+  readonly parameters: readonly Parameters[];
+}
+
+export function describe(
+  node: PipelineNode,
+  dbrps: readonly Dbrp[],
+  parametersOf: (node: PipelineNode) => Parameters,
+): Described {
+  const above = [...ancestorsOf([node], (one) => one.feeders)];
+  const parameters = [...above, ...(node.remembers === 'level' ? [node] : [])].map(parametersOf);
+  const sources = dbrps.map(({ db, rp }) => readParameters([db, rp]).hash);
+  return {
+    node,
+    parameters,
+    name: node.name,
+    identities: node.identities().map((identity) => readParameters([node.kind, identity]).hash),
+    grouping: readParameters(above.flatMap((one) => one.grouping())).hash,
+    lineage: [...sources, ...parameters.map(({ hash }) => hash)],
+  };
+}
+
+export interface Match {
+  readonly record: NodeRecord;
+  /** True if a lambda or a parameter has changed. Adding nodes is no such edit. */
+  readonly isEdited: boolean;
+}
+
+/** Pairs each node with at most one record, the closest pairs first. Only a level outlasts an edit. */
+export function matchNodes(nodes: readonly Described[], records: readonly NodeRecord[]): ReadonlyMap<Described, Match> {
+  const matches = new Map<Described, Match>();
+  const left = new Set(records);
+  const pair = (isEdited: boolean, fits: (node: Described, record: NodeRecord) => boolean): void => {
+    for (const node of nodes) {
+      if (matches.has(node) || (isEdited && node.node.remembers !== 'level')) continue;
+      const found = [...left].find((one) => fits(node, one));
+      if (found === undefined) continue;
+      left.delete(found);
+      matches.set(node, { record: found, isEdited });
+    }
+  };
+  const isKept = (node: Described, old: NodeRecord): boolean =>
+    node.identities[0] === old.identities[0] && old.lineage.every((hash) => node.lineage.includes(hash));
+  pair(false, (node, old) => node.lineage.length === old.lineage.length && isKept(node, old));
+  pair(false, isKept);
+  const ranks = Math.max(0, ...nodes.map(({ identities }) => identities.length));
+  for (let rank = 0; rank < ranks; rank++) pair(true, (node, old) => node.identities[rank] === old.identities[rank]);
+  return matches;
+}

@@ -1,0 +1,81 @@
+/**
+ * State that is not saved, such as a window, is *warming up* after the task has started, and after a gap in the data
+ * (rule D32). A result that depends on such state is *cold*: it may differ from that of a member that has all the data.
+ */
+import type { Millis } from '../../base/deadline.ts';
+import type { PipelineNode, Recall } from '../graph/node.ts';
+import { Filling, longestWarmUpSeconds, type IsCold } from './filling.ts';
+
+/** A node's view of the warm-up. */
+export interface NodeWarmUp {
+  /** For the node's own results. */
+  readonly isCold: IsCold;
+  /** Undefined if the node has no state to fill. */
+  readonly filling: Filling | undefined;
+  /** True from the first gap on. */
+  readonly hadGap: () => boolean;
+}
+
+/** For each state above a node, the seconds by which `shift` nodes have moved its times. */
+type Sources = ReadonlyMap<Filling, number>;
+
+export class WarmUp {
+  readonly ofNode = new Map<PipelineNode, NodeWarmUp>();
+  private readonly fillings: Filling[] = [];
+  private startMs: Millis;
+  private hadGap = false;
+  private isOver = false;
+  private hasFilled = false;
+
+  /** `nodes` must list parents before children. */
+  constructor(nodes: readonly PipelineNode[], recallOf: (node: PipelineNode) => Recall | undefined, nowMs: Millis) {
+    this.startMs = nowMs;
+    const sourcesOf = new Map<PipelineNode, Sources>();
+    const hadGap = (): boolean => this.hadGap;
+    for (const node of nodes) {
+      const sources = new Map<Filling, number>();
+      for (const parent of node.parents)
+        for (const [filling, shift] of sourcesOf.get(parent) ?? [])
+          sources.set(filling, Math.max(shift + node.shiftSeconds, sources.get(filling) ?? -Infinity));
+      const recall = recallOf(node);
+      const filling = recall === undefined ? undefined : new Filling(recall, coldnessOf(sources));
+      if (filling !== undefined) {
+        this.fillings.push(filling);
+        sources.set(filling, 0);
+      }
+      sourcesOf.set(node, sources);
+      this.ofNode.set(node, { isCold: coldnessOf(sources), filling, hadGap });
+    }
+  }
+
+  /** Call this before the nodes get data. */
+  tick(nowMs: Millis): void {
+    if (this.isOver || nowMs - this.startMs < 1000 * longestWarmUpSeconds) return;
+    this.isOver = true;
+    for (const filling of this.fillings) filling.isActive = false;
+  }
+
+  restart(nowMs: Millis): void {
+    this.startMs = nowMs;
+    this.hadGap = true;
+    this.isOver = this.hasFilled = false;
+    for (const filling of this.fillings) filling.restart();
+  }
+
+  /** For the member's warnings. A group that appears later is new to every member, so it doesn't count. */
+  isWarmingUp(nowMs: Millis, isResumed: boolean): boolean {
+    this.tick(nowMs);
+    if (this.isOver || this.hasFilled || !(isResumed || this.hadGap)) return false;
+    const spans = this.fillings.map(({ recall }) => (recall !== 'run' && 'seconds' in recall ? recall.seconds : 0));
+    const haveSpansPassed = nowMs - this.startMs >= 1000 * spans.reduce((sum, span) => sum + span, 0);
+    this.hasFilled = this.fillings.every(
+      ({ recall, isFull }) => recall === 'run' || isFull || ('seconds' in recall && haveSpansPassed),
+    );
+    return !this.hasFilled;
+  }
+}
+
+function coldnessOf(sources: Sources): IsCold {
+  const listed = [...sources].map(([filling, shift]) => ({ filling, shift }));
+  return (group, time) => listed.some(({ filling, shift }) => filling.isCold(group, time - shift));
+}

@@ -1,0 +1,209 @@
+/** Decides whether an evaluation is an event, and renders and publishes it. */
+import { levelOfRank, levelRank } from '../../../alerts/level.ts';
+import type { Level, Publication } from '../../../alerts/publication.ts';
+import type { TagSet } from '../../../influx/tag-table.ts';
+import type { Group } from '../../engine/groups.ts';
+import type { MachineContext } from '../../engine/machine.ts';
+import type { Told } from '../../live-task.ts';
+import type { AlertNode } from './alert.ts';
+import { batchSeries, dataFields, pointSeries, shownFields } from './alert-data.ts';
+import type { NodeTopics } from './alert-groups.ts';
+import type { AlertState, NamedEvent } from './alert-state.ts';
+import type { Evaluation } from './evaluation.ts';
+import type { AlertTemplates, EventSubject } from './templates.ts';
+
+/** Facts about an event that the node can add to its outgoing points as tags or fields. */
+export interface EventMark {
+  readonly id: string;
+  readonly level: Level;
+  readonly message: string;
+  readonly durationNs: bigint;
+}
+
+export interface AlertEventsOptions {
+  readonly context: MachineContext;
+  readonly node: AlertNode;
+  readonly templates: AlertTemplates;
+  readonly topics: NodeTopics;
+  readonly isStateChangesOnly: boolean;
+  readonly report: (message: string, error: string) => void;
+}
+
+const levelStats = {
+  OK: 'oks_triggered',
+  INFO: 'infos_triggered',
+  WARNING: 'warns_triggered',
+  CRITICAL: 'crits_triggered',
+} as const;
+
+export class AlertEvents {
+  readonly stats = {
+    alerts_triggered: 0,
+    alerts_inhibited: 0,
+    oks_triggered: 0,
+    infos_triggered: 0,
+    warns_triggered: 0,
+    crits_triggered: 0,
+  };
+  private readonly options: AlertEventsOptions;
+  private readonly allTopics: readonly string[];
+
+  constructor(options: AlertEventsOptions) {
+    this.options = options;
+    this.allTopics = [options.topics.inlineTopic, options.topics.topic].filter((topic) => topic !== '');
+  }
+
+  idOf(group: Group, name: string, tags: Readonly<Record<string, string>>): string {
+    return this.options.templates.renderId({ name, group: group.id, tags }, this.options.report);
+  }
+
+  /**
+   * Makes the evaluation the group's level. `told` is what the shared topic has heard since this member last published.
+   * Returns the event if the point or batch is passed on, which is when Kapacitor 1.5.4 has an event.
+   */
+  take(state: AlertState, evaluation: Evaluation, told: Told | undefined): EventMark | undefined {
+    const { node, context } = this.options;
+    const { level, eventNs } = evaluation;
+    state.addEvent(level);
+    if (node.stateChangesIntervalNs !== 0n) state.expire(eventNs);
+    const isDue = this.isDue(state, evaluation);
+    // The level has changed while its event was held back.
+    const isOwed = level !== state.sent && !state.isFlapping;
+    const isDisputed = told !== undefined && levelRank(told.level) !== level && !state.isFlapping;
+    if (!isDue && !isOwed && !isDisputed) return undefined;
+    if (isDue) state.trigger(eventNs);
+    const named = this.namedOf(state, evaluation);
+    // A level that has returned to the last one sent while it was inhibited is no news either.
+    const isNoNews = state.wasInhibited && state.hasChanged && level === state.sent && !this.isRepeated(state);
+    if (isNoNews || context.environment.alerts.inhibitors.isInhibited(node.category, named.subject.tags))
+      return isDue ? this.holdBack(state, evaluation, named) : undefined;
+    if (!isDue) state.trigger(eventNs);
+    const topics = this.topicsOf(evaluation, told, isDue || isOwed);
+    // An event that contradicts the topic must be newer than the topic's, or its owners drop it as late.
+    const timeNs = isDisputed && !isDue && told.timeNs >= eventNs ? told.timeNs + 1n : eventNs;
+    const mark = this.publish(state, this.render(state, evaluation, named, timeNs), topics);
+    return isDue ? mark : undefined;
+  }
+
+  private isDue(state: AlertState, { level, batch }: Evaluation): boolean {
+    // As in Kapacitor 1.5.4, the recovery of a batch is sent even while the alert is flapping.
+    if (level === 0 && (batch !== undefined || !state.hasChanged)) return state.hasChanged;
+    return !state.isFlapping && (state.hasChanged || state.isExpired || !this.options.isStateChangesOnly);
+  }
+
+  private isRepeated({ level }: AlertState): boolean {
+    return level !== 0 && !this.options.isStateChangesOnly;
+  }
+
+  private topicsOf({ level, timeNs }: Evaluation, told: Told | undefined, isOwnNews: boolean): readonly string[] {
+    const { topic } = this.options.topics;
+    if (!isOwnNews) return [topic];
+    // Another member has ended the alert before, for example while this one was down.
+    const isOver = level === 0 && told?.level === 'OK' && told.timeNs < timeNs;
+    return isOver ? this.allTopics.filter((one) => one !== topic) : this.allTopics;
+  }
+
+  private holdBack(state: AlertState, evaluation: Evaluation, named: NamedEvent): EventMark | undefined {
+    const { context } = this.options;
+    const publication = this.render(state, evaluation, named, evaluation.eventNs);
+    state.wasInhibited = true;
+    if (state.hasChanged) context.memory?.saveNow(state.group.number);
+    for (const topic of this.allTopics) context.environment.alerts.inhibited({ ...publication, topic });
+    if (publication.isSilent) return undefined;
+    this.stats.alerts_inhibited++;
+    return markOf(publication);
+  }
+
+  private publish(state: AlertState, publication: Publication, topics: readonly string[]): EventMark | undefined {
+    const { context, node, report } = this.options;
+    // The interval of `stateChangesOnly` counts from the last event, so each one is worth saving.
+    const isNews = state.level !== state.sent || state.wasInhibited || node.stateChangesIntervalNs !== 0n;
+    state.noteSent(publication.timeNs);
+    if (!publication.isSilent) this.count(publication);
+    const last = topics.at(-1);
+    if (isNews && last === undefined) context.memory?.saveNow(state.group.number);
+    for (const topic of topics) {
+      if (isNews && topic === last) context.memory?.saveNow(state.group.number);
+      const published = context.environment.alerts.publish(
+        topic === publication.topic ? publication : { ...publication, topic },
+      );
+      if (!published.ok) report('encountered error collecting event', published.error);
+    }
+    return publication.isSilent ? undefined : markOf(publication);
+  }
+
+  /** For a node with no topic, such as a global deadman, the line in the log is the only record of the event. */
+  private count({ event, level, message }: Publication): void {
+    const { environment, name } = this.options.context;
+    this.stats.alerts_triggered++;
+    this.stats[levelStats[level]]++;
+    environment.log({
+      level: 'debug',
+      message: 'alert triggered',
+      node: name,
+      fields: [
+        ['level', level],
+        ['id', event],
+        ['event_message', message],
+      ],
+    });
+  }
+
+  /** Returns the event ID for this evaluation, with the values it was rendered from. */
+  private namedOf(state: AlertState, { name, tags }: Evaluation): NamedEvent {
+    const { clusterId } = this.options.context.environment.server;
+    const known = state.named;
+    const isSame = known?.tags === tags && known.subject.name === name && known.clusterId === clusterId;
+    const named = isSame ? known : this.newName(state.group, name, tags, clusterId);
+    state.named = named;
+    state.name = name;
+    if (!state.keepsId) state.id = named.id;
+    return named;
+  }
+
+  private newName(group: Group, name: string, tags: TagSet, clusterId: string): NamedEvent {
+    const subject: EventSubject = { name, group: group.id, tags: tags.toRecord() };
+    return { clusterId, tags, subject, id: this.options.templates.renderId(subject, this.options.report) };
+  }
+
+  private render(
+    state: AlertState,
+    { rows, row, batch }: Evaluation,
+    { subject }: NamedEvent,
+    timeNs: bigint,
+  ): Publication {
+    const { node, context, templates, topics, isStateChangesOnly, report } = this.options;
+    const fields = dataFields(rows, row);
+    const level = levelOfRank(state.level);
+    const { id, durationNs } = state;
+    const occurrence = { id, fields: shownFields(rows, row, fields), level, timeNs, durationNs };
+    const { message, details } = templates.renderTexts(subject, occurrence, report);
+    return {
+      topic: this.allTopics[0] ?? '',
+      event: id,
+      level,
+      timeNs,
+      durationNs,
+      message,
+      details,
+      series: [batch === undefined ? pointSeries(rows, row, fields, subject.tags) : batchSeries(batch)],
+      name: subject.name,
+      group: subject.group,
+      tags: subject.tags,
+      fields,
+      task: context.environment.taskId,
+      node: topics.node,
+      category: node.category,
+      recoverable: !node.hasNoRecoveries,
+      stateChangesOnly: isStateChangesOnly,
+      stateChangesIntervalNs: node.stateChangesIntervalNs,
+      replay: context.environment.replay,
+      isSilent: node.hasNoRecoveries && level === 'OK',
+      isCleared: false,
+    };
+  }
+}
+
+function markOf({ event, level, message, durationNs }: Publication): EventMark {
+  return { id: event, level, message, durationNs };
+}

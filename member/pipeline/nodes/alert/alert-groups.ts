@@ -1,0 +1,136 @@
+/** An alert node's groups: where each one's level comes from when the task starts, and what is remembered of it. */
+import type { EventOrigin } from '../../../alerts/messages.ts';
+import { ownOf } from '../../../base/own-members.ts';
+import { GroupStates } from '../../engine/group-states.ts';
+import type { Group } from '../../engine/groups.ts';
+import type { MachineContext } from '../../engine/machine.ts';
+import type { AlertNode } from './alert.ts';
+import { AlertState, isSavedAlert } from './alert-state.ts';
+
+/** The topics that an alert node publishes to. Each name is empty if there is no such topic. */
+export interface NodeTopics {
+  readonly inlineTopic: string;
+  readonly topic: string;
+  /** See `Publication`. */
+  readonly node: number;
+}
+
+export class AlertGroups {
+  readonly states = new GroupStates<AlertState>();
+  private readonly context: MachineContext;
+  private readonly node: AlertNode;
+  private readonly topics: NodeTopics;
+  /** The groups by their ID. It is built when it is first needed, because most nodes are never asked. */
+  private index: Map<string, AlertState> | undefined;
+
+  constructor(context: MachineContext, node: AlertNode, topics: NodeTopics) {
+    this.context = context;
+    this.node = node;
+    this.topics = topics;
+  }
+
+  /** Takes over the open alerts of the task's earlier run. Returns those that were cleared in the meantime. */
+  restore(): readonly AlertState[] {
+    const { memory, environment } = this.context;
+    const cleared: AlertState[] = [];
+    for (const [group, saved] of memory?.restore((number) => this.states.get(number)?.saved() ?? null) ?? []) {
+      if (!isSavedAlert(saved)) continue;
+      const state = this.add(group, saved.name, saved.id);
+      const stored = this.storedStates(saved.id);
+      // If its topics were deleted, nobody knows of the alert any more, so it is sent again.
+      const isKnown = stored.length === 0 || stored.some((one) => one !== undefined);
+      state.resume(isKnown ? saved : { ...saved, sent: 0 }, environment.clock.monotonicMs());
+      if (stored.some((one) => one?.origin?.isCleared === true && one.timeNs > state.sentNs)) cleared.push(state);
+    }
+    return cleared;
+  }
+
+  /** Adds a group that has no past on this member. It starts on the level that its event ID has in the node's topics. */
+  begin(group: Group, name: string, id: string): AlertState {
+    const state = this.add(group, name, id);
+    const found = this.storedFor(id);
+    if (found === undefined || found.state.level === 'OK') return state;
+    if (this.belongsElsewhere(found.topic, found.state.origin, group)) state.offered = found.state;
+    else state.adopt(found.state);
+    state.isAdopted = this.context.environment.live !== undefined;
+    return state;
+  }
+
+  find(groupId: string): AlertState | undefined {
+    this.index ??= new Map([...this.states.values()].map((state) => [state.group.id, state]));
+    return this.index.get(groupId);
+  }
+
+  /** Returns false if the group is unknown. */
+  delete(group: Group): boolean {
+    const state = this.states.delete(group);
+    if (state === undefined) return false;
+    this.index?.delete(group.id);
+    this.removeInhibitors(state);
+    state.waiting = undefined;
+    if (state.isOpen) this.context.memory?.saveNow(group.number);
+    return true;
+  }
+
+  close(): void {
+    for (const state of this.states.values()) this.removeInhibitors(state);
+  }
+
+  /** Whether this node has published the event, on this member or another one. */
+  isOwn(topic: string, origin: EventOrigin | null | undefined): boolean {
+    if (origin?.task !== this.context.environment.taskId || origin.via !== null) return false;
+    return topic === this.topics.inlineTopic || origin.node === this.topics.node;
+  }
+
+  private add(group: Group, name: string, id: string): AlertState {
+    const inhibitors = this.node.inhibits.map(({ category, equalTags }) => {
+      const tags = Object.fromEntries(equalTags.map((tag) => [tag, group.tags.get(tag) ?? '']));
+      return this.context.environment.alerts.inhibitors.add(category, tags);
+    });
+    const state = new AlertState(this.node, group, inhibitors, name, id);
+    this.states.set(group.number, state);
+    this.index?.set(group.id, state);
+    return state;
+  }
+
+  private storedStates(id: string) {
+    const { inlineTopic, topic } = this.topics;
+    const { alerts } = this.context.environment;
+    return [inlineTopic, topic].filter((name) => name !== '').map((name) => alerts.eventState(name, id));
+  }
+
+  /**
+   * Returns an event's stored state, preferring the node's own (inline) topic over the one set with `.topic()`. If
+   * their levels differ, the chosen state is copied to the other topic.
+   */
+  private storedFor(id: string) {
+    const { alerts } = this.context.environment;
+    const { inlineTopic, topic } = this.topics;
+    const inline = inlineTopic === '' ? undefined : alerts.eventState(inlineTopic, id);
+    const named = topic === '' ? undefined : alerts.eventState(topic, id);
+    if ((named?.level ?? 'OK') !== (inline?.level ?? 'OK')) {
+      if (inline !== undefined && named !== undefined) alerts.updateEvent(topic, id, inline);
+      else if (named !== undefined && inlineTopic !== '') alerts.updateEvent(inlineTopic, id, named);
+    }
+    return inline === undefined ? named && { topic, state: named } : { topic: inlineTopic, state: inline };
+  }
+
+  /**
+   * Whether another group or node has raised the alert with this ID. A healthy group that took over its level would
+   * send a false OK. But a new task does take over from an older one.
+   */
+  private belongsElsewhere(topic: string, origin: EventOrigin | null | undefined, group: Group): boolean {
+    if (origin === null || origin === undefined) return false;
+    const { environment, memory } = this.context;
+    const isRunning = origin.task === environment.taskId || environment.live?.isRunning(origin.task) === true;
+    if (!this.isOwn(topic, origin)) return isRunning && memory?.past === 'same';
+    const { tagNames, byName } = group.dimensions;
+    const pairs = tagNames.map((tag) => `${tag}=${ownOf(origin.tags, tag) ?? ''}`).join(',');
+    const isGroupedAlike = origin.group === [byName ? origin.name : '', pairs].filter((part) => part !== '').join('\n');
+    return isGroupedAlike && origin.group !== group.id;
+  }
+
+  private removeInhibitors(state: AlertState): void {
+    for (const inhibitor of state.inhibitors) this.context.environment.alerts.inhibitors.remove(inhibitor);
+  }
+}

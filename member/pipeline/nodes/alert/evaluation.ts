@@ -1,0 +1,20 @@
+import type { TagSet } from '../../../influx/tag-table.ts';
+import type { Batch } from '../../engine/batch.ts';
+import type { Rows } from '../../engine/rows.ts';
+import type { LevelRank } from './levels.ts';
+
+/** The level of one point or batch, with everything that an event is made from. */
+export interface Evaluation {
+  readonly level: LevelRank;
+  /** The time of the point or batch. */
+  readonly timeNs: bigint;
+  /** The time of the event. In a batch, it is that of the worst point. */
+  readonly eventNs: bigint;
+  readonly name: string;
+  readonly tags: TagSet;
+  /** The point whose fields the event shows. */
+  readonly rows: Rows;
+  readonly row: number;
+  /** The batch that the point belongs to. Undefined in a stream. */
+  readonly batch: Batch | undefined;
+}

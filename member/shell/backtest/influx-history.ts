@@ -1,0 +1,129 @@
+/** Sends a backtest's queries to InfluxDB. Every answer has a size limit, so that no query can exhaust the memory. */
+import { Agent, request, type IncomingMessage } from 'node:http';
+import { Agent as HttpsAgent, type AgentOptions } from 'node:https';
+import { errorText } from '../../base/error-text.ts';
+import type { FieldType } from '../../influx/block.ts';
+import { seriesIn } from '../../influx/history-answer.ts';
+import { listOf, textOf } from '../../influx/json-object.ts';
+import type { Dbrp } from '../../pipeline/definition.ts';
+import { quoted, type StoredMeasurement } from '../../tasks/backtest/wanted-history.ts';
+
+export interface HistoryAnswer {
+  readonly isPacked: boolean;
+  readonly body: Buffer;
+}
+
+/** The answer has exceeded its limit. A query for a shorter time may work. */
+export class TooMuchHistory extends Error {}
+
+const answerLimitBytes = 64 << 20;
+const silenceLimitMs = 120_000;
+const packed = 'application/x-msgpack';
+const fieldTypes: Readonly<Record<string, FieldType>> = {
+  integer: 'int',
+  unsigned: 'int',
+  string: 'string',
+  boolean: 'bool',
+};
+
+export class InfluxHistory {
+  private readonly url: URL;
+  private readonly agent: Agent;
+  /** A password without a user is an API token. */
+  private readonly login: { readonly Authorization?: string };
+
+  /** @throws if the address is not valid. The error doesn't quote it, because it may contain a password. */
+  constructor(address: string, tls: () => AgentOptions) {
+    const url = URL.canParse(address) ? new URL(address) : null;
+    if (url === null || !/^https?:$/.test(url.protocol))
+      throw new Error("InfluxDB's address must be a URL such as http://localhost:8086");
+    url.pathname = `${url.pathname.replace(/\/$/, '')}/query`;
+    url.searchParams.set('chunked', 'true');
+    this.url = url;
+    const isToken = url.username === '' && url.password !== '';
+    this.login = isToken ? { Authorization: `Token ${decodeURIComponent(url.password)}` } : {};
+    this.agent =
+      url.protocol === 'https:' ? new HttpsAgent({ keepAlive: true, ...tls() }) : new Agent({ keepAlive: true });
+  }
+
+  close(): void {
+    this.agent.destroy();
+  }
+
+  /** Describes the measurements with these names. An empty name stands for all of them. */
+  async measurements({ db, rp }: Dbrp, names: readonly string[]): Promise<readonly StoredMeasurement[]> {
+    const from = names.includes('')
+      ? `${quoted(rp)}././`
+      : [...new Set(names)].map((name) => `${quoted(rp)}.${quoted(name)}`).join(', ');
+    const keys = async (kind: string): Promise<ReadonlyMap<string, readonly (readonly string[])[]>> => {
+      const { body } = await this.query(`SHOW ${kind} KEYS ON ${quoted(db)} FROM ${from}`, db, false);
+      const found = new Map<string, (readonly string[])[]>();
+      for (const series of seriesIn(body.toString())) {
+        const name = textOf(series['name']);
+        found.set(name, [
+          ...(found.get(name) ?? []),
+          ...listOf(series['values']).map((row) => listOf(row).map(textOf)),
+        ]);
+      }
+      return found;
+    };
+    const [fields, tags] = [await keys('FIELD'), await keys('TAG')];
+    return [...fields].map(([name, rows]) => ({
+      db,
+      rp,
+      name,
+      fields: new Map(rows.map(([field = '', type = '']) => [field, fieldTypes[type] ?? 'float'])),
+      tags: (tags.get(name) ?? []).map(([tag = '']) => tag),
+    }));
+  }
+
+  async query(statement: string, db: string, mayPack: boolean): Promise<HistoryAnswer> {
+    const response = await this.send(new URLSearchParams({ db, q: statement }).toString(), mayPack);
+    const body = await this.bodyOf(response);
+    const isPacked = response.headers['content-type']?.startsWith(packed) === true;
+    if (response.statusCode === 200) return { isPacked, body };
+    const stated = body
+      .toString()
+      .replace(/[^ -~]+/g, ' ')
+      .replace(/^\W*error\W*|["}\s]+$/g, '')
+      .slice(0, 300);
+    const advice =
+      response.statusCode === 401 ? '. Give a user and a password, or a token as the password without a user' : '';
+    throw new Error(`InfluxDB at ${this.url.host} answered with status ${response.statusCode}: ${stated}${advice}`);
+  }
+
+  private send(form: string, mayPack: boolean): Promise<IncomingMessage> {
+    const headers = {
+      ...this.login,
+      Accept: mayPack ? packed : 'application/json',
+      'Content-Type': 'application/x-www-form-urlencoded',
+    };
+    return new Promise((resolve, reject) => {
+      const sent = request(this.url, { method: 'POST', agent: this.agent, headers, timeout: silenceLimitMs }, resolve);
+      sent.on('timeout', () => sent.destroy(new Error(`no answer for ${silenceLimitMs / 1_000} s`)));
+      sent.on('error', (error) => reject(this.unreachable(error)));
+      sent.end(form);
+    });
+  }
+
+  private bodyOf(response: IncomingMessage): Promise<Buffer> {
+    return new Promise((resolve, reject) => {
+      const chunks: Buffer[] = [];
+      let length = 0;
+      response.on('data', (chunk: Buffer) => {
+        chunks.push(chunk);
+        length += chunk.length;
+        if (length <= answerLimitBytes) return;
+        reject(new TooMuchHistory(`one answer from InfluxDB has more than ${answerLimitBytes >> 20} MiB`));
+        response.destroy();
+      });
+      response.on('error', (error) => reject(this.unreachable(error)));
+      response.on('end', () => resolve(Buffer.concat(chunks, length)));
+    });
+  }
+
+  private unreachable(error: Error): Error {
+    const cause = error instanceof AggregateError ? error.errors.map(errorText).join('; ') : error.message;
+    return new Error(`cannot read from InfluxDB at ${this.url.host}: ${cause}`);
+  }
+}

@@ -1,0 +1,72 @@
+/** What is firing, and the ways to keep it quiet (http-api.md#firing and #silences). */
+import type { Silence } from '../../../alerts/silences/records.ts';
+import type { FiringAlert } from '../../../api/firing.ts';
+import type { OperationError } from '../../../api/operation-error.ts';
+import { acknowledgementsPath, basePath, firingPath, silencesPath } from '../../../api/paths.ts';
+import type { SilenceView } from '../../../api/silences.ts';
+import type { Result } from '../../../base/result.ts';
+import { list, text } from '../../../base/shape.ts';
+import { plainJson } from '../../../base/wire-value.ts';
+import { failure, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import { readJson } from '../json-body.ts';
+import type { Route } from '../router.ts';
+import { authorCheck, exactly, readSilence } from './silence-request.ts';
+
+type Alerts = readonly { readonly topic: string; readonly id: string }[];
+
+export interface SilenceRoutesApi {
+  wallMs(): number;
+  list(): readonly SilenceView[];
+  warnings(): readonly string[];
+  add(silence: Silence, author: string, replaces?: string): Promise<Result<SilenceView, OperationError>>;
+  acknowledge(alerts: Alerts, author: string): Promise<readonly string[]>;
+  end(id: string, kind: 'silence' | 'acknowledgement'): Promise<Result<void, OperationError>>;
+}
+
+export function silenceRoutes(api: SilenceRoutesApi, firing: () => readonly FiringAlert[]): readonly Route[] {
+  const ending = (path: string, kind: 'silence' | 'acknowledgement'): Route => ({
+    method: 'DELETE',
+    pattern: `${basePath}${path}/`,
+    handle: async (exchange) => replyOf(await api.end(exchange.path.slice(basePath.length + path.length + 1), kind)),
+  });
+  return [
+    { method: 'GET', pattern: basePath + firingPath, handle: () => reply({ alerts: firing() }) },
+    {
+      method: 'GET',
+      pattern: basePath + silencesPath,
+      handle: () => reply({ silences: api.list(), warnings: api.warnings() }),
+    },
+    { method: 'POST', pattern: basePath + silencesPath, handle: (exchange) => add(exchange, api) },
+    ending(silencesPath, 'silence'),
+    { method: 'POST', pattern: basePath + acknowledgementsPath, handle: (exchange) => acknowledge(exchange, api) },
+    ending(acknowledgementsPath, 'acknowledgement'),
+  ];
+}
+
+/** These answers can be long, and need not look like those of 1.5.4, so the fastest encoder will do. */
+function reply(value: unknown): PlainReply {
+  return { kind: 'text', status: 200, text: `${JSON.stringify(value)}\n` };
+}
+
+async function add(exchange: Exchange, api: SilenceRoutesApi): Promise<PlainReply> {
+  const body = await readJson(exchange);
+  if (!body.ok) return failure(400, `invalid JSON: ${body.error}`);
+  const read = readSilence(plainJson(body.value), api.wallMs());
+  if (!read.ok) return failure(400, read.error);
+  return replyOf(await api.add(read.value.silence, read.value.author, read.value.replaces), reply);
+}
+
+const acknowledgement = exactly({ alerts: list(exactly({ topic: text, id: text }), 50_000), author: authorCheck });
+
+async function acknowledge(exchange: Exchange, api: SilenceRoutesApi): Promise<PlainReply> {
+  const body = await readJson(exchange);
+  if (!body.ok) return failure(400, `invalid JSON: ${body.error}`);
+  const given: unknown = plainJson(body.value);
+  const problem = acknowledgement(given, 'acknowledgement');
+  if (problem !== null) return failure(400, problem);
+  // The check above guarantees the type.
+  const { alerts, author } = given as { readonly alerts: Alerts; readonly author: string };
+  const ids = await api.acknowledge(alerts, author);
+  if (ids.length === 0) return failure(404, 'no such alert is firing');
+  return reply({ acknowledgements: ids.map((id) => ({ id })) });
+}

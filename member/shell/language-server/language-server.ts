@@ -1,0 +1,172 @@
+/** A language server for TICKscript (check.md). It only translates: the editor in the window uses the same code. */
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { TextDocument } from 'vscode-languageserver-textdocument';
+import {
+  CodeActionKind,
+  CompletionItemKind,
+  DiagnosticSeverity,
+  InsertTextFormat,
+  MarkupKind,
+  TextDocuments,
+  TextDocumentSyncKind,
+  type CodeAction,
+  type CompletionItem,
+  type Connection,
+  type Diagnostic,
+  type Hover,
+  type MarkupContent,
+  type Position,
+  type Range,
+} from 'vscode-languageserver';
+import { findProblems } from '../../pipeline/check/check-script.ts';
+import type { CheckOptions, Finding, Span } from '../../pipeline/check/finding.ts';
+import { noNames, type DataNames } from '../../pipeline/editing/data-names.ts';
+import { formatScript } from '../../pipeline/editing/format-script.ts';
+import { wordAt, wordsAtEnd, type Word } from '../../pipeline/editing/tick-words.ts';
+import { checkFiles, projectOf, testedNames } from '../project/check-files.ts';
+import { readProject } from '../project/read-project.ts';
+
+type Target = Pick<CheckOptions, 'isCluster' | 'original'>;
+
+export function serveLanguage(connection: Connection, target: Target): void {
+  const documents = new TextDocuments(TextDocument);
+  const findings = new Map<string, readonly Finding[]>();
+  let hasSnippets = false;
+  const on = <T>(uri: string, answer: (document: TextDocument) => T): T | null => {
+    const document = documents.get(uri);
+    return document === undefined ? null : answer(document);
+  };
+  const check = (document: TextDocument): void => {
+    const found = findingsOf(document, target);
+    findings.set(document.uri, found);
+    const diagnostics = found.map((finding) => diagnosticOf(finding, document));
+    void connection.sendDiagnostics({ uri: document.uri, version: document.version, diagnostics });
+  };
+  connection.onInitialize(({ capabilities }) => {
+    hasSnippets = capabilities.textDocument?.completion?.completionItem?.snippetSupport === true;
+    return {
+      serverInfo: { name: 'kapacitor-lab' },
+      capabilities: {
+        textDocumentSync: TextDocumentSyncKind.Incremental,
+        completionProvider: { triggerCharacters: ['|', '.', '"', "'"] },
+        hoverProvider: true,
+        documentFormattingProvider: true,
+        codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix] },
+      },
+    };
+  });
+  documents.onDidChangeContent(({ document }) => check(document));
+  // A saved handler or test changes what is known about the scripts.
+  connection.onDidChangeWatchedFiles(() => documents.all().forEach(check));
+  documents.onDidClose(({ document: { uri } }) => {
+    findings.delete(uri);
+    void connection.sendDiagnostics({ uri, diagnostics: [] });
+  });
+  connection.onCompletion(({ textDocument, position }) =>
+    on(textDocument.uri, (document) => completions(document, position, hasSnippets)),
+  );
+  connection.onHover(({ textDocument, position }) => on(textDocument.uri, (document) => hover(document, position)));
+  connection.onCodeAction(({ textDocument: { uri }, range }) =>
+    on(uri, (document) => fixes(document, findings.get(uri) ?? [], range)),
+  );
+  connection.onDocumentFormatting(({ textDocument }) =>
+    on(textDocument.uri, (document) => {
+      const script = document.getText();
+      const formatted = formatScript(script);
+      if (formatted.ok)
+        return formatted.value === script
+          ? []
+          : [{ range: rangeOf(document, { from: 0, to: script.length }), newText: formatted.value }];
+      connection.console.warn(`${document.uri} was not formatted: ${formatted.error}`);
+      return null;
+    }),
+  );
+  documents.listen(connection);
+  connection.listen();
+}
+
+/** Null for a text that has not been saved yet. */
+function fileOf({ uri }: TextDocument): string | null {
+  return uri.startsWith('file:') && existsSync(fileURLToPath(uri)) ? fileURLToPath(uri) : null;
+}
+
+function findingsOf(document: TextDocument, target: Target): readonly Finding[] {
+  const [file, script] = [fileOf(document), document.getText()];
+  if (file === null || script.trim() === '') return findProblems(script, target);
+  return checkFiles([file], target, new Map([[file, script]]))[0]?.findings ?? [];
+}
+
+function namesFor(document: TextDocument): DataNames {
+  const file = fileOf(document);
+  if (file === null) return noNames;
+  const { dir, path } = projectOf(file);
+  return testedNames(dir, path, readProject(dir, { isWanted: () => false }));
+}
+
+function rangeOf(document: TextDocument, { from, to }: Span): Range {
+  return { start: document.positionAt(from), end: document.positionAt(to) };
+}
+
+function diagnosticOf(finding: Finding, document: TextDocument): Diagnostic {
+  const { severity, rule, message } = finding;
+  return {
+    range: rangeOf(document, finding),
+    severity: severity === 'error' ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning,
+    source: 'kapacitor-lab',
+    ...(rule === 'error' ? {} : { code: rule }),
+    message,
+  };
+}
+
+function fixes(document: TextDocument, findings: readonly Finding[], { start, end }: Range): CodeAction[] {
+  return findings.flatMap((finding) => {
+    const { line } = document.positionAt(finding.from);
+    if (finding.fix === undefined || line < start.line || line > end.line) return [];
+    const edits = finding.fix.edits.map((edit) => ({ range: rangeOf(document, edit), newText: edit.insert }));
+    const diagnostics = [diagnosticOf(finding, document)];
+    return [
+      {
+        title: finding.fix.title,
+        kind: CodeActionKind.QuickFix,
+        diagnostics,
+        edit: { changes: { [document.uri]: edits } },
+      },
+    ];
+  });
+}
+
+function completions(document: TextDocument, position: Position, hasSnippets: boolean): CompletionItem[] {
+  const [script, to] = [document.getText(), document.offsetAt(position)];
+  const found = wordsAtEnd(script.slice(0, to), namesFor(document));
+  return (found?.words ?? []).map((word) => {
+    const isSnippet = hasSnippets && word.isCall && script[to] !== '(';
+    const newText = isSnippet ? `${word.name}(${word.detail.startsWith('()') ? '' : '$0'})` : word.name;
+    const documentation = helpOf(word);
+    return {
+      label: word.name,
+      kind: word.isCall ? CompletionItemKind.Method : CompletionItemKind.Variable,
+      detail: word.detail,
+      ...(documentation === null ? {} : { documentation }),
+      insertTextFormat: isSnippet ? InsertTextFormat.Snippet : InsertTextFormat.PlainText,
+      textEdit: { range: rangeOf(document, { from: found?.from ?? to, to }), newText },
+    };
+  });
+}
+
+function hover(document: TextDocument, position: Position): Hover | null {
+  const [script, at] = [document.getText(), document.offsetAt(position)];
+  const from = at - (/\w*$/.exec(script.slice(Math.max(0, at - 100), at))?.[0].length ?? 0);
+  const to = at + (/^\w*/.exec(script.slice(at))?.[0].length ?? 0);
+  const word = wordAt(script, from, to);
+  const contents = word === null ? null : helpOf(word);
+  return contents === null ? null : { contents, range: rangeOf(document, { from, to }) };
+}
+
+function helpOf({ name, detail, help }: Word): MarkupContent | null {
+  if (help === undefined) return null;
+  return {
+    kind: MarkupKind.Markdown,
+    value: `\`${name}${detail}\`\n\n${help[0]}\n\n\`\`\`tickscript\n${help[1]}\n\`\`\``,
+  };
+}

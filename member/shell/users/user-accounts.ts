@@ -1,0 +1,95 @@
+/** Changes the users file, for `kapacitord user` and for the API. */
+import type { OperationError } from '../../api/operation-error.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import { hashPassword, longestPasswordBytes } from './bcrypt.ts';
+import type { User } from './permissions.ts';
+import { readUserFile, writeUserFile } from './user-file.ts';
+import type { KnownUser } from './user-source.ts';
+
+type Outcome<T> = Result<T, OperationError>;
+
+export interface UserChange {
+  readonly password?: string | undefined;
+  /** Gets the current permissions, and returns the new ones. */
+  readonly permissions?: (held: User['permissions']) => User['permissions'];
+}
+
+export class UserAccounts {
+  readonly path: string;
+  readonly #bcryptCost: number;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(path: string, bcryptCost: number) {
+    this.path = path;
+    this.#bcryptCost = bcryptCost;
+  }
+
+  all(): Outcome<readonly KnownUser[]> {
+    const users = readUserFile(this.path);
+    return users.ok ? users : err({ status: 500, message: users.error });
+  }
+
+  find(name: string): Outcome<KnownUser> {
+    const users = this.all();
+    if (!users.ok) return users;
+    const user = users.value.find((one) => one.name === name);
+    return user === undefined ? err({ status: 404, message: `there is no user ${name} in ${this.path}` }) : ok(user);
+  }
+
+  /** Says why a user with this name can't be added, or returns null. */
+  nameProblem(name: string): string | null {
+    if (!/^[-._@\p{L}0-9]+$/u.test(name))
+      return `the name must consist of letters, digits, ".", "-", "_" and "@", not ${JSON.stringify(name)}`;
+    return this.find(name).ok ? `the user ${name} already exists; see: kapacitord user password` : null;
+  }
+
+  add({ name, permissions }: User, password: string): Promise<Outcome<KnownUser>> {
+    return this.#inTurn(async () => {
+      const problem = this.nameProblem(name);
+      if (problem !== null) return err({ status: 400, message: problem });
+      const hash = await this.#hash(password);
+      return hash.ok ? this.#save(name, { name, permissions, hash: hash.value }) : hash;
+    });
+  }
+
+  change(name: string, { password, permissions }: UserChange): Promise<Outcome<KnownUser>> {
+    return this.#inTurn(async () => {
+      const held = this.find(name);
+      if (!held.ok) return held;
+      const hash = password === undefined ? ok(held.value.hash) : await this.#hash(password);
+      if (!hash.ok) return hash;
+      return this.#save(name, {
+        name,
+        permissions: permissions?.(held.value.permissions) ?? held.value.permissions,
+        hash: hash.value,
+      });
+    });
+  }
+
+  /** Succeeds even if there is no such user. */
+  remove(name: string): Promise<Outcome<undefined>> {
+    return this.#inTurn(() => this.#save(name, undefined));
+  }
+
+  /** Each change rewrites the whole file, so two at once would lose one of them. */
+  #inTurn<T>(change: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(change);
+    this.#queue = Promise.allSettled([result]);
+    return result;
+  }
+
+  async #hash(password: string): Promise<Outcome<string>> {
+    if (password === '') return err({ status: 400, message: 'the password must not be empty' });
+    if (Buffer.byteLength(password) > longestPasswordBytes)
+      return err({ status: 400, message: `the password must have at most ${longestPasswordBytes} bytes` });
+    return ok(await hashPassword(password, this.#bcryptCost));
+  }
+
+  async #save<T extends KnownUser | undefined>(name: string, user: T): Promise<Outcome<T>> {
+    const users = this.all();
+    if (!users.ok) return users;
+    const others = users.value.filter((one) => one.name !== name);
+    const written = await writeUserFile(this.path, user === undefined ? others : [...others, user]);
+    return written.ok ? ok(user) : err({ status: 500, message: written.error });
+  }
+}

@@ -1,0 +1,215 @@
+/** Restarts and edits change nothing for the person on call (rule D32). */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { byHost, from, TaskBench } from './testing/task-bench.ts';
+
+const hot = `|alert().crit(lambda: "v" > 5)`;
+const lasting = `${from}|stateDuration(lambda: "v" > 5)|alert().crit(lambda: "state_duration" >= 20)${byHost}`;
+const summed = `${from}|window().period(60s).every(10s).align()|sum('v')|alert().crit(lambda: "sum" > 40)${byHost}`;
+
+const interruptions = {
+  restart: (bench) => bench.restart(),
+  reload: (bench, script) => bench.cluster.define('t', script),
+  renumbering: (bench, script) => bench.cluster.define('t', script.replace(from, `${from}|where(lambda: "v" >= 0)`)),
+};
+
+describe.for(Object.entries(interruptions))('%s', ([, interrupt]) => {
+  test('keeps a stateDuration, and the time since when', async () => {
+    const bench = await TaskBench.open(1, { t: lasting });
+    for (const second of [0, 10, 20]) await bench.write(second, { a: 9, b: second === 0 ? 1 : 9 });
+    await interrupt(bench, lasting);
+    await bench.write(30, { a: 9, b: 9 });
+    await bench.write(40, { a: 1, b: 9 });
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@20', 'b=CRITICAL@30', 'a=OK@40']);
+    expect(bench.cluster.deliveries[2].event.durationNs).toBe(20_000_000_000n);
+  });
+
+  test('keeps the level of each group that shares an ID', async () => {
+    const script = `${from}${hot}.id('all').stateChangesOnly().topic('alerts')`;
+    const bench = await TaskBench.open(1, { t: script });
+    await bench.write(0, { a: 9, b: 1 });
+    await interrupt(bench, script);
+    await bench.write(10, { b: 1, a: 9 });
+    await bench.write(20, { b: 1, a: 1 });
+    expect(bench.toldAt()).toEqual(['all=CRITICAL@0', 'all=OK@20']);
+  });
+
+  test('keeps the state of inline handlers', async () => {
+    const script = `${from}${hot}.id('{{ index .Tags "h" }}').stateChangesOnly().post('http://inbox')`;
+    const bench = await TaskBench.open(1, { t: script });
+    await bench.write(0, { a: 9, b: 9 });
+    await interrupt(bench, script);
+    await bench.write(10, { a: 9, b: 1 });
+    expect(bench.told().slice(2)).toEqual(['b=OK']);
+    expect(bench.cluster.deliveries[2].event.previousLevel).toBe('CRITICAL');
+  });
+
+  test("keeps an inline handler's backlog ahead of its new events", async () => {
+    const script = `${from}${hot}.id('{{ index .Tags "h" }}').stateChangesOnly().post('http://inbox')`;
+    const bench = await TaskBench.open(1, { t: script });
+    const { faults } = bench.cluster.world.receiver;
+    faults.add({ mode: 'down', member: null, handler: null });
+    await bench.write(0, { a: 9 }, undefined, 20_000);
+    await interrupt(bench, script);
+    faults.clear();
+    await bench.write(10, { a: 1 }, undefined, 60_000);
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
+  });
+
+  test('lets a window lower a level only once it is full', async () => {
+    const bench = await TaskBench.open(1, { t: summed });
+    for (let second = 0; second <= 60; second += 10) await bench.write(second, { a: 9 });
+    await interrupt(bench, summed);
+    await bench.write(70, { a: 1 });
+    expect(bench.cluster.member(0).tasks.warmUpWarnings()).toEqual([
+      expect.stringContaining('1 task is warming up: t;'),
+    ]);
+    for (let second = 80; second <= 140; second += 10) await bench.write(second, { a: 1 });
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@50', 'a=OK@130']);
+    expect(bench.cluster.member(0).tasks.warmUpWarnings()).toEqual([]);
+  });
+
+  test('keeps the hosts that a deadman knows, and ends its alerts under their IDs', async () => {
+    const script = `${from}|deadman(0.0, 5s).stateChangesOnly().topic('alerts')`;
+    const bench = await TaskBench.open(1, { t: script });
+    await bench.feed(12, { a: 1, b: 1, c: 1 });
+    await bench.feed(12, { a: 1, b: 1 });
+    await interrupt(bench, script);
+    await bench.feed(15, { a: 1 });
+    await bench.feed(10, { a: 1, b: 1, c: 1 });
+    const levelsOf = (host) => bench.told().filter((one) => one.startsWith(`h=${host}:`));
+    expect(levelsOf('a')).toEqual([]);
+    expect(levelsOf('b')).toEqual([expect.stringMatching(/CRITICAL$/), expect.stringMatching(/OK$/)]);
+    expect(levelsOf('c')).toEqual([`h=c:from1 for task 't'=CRITICAL`, `h=c:from1 for task 't'=OK`]);
+  });
+});
+
+test('a level is on disk as soon as its event is', async () => {
+  const bench = await TaskBench.open(1, { t: lasting });
+  for (const second of [0, 20]) await bench.write(second, { a: 9 }, undefined, 100);
+  await bench.restart(0, 'crash');
+  await bench.write(30, { a: 9 });
+  await bench.write(40, { a: 1 });
+  expect(bench.toldAt()).toEqual(['a=CRITICAL@20', 'a=OK@40']);
+});
+
+test('an edited threshold is judged on the next data', async () => {
+  const bench = await TaskBench.open(1, { t: summed });
+  for (let second = 0; second <= 60; second += 10) await bench.write(second, { a: 9 });
+  bench.cluster.define('t', summed.replace('> 40', '> 400'));
+  for (const second of [70, 80]) await bench.write(second, { a: 9 });
+  expect(bench.toldAt()).toEqual(['a=CRITICAL@50', 'a=OK@80']);
+});
+
+test('an alert that is added above another one gets none of its state', async () => {
+  const warn = `|alert().id('w').warn(lambda: "v" > 50).post('http://inbox')`;
+  const crit = `${hot}.id('c').stateChangesOnly().post('http://inbox')`;
+  const bench = await TaskBench.open(1, { t: `var data = ${from}\ndata${crit}` });
+  await bench.write(0, { a: 9 });
+  bench.cluster.define('t', `var data = ${from}\ndata${warn}\ndata${crit}`);
+  await bench.write(10, { a: 9 });
+  expect([bench.told(), bench.shown(0, 'main:t:alert2'), bench.shown(0, 'main:t:alert3')]).toEqual([
+    ['c=CRITICAL'],
+    [],
+    ['c=CRITICAL'],
+  ]);
+});
+
+test.for([
+  ['a new filter on its tag', `${from}|where(lambda: "h" != 'b')`],
+  ['another grouping', from.replace(`'h'`, `'h', 'rack'`)],
+])('a deadman forgets a host after %s', async ([, edited]) => {
+  const deadman = `|deadman(0.0, 5s)${byHost}`;
+  const bench = await TaskBench.open(1, { t: from + deadman });
+  await bench.feed(12, { a: 1, b: 1 });
+  bench.cluster.define('t', edited + deadman);
+  await bench.feed(20, { a: 1, b: 1 });
+  expect(bench.told()).toEqual([]);
+});
+
+test('state without a period warms up for 15 minutes', async () => {
+  const script = `${from}|cumulativeSum('v')|alert().crit(lambda: "cumulativeSum" > 100)${byHost}`;
+  const bench = await TaskBench.open(1, { t: script });
+  await bench.write(0, { a: 200 });
+  await bench.restart();
+  for (const second of [60, 900, 960]) await bench.write(second, { a: 1 });
+  expect(bench.toldAt()).toEqual(['a=CRITICAL@0', 'a=OK@960']);
+});
+
+test('stopping a task raises no alert from half-joined points', async () => {
+  const joined = `var b = stream|from().measurement('b')\nstream|from().measurement('a')|join(b).as('a', 'b').fill(0.0)`;
+  const bench = await TaskBench.open(1, { t: `${joined}|alert().crit(lambda: "b.v" < 1).topic('alerts')` });
+  await bench.lines(0, ['a v=5', 'b v=5']);
+  await bench.lines(10, ['a v=5']);
+  bench.cluster.tasks(0).runner.stop('t');
+  await bench.wait(500);
+  expect(bench.told()).toEqual([]);
+});
+
+describe('for random scripts and data', () => {
+  const small = fc.integer({ min: 2, max: 6 });
+  const reducer = fc.constantFrom('mean', 'max', 'min', 'sum', 'count', 'last', 'median');
+  const stage = fc.oneof(
+    fc.tuple(small, fc.constantFrom(0, 10, 20), reducer).map(([points, every, reduce]) => {
+      const timing = every === 0 ? '' : `.every(${every}s).align()`;
+      return `|window().period(${20 * points}s)${timing}|${reduce}('v')|eval(lambda: float("${reduce}")).as('v')`;
+    }),
+    fc
+      .tuple(small, reducer)
+      .map(
+        ([points, reduce]) =>
+          `|window().periodCount(${points}).everyCount(1)|${reduce}('v')|eval(lambda: float("${reduce}")).as('v')`,
+      ),
+    small.map((points) => `|movingAverage('v', ${points}).as('v')`),
+    fc.constant(`|derivative('v').unit(10s)|eval(lambda: abs("v")).as('v')`),
+    fc.constant(`|shift(30s)`),
+    fc.constant(`|stateCount(lambda: "v" > 4.0)|eval(lambda: float("state_count") * 2.0).as('v')`),
+    fc.constant(`|stateDuration(lambda: "v" > 4.0).unit(5s).as('v')`),
+  );
+  const script = fc
+    .tuple(fc.array(stage, { maxLength: 2 }), fc.integer({ min: 2, max: 8 }), fc.boolean(), fc.boolean())
+    .map(([stages, limit, hasWarn, repeats]) => {
+      const levels = `.crit(lambda: "v" > ${limit}.0)${hasWarn ? `.warn(lambda: "v" > ${limit - 1}.0)` : ''}`;
+      return `${from}${stages.join('')}|alert()${levels}${repeats ? byHost.replace('.stateChangesOnly()', '') : byHost}`;
+    });
+  /** Each value lasts for a few points. */
+  const series = fc
+    .array(fc.tuple(fc.integer({ min: 0, max: 9 }), small), { minLength: 10, maxLength: 10 })
+    .map((runs) => runs.flatMap(([value, length]) => Array(length).fill(value)));
+  const ending = fc.constantFrom(0, 9);
+
+  async function play(text, points, interrupt) {
+    const bench = await TaskBench.open(1, { t: text });
+    for (const [index, values] of points.entries()) {
+      await interrupt(bench, index);
+      await bench.write(10 * index, values, undefined, 30);
+    }
+    await bench.wait(500);
+    return { events: bench.cluster.deliveries.map(({ event }) => event), shown: bench.shown() };
+  }
+
+  test('an interruption adds no OK, and both runs end on the same levels', async () => {
+    const cases = fc.record({
+      script,
+      a: series,
+      b: series,
+      ending,
+      at: fc.nat(40),
+      how: fc.constantFrom('restart', 'reload'),
+    });
+    await fc.assert(
+      fc.asyncProperty(cases, async ({ script: text, a, b, ending: last, at, how }) => {
+        const points = Array.from({ length: 100 }, (_, index) => ({ a: a[index] ?? last, b: b[index] ?? 9 - last }));
+        const whole = await play(text, points, () => undefined);
+        const broken = await play(text, points, (bench, index) => index === at && interruptions[how](bench, text));
+        const levelAt = ({ id, timeNs }) =>
+          whole.events.findLast((one) => one.id === id && one.timeNs <= timeNs)?.level;
+        const falseOks = broken.events.filter((event) => event.level === 'OK' && (levelAt(event) ?? 'OK') !== 'OK');
+        expect(falseOks.map(({ id, timeNs }) => `${id} at ${timeNs}`)).toEqual([]);
+        const open = ({ shown }) => shown.filter((one) => !one.endsWith('=OK'));
+        expect(open(broken)).toEqual(open(whole));
+      }),
+      { numRuns: Number(process.env['PROPERTY_RUNS'] ?? 40) },
+    );
+  }, 3_600_000);
+});

@@ -1,0 +1,181 @@
+/**
+ * Runs one script on history, with the member's engine and a clock that follows the data. Nothing is sent. Only the
+ * changes of level are kept, so memory does not grow with the number of points.
+ */
+import { err, ok, type Result } from '../../base/result.ts';
+import type { TimeZone } from '../../base/time-zone.ts';
+import type { WireValue } from '../../base/wire-value.ts';
+import { timeNs, type Block } from '../../influx/block.ts';
+import { parseSelect } from '../../influx/influxql/parse.ts';
+import type { QueriedBatch } from '../../influx/queried-batch.ts';
+import { plainError } from '../../pipeline/check/plain-error.ts';
+import { definePipeline } from '../../pipeline/define.ts';
+import type { Dbrp, PipelineDefinition } from '../../pipeline/definition.ts';
+import { lambdasOf, partsOf } from '../../pipeline/graph/node-lambdas.ts';
+import type { PipelineNode } from '../../pipeline/graph/node.ts';
+import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
+import { queriedPlaces } from '../../pipeline/nodes/query/queried-places.ts';
+import { QueryNode } from '../../pipeline/nodes/query/query.ts';
+import { Bounds } from '../../pipeline/preview/bounds.ts';
+import { Curves } from '../../pipeline/preview/curves.ts';
+import { firedEvents } from '../../pipeline/preview/fired-events.ts';
+import type { PreviewAlert } from '../../pipeline/preview/outcome.ts';
+import { part, sameTimeEnd } from '../../pipeline/preview/sample.ts';
+import { Watcher } from '../../pipeline/preview/watcher.ts';
+import { PreviewWorld } from '../../pipeline/preview/world.ts';
+import type { PipelineRun } from '../../pipeline/run.ts';
+import { jsonVars } from '../json-vars.ts';
+import { testLimits } from '../script-tests/run-test.ts';
+
+export interface HistoryScript {
+  readonly task: string;
+  readonly script: string;
+  readonly dbrps: readonly Dbrp[];
+  readonly vars: Readonly<Record<string, unknown>>;
+}
+
+const limits = { ...testLimits, timeMs: Infinity, work: Infinity, alerts: Infinity };
+const sliceRows = 4_096;
+
+export class HistoryRun {
+  readonly definition: PipelineDefinition;
+  readonly dbrps: readonly Dbrp[];
+  /** The number of events so far, including repeats of the same level. */
+  events = 0;
+  private readonly world: PreviewWorld;
+  private readonly watcher: Watcher;
+  private readonly run: PipelineRun;
+  private readonly isTimed: boolean;
+  private changes: PreviewAlert[] = [];
+
+  private constructor(
+    parts: Pick<HistoryRun, 'definition' | 'dbrps'>,
+    world: PreviewWorld,
+    watcher: Watcher,
+    run: PipelineRun,
+  ) {
+    this.definition = parts.definition;
+    this.dbrps = parts.dbrps;
+    this.world = world;
+    this.watcher = watcher;
+    this.run = run;
+    this.isTimed = parts.definition.nodes.some(dependsOnArrival);
+  }
+
+  static start(
+    { task, script, dbrps: given, vars: json }: HistoryScript,
+    startNs: bigint,
+    zone: TimeZone,
+  ): Result<HistoryRun, string> {
+    const vars = jsonVars(json as WireValue);
+    if (!vars.ok) return vars;
+    const defined = definePipeline(script, { vars: vars.value, wallNs: startNs, zone });
+    if (!defined.ok)
+      return err(
+        `${defined.error.line === 0 ? '' : `line ${defined.error.line}: `}${plainError(defined.error.message)}`,
+      );
+    const definition = defined.value;
+    if (definition.nodes.some(writesInto)) return err('a backtest only reads, so its queries must not have INTO');
+    if (definition.nodes.some(({ kind }) => kind === 'queryFlux'))
+      return err('a backtest only reads, and a Flux script may write; record the task and replay it instead');
+    const dbrps = [definition.dbrps, given, queriedPlaces(definition.nodes)].find(({ length }) => length > 0);
+    if (dbrps === undefined)
+      return err('the script does not say which database it reads; add a line such as dbrp "telegraf"."autogen"');
+    for (const node of definition.nodes) if (node instanceof AlertNode) prepareAlert(node);
+    const bounds = new Bounds(limits, () => 0);
+    const watcher = new Watcher(limits, bounds);
+    const server = { hostname: 'localhost', clusterId: '', serverId: '' };
+    const world = new PreviewWorld({
+      taskId: task,
+      server,
+      startNs,
+      zone,
+      limits,
+      bounds,
+      watcher,
+      curves: new Curves([]),
+    });
+    const environmentOf = (node: string) => ({ ...world.environmentOf(node), lambdaBackEnd: 'generated' as const });
+    const run = definition.start(environmentOf(''), {
+      dbrps,
+      watch: { environmentOf, rows: () => {}, batch: () => {} },
+    });
+    return run.ok ? ok(new HistoryRun({ definition, dbrps }, world, watcher, run.value)) : run;
+  }
+
+  /** Plays one piece of history. Each block is sorted by time. */
+  write(blocks: readonly Block[]): void {
+    const cursors = blocks.filter(({ length }) => length > 0).map((block) => ({ block, row: 0 }));
+    const isStepped = this.isTimed || cursors.length > 1;
+    const timeOf = ({ block, row }: (typeof cursors)[number]): bigint =>
+      timeNs(block.seconds[row] ?? 0, block.nanos[row] ?? 0);
+    for (let [next] = cursors; next !== undefined; [next] = cursors) {
+      for (const cursor of cursors) if (cursor !== next && timeOf(cursor) < timeOf(next)) next = cursor;
+      const { block, row } = next;
+      const limit = Math.min(block.length, row + sliceRows);
+      this.advanceTo(timeOf(next));
+      next.row = isStepped ? sameTimeEnd(block, row, limit) : limit;
+      const rowCount = next.row - row;
+      this.run.write({ blocks: [part(block, row, next.row)], runs: [0, rowCount], rowCount });
+      this.settle();
+      if (next.row === block.length) cursors.splice(cursors.indexOf(next), 1);
+    }
+  }
+
+  collect(query: number, batch: QueriedBatch): void {
+    this.run.collectBatch(query, batch);
+    this.settle();
+  }
+
+  advanceTo(wallNs: bigint): void {
+    this.world.advanceTo(wallNs, this.run);
+  }
+
+  /** The changes of level since the last call. Fails if the task has stopped. */
+  takeChanges(): Result<readonly PreviewAlert[], string> {
+    this.settle();
+    const { changes } = this;
+    this.changes = [];
+    const error = this.run.error();
+    return error === null ? ok(changes) : err(`the task stopped: ${error}`);
+  }
+
+  /** Describes the nodes that have failed for some points. */
+  troubles(): readonly string[] {
+    return this.run
+      .stats()
+      .nodes.map((stats) => this.watcher.nodeOf(stats))
+      .filter(({ errors }) => errors > 0)
+      .map(({ name, errors, lastError }) => `${name} failed for ${errors} points: ${lastError ?? 'reason unknown'}`);
+  }
+
+  private settle(): void {
+    this.world.answerAll();
+    if (this.world.alerts.length === 0) return;
+    for (const event of firedEvents({ alerts: this.world.alerts.splice(0) })) {
+      this.events++;
+      // Without recoveries the topic never sees OK. An event that has lasted no time begins a new alert.
+      if (event.level !== event.previousLevel || (!event.recoverable && event.durationNs === 0n))
+        this.changes.push(event);
+    }
+  }
+}
+
+function prepareAlert(node: AlertNode): void {
+  // The handlers of such a node are global ones, in a configuration that a backtest doesn't know.
+  if (node.topic === '' && node.handlers.length === 0) node.topic = 'backtest';
+  // Nobody reads the details, and the default ones take longer to render than all the rest.
+  if (node.details === new AlertNode(node.graph, node.wants).details) node.details = '';
+}
+
+/** True if the node's result depends on when points arrive, or on how they are divided into writes. */
+function dependsOnArrival(node: PipelineNode): boolean {
+  if (node.parents.length > 1 || node.kind === 'stats' || node.kind === 'barrier') return true;
+  if (node instanceof AlertNode && node.inhibits.length > 0) return true;
+  return lambdasOf(node).some((lambda) => partsOf(lambda).some((each) => each.kind === 'call' && each.name === 'now'));
+}
+
+function writesInto(node: PipelineNode): boolean {
+  const select = node instanceof QueryNode ? parseSelect(node.query) : undefined;
+  return select?.ok === true && select.value.into !== undefined;
+}

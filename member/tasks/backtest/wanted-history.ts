@@ -1,0 +1,124 @@
+/** Works out which series and fields a stream script needs, so that a backtest reads no others. */
+import { isObject } from '../../base/shape.ts';
+import type { FieldType } from '../../influx/block.ts';
+import { printExpression } from '../../influx/influxql/print.ts';
+import type { Dbrp } from '../../pipeline/definition.ts';
+import { lambdasOf, partsOf } from '../../pipeline/graph/node-lambdas.ts';
+import type { PipelineNode } from '../../pipeline/graph/node.ts';
+import { FromNode } from '../../pipeline/nodes/from.ts';
+import { WhereNode } from '../../pipeline/nodes/where.ts';
+import type { Node } from '../../tick/syntax/node.ts';
+
+/** A measurement as InfluxDB describes it. */
+export interface StoredMeasurement extends Dbrp {
+  readonly name: string;
+  readonly fields: ReadonlyMap<string, FieldType>;
+  readonly tags: readonly string[];
+}
+
+export interface Reader {
+  readonly nodes: readonly PipelineNode[];
+  readonly dbrps: readonly Dbrp[];
+}
+
+export const quoted = (name: string): string => `"${name.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`;
+
+/** The `from` nodes that get points from this place. Later `from` nodes only narrow these down. */
+export function sourcesIn({ nodes, dbrps }: Reader, { db, rp }: Dbrp): readonly FromNode[] {
+  if (!dbrps.some((place) => place.db === db && place.rp === rp)) return [];
+  return (nodes[0]?.children ?? []).filter(
+    (node): node is FromNode =>
+      node instanceof FromNode && [db, ''].includes(node.database) && [rp, ''].includes(node.retentionPolicy),
+  );
+}
+
+/**
+ * The start of a query for what these scripts need from a measurement, up to its time range. Null if they need nothing.
+ * `only` restricts it to the series with these tags.
+ */
+export function historyQuery(
+  readers: readonly Reader[],
+  stored: StoredMeasurement,
+  only: Readonly<Record<string, string>> = {},
+): string | null {
+  const sources = readers
+    .flatMap((reader) => sourcesIn(reader, stored))
+    .filter(({ measurement }) => [stored.name, ''].includes(measurement));
+  if (sources.length === 0) return null;
+  const all = [...stored.fields.keys()];
+  const named = all.filter((field) => readers.some(({ nodes }) => usesField(nodes, field)));
+  const fields = (named.length === 0 ? all : named).map((field) => `${quoted(field)}::field`);
+  const filters = sources.map((source) => seriesFilter(source, stored));
+  const conditions = [
+    ...(filters.includes(null) ? [] : [`(${[...new Set(filters)].join(' OR ')})`]),
+    ...Object.entries(only).flatMap(([tag, value]) =>
+      stored.tags.includes(tag) ? [`${quoted(tag)}::tag = ${text(value)}`] : [],
+    ),
+  ];
+  const place = [stored.db, stored.rp, stored.name].map(quoted).join('.');
+  return `SELECT ${fields.join(', ')} FROM ${place} WHERE ${conditions.map((condition) => `${condition} AND `).join('')}`;
+}
+
+/** These nodes react to a point even if it has none of the fields that the script names. */
+const seeEveryPoint = new Set(['stats', 'default', 'flatten', 'sample']);
+
+/** Errs on the side of reading too much: the name may also be part of a template, or follow the prefix of a join. */
+function usesField(nodes: readonly PipelineNode[], field: string): boolean {
+  const name = new RegExp(
+    `(?<![\\p{L}\\p{N}])${field.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')}(?![\\p{L}\\p{N}_])`,
+    'u',
+  );
+  return nodes.some((node) => {
+    const parts = lambdasOf(node).flatMap((lambda) => partsOf(lambda));
+    if (seeEveryPoint.has(node.kind) || parts.some((part) => part.kind === 'call' && part.name === 'isPresent'))
+      return true;
+    const own = Object.entries(node).flatMap(([key, value]): unknown[] => (key === 'kind' ? [] : [value].flat()));
+    const texts = own.map((value) => (isObject(value) ? undefined : value));
+    return [...texts, ...parts.map((part) => (part.kind === 'reference' ? part.name : undefined))].some(
+      (value) =>
+        typeof value === 'string' && (name.test(value) || /(range|json|printf?)[^}]*\.Fields\s*-?\}\}/.test(value)),
+    );
+  });
+}
+
+/** A condition on tags that every series meets whose points this source lets through. Null if there is none. */
+function seriesFilter(source: FromNode, stored: StoredMeasurement): string | null {
+  const conditions = [source.condition];
+  const isCounted = (node: PipelineNode): boolean =>
+    node.graph.sources.some((stats) => 'of' in stats && stats.of === node);
+  for (let node: PipelineNode = source; node.children.length === 1 && !isCounted(node);) {
+    const [child] = node.children;
+    if (!(child instanceof WhereNode)) break;
+    conditions.push(child.condition);
+    node = child;
+  }
+  // These functions remember earlier points, including those that the condition then rejects.
+  const parts = conditions.flatMap((condition) => partsOf(condition));
+  if (parts.some((part) => part.kind === 'call' && ['count', 'sigma', 'spread'].includes(part.name))) return null;
+  return joined(conditions.map((condition) => tagCondition(condition, stored)));
+}
+
+function joined(conditions: readonly (string | null)[]): string | null {
+  const known = conditions.filter((condition) => condition !== null);
+  return known.length === 0 ? null : known.join(' AND ');
+}
+
+const text = (value: string): string => printExpression({ kind: 'string', value });
+
+function tagCondition(node: Node | undefined, stored: StoredMeasurement): string | null {
+  if (node?.kind === 'lambda') return tagCondition(node.expression, stored);
+  if (node?.kind !== 'binary') return null;
+  const { operator, left, right } = node;
+  if (operator === 'AND' || operator === 'OR') {
+    const sides = [tagCondition(left, stored), tagCondition(right, stored)];
+    return operator === 'AND' ? joined(sides) : sides.includes(null) ? null : `(${sides.join(' OR ')})`;
+  }
+  if (left.kind !== 'reference' || !stored.tags.includes(left.name) || stored.fields.has(left.name)) return null;
+  const tag = `${quoted(left.name)}::tag`;
+  if (right.kind === 'string' && (operator === '==' || operator === '!='))
+    return `${tag} ${operator === '==' ? '=' : '!='} ${text(right.value)}`;
+  // A slash or a line break would need escaping, which InfluxDB's versions handle differently.
+  if (right.kind === 'regex' && (operator === '=~' || operator === '!~') && /^[^/\n]*[^/\n\\]$/.test(right.pattern))
+    return `${tag} ${operator} /${right.pattern}/`;
+  return null;
+}

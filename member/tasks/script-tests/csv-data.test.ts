@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { csvToLines, isCsv } from './csv-data.ts';
+
+const lines = 'cpu,host=a idle=1.5 1772445600000000000\ncpu,host=b idle=2 1772445610000000000\n';
+
+it.each([
+  [
+    'InfluxQL, grouped',
+    'name,tags,time,idle\ncpu,host=b,1772445610000000000,2\n\nname,tags,time,idle\ncpu,host=a,1772445600000000000,1.5\n',
+  ],
+  ['InfluxQL', 'name,time,host,idle\r\ncpu,2026-03-02T10:00:00Z,a,1.5\r\ncpu,2026-03-02T10:00:10Z,b,2\r\n'],
+  [
+    'Flux',
+    '#datatype,string,long,dateTime:RFC3339,double,string,string,string\n,result,table,_time,_value,_field,_measurement,host\n,,0,2026-03-02T10:00:00Z,1.5,idle,cpu,a\n,,1,2026-03-02T10:00:10Z,2,idle,cpu,b',
+  ],
+  ['Chronograf', '"time","cpu.idle","host"\n"2026-03-02T11:00:00.000+01:00","1.5","a"\n"03/02/2026 10:00:10","2","b"'],
+  [
+    'Grafana',
+    'sep=,\n"Time","cpu.idle {host: a}","cpu.idle {host: b}"\n2026-03-02 10:00:00,1.5,\n2026-03-02 10:00:10,,2',
+  ],
+  [
+    'Grafana, series as rows',
+    'Series;Time;Value\n"cpu.idle {host: a}";1772445600000;1.5\n"cpu.idle {host: b}";1772445610000;2',
+  ],
+  ['a spreadsheet', 'time\thost\tidle\n1772445600\ta\t1.5\n1772445610\tb\t2'],
+])('reads CSV from %s', (_source, text) => {
+  expect(isCsv(text)).toBe(true);
+  expect(csvToLines(text, 'cpu')).toEqual({ ok: true, value: lines });
+});
+
+it('does not take line protocol for CSV', () => {
+  expect(isCsv('time,host=a time=1 1')).toBe(false);
+});
+
+it('names a time that it cannot read', () => {
+  expect(csvToLines('time,v\nnoon,1', 'm').error).toBe('"noon" is not a time such as 2026-03-02T10:01:20Z');
+});

@@ -1,0 +1,156 @@
+/** Converts the CSV that InfluxDB, Chronograf and Grafana export into line protocol (script-tests.md). */
+import { err, ok, type Result } from '../../base/result.ts';
+import { parseRfc3339 } from '../../base/rfc3339.ts';
+import { formatLine, type LineField } from '../../influx/line-protocol/write.ts';
+
+type Row = readonly string[];
+type Tags = Readonly<Record<string, string>>;
+
+interface Cell {
+  readonly name: string;
+  readonly tags: Tags;
+  readonly field: LineField;
+  readonly time: string;
+}
+
+const isTime = (column: string): boolean => /^_?time$/i.test(column);
+
+/** Whether the first line that is not an annotation names a column of times. */
+export function isCsv(text: string): boolean {
+  const header = /^(?:\s*(?:#|sep=).*\n)*\s*(.*)/.exec(text.slice(0, 10_000))?.[1] ?? '';
+  const columns = header.split(/[,;\t]/);
+  return (
+    columns.length > 1 &&
+    !/ [^ ,]+=/.test(header.replace(/"[^"]*"/g, '')) &&
+    columns.some((column) => isTime(column.trim().replaceAll('"', '')))
+  );
+}
+
+/** `measurement` is used for columns that name none. Times without a zone are in UTC. */
+export function csvToLines(text: string, measurement: string): Result<string, string> {
+  const points = new Map<string, { name: string; tags: Tags; fields: LineField[]; timeNs: bigint }>();
+  for (const { header, types, rows } of tablesIn(text)) {
+    const isText = header.map((_, index) =>
+      rows.some((row) => row[index] !== undefined && valueOf('', row[index])?.type === 'string'),
+    );
+    for (const { name, tags, field, time } of rows.flatMap((row) => cellsOf(header, row, types, isText))) {
+      const timeNs = timeOf(time);
+      if (timeNs === undefined) return err(`"${time}" is not a time such as 2026-03-02T10:01:20Z`);
+      if (name === '' && measurement === '')
+        return err(
+          `the column "${field.name}" does not say which measurement it belongs to; name it MEASUREMENT.FIELD`,
+        );
+      const key = JSON.stringify([name, tags, String(timeNs)]);
+      const point = points.get(key) ?? { name: name || measurement, tags, fields: [], timeNs };
+      points.set(key, point);
+      point.fields.push(field);
+    }
+  }
+  if (points.size === 0) return err('the CSV has no values');
+  const sorted = [...points.values()].sort((a, b) => Number(a.timeNs - b.timeNs));
+  return ok(sorted.map((point) => `${formatLine(point, 1n)}\n`).join(''));
+}
+
+/** InfluxDB repeats the header for each series or table. */
+function tablesIn(
+  text: string,
+): readonly { readonly header: Row; readonly types: Row; readonly rows: readonly Row[] }[] {
+  const tables: { header: Row; types: Row; rows: Row[] }[] = [];
+  let types: Row = [];
+  for (const row of rowsOf(text)) {
+    if (row[0] === '#datatype') types = row;
+    else if (row[0]?.startsWith('#') === true || row.every((cell) => cell === '')) continue;
+    else if (row.some(isTime)) tables.push({ header: row, types, rows: [] });
+    else tables.at(-1)?.rows.push(row);
+  }
+  return tables;
+}
+
+function* rowsOf(whole: string): Generator<Row> {
+  const [declared = '', sign] = /^\s*sep=(.)\r?\n/.exec(whole) ?? [];
+  const text = whole.slice(declared.length);
+  const separator = sign ?? /(?:^|\n)(?!#)(?:"[^"]*"|[^",;\t\n])*([,;\t])/.exec(text)?.[1] ?? ',';
+  const escaped = separator.replace(/\W/, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  let row: string[] = [];
+  for (const [, inQuotes, plain = '', end] of text.matchAll(
+    new RegExp(`(?:"((?:[^"]|"")*)"|([^${escaped}\\r\\n]*))(${escaped}|\\r?\\n|$)`, 'g'),
+  )) {
+    row.push(inQuotes?.replaceAll('""', '"') ?? plain.trim());
+    if (end === separator) continue;
+    yield row;
+    row = [];
+  }
+}
+
+const fluxColumns = new Set(['', 'result', 'table', '_start', '_stop', '_time', '_value', '_field', '_measurement']);
+
+function cellsOf(header: Row, row: Row, types: Row, isText: readonly boolean[]): readonly Cell[] {
+  const at = (column: string): string => row[header.indexOf(column)] ?? '';
+  const time = row[header.findIndex(isTime)] ?? '';
+  const cell = (series: Omit<Cell, 'field' | 'time'>, name: string, value: string, type?: string): readonly Cell[] => {
+    const field = valueOf(name, value, type);
+    return field === undefined ? [] : [{ ...series, field, time }];
+  };
+  if (header.includes('_field')) {
+    const tags = Object.fromEntries(
+      header.flatMap((column) => (fluxColumns.has(column) ? [] : [[column, at(column)]])),
+    );
+    return cell({ name: at('_measurement'), tags }, at('_field'), at('_value'), types[header.indexOf('_value')]);
+  }
+  // Grafana's "series as rows" has the title of a series in a cell.
+  if (header[0] === 'Series') return cell(titled(at('Series')), titled(at('Series')).field, at('Value'));
+  const isInflux = header[0] === 'name';
+  const own = header.flatMap((column, index) =>
+    isTime(column) || (isInflux && /^(name|tags)$/.test(column)) ? [] : [{ column, index }],
+  );
+  const tags = {
+    ...(isInflux ? pairsIn(at('tags'), '=') : {}),
+    ...Object.fromEntries(
+      own.flatMap(({ column, index }) => (isText[index] === true ? [[column, row[index] ?? '']] : [])),
+    ),
+  };
+  return own.flatMap(({ column, index }) => {
+    const title = isInflux ? { name: at('name'), field: column, tags: {} } : titled(column);
+    return isText[index] === true
+      ? []
+      : cell({ name: title.name, tags: { ...tags, ...title.tags } }, title.field, row[index] ?? '');
+  });
+}
+
+/** Reads a title such as `cpu.usage_idle`, or `cpu.usage_idle {host: web-01}`. */
+function titled(title: string): { readonly name: string; readonly field: string; readonly tags: Tags } {
+  const [, name = '', field = title, tags = ''] = /^(?:([^.{]+)\.)?([^{]+?)\s*(?:\{(.*)\})?$/.exec(title) ?? [];
+  return { name, field, tags: pairsIn(tags, tags.includes('=') ? '=' : ':') };
+}
+
+function pairsIn(text: string, sign: string): Tags {
+  const pairs = text.split(/(?<!\\),/).filter((pair) => pair.includes(sign));
+  const clean = (part: string): string =>
+    part
+      .trim()
+      .replace(/^"(.*)"$/, '$1')
+      .replace(/\\([, =])/g, '$1');
+  return Object.fromEntries(
+    pairs.map((pair) => [clean(pair.slice(0, pair.indexOf(sign))), clean(pair.slice(pair.indexOf(sign) + 1))]),
+  );
+}
+
+/** CSV doesn't tell 1 from 1.0. A number is a float, unless it ends with `i` or its column is annotated as `long`. */
+function valueOf(name: string, text: string, type = ''): LineField | undefined {
+  if (type === 'string') return { name, type, value: text };
+  if (/^(|null|undefined|NaN)$/.test(text)) return undefined;
+  if (/^-?\d+i$/.test(text) || (/long$/i.test(type) && /^-?\d+$/.test(text)))
+    return { name, type: 'int', value: BigInt(text.replace('i', '')) };
+  if (text === 'true' || text === 'false') return { name, type: 'bool', value: text === 'true' };
+  return Number.isFinite(Number(text))
+    ? { name, type: 'float', value: Number(text) }
+    : { name, type: 'string', value: text };
+}
+
+function timeOf(text: string): bigint | undefined {
+  // Seconds have ten digits today. Each finer unit has three more.
+  if (/^\d+$/.test(text))
+    return BigInt(text) * 1_000n ** BigInt(Math.max(0, Math.min(3, Math.floor((20 - text.length) / 3))));
+  const written = text.replace(/^(\d\d)\/(\d\d)\/(\d{4})/, '$3-$1-$2').replace(' ', 'T');
+  return parseRfc3339(/Z$|[+-]\d\d:\d\d$/.test(written) ? written : `${written}Z`);
+}

@@ -1,0 +1,33 @@
+/** The warnings that a member gives about its tasks. Each names only the first few, because there may be thousands. */
+import type { Task } from './task.ts';
+import type { TaskRunner } from './task-runner.ts';
+
+const mostNamed = 3;
+const longestErrorLength = 200;
+
+export function taskWarnings(tasks: Iterable<Task>, runner: TaskRunner): readonly string[] {
+  const stopped: string[] = [];
+  const failing: string[] = [];
+  for (const { id, status, error } of tasks) {
+    const node = runner.failingNode(id);
+    if (node !== undefined) failing.push(`${id} (${node.name}: ${shortened(node.error)})`);
+    else if (status === 'enabled' && error !== '' && !runner.isExecuting(id))
+      stopped.push(`${id} (${shortened(error)})`);
+  }
+  return [
+    ...aboutTasks(stopped, 'stopped with an error', 'correct the script and reload'),
+    ...aboutTasks(failing, 'failing on every point', 'check the names and types of the fields'),
+  ];
+}
+
+/** Returns no warning if there are no such tasks. */
+export function aboutTasks(tasks: readonly string[], state: string, advice: string): readonly string[] {
+  if (tasks.length === 0) return [];
+  const count = tasks.length === 1 ? '1 task is' : `${tasks.length} tasks are`;
+  const rest = tasks.length > mostNamed ? ` and ${tasks.length - mostNamed} more` : '';
+  return [`${count} ${state}: ${tasks.slice(0, mostNamed).join(', ')}${rest}; ${advice}`];
+}
+
+function shortened(error: string): string {
+  return error.length > longestErrorLength ? `${error.slice(0, longestErrorLength)}…` : error;
+}
