@@ -28,6 +28,7 @@ const ofTheHost = [
   'try',
   'two-labs',
 ].map((name) => `**/window/${name}.spec.ts`);
+const moving = { motion: 'no-preference' } as const;
 
 // These end-to-end tests start real members and real browsers. Each project runs one test at a time, and the test
 // command runs two projects side by side.
@@ -51,10 +52,21 @@ export default defineConfig<object, HostOptions>({
     { name: 'stand-in', testMatch: ofTheHost, use: { hostKind: 'stand-in' } },
     { name: 'electron', testMatch: inWindow, testIgnore: ofThePage, use: { hostKind: 'electron' } },
     // Not part of the suite: records the README video and takes screenshots of every screen.
-    ...(process.env['PICTURES'] === undefined ? [] : [{ name: 'pictures', testMatch: '**/window/{film,pictures}.ts' }]),
+    ...(process.env['PICTURES'] === undefined
+      ? []
+      : [{ name: 'pictures', testMatch: '**/window/{film,pictures}.ts', use: moving }]),
     // Not part of the suite: measures the UI's performance under load.
     ...(process.env['MEASUREMENTS'] === undefined
       ? []
-      : [{ name: 'measurements', testMatch: '**/window/{load,long-log,many-members,start-up}.ts' }]),
+      : [
+          {
+            name: 'measurements',
+            use: moving,
+            testMatch: [
+              '**/window/{estate-truth,large-estate,load,long-log,many-members,start-up}.ts',
+              '**/stir-seeds.ts',
+            ],
+          },
+        ]),
   ],
 });

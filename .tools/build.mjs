@@ -56,6 +56,8 @@ const parts = {
         'member/gossip-peer': 'member/cli/gossip-peer.ts',
         'member/script-tests': 'member/cli/script-tests.ts',
         'member/replay-recording': 'member/cli/replay-recording.ts',
+        'member/script-files': 'member/cli/script-files.ts',
+        'member/backtest': 'member/cli/backtest.ts',
         'member/check-scripts': 'member/cli/check-scripts.ts',
       });
       requireNoZod(join(root, 'dist/member/kapacitord-main.js'));

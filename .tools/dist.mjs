@@ -1,7 +1,8 @@
 // Builds the installers and the server archive in release/:
 //
-//   npm run dist              installers for this system, and the archive for servers
+//   npm run dist              installers for this system, the archive for servers, and the VS Code extension
 //   npm run dist -- server    only the archive with kapacitord, kapacitor and kapacitorctl
+//   npm run dist -- vscode    only the extension
 //   npm run dist -- app       only the app
 //   npm run dist -- files DIR only copies the files that the app consists of, without Electron
 //
@@ -99,4 +100,6 @@ if (wanted[0] === 'files') {
   process.exit(0);
 }
 if (makes('server')) makeServerArchive();
+if (makes('vscode'))
+  run(process.execPath, ['--import', 'tsx', join(root, '.tools/package/vscode-extension.ts'), release]);
 if (makes('app')) makeApp();

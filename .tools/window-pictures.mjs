@@ -85,10 +85,10 @@ const shots = {
   ],
   'topology-lost': ['scene=topology&still&lost', (page) => page.waitForTimeout(400)],
   alerts: ['scene=topology&still&screen=alerts&alert=taken'],
-  'alerts-normal': ['scene=topology&still&screen=alerts'],
+  'alerts-normal': ['scene=topology&still&screen=alerts', openTab(/^Events/)],
   'alerts-inline': ['scene=topology&still&screen=alerts&alert=inline'],
   'alerts-pending': ['scene=failover&still&screen=alerts&alert=held'],
-  'alerts-empty': ['scene=empty&still&screen=alerts'],
+  'alerts-empty': ['scene=empty&still&screen=alerts', openTab(/^Events/)],
   tasks: [
     'scene=topology&still&screen=tasks',
     async (page) => {

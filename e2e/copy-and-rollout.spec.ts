@@ -54,6 +54,12 @@ test('copies a cluster into a new lab, and rolls a change out to each of its mem
     expect(rolledOut.stdout).toMatch(/The script compiles\.\s+The cluster already reads telegraf\.autogen\./);
     for (const api of apis) expect(await scriptOf(api)).toBe(changed);
 
+    // A new process undoes the rollout, and then the lab's changes can be rolled out again.
+    const undone = await lab(['rollout', 'eu-copy', 'prod-eu', '--undo', '--pause', '0s'], 'prod-eu\n');
+    expect(undone.code, undone.stdout + undone.stderr).toBe(0);
+    for (const api of apis) expect(await scriptOf(api)).toContain('crit = 10.0');
+    expect(await lab(['rollout', 'eu-copy', 'prod-eu', '--pause', '0s'], 'prod-eu\n')).toMatchObject({ code: 0 });
+
     // The second rollout undoes the first edit. It also adds a template variable that the cluster's existing task does
     // not set.
     const original = changed.replace('crit = 5.0', 'crit = 10.0');

@@ -96,7 +96,7 @@ test('an alert of a chosen connection appears as a notification, and a click ope
     writeFileSync(join(home, 'connections.json'), JSON.stringify({ version: 1, connections }));
     const { page, notifications } = await start();
     await expect(new FirstStart(page).start).toBeVisible();
-    // Alerts don't trigger notifications for the first few seconds after connecting, so the alert may have to be raised
+    // What is firing when the app connects triggers no notification, so the alert may have to be raised
     // again.
     await expect
       .poll(
@@ -111,7 +111,7 @@ test('an alert of a chosen connection appears as a notification, and a click ope
     expect(notifications.join()).not.toContain('quiet');
     app?.order({ kind: 'click-notification' });
     await expect(page.getByRole('tab', { name: /^prod-eu, / })).toHaveAttribute('aria-selected', 'true');
-    await expect(page.getByRole('region', { name: 'Alert detail' })).toContainText('web-03');
+    await expect(page.getByRole('treegrid', { name: 'Firing alerts' })).toContainText('web-03');
   } finally {
     await remote.stop();
   }

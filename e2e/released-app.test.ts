@@ -138,8 +138,8 @@ test.each<[string, () => Promise<unknown>]>([
   ['scenario.yml', async () => valueOf(readScenario('failover', textOf('scenario.yml')))],
   ['tests/cpu.test.yml', async () => valueOf(readScriptTest(textOf('tests/cpu.test.yml')))],
 ])('a newer %s is refused as newer, and left as it is', async (name, use) => {
-  const newer = '{"version":2,"profile":2,"something":"new"}\n';
+  const newer = '{"version":9,"profile":9,"something":"new"}\n';
   writeFileSync(at(name), newer);
-  await expect(use()).rejects.toThrow(/newer version of Kapacitor Lab \(format 2;.*Update Kapacitor Lab to open it$/);
+  await expect(use()).rejects.toThrow(/newer version of Kapacitor Lab \(format 9;.*Update Kapacitor Lab to open it$/);
   expect(textOf(name)).toBe(newer);
 });

@@ -13,13 +13,15 @@ import { runImport } from './command/import-command.ts';
 import { listLabs } from './command/list-command.ts';
 import { outputTo } from './command/output.ts';
 import { runOpen } from './command/profile-commands.ts';
-import { runTests } from './command/test-command.ts';
+import { runBacktest } from './command/backtest-command.ts';
+import { runProject } from './command/project-command.ts';
 import { runReplay } from './command/replay-command.ts';
 import { up } from './command/up.ts';
 import { helpText, labHelp } from './command/usage.ts';
 import { labHome } from './lab/folder/lab-files.ts';
 import { findPrograms } from './lab/processes/programs.ts';
 import { openWindow } from './start/open-window.ts';
+import { runInTerminal } from './lab/processes/run-program.ts';
 
 /**
  * Resolves on the first signal, which requests a clean shutdown. A second signal terminates this process immediately,
@@ -51,13 +53,15 @@ async function main(): Promise<number> {
     return 0;
   }
   if (command.value.kind === 'window') return openWindow(fileURLToPath(import.meta.url), command.value.words);
-  if (command.value.kind === 'test')
-    return runTests(command.value, findPrograms(fileURLToPath(import.meta.url)).scriptTests);
+  if (command.value.kind === 'helper')
+    return runInTerminal([findPrograms(fileURLToPath(import.meta.url))[command.value.program], ...command.value.words]);
   const output = outputTo(process.stdout, process.stderr, command.value.isJson);
   const surroundings = { home: labHome(), output, interrupted: interruption() };
   if (command.value.kind === 'up') {
     return up(command.value, { ...surroundings, programs: findPrograms(fileURLToPath(import.meta.url)) });
   }
+  if (command.value.kind === 'backtest')
+    return runBacktest(command.value, { ...surroundings, programs: findPrograms(fileURLToPath(import.meta.url)) });
   if (command.value.kind === 'list') return listLabs(surroundings.home, output);
   if (command.value.kind === 'open') return runOpen(command.value.file, surroundings.home, output);
   if (command.value.kind === 'copy' || command.value.kind === 'rollout') {
@@ -67,6 +71,7 @@ async function main(): Promise<number> {
   const clientSurroundings = { ...surroundings, labDirVariable: process.env['KAPACITOR_LAB_DIR'] };
   if (command.value.kind === 'replay')
     return runReplay(command.value, clientSurroundings, findPrograms(fileURLToPath(import.meta.url)).replay);
+  if ('closes' in command.value) return runProject(command.value, clientSurroundings);
   if (command.value.kind === 'import') return runImport(command.value, clientSurroundings);
   return runClient(command.value, clientSurroundings);
 }

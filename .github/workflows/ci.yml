@@ -127,3 +127,4 @@ jobs:
             release/*.exe
             release/*.tar.gz
             release/*.tgz
+            release/*.vsix

@@ -46,6 +46,8 @@ export class Keyboard {
       // In a long list, the focus stays on the list, and the arrow keys only select an option.
       if ((await hasFocus(option)) || (await option.getAttribute('aria-selected')) === 'true') return;
       await this.press(arrow);
+      // A tab list moves its focus in a timer. This one runs after it.
+      await this.page.evaluate(() => new Promise((resolve) => setTimeout(resolve)));
     }
     throw new Error(`${arrow} does not lead to ${option.toString()}`);
   }

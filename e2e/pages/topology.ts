@@ -2,7 +2,14 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export type MemberAct =
-  'Crash' | 'Freeze' | 'Stop' | 'Isolate' | 'Start' | 'Thaw' | 'Heal this' | 'Remove from cluster';
+  | 'Crash'
+  | 'Freeze'
+  | 'Stop'
+  | 'Isolate'
+  | 'Start'
+  | 'Thaw'
+  | 'Heal this'
+  | 'Remove from cluster';
 
 export class Topology {
   readonly page: Page;

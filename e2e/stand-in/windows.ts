@@ -150,6 +150,8 @@ export class StandInWindow extends EventEmitter {
         setSpellCheckerEnabled: () => undefined,
         setPermissionCheckHandler: () => undefined,
       }),
+      executeJavaScript: async (expression: string, userGesture = false) =>
+        this.session?.send('Runtime.evaluate', { expression, userGesture }),
       isDestroyed: () => this.isGone,
       setWindowOpenHandler: (handler: OpenHandler) => (this.openHandler = handler),
       send: (channel: string, ...args: unknown[]) => this.send(channel, args),

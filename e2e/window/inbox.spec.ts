@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { standIn } from '../../member/shell/autoscale/testing/stand-in.ts';
+import { withHugeText } from '../fixtures/huge-text.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 
@@ -54,6 +55,8 @@ test('the inbox shows what each handler would send, while programs and files on 
   await expect(headers).toContainText('X-Kapacitor-Member');
   await expect(page.getByRole('region', { name: 'Body' })).toContainText('"message": "Test alert from the lab"');
   await expect(page.getByRole('main')).not.toContainText('t0p5ecret');
+  await expect(page.getByRole('radio', { name: 'Slack' })).toHaveAttribute('title', 'Slack');
+  await withHugeText(page);
 
   await expect.poll(() => receiver.asked.map((one) => one.path)).toEqual(['/alerts']);
   expect(readFileSync(log, 'utf8')).toContain('Test alert from the lab');

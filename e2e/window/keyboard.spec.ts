@@ -68,6 +68,8 @@ test('a setting of one member is changed', async ({ lab }) => {
   const member = page.getByRole('tab', { name: 'kapacitor-2' });
   await keys.choose(page.getByRole('tablist').filter({ has: member }), member);
   const editor = page.getByRole('textbox', { name: 'kapacitor.conf of kapacitor-2' });
+  await expect(editor).toBeVisible();
+  await expect(member).toBeFocused();
   await keys.reach(editor);
   await keys.press('ControlOrMeta+Home');
   const line = editor.locator('.cm-activeLine');

@@ -20,6 +20,9 @@ async function cutAcross(page: Page, a: string, b: string): Promise<void> {
   await page.mouse.up();
 }
 
+// This test sees the window as most people do.
+test.use({ motion: 'no-preference' });
+
 test('notes follow the lesson, Space continues, and what was broken by hand does not disturb the next step', async ({
   lab,
 }) => {
@@ -38,6 +41,7 @@ test('notes follow the lesson, Space continues, and what was broken by hand does
   await cutAcross(page, 'kapacitor-1', 'kapacitor-2');
   const cut = page.getByRole('button', { name: 'Link kapacitor-1 to kapacitor-2, cut both ways' });
   await expect(cut).toBeVisible();
+  await expect(player.card).toContainText('You changed the lab');
   await page.getByRole('button', { name: /^kapacitor-3, / }).click();
   await expect(page.getByRole('menu', { name: 'Faults for kapacitor-3' })).toBeVisible();
   await page.keyboard.press('Escape');
@@ -53,9 +57,12 @@ test('notes follow the lesson, Space continues, and what was broken by hand does
   await notes.getByRole('button', { name: 'Next step' }).click();
   await player.expectFulfilled('Exactly one delivery', 60_000);
   await notes.close();
+  await page.keyboard.press('ArrowLeft');
+  await player.expectFulfilled('Crash the first owner', 90_000);
+  expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
   await player.card.getByRole('button', { name: 'Leave scenario' }).click();
   await page.getByRole('button', { name: 'Heal all and leave' }).click();
   await expect(player.card).toBeHidden();
   await lab.goTo('Scenarios');
-  await expect(page.getByRole('main', { name: 'Scenarios' })).toContainText(/Left \d+ s ago at step 4 of 5/);
+  await expect(page.getByRole('main', { name: 'Scenarios' })).toContainText(/Left \d+ s ago at step 3 of 5/);
 });

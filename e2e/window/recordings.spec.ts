@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { kapacitor } from '../fixtures/lab-process.ts';
-import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
+import { labCommand, labFolder, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kapacitor-recordings-'));
@@ -121,7 +121,10 @@ test('two versions of a script are compared on the same recording: lost, moved a
   ).toEqual(changes);
 
   await page.getByRole('button', { name: 'Save as test' }).click();
+  await page.getByRole('button', { name: 'Save test' }).click();
   await expect(lab.note(/^Saved as a test that expects \d+ alerts/)).toBeVisible();
+  // It expects the draft's alerts, so it would fail for whoever runs this lab's tests next.
+  rmSync(join(labFolder(lab.home), 'tests'), { recursive: true });
 
   await page.getByRole('tab', { name: /^Scripts/ }).click();
   await lab.tasks.write('cpu_high', script);

@@ -59,17 +59,15 @@ test('originals are put together by hand, and the window says what they can not 
     await expect(page.getByRole('heading', { name: 'Last 15 minutes' })).toHaveCount(0);
     await expect(page.getByRole('button', { name: /^Link / })).toHaveCount(0);
   });
-  await test.step('their alerts are not known, but the levels of their topics are', async () => {
+  await test.step('what is firing is read from their topics', async () => {
     await page.getByRole('link', { name: 'Alerts' }).click();
-    await expect(page.getByText("These members don't report their alerts")).toBeVisible();
-    await page.getByRole('button', { name: 'Show topics' }).click();
-    await expect(page.getByRole('row', { name: /^hot .*CRITICAL/ })).toBeVisible();
+    await expect(page.getByRole('row', { name: /^CRITICAL cpu:nil/ })).toBeVisible();
   });
   await test.step('options, tasks, logs and differences can be read', async () => {
     await page.getByRole('link', { name: 'Configuration' }).click();
     await expect(page.getByRole('row', { name: /^smtp.host/ })).toContainText('"localhost"');
     await page.getByRole('link', { name: 'Tasks' }).click();
-    await expect(page.getByRole('option', { name: /hot_hosts/ })).toBeVisible();
+    await expect(page.getByRole('row', { name: /^hot_hosts/ })).toBeVisible();
     await page.getByRole('tab', { name: 'Differences' }).click();
     await expect(page.getByRole('row', { name: /hot\/file/ })).toContainText('missing');
     // The connection is read-only.

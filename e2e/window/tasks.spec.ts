@@ -67,7 +67,7 @@ test('lists what `kapacitor list tasks` lists on each member, and follows change
   await expect(lab.tasks.task(id)).toHaveAccessibleName(/differs on [12]/);
 });
 
-test('underlines an error where `kapacitor define` finds it, with its text, and completes words', async ({ lab }) => {
+test('underlines an error where `kapacitor define` finds it, in plain words, and completes words', async ({ lab }) => {
   const [api = ''] = await apisOf(lab.home);
   await defineOn([api]);
   await lab.goTo('Tasks');
@@ -77,16 +77,19 @@ test('underlines an error where `kapacitor define` finds it, with its text, and 
   const { stderr } = await kapacitor(api, 'define', id, '-tick', file);
   await lab.tasks.write(id, wrong);
   await expect(lab.tasks.underlined).toHaveText('measurment');
-  const shown = (await lab.tasks.problem.textContent()) ?? '';
-  expect(shown).toContain('line 3 char 10');
-  expect(stderr).toContain(shown);
+  await expect(lab.tasks.problem).toHaveText('from() has no property or node named measurment.');
+  expect(stderr).toContain('line 3 char 10: no method or property "measurment"');
 
   await lab.tasks.write(id, 'stream\n    |from()\n    ');
   await lab.page.keyboard.type('|win');
   await lab.page.getByRole('option', { name: /^window/ }).click();
   await expect(lab.tasks.editor(id)).toContainText('|window()');
-  await lab.tasks.editor(id).getByText('from', { exact: true }).hover();
-  await expect(lab.page.getByText('Selects the points that a stream task reads.')).toBeVisible();
+  // The old script's error goes away after a pause in typing. That moves the editor, and the word leaves the pointer.
+  await expect(async () => {
+    await lab.page.mouse.move(0, 0);
+    await lab.tasks.editor(id).getByText('from', { exact: true }).hover();
+    await expect(lab.page.getByText('Selects the points that a stream task reads.')).toBeVisible({ timeout: 3_000 });
+  }).toPass({ timeout: 30_000 });
   await lab.page.getByRole('button', { name: 'Discard changes' }).click();
 });
 

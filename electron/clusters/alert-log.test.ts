@@ -54,6 +54,15 @@ const published = (observer: string, after: number) =>
   noticed({ kind: 'published', observer, after, task: 'cpu_high', ...facts, owners: ['b', 'c'] });
 
 describe('alert log', () => {
+  test('observations that come long after their delivery continue its record', () => {
+    const alerts = log();
+    alerts.deliver(delivered('b', 50));
+    const [begun] = alerts.tick(t0 + 1_000, true);
+    expect(alerts.observe(published('a', 12))).toMatchObject([
+      { key: begun?.key, task: 'cpu_high', deliveries: [{ member: 'kapacitor-2' }], outcome: 'once' },
+    ]);
+  });
+
   test('one event from three publishers, handled by rank 0, is delivered once, and every copy is accounted for', () => {
     const alerts = log();
     alerts.observe(published('a', 12));

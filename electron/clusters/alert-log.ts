@@ -38,6 +38,8 @@ export interface AlertLogOptions {
   readonly delayPerMemberMs: () => number;
   /** Whether an owner says that it still holds events of this topic, for example behind a slow receiver. */
   readonly hasBacklog: (topic: string) => boolean;
+  /** True for a remote cluster, whose observations may have gaps. Missing steps then prove nothing. */
+  readonly isRemote?: boolean | undefined;
 }
 
 const heldMs = 500;
@@ -63,6 +65,8 @@ interface Entry {
   isSettled: boolean;
   /** When an owner was last known to hold the event. */
   heldAt?: number;
+  /** False while only the inbox knows of the event. */
+  isMentioned?: boolean;
 }
 
 type EventObservation = Extract<StampedObservation, EventRef>;
@@ -94,7 +98,7 @@ export class AlertLog {
 
   observe(observation: StampedObservation): void {
     if (!isEventObservation(observation)) return;
-    const entry = this.entries.get(observation.key) ?? this.create(observation.key, observation, observation.eventTime);
+    const entry = this.entries.get(observation.key) ?? this.firstMention(observation);
     const { record } = entry;
     entry.timeNs ??= instantNs(observation.eventTime);
     entry.isSettled ||= settles(observation);
@@ -125,7 +129,7 @@ export class AlertLog {
    * event is being retried, or its topic has a backlog.
    */
   tick(now: number, isWhole: boolean): void {
-    this.wholeSince = isWhole ? (this.wholeSince ?? now) : null;
+    this.wholeSince = isWhole || this.options.isRemote === true ? (this.wholeSince ?? now) : null;
     this.attachHeld();
     const due = this.held.filter(({ at }) => now - at >= heldMs);
     this.held = this.held.filter(({ at }) => now - at < heldMs);
@@ -134,10 +138,10 @@ export class AlertLog {
     for (const entry of this.entries.values()) {
       const { record } = entry;
       if (record.outcome !== 'pending') continue;
-      if (this.options.hasBacklog(record.topic) || isRetried(record)) entry.heldAt = now;
+      if (this.options.hasBacklog(record.topic) || (isRetried(record) && record.isRemote !== true)) entry.heldAt = now;
       const from = Math.max(entry.publishedAt ?? record.steps[0]?.at ?? now, this.wholeSince, entry.heldAt ?? 0);
       if (now - from < Math.max(1, record.owners.length) * this.options.delayPerMemberMs() + lostMarginMs) continue;
-      record.outcome = 'lost';
+      record.outcome = record.isRemote === true ? 'unknown' : 'lost';
       this.touched.add(entry);
     }
   }
@@ -155,9 +159,24 @@ export class AlertLog {
     return due.map((entry) => this.settled(entry));
   }
 
+  /** The observations of a busy or frozen member can come after its delivery got a record. They continue that record. */
+  private firstMention(observation: EventObservation): Entry {
+    const { key, topic, event, eventTime, level } = observation;
+    const begun = this.moments
+      .get(momentOf({ event, at: msOf(eventTime) }))
+      ?.find(({ record, timeNs, isMentioned }) => {
+        const isSame = record.topic === topic && record.level === levelOf(level) && timeNs === instantNs(eventTime);
+        return isSame && isMentioned === false;
+      });
+    if (begun === undefined) return this.create(key, observation, eventTime);
+    begun.isMentioned = true;
+    this.entries.set(key, begun);
+    return begun;
+  }
+
   private unexplained(delivery: InboxDelivery): void {
     const key = `inbox ${delivery.topic} ${delivery.event} ${delivery.time} ${delivery.level}`;
-    if (!this.entries.has(key)) this.create(key, { ...delivery, key }, delivery.time);
+    if (!this.entries.has(key)) this.create(key, { ...delivery, key }, delivery.time).isMentioned = false;
     this.attach(delivery);
   }
 
@@ -181,6 +200,7 @@ export class AlertLog {
       steps: [],
       outcome: 'pending',
       cause: null,
+      ...(this.options.isRemote === true ? { isRemote: true } : {}),
     };
     const entry: Entry = { record, publishedAt: null, timeNs: instantNs(time), isSettled: false };
     this.add(entry);
@@ -211,14 +231,17 @@ export class AlertLog {
    */
   private entryFor(delivery: InboxDelivery): Entry | undefined {
     const timeNs = instantNs(delivery.time);
+    const sender = delivery.member === null ? null : this.options.nameOf(delivery.member);
+    const load = ({ deliveries }: AlertRecord): number =>
+      deliveries.length + deliveries.filter(({ member }) => member === sender).length;
     let best: Entry | undefined;
     for (const entry of this.moments.get(momentOf({ event: delivery.event, at: msOf(delivery.time) })) ?? []) {
       const { record } = entry;
       if (record.level !== delivery.level || entry.timeNs !== timeNs) continue;
       if (record.topic !== delivery.topic && !record.inline) continue;
       // Several events can have the same ID, level and time, for example if they come from different groups. A delivery
-      // does not say which one it belongs to, so choose the event with the fewest deliveries.
-      if (best === undefined || record.deliveries.length < best.record.deliveries.length) best = entry;
+      // does not say which one it belongs to, so choose the event with the fewest deliveries, above all from this sender.
+      if (best === undefined || load(record) < load(best.record)) best = entry;
     }
     return best;
   }
@@ -285,7 +308,7 @@ function outcomeOf({ record, isSettled }: Pick<Entry, 'record' | 'isSettled'>): 
   if (record.inline) return 'inline';
   const results = handlerResults(record);
   const has = (state: HandlerResult['state']): boolean => results.some((result) => result.state === state);
-  if (has('retrying')) return 'pending';
+  if (has('retrying')) return record.outcome === 'unknown' ? 'unknown' : 'pending';
   const isHandled = record.steps.some(({ did }) => did === 'handled');
   if (!isHandled && !isSettled && record.deliveries.length === 0) return record.outcome;
   const wasSent = record.deliveries.length > 0 || has('accepted');
@@ -300,7 +323,7 @@ function outcomeOf({ record, isSettled }: Pick<Entry, 'record' | 'isSettled'>): 
   const isGivenUp = record.steps.some(
     ({ did, member }) => did === 'gave-up' || (did === 'failed' && isCompleter(member)),
   );
-  return isGivenUp ? 'failed' : 'once';
+  return isGivenUp ? 'failed' : record.isRemote === true ? 'unknown' : 'once';
 }
 
 /** Whether one handler's receiver got the event twice. Two owners that served different handlers made no duplicate. */
@@ -402,7 +425,7 @@ function stepOf(observation: EventObservation, nameOf: (id: string) => string): 
     case 'publication-received':
       return step('received', `from ${nameOf(observation.from)}`, observation.rank);
     case 'owner-waiting':
-      return step('waiting', spanText(observation.waitMs), observation.rank);
+      return { ...step('waiting', spanText(observation.waitMs), observation.rank), waitMs: observation.waitMs };
     case 'owner-asking':
       return step('asking', `${names(observation.of)}: ${askReasons[observation.reason]}`, observation.rank);
     case 'owner-took-over': {

@@ -7,6 +7,7 @@ import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import type { Result } from '../../member/base/result.ts';
 import type { AlertRecord } from '../contract/state.ts';
 import { AlertLog, levelOf, type InboxDelivery } from './alert-log.ts';
+import { nextOneIn } from './event-sampling.ts';
 import type { Access } from './http-call.ts';
 import { MemberClient } from './member-client.ts';
 import { memberState, nameOf, updateMember } from './member-state.ts';
@@ -23,6 +24,8 @@ const topicsEveryMs = 1_000;
  * this interval, so each is shown once instead of after every step.
  */
 const alertsEveryMs = 200;
+/** How long the observations of a remote cluster are measured before the share of followed events is adjusted. */
+const sampleMs = 5_000;
 const overdueMs = 3_000;
 /**
  * Throttles updates during a flood of alerts. Once an update contains at least `flood.alerts` alerts, the next one is
@@ -68,6 +71,8 @@ export interface ClusterWatchOptions {
   readonly onAlerts: (alerts: readonly AlertRecord[]) => void;
   /** Called with the member list that a member returned, or with the reason the request failed. */
   readonly onView?: (name: string, view: Result<ClusterView, string>) => void;
+  /** Set for a remote cluster, which is asked less often. Called when only one in this many events is followed. */
+  readonly onSampling?: (oneIn: number) => void;
 }
 
 interface Watched {
@@ -75,6 +80,8 @@ interface Watched {
   readonly client: MemberClient;
   readonly stream: ObservationStream;
   isConnected: boolean;
+  /** The size of the observations since `sampledAt`. */
+  sentBytes: number;
   soon: NodeJS.Timeout | null;
   reading: Promise<void> | null;
 }
@@ -91,6 +98,8 @@ export class ClusterWatch {
   private topicsAt = 0;
   private toldAt = 0;
   private isFlooded = false;
+  private oneIn = 1;
+  private sampledAt = Date.now();
 
   constructor(options: ClusterWatchOptions) {
     this.options = options;
@@ -99,7 +108,7 @@ export class ClusterWatch {
     const hasBacklog = (name: string): boolean =>
       store.state.topics.some(({ topic, pending }) => topic === name && pending > 0);
     this.alerts = new AlertLog(
-      { nameOf: nameOf(options), isObserved, causeOf, delayPerMemberMs, hasBacklog },
+      { nameOf: nameOf(options), isObserved, causeOf, delayPerMemberMs, hasBacklog, isRemote: this.isRemote },
       store.state.alerts,
     );
     this.timer = setInterval(() => this.refresh(), refreshMs);
@@ -110,14 +119,14 @@ export class ClusterWatch {
     this.close(name);
     const client = new MemberClient(url, access);
     const stream = new ObservationStream({
-      ask: (after, answer) => client.observations(after, answer),
+      ask: (after, answer) => client.observations(after, answer, this.oneIn),
       onObservations: (read) => this.noticed(name, read),
       onConnected: (isConnected) => {
         watched.isConnected = isConnected;
         if (isConnected) this.readSoon(watched);
       },
     });
-    const watched: Watched = { name, client, stream, isConnected: false, soon: null, reading: null };
+    const watched: Watched = { name, client, stream, isConnected: false, sentBytes: 0, soon: null, reading: null };
     this.watched.set(name, watched);
     void this.read(watched);
     this.topicsSoon();
@@ -158,7 +167,8 @@ export class ClusterWatch {
   private noticed(name: string, read: readonly ReadObservation[]): void {
     this.options.onObservations(read.map(({ observation, text }) => ({ member: name, observation, text })));
     const watched = this.watched.get(name);
-    for (const { observation } of read) {
+    for (const { observation, text } of read) {
+      if (watched !== undefined) watched.sentBytes += text.length;
       updateMember(this.options, name, (shown) => withObservation(shown, observation, nameOf(this.options)));
       this.alerts.observe(observation);
       if (watched !== undefined && asksForView(observation)) this.readSoon(watched);
@@ -167,7 +177,25 @@ export class ClusterWatch {
     this.alertsSoon();
   }
 
+  private get isRemote(): boolean {
+    return this.options.onSampling !== undefined;
+  }
+
+  private sample(): void {
+    const seconds = (Date.now() - this.sampledAt) / 1_000;
+    if (!this.isRemote || seconds < sampleMs / 1_000) return;
+    const all = [...this.watched.values()];
+    const oneIn = nextOneIn(this.oneIn, Math.max(0, ...all.map(({ sentBytes }) => sentBytes)) / seconds);
+    this.sampledAt = Date.now();
+    for (const watched of all) watched.sentBytes = 0;
+    if (oneIn === this.oneIn) return;
+    this.oneIn = oneIn;
+    for (const { stream } of all) stream.reconnect();
+    this.options.onSampling?.(oneIn);
+  }
+
   private refresh(): void {
+    this.sample();
     for (const watched of this.watched.values()) void this.read(watched);
     this.topicsSoon();
     const isWhole = this.options.store.state.members.every(
@@ -217,7 +245,7 @@ export class ClusterWatch {
         this.topicsTimer = null;
         void this.readTopics();
       },
-      Math.max(soonMs, this.topicsAt + topicsEveryMs - Date.now()),
+      Math.max(soonMs, this.topicsAt + (this.isRemote ? refreshMs : topicsEveryMs) - Date.now()),
     );
   }
 

@@ -1,6 +1,7 @@
 /** Sends one HTTP request with a timeout. Failures are returned, not thrown. */
-import { type Agent, type IncomingHttpHeaders, request } from 'node:http';
+import { type Agent, type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http';
 import { request as secureRequest } from 'node:https';
+import { gunzip } from 'node:zlib';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { systemAuthorities } from './authorities.ts';
@@ -9,12 +10,16 @@ export interface HttpAnswer {
   readonly status: number;
   readonly body: string;
   readonly headers: IncomingHttpHeaders;
+  /** The size of the body as it was sent, which is less if it was compressed. */
+  readonly sentBytes: number;
 }
 
 /** Connection and authentication options that a URL can't express. */
 export interface Access {
   readonly agent?: Agent;
   readonly headers?: Readonly<Record<string, string>>;
+  /** Whether to ask for compressed responses. Long lists shrink to a twentieth. */
+  readonly isCompressed?: boolean;
 }
 
 export interface HttpCall extends Access {
@@ -24,6 +29,8 @@ export interface HttpCall extends Access {
   /** If true, the server's TLS certificate is not verified. */
   readonly skipVerify?: boolean;
 }
+
+const largestBodyBytes = 256 << 20;
 
 /** Resolves with the response, whatever its status. Returns an error only if there was no response. */
 export function httpCall(url: string, call: HttpCall = {}): Promise<Result<HttpAnswer, string>> {
@@ -41,6 +48,7 @@ export function httpCall(url: string, call: HttpCall = {}): Promise<Result<HttpA
         ...(isSecure && call.agent === undefined ? systemAuthorities.addedTo(tls) : tls),
         headers: {
           ...call.headers,
+          ...(call.isCompressed === true ? { 'Accept-Encoding': 'gzip' } : {}),
           ...(call.body === undefined ? {} : { 'Content-Length': Buffer.byteLength(call.body) }),
         },
       },
@@ -49,8 +57,7 @@ export function httpCall(url: string, call: HttpCall = {}): Promise<Result<HttpA
         response.on('data', (chunk: Buffer) => chunks.push(chunk));
         response.on('end', () => {
           clearTimeout(timer);
-          const body = Buffer.concat(chunks).toString();
-          resolve(ok({ status: response.statusCode ?? 0, body, headers: response.headers }));
+          resolve(answerOf(response, Buffer.concat(chunks)));
         });
         response.on('error', (error) => resolve(err(error.message)));
       },
@@ -62,6 +69,16 @@ export function httpCall(url: string, call: HttpCall = {}): Promise<Result<HttpA
     });
     asked.end(call.body);
   });
+}
+
+function answerOf({ statusCode = 0, headers }: IncomingMessage, sent: Buffer): Promise<Result<HttpAnswer, string>> {
+  const answer = (body: Buffer) => ok({ status: statusCode, body: body.toString(), headers, sentBytes: sent.length });
+  if (headers['content-encoding'] !== 'gzip' || sent.length === 0) return Promise.resolve(answer(sent));
+  return new Promise((resolve) =>
+    gunzip(sent, { maxOutputLength: largestBodyBytes }, (error, body) =>
+      resolve(error === null ? answer(body) : err(`the response can't be decompressed: ${error.message}`)),
+    ),
+  );
 }
 
 /** If a host name resolves to several addresses, the failure is an AggregateError, which has no message of its own. */

@@ -33,6 +33,11 @@ export class LineStream {
     this.tell(false);
   }
 
+  /** Sends the request again, for example because its parameters have changed. */
+  reconnect(): void {
+    this.asked?.destroy();
+  }
+
   private connect(): void {
     const asked = this.options.ask((response) => this.read(response));
     this.asked = asked;

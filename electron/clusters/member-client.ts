@@ -133,8 +133,11 @@ export class MemberClient {
   }
 
   /** Streams the member's observations with sequence numbers above `after`. The caller must handle request errors. */
-  observations(after: number, answer: (response: IncomingMessage) => void): ClientRequest {
-    return this.stream(`${this.base}/cluster/observations?after=${after}`, answer);
+  observations(after: number, answer: (response: IncomingMessage) => void, oneIn = 1): ClientRequest {
+    return this.stream(
+      `${this.base}/cluster/observations?after=${after}${oneIn > 1 ? `&one-in=${oneIn}` : ''}`,
+      answer,
+    );
   }
 
   /** Streams the member's new log output, one event per line. The caller must handle request errors. */

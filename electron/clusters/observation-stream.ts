@@ -40,6 +40,10 @@ export class ObservationStream {
     this.lines.close();
   }
 
+  reconnect(): void {
+    this.lines.reconnect();
+  }
+
   private take(text: string): ReadObservation[] {
     const observation = readObservation(text);
     if (observation === null) return [];

@@ -8,6 +8,7 @@ import { nearest } from '../../member/config/nearest.ts';
 import { readSetting } from '../contract/config-command.ts';
 import { KapacitorApi } from '../definitions/kapacitor-api.ts';
 import { labHome } from '../lab/folder/lab-files.ts';
+import { isLabName } from '../lab/folder/lab-folder.ts';
 import { parseMemberSetting, type MemberSetting } from '../lab/plan/member-setting.ts';
 import type { DataChoice, Engine } from '../lab/plan/plan.ts';
 import { dataCalls } from './data-command.ts';
@@ -15,6 +16,7 @@ import { faultCalls } from './fault-command.ts';
 import { inboxCall } from './inbox-command.ts';
 import { markCall } from './mark-command.ts';
 import { commands, isCommand, options, type CommandName } from './usage.ts';
+import { isScriptCommand, scriptCommand, type ScriptCommand } from './script-arguments.ts';
 
 export interface UpCommand {
   readonly kind: 'up';
@@ -25,6 +27,8 @@ export interface UpCommand {
   readonly data: DataChoice | undefined;
   readonly engine: Engine | undefined;
   readonly settings: readonly MemberSetting[] | undefined;
+  /** The folder of scripts to follow. */
+  readonly project?: { readonly dir: string; readonly isTrusted: boolean };
   readonly ui: 'browser' | 'none';
   readonly isJson: boolean;
   readonly isDetached: boolean;
@@ -37,6 +41,7 @@ export interface ClientCommand {
     | 'down'
     | 'logs'
     | 'fault'
+    | 'stir'
     | 'data'
     | 'inbox'
     | 'mark'
@@ -51,6 +56,9 @@ export interface ClientCommand {
   readonly isFollowing: boolean;
   readonly isOneWay: boolean;
   readonly jitterMs: number;
+  /** For `fault inbox`: the only member that it affects. */
+  readonly member: string | null;
+  readonly seed: number | null;
   readonly afterSeconds: number;
   /** For `align`: the member to copy from, and the items to copy. An empty list means all items. */
   readonly like: string | null;
@@ -66,12 +74,6 @@ export interface ImportCommand {
   readonly to: KapacitorApi | null;
   readonly dir: string | null;
   readonly replaces: boolean;
-  readonly isJson: boolean;
-}
-
-export interface TestCommand {
-  readonly kind: 'test';
-  readonly folder: string;
   readonly isJson: boolean;
 }
 
@@ -99,6 +101,9 @@ export interface RolloutCommand {
   readonly connection: string;
   /** How long each member must stay healthy before the next one is changed. */
   readonly watchMs: number;
+  /** What to do with changes that delete, disable or recreate something. Null if the user has not said. */
+  readonly risky: 'apply' | 'skip' | null;
+  readonly isUndo: boolean;
   readonly isDryRun: boolean;
   readonly isJson: boolean;
 }
@@ -115,7 +120,7 @@ export type Command =
   | CopyCommand
   | RolloutCommand
   | ListCommand
-  | TestCommand
+  | ScriptCommand
   | ReplayCommand
   /** `words` are the arguments for the launcher of the window. */
   | { readonly kind: 'window'; readonly words: readonly string[] }
@@ -152,7 +157,7 @@ export function parseCommand(
   if (name === 'open') return ok({ kind: name, file: words[0] ?? '', isJson: values.has('json') });
   if (name === 'window') return windowCommand(own);
   if (name === 'list') return listCommand(own);
-  if (name === 'test') return testCommand(own);
+  if (isScriptCommand(name)) return scriptCommand(name, own, environment);
   if (name === 'copy') return copyCommand(own);
   if (name === 'rollout') return rolloutCommand(own);
   if (name === 'replay') return replayCommand(own);
@@ -197,17 +202,20 @@ function rolloutCommand({ values, words }: Flags): Result<Command, string> {
   const pause = values.get('pause')?.at(-1) ?? '60s';
   const [, count, unit] = /^(\d{1,4})(s|m)$/.exec(pause) ?? [];
   if (count === undefined) return err(`--pause must be a time such as 60s or 5m, not ${quoted(pause)}`);
+  const risky = values.get('risky')?.at(-1) ?? null;
+  if (risky !== null && risky !== 'apply' && risky !== 'skip')
+    return err(`--risky must be apply or skip, not ${quoted(risky)}`);
   return ok({
     kind: 'rollout',
     lab,
     connection,
     watchMs: Math.min(3_600_000, Number(count) * (unit === 'm' ? 60_000 : 1_000)),
+    risky,
+    isUndo: values.has('undo'),
     isDryRun: values.has('dry-run'),
     isJson: values.has('json'),
   });
 }
-
-const isLabName = (name: string): boolean => /^\w[\w.-]*$/.test(name);
 
 function windowCommand({ values, words }: Flags): Result<Command, string> {
   const surplus = words.find((word, index) => index > 0 || !/\.kapfilm$/i.test(word));
@@ -219,12 +227,6 @@ function listCommand({ values, words }: Flags): Result<Command, string> {
   const [surplus] = words;
   if (surplus !== undefined) return err(`list does not take ${quoted(surplus)}; see kapacitor-lab help list`);
   return ok({ kind: 'list', isJson: values.has('json') });
-}
-
-function testCommand({ values, words }: Flags): Result<Command, string> {
-  const [folder = '.', surplus] = words;
-  if (surplus !== undefined) return err(`test takes only one folder; remove ${quoted(surplus)}`);
-  return ok({ kind: 'test', folder, isJson: values.has('json') });
 }
 
 function replayCommand({ values, words }: Flags): Result<Command, string> {
@@ -305,7 +307,8 @@ function upCommand(flags: Flags): Result<Command, string> {
   if (!data.ok) return data;
   const ui = text('ui') ?? 'browser';
   if (ui !== 'browser' && ui !== 'none') return err(`--ui must be browser or none, not ${quoted(ui)}`);
-  const engine = text('engine');
+  const [engine, project, isTrusted] = [text('engine'), text('project'), flags.values.has('trust')];
+  if (isTrusted && project === undefined) return err('--trust needs --project DIR');
   return ok({
     kind: 'up',
     dir: text('dir') ?? null,
@@ -316,6 +319,7 @@ function upCommand(flags: Flags): Result<Command, string> {
     engine:
       engine === undefined ? undefined : engine === 'bundled' ? { kind: 'bundled' } : { kind: 'path', path: engine },
     settings: settings.length > 0 ? settings : undefined,
+    ...(project === undefined ? {} : { project: { dir: project, isTrusted } }),
     ui,
     isJson: flags.values.has('json'),
     isDetached: flags.values.has('detach'),
@@ -335,6 +339,8 @@ function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Comman
   if (!jitter.ok) return jitter;
   const after = wholeNumber(flags, 'after', 0, 3_600);
   if (!after.ok) return after;
+  const seed = wholeNumber(flags, 'seed', 0, 999_999_999);
+  if (!seed.ok) return seed;
   const { words } = flags;
   const command: ClientCommand = {
     kind,
@@ -344,6 +350,8 @@ function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Comman
     isFollowing: flags.values.has('follow'),
     isOneWay: flags.values.has('one-way'),
     jitterMs: jitter.value ?? 0,
+    member: flags.values.get('for')?.at(-1) ?? null,
+    seed: seed.value ?? null,
     afterSeconds: after.value ?? 0,
     like: flags.values.get('like')?.at(-1) ?? null,
     only: flags.values.get('only') ?? [],
@@ -377,7 +385,7 @@ function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Comman
 function callsOf(command: ClientCommand): Result<unknown, string> {
   switch (command.kind) {
     case 'fault':
-      return faultCalls(command, { links: [], members: [] });
+      return faultCalls(command, { links: [], members: [], faults: [] });
     case 'data':
       return dataCalls(command);
     case 'inbox':

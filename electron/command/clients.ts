@@ -14,13 +14,14 @@ import { logLevel } from '../lab/processes/log-level.ts';
 import type { ClientCommand } from './arguments.ts';
 import { beliefs, labFacts } from './event-lines.ts';
 import { dataCalls } from './data-command.ts';
-import { faultCalls } from './fault-command.ts';
+import { faultCalls, outcomeText } from './fault-command.ts';
 import { readGivenFile } from './given-file.ts';
 import { inboxCall } from './inbox-command.ts';
 import { markCall } from './mark-command.ts';
 import { membersTable } from './human.ts';
 import { refuse, type Output } from './output.ts';
 import { runSave } from './profile-commands.ts';
+import { runStir } from './stir-command.ts';
 
 export interface ClientSurroundings {
   readonly home: string;
@@ -74,6 +75,8 @@ function act(client: ControlClient, command: ClientCommand, surroundings: Client
     case 'fault':
     case 'data':
       return fault(client, command, surroundings.output);
+    case 'stir':
+      return runStir(client, command.seed, surroundings);
     case 'config':
       return config(client, command, surroundings.output);
     case 'align':
@@ -104,7 +107,7 @@ async function status(client: ControlClient, output: Output): Promise<number> {
   );
   output.text(membersTable(state));
   if (lab.plan.keepsAlerts) output.text('This lab holds copied tasks, so all its alerts go to its inbox.');
-  for (const fault of faults) output.text(`Fault: ${fault.kind} ${fault.members.join(' ')}`);
+  for (const fault of faults) output.text(['Fault:', fault.kind, ...fault.members].join(' '));
   if (ui !== null) output.text(`\nOpen ${ui} (once)`);
   return 0;
 }
@@ -167,11 +170,13 @@ function printLine({ member, text, level }: Pick<LogLine, 'member' | 'text' | 'l
 async function fault(client: ControlClient, command: ClientCommand, output: Output): Promise<number> {
   const calls = command.kind === 'data' ? dataCalls(command) : faultCalls(command, await snapshot(client.bridge));
   if (!calls.ok) return refuse(calls.error, output);
-  for (const { name, input } of calls.value) {
+  if (calls.value.length === 0) output.text(`${command.words[1] ?? ''} has no fault.`);
+  for (const call of calls.value) {
+    const { name, input } = call;
     const answer = await client.ask(name, input);
     if (!answer.ok) return refuse(answer.error.message, output);
     output.event({ event: 'fault', call: name, input, value: answer.value });
-    const told = outcomeText(answer.value);
+    const told = outcomeText(call, answer.value);
     if (told !== null) output.text(told);
   }
   return 0;
@@ -240,13 +245,6 @@ async function singleCall(client: ControlClient, { kind, words }: ClientCommand,
   if (!answer.ok) return refuse(answer.error.message, output);
   output.event({ event: kind, call: name, input });
   return 0;
-}
-
-/** Describes which faults `undo` or `heal` cleared. Other fault commands print nothing on success. */
-function outcomeText(value: unknown): string | null {
-  if (typeof value !== 'object' || value === null) return null;
-  if ('undone' in value) return typeof value.undone === 'string' ? value.undone : 'there is no fault to undo';
-  return 'healed' in value ? `faults healed: ${String(value.healed)}` : null;
 }
 
 async function scenario(client: ControlClient, command: ClientCommand, output: Output): Promise<number> {

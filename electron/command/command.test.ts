@@ -6,7 +6,7 @@ import { hostState, labMemberState } from '../testing/states.ts';
 import { parseCommand, type ClientCommand } from './arguments.ts';
 import { beliefs, EventLines } from './event-lines.ts';
 import { dataCalls } from './data-command.ts';
-import { faultCalls } from './fault-command.ts';
+import { faultCalls, outcomeText } from './fault-command.ts';
 import { humanLine, membersTable } from './human.ts';
 import { helpText } from './usage.ts';
 import { healthyLink } from '../../member/api/link-settings.ts';
@@ -76,8 +76,11 @@ describe('command line', () => {
   });
 
   test('runs the tests of one folder, by default the current one', () => {
-    expect(parsed('test')).toEqual({ ok: true, value: { kind: 'test', folder: '.', isJson: false } });
-    expect(parsed('test scripts --json')).toMatchObject({ value: { folder: 'scripts', isJson: true } });
+    expect(parsed('test')).toEqual({ ok: true, value: { kind: 'helper', program: 'scriptTests', words: ['--', '.'] } });
+    expect(parsed('test scripts --json')).toMatchObject({ value: { words: ['--json', '--', 'scripts'] } });
+    expect(parsed('test --watch --junit out.xml')).toMatchObject({
+      value: { words: ['--watch', '--junit=out.xml', '--', '.'] },
+    });
     expect(parsed('test a b')).toEqual({ ok: false, error: 'test takes only one folder; remove "b"' });
   });
 
@@ -145,7 +148,7 @@ describe('command line', () => {
     expect([parsed(''), parsed('help'), parsed('up --help'), parsed('help fault')]).toMatchObject(
       [null, null, 'up', 'fault'].map((command) => ({ value: { kind: 'help', command } })),
     );
-    expect(helpText(null)).toMatch(/\n  import --from URL +Copy tasks, templates and topic handlers/);
+    expect(helpText(null)).toMatch(/\n  import --from URL +Copy tasks, templates, topic handlers/);
     expect(helpText('fault')).toMatch(/^Usage: kapacitor-lab fault KIND … \[options\]\n/);
     expect(helpText('fault')).toContain('\n  delay A B MS [--jitter MS] [--one-way]');
     expect(helpText('import')).toContain('\n  --replace ');
@@ -255,4 +258,31 @@ describe('event lines', () => {
     expect(membersTable(hostState({ members })).split('\n')[1]).toMatch(/19090 +- +-$/);
     expect(members.map(beliefs)).toEqual([{ clusterState: null, views: [] }]);
   });
+});
+
+describe('a fault command says what it did', () => {
+  const told = (line: string) =>
+    faultCalls(client(`fault ${line}`), hostState()).value.map((call) => outcomeText(call, null));
+
+  test.each([
+    ['crash kapacitor-1', 'kapacitor-1 has crashed.'],
+    ['thaw kapacitor-1', 'kapacitor-1 has been thawed.'],
+    ['cut a b', 'The link between a and b is cut.'],
+    ['cut a b --one-way', 'The link from a to b is cut.'],
+    ['delay a b 200 --jitter 50', 'The link between a and b is delayed by 200 to 250 ms.'],
+    ['loss a b 20', 'The link between a and b drops 20% of packets.'],
+    ['heal a b', 'The link between a and b is restored.'],
+    ['inbox down', 'The inbox is down.'],
+    ['inbox 429 --for b', 'The inbox answers 429 for b.'],
+    ['inbox slow 2500', 'The inbox takes 2.5 s to answer.'],
+    ['inbox ok', 'The inbox works again.'],
+    ['incident web-03 hot', 'web-03 runs hot.'],
+  ])('%s', (line, sentence) => expect(told(line)).toEqual([sentence]));
+
+  test.each([
+    ['fault inbox 404', 'The inbox can be down, 503, 429, slow or ok, not "404".'],
+    ['fault inbox down b', 'Only a slow inbox takes a delay. To choose a member, write --for b.'],
+    ['fault crash a --for b', '--for applies only to kapacitor-lab fault inbox'],
+    ['stir --seed x', '--seed must be a whole number from 0 to 999999999, not "x"'],
+  ])('or why it did nothing: %s', (line, error) => expect(parsed(line)).toEqual({ ok: false, error }));
 });

@@ -20,10 +20,13 @@ import { ConnectionBook } from '../remote/connection-book.ts';
 import { desktopSecrets } from '../remote/secrets/desktop-secrets.ts';
 import { memorySecrets } from '../remote/secrets/memory-secrets.ts';
 import type { CopyCommand, RolloutCommand } from './arguments.ts';
-import { tellSummary } from './import-command.ts';
-import { refuse, type Output } from './output.ts';
+import { tellList, tellSummary } from './import-command.ts';
+import { refuse, showProgress, type Output } from './output.ts';
 import { ask } from './questions.ts';
+import { changeName, chosenChanges, tellChange } from './rollout-review.ts';
 import { startDetached } from './up.ts';
+import type { Definitions } from '../definitions/definitions.ts';
+import { readConnection, readDeployedTask } from '../remote/read-connection.ts';
 
 interface Surroundings {
   readonly home: string;
@@ -61,6 +64,18 @@ async function openConnection(name: string, home: string): Promise<Result<Opened
   return ok({ book, settings });
 }
 
+/** Reads the definitions of a saved connection. Sends only GET requests. */
+export async function definitionsOfConnection(name: string, home: string): Promise<Result<Definitions, string>> {
+  const opened = await openConnection(name, home);
+  return opened.ok ? readConnection(opened.value.settings, await opened.value.book.secretsOf(name)) : opened;
+}
+
+/** Reads one task of a saved connection. Null if it has no such task. */
+export async function taskOfConnection(name: string, id: string, home: string): ReturnType<typeof readDeployedTask> {
+  const opened = await openConnection(name, home);
+  return opened.ok ? readDeployedTask(opened.value.settings, await opened.value.book.secretsOf(name), id) : opened;
+}
+
 /** Returns the exit code: 0 if every definition that can be copied is now in the lab. */
 export async function runCopy({ connection, lab }: CopyCommand, surroundings: Surroundings): Promise<number> {
   const { home, output } = surroundings;
@@ -83,7 +98,7 @@ export async function runCopy({ connection, lab }: CopyCommand, surroundings: Su
     (await served.answer(name, input)) as Result<RequestOutput<R>, { readonly message: string }>;
   const contents = await call('connections.contents', { name: connection });
   if (!contents.ok) return refuse(contents.error.message, output);
-  const { items: found, secrets } = contents.value;
+  const { items: found, secrets, leftBehind } = contents.value;
   const unreadable = found.flatMap(({ kind, id, topic, problem }) =>
     problem === null ? [] : [{ kind, id, topic, outcome: 'failed' as const, reason: problem }],
   );
@@ -92,8 +107,12 @@ export async function runCopy({ connection, lab }: CopyCommand, surroundings: Su
   if (!copied.ok) return refuse(copied.error.message, output);
   const all = [...copied.value.result.items, ...unreadable];
   const failed = all.filter(({ outcome }) => outcome === 'failed').length;
-  output.event({ event: 'copied', lab: copied.value.lab, items: all, failed, secretsRemoved: secrets });
+  output.event({ event: 'copied', lab: copied.value.lab, items: all, failed, secretsRemoved: secrets, leftBehind });
   tellSummary(all, secrets, output);
+  tellList('Configuration that was left behind', leftBehind, output);
+  const idle = copied.value.result.items.filter(({ caveat }) => caveat !== undefined);
+  if (idle.length > 0) output.text("\nCopied, but these tasks can't run in the lab:");
+  for (const { id, caveat } of idle) output.text(`  ${id}: ${caveat}`);
   output.text(`\nAll alerts from ${copied.value.lab} go to its inbox, whatever their handlers say.`);
   return failed === 0 ? 0 : 1;
 }
@@ -106,7 +125,7 @@ async function startLab(folder: LabFolder, surroundings: Surroundings): Promise<
   return { ...folder, isNew };
 }
 
-/** Returns the exit code: 0 if the cluster now has every change. */
+/** Returns the exit code: 0 if the cluster now has every change, apart from those that the user has left out. */
 export async function runRollout(command: RolloutCommand, surroundings: Surroundings): Promise<number> {
   const { home, output, programs, interrupted } = surroundings;
   const opened = await openConnection(command.connection, home);
@@ -147,25 +166,27 @@ interface RolloutParts {
   readonly interrupted: Promise<void>;
 }
 
-async function rollOut(
-  { lab, watchMs, isDryRun }: RolloutCommand,
-  { settings, gateway, bridge, output, interrupted }: RolloutParts,
-): Promise<number> {
+async function rollOut(command: RolloutCommand, parts: RolloutParts): Promise<number> {
+  const { lab, watchMs, isUndo, isDryRun } = command;
+  const { settings, gateway, bridge, output, interrupted } = parts;
   const { name, isProduction } = settings;
-  const compared = await bridge.request('rollout.compare', { lab });
+  const compared = await compare(command, parts);
   if (!compared.ok) return refuse(compared.error.message, output);
   const { changes } = compared.value;
   output.event({ event: 'changes', lab, connection: name, changes });
-  for (const change of changes) {
-    const { kind, id, topic, state, checks } = change;
-    const note = canRollOut(change) ? '' : ' (blocked)';
-    output.text(`${state}  ${kind} ${topic === null ? '' : `${topic}/`}${id}${note}`);
-    for (const { text } of checks) output.text(`    ${text}`);
+  for (const change of changes) tellChange(change, isDryRun, output);
+  const possible = changes.filter(canRollOut);
+  const isWhole = possible.length === changes.length;
+  const chosen = await chosenChanges(possible, command);
+  if (!chosen.ok) return refuse(chosen.error, output);
+  const items = chosen.value.map(({ kind, id, topic, fingerprint }) => ({ kind, id, topic, fingerprint }));
+  const skipped = possible
+    .filter((one) => !chosen.value.includes(one))
+    .map(({ kind, id, topic }) => ({ kind, id, topic }));
+  if (skipped.length > 0) {
+    output.event({ event: 'skipped', changes: skipped });
+    output.text(`Left out: ${skipped.map(changeName).join(', ')}.`);
   }
-  const items = changes
-    .filter(canRollOut)
-    .map(({ kind, id, topic, fingerprint }) => ({ kind, id, topic, fingerprint }));
-  const isWhole = items.length === changes.length;
   if (items.length === 0) output.text(`Nothing to roll out to ${name}.`);
   if (items.length === 0 || isDryRun) return isWhole ? 0 : 1;
 
@@ -186,16 +207,31 @@ async function rollOut(
       if (/^(done|rolled-back|stuck)$/.test(rollout.status)) resolve(rollout);
     });
   });
-  const started = await bridge.request('rollout.start', { lab, items, watchMs, ...confirmed });
+  const started = await bridge.request('rollout.start', { lab, isUndo, items, watchMs, ...confirmed });
   if (!started.ok) return refuse(started.error.message, output);
   void interrupted.then(() => bridge.request('rollout.control', { order: 'roll-back' }));
   const { status, reason, oldFiles } = await finished;
   output.event({ event: 'rolled-out', status, reason, oldFiles });
   for (const file of oldFiles)
     if (file.text !== null) output.text(`The old version, without secrets (${oldFileName(file)}):\n${file.text}`);
-  const done = isWhole
-    ? `${name} has the changes.`
-    : `${name} has ${items.length} of ${changes.length} changes. The others are blocked.`;
+  const done =
+    items.length === changes.length
+      ? `${name} has the changes.`
+      : `${name} has ${items.length} of ${changes.length} changes. The others are ${isWhole ? 'left out' : 'blocked'}.`;
   output.text(status === 'done' ? done : (reason ?? ''));
   return status === 'done' && isWhole ? 0 : 1;
+}
+
+async function compare({ lab, isUndo }: RolloutCommand, { bridge, interrupted }: RolloutParts) {
+  const of = 'rollout.compare';
+  void interrupted.then(() => bridge.request('connection.cancel', { of }));
+  const timer = setInterval(() => {
+    void bridge.request('connection.progress', { of }).then((answer) => {
+      if (answer.ok && answer.value !== null) showProgress(`${answer.value}. Ctrl C cancels.`);
+    });
+  }, 500);
+  const compared = await bridge.request(of, { lab, isUndo });
+  clearInterval(timer);
+  showProgress('');
+  return compared;
 }

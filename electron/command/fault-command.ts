@@ -1,6 +1,9 @@
 /** Converts the arguments of `kapacitor-lab fault` to host calls. Has no side effects. */
 import { healthyLink, type LinkSettings } from '../../member/api/link-settings.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { isObject } from '../../member/base/shape.ts';
+import { changeSentence } from '../contract/fault-changes.ts';
+import { inboxFaultOf, inboxModes, isInboxFault } from '../contract/inbox-faults.ts';
 import type { RequestInput, RequestName } from '../contract/requests.ts';
 import type { HostState } from '../contract/state.ts';
 import type { ClientCommand } from './arguments.ts';
@@ -10,31 +13,32 @@ export type FaultCall = {
   readonly [R in RequestName]: { readonly name: R; readonly input: RequestInput<R> };
 }[RequestName];
 
+type Faulty = Pick<HostState, 'links' | 'members' | 'faults'>;
+
 /** If the arguments are invalid, the error shows the correct syntax. */
-export function faultCalls(
-  command: ClientCommand,
-  state: Pick<HostState, 'links' | 'members'>,
-): Result<FaultCall[], string> {
+export function faultCalls(command: ClientCommand, state: Faulty): Result<FaultCall[], string> {
   const [kind = '', ...words] = command.words;
   const [first = '', second = '', third = ''] = words;
   const form = Object.hasOwn(faultForms, kind) ? faultForms[kind] : undefined;
   if (form?.counts.includes(words.length) === false)
     return err(`usage: kapacitor-lab fault ${kind} ${form.words}`.trimEnd());
+  if (command.member !== null && kind !== 'inbox') return err('--for applies only to kapacitor-lab fault inbox');
   const link = (fault: LinkSettings | null): Result<FaultCall[], string> =>
     ok(linkCalls(first, second, fault, command.isOneWay));
   switch (kind) {
     case 'cut':
       return link({ ...healthyLink, cut: true });
     case 'delay': {
-      const ms = Number(/^(\d{1,5})(ms)?$/.exec(third)?.[1] ?? Number.NaN);
-      if (!(ms <= 60_000)) return err(`The delay must be 0 to 60000 ms, not ${JSON.stringify(third)}.`);
-      return link({ ...healthyLink, delayMs: ms, jitterMs: command.jitterMs });
+      const delay = delayOf(third);
+      return delay.ok ? link({ ...healthyLink, delayMs: delay.value, jitterMs: command.jitterMs }) : delay;
     }
     case 'loss': {
       const percent = Number(/^(\d{1,3}(?:\.\d+)?)%?$/.exec(third)?.[1] ?? Number.NaN);
       if (!(percent <= 100)) return err(`The loss must be 0 to 100 %, not ${JSON.stringify(third)}.`);
       return link({ ...healthyLink, loss: percent / 100 });
     }
+    case 'inbox':
+      return inboxCalls(words, command.member);
     case 'heal':
       if (words.length === 0) return ok([{ name: 'faults.heal', input: null }]);
       return words.length === 1 ? ok(healMember(first, state)) : link(null);
@@ -61,19 +65,71 @@ export function faultCalls(
   }
 }
 
+function delayOf(text: string): Result<number, string> {
+  const ms = Number(/^(\d{1,5})(ms)?$/.exec(text)?.[1] ?? Number.NaN);
+  return ms <= 60_000 ? ok(ms) : err(`The delay must be 0 to 60000 ms, not ${JSON.stringify(text)}.`);
+}
+
+function inboxCalls([word, amount]: readonly string[], member: string | null): Result<FaultCall[], string> {
+  const mode = inboxModes.find((one) => one === word);
+  if (mode === undefined && word !== 'ok')
+    return err(`The inbox can be ${inboxModes.join(', ')} or ok, not ${JSON.stringify(word)}.`);
+  if (amount !== undefined && mode !== 'slow')
+    return err(`Only a slow inbox takes a delay. To choose a member, write --for ${amount}.`);
+  const delay = amount === undefined ? ok(undefined) : delayOf(amount);
+  if (!delay.ok) return delay;
+  return ok([
+    { name: 'faults.inbox', input: { member, fault: mode === undefined ? null : inboxFaultOf(mode, delay.value) } },
+  ]);
+}
+
 function linkCalls(from: string, to: string, fault: LinkSettings | null, isOneWay: boolean): FaultCall[] {
   const links = [{ from, to }, ...(isOneWay ? [] : [{ from: to, to: from }])];
   return [{ name: 'link.fault', input: { links, fault } }];
 }
 
-/** Heals the member's links, and restarts or thaws its process if necessary. */
-function healMember(name: string, state: Pick<HostState, 'links' | 'members'>): FaultCall[] {
+/** Heals the member's links and the inbox's fault for it, and restarts or thaws its process if necessary. */
+function healMember(name: string, state: Faulty): FaultCall[] {
   const links = state.links
     .filter(({ from, to }) => from === name || to === name)
     .map(({ from, to }) => ({ from, to }));
   const calls: FaultCall[] = links.length === 0 ? [] : [{ name: 'link.fault', input: { links, fault: null } }];
+  if (state.faults.some(({ kind, members }) => isInboxFault(kind) && members.includes(name)))
+    calls.push({ name: 'faults.inbox', input: { member: name, fault: null } });
   const process = state.members.find((member) => member.name === name)?.process;
   if (process === 'frozen') calls.push({ name: 'member.thaw', input: { name } });
   else if (process !== 'running') calls.push({ name: 'member.start', input: { name } });
   return calls;
 }
+
+/** Says what a call has done. `value` is the host's answer. Null for calls that are not faults. */
+export function outcomeText(call: FaultCall, value: unknown): string | null {
+  const answer = isObject(value) ? value : {};
+  switch (call.name) {
+    case 'member.crash':
+    case 'member.freeze':
+    case 'member.thaw':
+    case 'member.stop':
+    case 'member.start':
+    case 'link.fault':
+    case 'faults.inbox':
+      return changeSentence(call);
+    case 'faults.undo':
+      return typeof answer['undone'] === 'string' ? answer['undone'] : 'there is no fault to undo';
+    case 'faults.heal':
+      return `faults healed: ${String(answer['healed'])}`;
+    case 'data.incident':
+      return `${call.input.host} ${incidentWords[call.input.incident ?? 'none']}.`;
+    case 'alerts.test':
+      return `${call.input.member} has raised a test alert on ${call.input.topic}.`;
+    default:
+      return null;
+  }
+}
+
+const incidentWords = {
+  hot: 'runs hot',
+  gap: 'sends no data',
+  flapping: 'is flapping',
+  none: 'is back to normal',
+} as const;

@@ -21,6 +21,10 @@ const vars = { m: { type: 'string', value: 'cpu', description: '' } };
 const diskScript = 'dbrp "telegraf"."autogen"\n\nstream|from()';
 const handler = { id: 'ops', kind: 'slack', options: { channel: '#ops' }, match: 'changed()' };
 
+const configOf = (sections) => ({
+  sections: Object.fromEntries(Object.entries(sections).map(([name, options]) => [name, { elements: [{ options }] }])),
+});
+
 let source: FakeKapacitor;
 let target: FakeKapacitor;
 beforeEach(async () => {
@@ -90,7 +94,45 @@ describe('import into a member', () => {
       { id: 'disk', 'template-id': '', type: 'stream', script: diskScript, status: 'disabled', vars: {} },
     ]);
     expect(ran.text).toContain(`kapacitor -url ${target.url} enable cpu`);
-    expect(ran.events.at(-1)).toEqual({ event: 'imported', items: 4, failed: 0, secretsRemoved: [] });
+    expect(ran.events.at(-1)).toEqual({
+      event: 'imported',
+      items: 4,
+      failed: 0,
+      secretsRemoved: [],
+      secretsToEnter: [],
+      leftBehind: ['all of it: no /config'],
+    });
+  });
+
+  test('copies alert services first, and names the secrets to enter and what it leaves behind', async () => {
+    const url = 'https://pager.example.com/?token=hunter22';
+    source.definitions.set(
+      '/config',
+      configOf({
+        influxdb: { name: 'prod', enabled: true },
+        httppost: { endpoint: 'pager', url },
+        telegram: { enabled: true, token: true },
+        smtp: { enabled: true, host: 'old', password: true },
+      }),
+    );
+    target.definitions.set('/config', configOf({ telegram: { enabled: false }, smtp: { enabled: true, host: 'new' } }));
+    const ran = await run(`--from ${source.url} --to ${target.url} --replace`);
+    expect(target.asked.filter(({ method }) => method === 'POST').slice(0, 3)).toMatchObject([
+      { path: '/config/httppost', body: { add: { endpoint: 'pager', url } } },
+      { path: '/config/telegram/', body: { set: { enabled: true, token: 'removed' } } },
+      { path: '/templates' },
+    ]);
+    expect([ran.code, ran.events.at(-1)]).toMatchObject([0, { secretsToEnter: ['config telegram: token'] }]);
+    expect(ran.text).toMatch(/left behind:\s+\[smtp\]: the target has other settings.*\s+\[influxdb\/prod\]/);
+    expect(ran.text).toMatch(/Enter them again.*\s+config telegram: token/);
+  });
+
+  test('gives no global service to a target that runs tasks', async () => {
+    source.definitions.set('/config', configOf({ smtp: { enabled: true, global: true } }));
+    target.definitions.set('/config', configOf({ smtp: { enabled: false } }));
+    target.definitions.set('/tasks/own', task('own'));
+    expect((await run(`--from ${source.url} --to ${target.url}`)).text).toContain('[smtp]: it is global');
+    expect(writes(target)).not.toContain('POST /config/smtp/');
   });
 
   test('reads every task when there are more than a hundred', async () => {

@@ -1,5 +1,5 @@
 /**
- * `kapacitor-lab import`: copies tasks, templates and handlers from a running Kapacitor into a lab or a remote member.
+ * `kapacitor-lab import`: copies tasks, templates, handlers and alert services from a running Kapacitor into a lab or a remote member.
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { connectControl } from '../host/control/control-client.ts';
@@ -9,9 +9,11 @@ import { readDefinitions, type Definitions } from '../definitions/definitions.ts
 import { KapacitorApi } from '../definitions/kapacitor-api.ts';
 import { withoutSecrets } from '../definitions/secrets.ts';
 import type { ImportTarget } from '../contract/requests.ts';
+import { leftBehind, readServices, usedIn } from '../remote/alert-services.ts';
 import type { ImportCommand } from './arguments.ts';
 import { labDir, type ClientSurroundings } from './clients.ts';
 import { table } from './human.ts';
+import { importServices, type ImportedServices } from './import-services.ts';
 import { refuse, type Output } from './output.ts';
 
 type CopiedItem = CopyResult['items'][number];
@@ -29,9 +31,12 @@ export async function runImport(command: ImportCommand, surroundings: ClientSurr
   const read = await readDefinitions(from, signal);
   if (!read.ok) return refuse(`${read.error}; nothing was copied`, output);
   const { templates, tasks, handlers, unreadable } = read.value;
-  if ([templates, tasks, handlers, unreadable].every(({ length }) => length === 0)) {
-    output.event({ event: 'imported', items: 0, failed: 0, secretsRemoved: [] });
+  const services = await readServices(from, to !== null);
+  if ([templates, tasks, handlers, unreadable, usedIn(services)].every(({ length }) => length === 0)) {
+    const left = leftBehind(services);
+    output.event({ event: 'imported', items: 0, failed: 0, secretsRemoved: [], secretsToEnter: [], leftBehind: left });
     output.text(`${from.shown} has no templates, tasks or topic handlers.`);
+    tellList('Configuration that was left behind', left, output);
     return 0;
   }
   const targets = to === null ? await labMembers(command, surroundings) : ok<Targets>([{ name: to.shown, api: to }]);
@@ -41,23 +46,39 @@ export async function runImport(command: ImportCommand, surroundings: ClientSurr
   const clean = to === null ? withoutSecrets(read.value) : { definitions: read.value, removed: [] };
 
   const items: CopiedItem[] = [];
+  const onItem = (item: CopiedItem): void => {
+    items.push(item);
+    output.event({ event: 'import', ...item });
+  };
+  // When a task is defined, it looks up its endpoints and the services with `global = true`.
+  const configured = await importServices(services, targets.value, to === null);
+  configured.items.forEach(onItem);
+  const [secretsRemoved, secretsToEnter] =
+    to === null ? [[...clean.removed, ...configured.secrets], []] : [[], configured.secrets];
   const copied = await copyDefinitions(clean.definitions, {
     targets: targets.value,
     replaces: command.replaces,
     isLab: to === null,
     signal,
-    onItem(item) {
-      items.push(item);
-      output.event({ event: 'import', ...item });
-    },
+    onItem,
   });
-  if (items.length > 0) tellSummary(items, clean.removed, output);
+  if (items.length > 0) {
+    tellSummary(items, secretsRemoved, output);
+    tellConfiguration({ ...configured, secrets: secretsToEnter }, to?.shown ?? '', output);
+  }
   if (!copied.ok) {
     const next = items.length === 0 ? 'nothing was copied' : 'run the same command again to copy the rest';
     return refuse(`${copied.error}; ${next}`, output);
   }
   const failures = items.filter(({ outcome }) => outcome === 'failed').length;
-  output.event({ event: 'imported', items: items.length, failed: failures, secretsRemoved: clean.removed });
+  output.event({
+    event: 'imported',
+    items: items.length,
+    failed: failures,
+    secretsRemoved,
+    secretsToEnter,
+    leftBehind: configured.leftBehind,
+  });
   const missing = new Set(
     items.flatMap(({ kind, id, outcome }) => (kind === 'task' && outcome === 'failed' ? [id] : [])),
   );
@@ -111,10 +132,23 @@ export function tellSummary(items: readonly CopiedItem[], removed: readonly stri
     ]),
   );
   const failed = items.filter(({ outcome }) => outcome === 'failed');
-  if (failed.length > 0) output.text('\nNot copied:');
-  for (const item of failed) output.text(`  ${nameOf(item)}: ${item.reason ?? ''}`);
-  if (removed.length > 0) output.text('\nLeft out, as a lab needs no secrets:');
-  for (const line of removed) output.text(`  ${line}`);
+  tellList(
+    'Not copied',
+    failed.map((item) => `${nameOf(item)}: ${item.reason ?? ''}`),
+    output,
+  );
+  tellList('Left out, as a lab needs no secrets', removed, output);
+}
+
+export function tellList(title: string, lines: readonly string[], output: Output): void {
+  if (lines.length > 0) output.text(`\n${title}:\n  ${lines.join('\n  ')}`);
+}
+
+function tellConfiguration({ secrets, leftBehind: left }: ImportedServices, target: string, output: Output): void {
+  tellList('Configuration that was left behind', left, output);
+  tellList("Kapacitor doesn't give out these secrets. Enter them again before you enable the tasks", secrets, output);
+  if (secrets.length > 0)
+    output.text(`Use Chronograf, or send {"set":{"OPTION":"…"}} to ${target}/kapacitor/v1/config/SECTION/NAME.`);
 }
 
 function nameOf({ kind, id, topic }: CopiedItem): string {

@@ -30,3 +30,8 @@ export function refuse(message: string, output: Output): number {
   output.event({ event: 'failed', message });
   return 1;
 }
+
+/** Replaces the line of progress in a terminal. An empty text removes it. */
+export function showProgress(text: string): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
+}

@@ -15,7 +15,15 @@ let lines: AsyncIterator<string> | null = null;
 /** Returns the answer, or an empty string at the end of the input. If `hidden`, the typed text is not shown. */
 export async function ask(question: string, hidden = false): Promise<string> {
   const { stdin, stderr } = process;
-  lines ??= createInterface({ input: stdin, output: echo, terminal: stdin.isTTY })[Symbol.asyncIterator]();
+  if (lines === null) {
+    const reader = createInterface({ input: stdin, output: echo, terminal: stdin.isTTY });
+    // From now on, Ctrl C arrives as a key and not as a signal, also after the last question.
+    reader.on('SIGINT', () => {
+      reader.close();
+      process.emit('SIGINT');
+    });
+    lines = reader[Symbol.asyncIterator]();
+  }
   stderr.write(question);
   isHidden = hidden;
   const { value, done } = await lines.next();

@@ -15,6 +15,8 @@ import type { UpCommand } from './arguments.ts';
 import { EventLines, labFacts, type EventLine } from './event-lines.ts';
 import { humanLine, membersTable, planText } from './human.ts';
 import type { Output } from './output.ts';
+import { folderStamp, fullPath } from '../lab/project/project-folder.ts';
+import { fileText, projectText } from './project-text.ts';
 
 export interface UpSurroundings {
   readonly programs: Programs;
@@ -32,6 +34,11 @@ export async function up(command: UpCommand, surroundings: UpSurroundings): Prom
   if (foreign !== null) {
     output.trouble(foreign);
     return 1;
+  }
+  const project = command.project && folderStamp(fullPath(command.project.dir));
+  if (project?.ok === false) {
+    output.trouble(`--project: ${project.error}`);
+    return 2;
   }
   const other = await connectControl(folder.dir);
   if (other !== null) {
@@ -96,6 +103,7 @@ async function supervise(command: UpCommand, folder: LabFolder, surroundings: Up
     output.event({ event: 'failed', message: started.error.message });
     return 1;
   }
+  if (!(await openProject(command, opened.value, output))) return 1;
   const pages = await PageHost.around(opened.value, {
     kind: 'browser',
     programs,
@@ -111,6 +119,30 @@ async function supervise(command: UpCommand, folder: LabFolder, surroundings: Up
   output.event({ event: 'stopped' });
   output.text('stopped');
   return 0;
+}
+
+/** Opens the folder, and from then on prints what becomes of each changed file. On failure, it stops the lab. */
+async function openProject({ project }: UpCommand, { lab }: OpenedHost, output: Output): Promise<boolean> {
+  if (project === undefined) return true;
+  const opened = await lab.project.open(project.dir, project.isTrusted);
+  if (!opened.ok) {
+    output.trouble(opened.error.message);
+    await lab.stop();
+    return false;
+  }
+  let told: ReadonlyMap<string, string> | null = null;
+  lab.project.follow((state) => {
+    if (state === null || state.isBusy) return;
+    const now = new Map(state.files.map((file) => [file.path, `${fileText(file)}\n${file.text}`]));
+    if (told === null) output.text(projectText(state));
+    for (const file of state.files.filter(({ path }) => told?.get(path) !== now.get(path))) {
+      const { path, error, refusal, definedOn } = file;
+      output.event({ event: 'file', path, error: error ?? refusal, definedOn });
+      if (told !== null) output.text(`${path}: ${fileText(file)}`);
+    }
+    told = now;
+  });
+  return true;
 }
 
 function planOptions(command: UpCommand, folder: LabFolder): PlanOptions {

@@ -26,9 +26,13 @@ export const options: Readonly<Record<string, Option>> = {
   ui: option('browser|none', 'whether to serve the window to a browser (browser)'),
   detach: option(null, 'leave the lab running in the background'),
   'dry-run': option(null, 'only show what would happen'),
+  undo: option(null, 'take back the last rollout, which came from this lab'),
+  risky: option('apply|skip', 'what to do with changes that delete, disable or recreate something'),
   follow: option(null, 'wait for new lines'),
   'one-way': option(null, 'only in the direction from A to B'),
   jitter: option('MS', 'vary the delay by up to this much'),
+  for: option('MEMBER', 'the inbox fails only for this member'),
+  seed: option('N', 'the same seed draws the same faults (default: a random one)'),
   after: option('SECONDS', 'begin the shape after this many seconds (0)'),
   from: option('URL', 'the Kapacitor to copy from, as in http://user:password@host:9092; it is only read'),
   to: option('URL', 'copy into this member instead of a lab; its new tasks stay disabled'),
@@ -40,6 +44,20 @@ export const options: Readonly<Record<string, Option>> = {
   pause: option('TIME', 'how long each member must stay healthy before the next one is changed (60s)'),
   task: option('TASK', 'the task to replay the recording into'),
   compare: option('FILE', 'another version of the script: shows which alerts are gained, lost or moved'),
+  project: option('DIR', 'follow this folder of scripts: a saved file goes to every member'),
+  trust: option(null, "let the folder's handlers reach their real targets and run programs"),
+  close: option(null, 'stop following the folder, and remove its definitions from the members'),
+  connection: option('NAME', 'read this saved connection instead of a lab'),
+  watch: option(null, 'run the tests again whenever a file changes'),
+  junit: option('FILE', 'also write the results as JUnit XML'),
+  cluster: option(null, 'several members will run the scripts'),
+  check: option(null, 'change nothing; the exit status is 1 if a file is not formatted'),
+  stdio: option(null, 'talk over standard input and output (the default)'),
+  influx: option('URL', 'the InfluxDB with the history, as in http://user:password@host:8086'),
+  last: option('TIME', 'how much history to read, such as 12h or 30d (7d)'),
+  until: option('TIME', 'where the history ends, as in 2026-03-02T10:00:00Z (now)'),
+  against: option('FILE|URL|CONNECTION', 'the deployed version to compare with'),
+  dbrp: option('DB.RP', 'the database to read, if the script names none; may be repeated'),
   browser: option(null, 'use the browser, even if a desktop window is possible'),
   'no-open': option(null, 'in the browser, only print the link'),
   lab: option('NAME', 'the lab with this name, see kapacitor-lab list (default: the lab used last)'),
@@ -47,9 +65,15 @@ export const options: Readonly<Record<string, Option>> = {
   json: option(null, 'print one JSON object per line'),
 };
 
+const forOriginal = {
+  for: option('1.5|1.8', 'the release of the original Kapacitor that will run the scripts'),
+};
+
 interface CommandUsage extends Omit<CommandHelp, 'options'> {
   /** Keys of `options`. */
   readonly options: readonly string[];
+  /** Options that mean something else in this command. */
+  readonly meanings?: Readonly<Record<string, Option>>;
 }
 
 /** Syntax of `fault`: the arguments for each kind, how many are allowed, and what the fault does. */
@@ -64,6 +88,11 @@ export const faultForms: Readonly<
   cut: { words: 'A B [--one-way]', counts: [2], text: 'drop everything between two members' },
   delay: { words: 'A B MS [--jitter MS] [--one-way]', counts: [3], text: 'delay everything between them' },
   loss: { words: 'A B PERCENT [--one-way]', counts: [3], text: 'drop some packets between them' },
+  inbox: {
+    words: 'down|503|429|slow [MS]|ok',
+    counts: [1, 2],
+    text: 'make the inbox fail or answer late (5000 ms), or heal it',
+  },
   heal: {
     words: '[MEMBER | A B [--one-way]]',
     counts: [0, 1, 2],
@@ -91,6 +120,8 @@ export const commands = {
       'data',
       'engine',
       'set',
+      'project',
+      'trust',
       'ui',
       'detach',
       'dry-run',
@@ -110,9 +141,18 @@ export const commands = {
   fault: {
     words: 'KIND …',
     text: 'Crash a member, cut a link, or cause other faults.',
-    options: ['one-way', 'jitter', 'lab', 'dir', 'json'],
+    options: ['one-way', 'jitter', 'for', 'lab', 'dir', 'json'],
     choices: Object.keys(faultForms),
     more: Object.entries(faultForms).map(([kind, { words, text }]) => `${`${kind} ${words}`.padEnd(40)}  ${text}`),
+  },
+  stir: {
+    words: '',
+    text: 'Cause random faults for a minute, heal them, and check that the alerts arrived.',
+    options: ['seed', 'lab', 'dir', 'json'],
+    more: [
+      'Members, links and the inbox fail while three alerts of its own change their levels.',
+      'The exit status is 0 if the cluster kept its promises.',
+    ],
   },
   data: {
     words: 'HOST SHAPE',
@@ -177,8 +217,46 @@ export const commands = {
   test: {
     words: '[FOLDER]',
     text: 'Run the tests saved beside scripts. The exit status is 0 if all alerts are as expected.',
-    options: ['json'],
+    options: ['watch', 'junit', 'json'],
     more: ['Without FOLDER, it runs the tests in the current folder and below. They need no lab.'],
+  },
+  check: {
+    words: '[PATH …]',
+    text: 'Find errors and common traps in scripts. The exit status is 0 if there are none.',
+    options: ['for', 'cluster', 'json'],
+    meanings: forOriginal,
+    more: ['A comment such as // check-ignore: alert-id turns off one warning for its file.'],
+  },
+  fmt: {
+    words: '[PATH …]',
+    text: 'Format scripts, and print the names of those that change.',
+    options: ['check'],
+    more: ['The path - stands for standard input.'],
+  },
+  lsp: {
+    words: '',
+    text: 'Run a language server for TICKscript, for your own editor.',
+    options: ['for', 'cluster', 'stdio'],
+    meanings: forOriginal,
+  },
+  backtest: {
+    words: 'SCRIPT --influx URL',
+    text: 'Show how often a script would have paged somebody. It only reads, and sends no alert.',
+    options: ['influx', 'last', 'until', 'against', 'dbrp', 'skipVerify', 'json'],
+    more: ['The login may also be in INFLUX_USERNAME and INFLUX_PASSWORD, or in INFLUX_TOKEN.'],
+  },
+  project: {
+    words: '[FOLDER]',
+    text: 'Make the lab follow a folder of scripts, or show the state of its files.',
+    options: ['trust', 'close', 'lab', 'dir', 'json'],
+    more: ['Until you trust the folder, all alerts go to the inbox, and no program runs.'],
+  },
+  export: {
+    words: 'FOLDER',
+    text: 'Write the tasks, templates and handlers to a folder in the layout of [load], without secrets.',
+    options: ['connection', 'for', 'lab', 'dir', 'json'],
+    meanings: forOriginal,
+    more: ['With --for, tests are left out, because the original would try to load them.'],
   },
   replay: {
     words: 'RECORDING --task TASK',
@@ -199,7 +277,7 @@ export const commands = {
   },
   copy: {
     words: 'CONNECTION [LAB]',
-    text: 'Copy tasks, templates and topic handlers from a saved connection into a lab.',
+    text: 'Copy tasks, templates, topic handlers and alert services from a saved connection into a lab.',
     options: ['json'],
     more: [
       'Starts the lab if it is not running. Without LAB, it makes a new one. The cluster is only read.',
@@ -209,19 +287,21 @@ export const commands = {
   rollout: {
     words: 'LAB CONNECTION',
     text: 'Roll out your changes from a copied lab to its cluster, one member at a time.',
-    options: ['pause', 'dry-run', 'json'],
+    options: ['pause', 'risky', 'undo', 'dry-run', 'json'],
     more: [
       'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
+      'Without --risky, it asks about such changes in a terminal. With --json or in a pipe, it applies them.',
       'A read-only connection refuses the changes. For a production cluster, you type its name first.',
     ],
   },
   import: {
     words: '--from URL',
-    text: 'Copy tasks, templates and topic handlers from a running Kapacitor into a lab.',
+    text: 'Copy tasks, templates, topic handlers and alert services from a running Kapacitor into a lab.',
     options: ['from', 'to', 'replace', 'skipVerify', 'lab', 'dir', 'json'],
     more: [
       'From then on, the lab sends all its alerts to its own inbox, whatever their handlers say.',
       'Lists what could not be copied and why, and then exits with status 1.',
+      'Names the configuration that it leaves behind and, with --to, the secrets that you must enter again.',
     ],
   },
 } as const satisfies Readonly<Record<string, CommandUsage>>;
@@ -232,8 +312,11 @@ export function isCommand(word: string): word is CommandName {
   return Object.hasOwn(commands, word);
 }
 
-function helpFor({ options: names, ...command }: CommandUsage): CommandHelp {
-  return { ...command, options: names.map((name) => ({ name, value: null, text: '', ...options[name] })) };
+function helpFor({ options: names, meanings, ...command }: CommandUsage): CommandHelp {
+  return {
+    ...command,
+    options: names.map((name) => ({ name, value: null, text: '', ...(meanings?.[name] ?? options[name]) })),
+  };
 }
 
 export const labHelp: ProgramHelp = {

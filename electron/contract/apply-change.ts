@@ -51,6 +51,8 @@ export function applyChange(state: HostState, change: Change): HostState {
       return { ...state, scenarios: change.value };
     case 'marks':
       return { ...state, marks: change.value };
+    case 'stir':
+      return { ...state, stir: change.value };
     case 'command':
       return { ...state, commands: withCommand(state.commands, change.value) };
   }

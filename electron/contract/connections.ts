@@ -1,5 +1,6 @@
 /** Connections to remote clusters: saved settings and probe results. Contains no secrets. */
 import { z } from 'zod';
+import { acknowledgementsPath } from '../../member/api/paths.ts';
 
 /** Also used as the name of the connection's tab, so it must differ from the names of all labs. */
 export const connectionName = z
@@ -34,6 +35,8 @@ export const connectionSettings = z.strictObject({
     .max(64),
   login: z.enum(['none', 'password', 'token']),
   user: z.string().nullable(),
+  /** The addresses that the login was given for. Missing if that is all of `urls`. */
+  loginUrls: z.array(z.string()).max(64).exactOptional(),
   /** Certificates of a private certificate authority. */
   ca: pem.nullable(),
   /** The client certificate. Its private key is stored separately, as a secret. */
@@ -105,6 +108,8 @@ export const clusterContents = z.object({
   ),
   /** Where secrets were found, for example `handler ops of topic cpu: token`. They are not copied. */
   secrets: z.array(z.string()),
+  /** The sections and options of the configuration that are never copied, each with the reason. */
+  leftBehind: z.array(z.string()),
 });
 
 export const copyResult = z.object({
@@ -113,6 +118,8 @@ export const copyResult = z.object({
       ...copyName.shape,
       outcome: z.enum(['copied', 'replaced', 'unchanged', 'failed']),
       reason: z.string().nullable(),
+      /** Why a task that was copied can't run in the lab. */
+      caveat: z.string().exactOptional(),
     }),
   ),
   ms: z.number(),
@@ -126,7 +133,7 @@ const taskVersion = z.object({
 
 /** The result of a check that runs before anything in the cluster is changed. */
 export const rolloutCheck = z.object({
-  of: z.enum(['merge', 'script', 'database']),
+  of: z.enum(['merge', 'script', 'original', 'database', 'data', 'load']),
   /**
    * `error` blocks the change. `unknown` means that the check can't be run from here. `note` describes a side effect.
    */
@@ -139,7 +146,19 @@ export const rolloutChange = z.object({
   ...definitionName.shape,
   state: z.enum(['changed', 'new', 'removed']),
   /** The definition before and after the rollout, without secrets. Members with identical diffs share an entry. */
-  diffs: z.array(z.object({ members: z.array(z.string()), before: z.string(), after: z.string() })),
+  diffs: z.array(
+    z.object({
+      members: z.array(z.string()),
+      before: z.string(),
+      after: z.string(),
+      /** What is sent, as the arguments of one `kapacitor` command after another. */
+      commands: z.array(z.array(z.string())),
+    }),
+  ),
+  /** Set if the change stops alerts or may send them again. Such a change is not chosen by default. */
+  risk: z.enum(['deletes', 'disables', 'recreates']).nullable(),
+  /** The new definition as a file for a `[load]` folder, without secrets. Null if no such folder can own it. */
+  loadFile: z.object({ name: z.string(), text: z.string() }).nullable(),
   /**
    * Identifies exactly what would happen on each member. A rollout starts only if the fingerprint has not changed since
    * the comparison.
@@ -157,8 +176,28 @@ export const rolloutChange = z.object({
   checks: z.array(rolloutCheck).readonly(),
 });
 
+/** The addresses that may be sent the login. */
+export function loginUrlsOf({ urls, loginUrls = urls }: Pick<ConnectionSettings, 'urls' | 'loginUrls'>): string[] {
+  return urls.filter((url) => loginUrls.includes(url));
+}
+
+/** Whether a production cluster asks for its name first. Acknowledging must be quick, and is easy to undo. */
+export function needsConfirmation({ path }: { readonly path: string }): boolean {
+  return path !== acknowledgementsPath && !path.startsWith(`${acknowledgementsPath}/`);
+}
+
 export function canRollOut({ checks }: Pick<RolloutChange, 'checks'>): boolean {
   return checks.every(({ result }) => result !== 'error');
+}
+
+/** What a change does, in a few words. */
+export function effectOf({ state, risk }: Pick<RolloutChange, 'state' | 'risk'>): string {
+  const words = {
+    deletes: 'will be deleted',
+    disables: 'will be disabled',
+    recreates: 'will be deleted and created again',
+  };
+  return risk === null ? state : words[risk];
 }
 
 export function isSameName(a: DefinitionName, b: DefinitionName): boolean {
@@ -175,6 +214,8 @@ const memberFigures = z.object({
 
 export const rolloutState = z.object({
   lab: z.string(),
+  /** Tells one rollout from the next. */
+  startedAt: z.number(),
   status: z.enum(['running', 'paused', 'done', 'rolling-back', 'rolled-back', 'stuck']),
   /** Listed in the order in which the rollout changes them. Handlers are changed last, for all members at once. */
   members: z.array(

@@ -22,6 +22,9 @@ import {
   topicOwners,
 } from './state.ts';
 import { mark } from './marks.ts';
+import { stirRun } from './stir.ts';
+import { backtestJob, backtestNotice } from '../../member/api/backtest.ts';
+import { projectState } from './project.ts';
 
 /** Each change replaces one part of the state. */
 export const change = z.discriminatedUnion('part', [
@@ -46,6 +49,7 @@ export const change = z.discriminatedUnion('part', [
   z.object({ part: z.literal('scenarios'), value: z.array(scenarioSummary) }),
   z.object({ part: z.literal('command'), value: commandLine }),
   z.object({ part: z.literal('marks'), value: z.array(mark) }),
+  z.object({ part: z.literal('stir'), value: stirRun.nullable() }),
 ]);
 
 /**
@@ -93,6 +97,10 @@ export const streams = {
    */
   clusters: { parameter: z.null(), notice: clusterList },
   state: { parameter: z.null(), notice: stateNotice },
+  /** The folder that the lab follows, whole after each change. Null if there is none. */
+  project: { parameter: z.null(), notice: projectState.nullable() },
+  /** Subscribing starts a backtest, and unsubscribing cancels it. */
+  backtest: { parameter: backtestJob, notice: backtestNotice },
   terminal: { parameter: z.string(), notice: terminalNotice },
   log: { parameter: z.string(), notice: z.array(logLine) },
   observations: { parameter: z.null(), notice: z.array(observationNotice) },

@@ -27,10 +27,14 @@ import {
   tomlChange,
 } from './configuration.ts';
 import { inboxPage } from './inbox.ts';
+import { inboxFault } from './inbox-faults.ts';
 import { pastChange } from './notices.ts';
 import { incident, shape } from './sample-data.ts';
 import { connectionState } from './state.ts';
 import { mark } from './marks.ts';
+import { stirRun, stirSeed } from './stir.ts';
+import { backtestEstimate, backtestJob, historySample, sampleJob, scriptVersion } from '../../member/api/backtest.ts';
+import { currentScripts, exportResult, fileText, folderListing, folderPath, projectState } from './project.ts';
 
 const nothing = z.null();
 const call = <I extends z.ZodType, O extends z.ZodType, C extends boolean>(input: I, output: O, changes: C) => ({
@@ -59,6 +63,18 @@ const apiAnswer = z.object({ status: z.number().int(), body: z.string() });
 const recentWrite = z.object({ db: z.string(), rp: z.string(), lines: z.string() });
 
 const testAlert = z.object({ time: z.string(), level: z.string(), id: z.string(), message: z.string().nullable() });
+
+/** The calls that read all definitions from every member of a remote cluster. */
+const longComparison = z.enum(['rollout.compare', 'align.compare']);
+
+const testInput = z.object({
+  /** A write without a place goes to the task's first database. */
+  writes: z.array(z.object({ place: z.object({ db: z.string(), rp: z.string() }).nullable(), lines: z.string() })),
+  queries: z.array(z.string()),
+  vars: z.record(z.string(), z.unknown()),
+  /** How long the clock runs on after the last point. */
+  restMs: z.number(),
+});
 
 /** The result of one script test. `error` says why the test could not run. */
 export const testResult = z.object({
@@ -114,6 +130,9 @@ const troubleFacts = z.object({
   versions: z.array(z.object({ name: z.string(), version: z.string() })),
 });
 
+/** With `isUndo`, the changes are not the lab's, but those that take back the last rollout. */
+const rolloutSource = z.object({ lab: z.string().min(1).max(64), isUndo: z.boolean().exactOptional() });
+
 /** An InfluxDB address, which may contain a user name and password. */
 const influxAddress = z.string().min(1).max(2_048);
 /** Calls that start long-running operations return immediately. Progress arrives as notices. */
@@ -128,7 +147,10 @@ export const requests = {
         members: z.number().int().min(1).max(20),
         redundancy: z.number().int().min(0),
         delayPerMemberMs: z.number().int().min(100),
-        data: z.enum(['generator', 'none']),
+        data: z.union([
+          z.enum(['generator', 'none', 'spawn']),
+          z.object({ url: influxAddress.regex(/^https?:\/\/[^/]/) }),
+        ]),
         /** If true, the lab chooses new ports instead of using its saved ones. */
         freshPorts: z.boolean(),
       })
@@ -175,6 +197,12 @@ export const requests = {
     nothing,
     true,
   ),
+  /** Makes the inbox fail for one member, or for all if `member` is null. A null `fault` heals it. */
+  'faults.inbox': call(z.object({ member: memberName.nullable(), fault: inboxFault.nullable() }), nothing, true),
+  /** Stirs the lab, and answers when that is over. Progress is part of the state. */
+  'stir.run': call(z.object({ seed: stirSeed }), stirRun, true),
+  /** Cuts a running stir short and heals the lab. If the stir is over, removes it from the state. */
+  'stir.stop': call(nothing, nothing, true),
   'faults.undo': call(nothing, z.object({ undone: z.string().nullable() }), true),
   'faults.heal': call(nothing, z.object({ healed: z.number() }), true),
   /**
@@ -191,6 +219,10 @@ export const requests = {
     nothing,
     true,
   ),
+  /** Says how to get `influxd`, or null if it is installed. */
+  'data.influxHint': call(nothing, z.string().nullable(), false),
+  /** Starts an InfluxDB for the lab, and restarts the members one by one. */
+  'data.addInflux': call(nothing, nothing, true),
   'data.pause': call(z.object({ paused: z.boolean() }), nothing, true),
   /** Returns how many points of sample data each member accepted in each of the last 60 seconds. */
   'data.taken': call(
@@ -245,8 +277,12 @@ export const requests = {
     z.object({ dropped: z.number().int() }),
     true,
   ),
-  /** A GET request to one member's HTTP API. */
-  'api.read': call(z.object({ member: memberName, path: apiPath }), apiAnswer, false),
+  /** A GET request to one member's HTTP API. A remote cluster's routine reads wait their turn, to limit its load. */
+  'api.read': call(
+    z.object({ member: memberName, path: apiPath, isRoutine: z.boolean().exactOptional() }),
+    apiAnswer,
+    false,
+  ),
   /**
    * A request other than GET to one member's HTTP API. `command` is the equivalent terminal command, which is shown and
    * recorded.
@@ -266,6 +302,10 @@ export const requests = {
   ),
   /** Immediately tries again to reach every member of the connected cluster. */
   'connection.probe': call(nothing, nothing, false),
+  /** How far this call has got. Null if it is not running. */
+  'connection.progress': call(z.object({ of: longComparison }), z.string().nullable(), false),
+  /** Makes this call stop reading, and fail. */
+  'connection.cancel': call(z.object({ of: longComparison }), nothing, false),
   'config.read': call(z.object({ name: memberName }), memberConfig, false),
   /** Checks a configuration file's text as the member would. Changes nothing. */
   'config.check': call(z.object({ name: memberName, text: configText }), configCheck, false),
@@ -305,17 +345,15 @@ export const requests = {
   /** With `isEmpty: true`, hides all deliveries received so far. With `false`, shows them again. */
   'inbox.empty': call(z.object({ isEmpty: z.boolean() }), nothing, true),
   /** Lists the changes made in a lab since this cluster's definitions were copied into it. Sends only GET requests. */
-  'rollout.compare': call(
-    z.object({ lab: z.string().min(1).max(64) }),
-    z.object({ changes: z.array(rolloutChange) }),
-    false,
-  ),
+  'rollout.compare': call(rolloutSource, z.object({ changes: z.array(rolloutChange) }), false),
+  /** The last rollout to this cluster that has finished, even before the app was restarted. */
+  'rollout.last': call(nothing, z.object({ lab: z.string(), at: z.number() }).nullable(), false),
   /**
    * Applies these changes member by member. Each member must stay healthy for `watchMs` before the next one is changed.
    */
   'rollout.start': call(
     z.object({
-      lab: z.string().min(1).max(64),
+      ...rolloutSource.shape,
       items: z.array(definitionName.extend({ fingerprint: z.string() })).min(1),
       watchMs: z.number().int().min(0).max(3_600_000),
       confirmed: z.string().optional(),
@@ -331,16 +369,42 @@ export const requests = {
   'trouble.report': call(nothing, z.object({ text: z.string() }), false),
   /** Writes the latest report from `trouble.report` to the lab's folder. */
   'trouble.save': call(nothing, z.object({ file: z.string() }), false),
-  /** Writes a test's files to the lab's `tests` folder. Existing files with the same names are overwritten. */
+  /** Writes a test's files beside a script of the project, or else to the lab's `tests` folder. */
   'tests.save': call(
     z.object({
       files: z.array(z.object({ name: z.string().regex(/^\w[\w.-]{0,199}$/), text: z.string() })).min(1),
+      beside: z.string().optional(),
+      /** If false, existing files with the same names are not overwritten. */
+      replaces: z.boolean().optional(),
     }),
     z.object({ folder: z.string() }),
     true,
   ),
-  /** Runs all tests in the lab's folder, as `kapacitor-lab test` does. No member is needed. */
-  'tests.run': call(nothing, z.object({ tests: z.array(testResult) }), false),
+  /** Runs the tests in the project or the lab's folder, as `kapacitor-lab test` does. No member is needed. */
+  'tests.run': call(currentScripts.nullable(), z.object({ tests: z.array(testResult) }), false),
+  /** The data and settings of one test of the project, so that *Try* can run on them. */
+  'tests.data': call(z.object({ path: z.string() }), testInput, false),
+  /** Lists the subfolders of a folder on this computer. Null is the user's home folder. */
+  'project.browse': call(z.object({ dir: folderPath.nullable() }), folderListing, false),
+  /** Makes the lab follow this folder. To trust the open folder, open it again with `isTrusted`. */
+  'project.open': call(z.object({ dir: folderPath, isTrusted: z.boolean() }), projectState, true),
+  'project.close': call(nothing, nothing, true),
+  'project.follow': call(z.object({ isOn: z.boolean() }), nothing, true),
+  /** Sends again what a member has refused, or with `isAll` whatever differs on a member. */
+  'project.refresh': call(z.object({ isAll: z.boolean() }), projectState.nullable(), true),
+  /** Saves a file, unless its text on disk is no longer `base`. Null stands for no file. */
+  'project.write': call(
+    z.object({ path: z.string().max(300), text: fileText, base: fileText.nullable() }),
+    z.object({ onDisk: z.string().nullable() }),
+    true,
+  ),
+  'project.createFolders': call(nothing, nothing, true),
+  /** Writes the cluster's definitions to a folder. The cluster is only read. */
+  'project.export': call(z.object({ dir: folderPath, withTests: z.boolean() }), exportResult, false),
+  /** Reads the data that a script would have got from InfluxDB in a short time. */
+  'backtest.sample': call(sampleJob, historySample, false),
+  /** Says what a backtest would read. It only asks InfluxDB for a few counts. */
+  'backtest.estimate': call(backtestJob, backtestEstimate, false),
   'terminal.open': call(
     z.object({ member: memberName, columns: z.number().int().min(2), rows: z.number().int().min(1) }),
     z.object({ id: z.string() }),
@@ -353,8 +417,15 @@ export const requests = {
     true,
   ),
   'terminal.close': call(z.object({ id: z.string() }), nothing, true),
+  /** Adds a scenario file to the lab's list, until the app is closed. Returns its name there. */
+  'scenario.open': call(
+    z.object({ name: z.string().max(255), text: z.string().max(sizeLimits.documentBytes) }),
+    z.object({ name: z.string() }),
+    false,
+  ),
   'scenario.start': call(z.object({ name: z.string() }), nothing, true),
   'scenario.next': call(nothing, nothing, true),
+  'scenario.back': call(nothing, nothing, true),
   'scenario.repeat': call(nothing, nothing, true),
   'scenario.pause': call(z.object({ paused: z.boolean() }), nothing, true),
   'scenario.leave': call(z.object({ heal: z.boolean() }), nothing, true),
@@ -385,6 +456,8 @@ export const requests = {
     z.object({ secretsIn: z.enum(['system', 'memory']) }),
     false,
   ),
+  /** The name of the user's account on this computer, as the default author of silences. */
+  'connections.account': call(nothing, z.string(), false),
   'connections.remove': call(z.object({ name: connectionName }), nothing, false),
   /** Exports connections as a shareable file that contains no secrets. */
   'connections.export': call(z.object({ names: z.array(connectionName) }), z.object({ text: z.string() }), false),
@@ -396,6 +469,12 @@ export const requests = {
   ),
   /** Lists the items that can be copied from this connection into a lab. Sends only GET requests. */
   'connections.contents': call(z.object({ name: connectionName }), clusterContents, false),
+  /** The version of a task that is deployed on this connection, or null if it has no such task. */
+  'connections.task': call(z.object({ name: connectionName, id: z.string().min(1) }), scriptVersion.nullable(), false),
+  /** How far the running `connections.contents` or `connections.copy` has got. Null if neither is running. */
+  'connections.progress': call(z.object({ name: connectionName }), z.string().nullable(), false),
+  /** Stops those two calls. What has been copied stays in the lab. */
+  'connections.cancel': call(z.object({ name: connectionName }), nothing, false),
   /**
    * Copies these definitions from the connected cluster into the lab named `into`, or into a new lab if `into` is null.
    * First starts that lab and redirects all its alerts to its own inbox.
@@ -406,16 +485,19 @@ export const requests = {
     true,
   ),
   /**
-   * Reserves a name for a new lab. The user then configures the lab on its start screen. Nothing is written to disk
+   * Reserves the given name, or a generated one, for a new lab. The user then configures the lab on its start screen. Nothing is written to disk
    * until the lab starts.
    */
-  'clusters.create': call(nothing, z.object({ name: z.string() }), false),
+  'clusters.create': call(z.object({ name: z.string().max(64) }).nullable(), z.object({ name: z.string() }), false),
   /** Creates a lab from a profile file, without starting it. Returns the lab's name. */
   'clusters.openProfile': call(
     z.object({ name: z.string().max(255), text: z.string().max(sizeLimits.documentBytes) }),
     z.object({ name: z.string() }),
     false,
   ),
+  /** Unsaved scripts, by a key that the page chooses. Writing null removes one. */
+  'drafts.read': call(nothing, z.record(z.string(), z.unknown()), false),
+  'drafts.write': call(z.object({ key: z.string().max(8_192), draft: z.unknown() }), nothing, false),
   /** Settings that must survive a restart: screen, theme, panes. Any plain JSON up to 64 KiB. */
   'settings.read': call(nothing, z.record(z.string(), z.unknown()), false),
   'settings.write': call(z.record(z.string(), z.unknown()), nothing, false),
@@ -434,7 +516,7 @@ export type RequestInput<R extends RequestName> = z.infer<(typeof requests)[R]['
 export type RequestOutput<R extends RequestName> = z.infer<(typeof requests)[R]['output']>;
 
 /** Calls that apply to the whole app. All others apply to a single cluster. */
-type WindowCallName = Extract<RequestName, `${'clusters' | 'connections' | 'settings'}.${string}`>;
+type WindowCallName = Extract<RequestName, `${'clusters' | 'connections' | 'drafts' | 'settings'}.${string}`>;
 
 export type HostCalls = { readonly [R in RequestName]: (input: RequestInput<R>) => Promise<RequestOutput<R>> };
 export type WindowCalls = Pick<HostCalls, WindowCallName>;

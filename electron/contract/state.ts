@@ -5,9 +5,11 @@
 import { z } from 'zod';
 import { linkSettings } from '../../member/api/link-settings.ts';
 import { connectionSettings, probeReport, rolloutState } from './connections.ts';
+import { inboxFaultKinds } from './inbox-faults.ts';
 import { linkFaultKinds } from './link-faults.ts';
 import { incidentSpan, span } from './sample-data.ts';
 import { mark } from './marks.ts';
+import { stirRun } from './stir.ts';
 import { dropReasons } from '../../member/base/observation.ts';
 
 export const memberStatus = z.enum(['alive', 'suspect', 'dead', 'left']);
@@ -119,6 +121,8 @@ export const alertStep = z.object({
       retryAt: z.number().nullable(),
     })
     .exactOptional(),
+  /** For `waiting`: how long the owner meant to wait. Missing in records of earlier versions. */
+  waitMs: z.number().exactOptional(),
   /** For `gave-up`. */
   reason: z.enum(dropReasons).exactOptional(),
   /** For `took-over`: the owners that tried first and did not get through to the receiver. */
@@ -147,8 +151,22 @@ export const alertRecord = z.object({
    * `unchanged`: dropped by its owner, because the topic already had this level or had received a newer event.
    * `unsent`: an owner handled the event, but no handler ran. `failed`: every handler that ran failed for good.
    * `partial`: some did, and others delivered the event. An event is `pending` as long as any handler retries it.
+   * `unknown`: a remote cluster no longer holds the event, and the app has not seen what became of it.
    */
-  outcome: z.enum(['pending', 'once', 'unchanged', 'inline', 'duplicate', 'unsent', 'failed', 'partial', 'lost']),
+  outcome: z.enum([
+    'pending',
+    'once',
+    'unchanged',
+    'inline',
+    'duplicate',
+    'unsent',
+    'failed',
+    'partial',
+    'lost',
+    'unknown',
+  ]),
+  /** True in a remote cluster. Nobody counts what its receivers get, so `once` only means that one has accepted it. */
+  isRemote: z.boolean().exactOptional(),
   /** Why the alert was delivered twice. Rule D25 lists the permitted causes. Null if there was no duplicate. */
   cause: z.string().nullable(),
 });
@@ -169,6 +187,7 @@ export const labPlan = z.object({
   dir: z.string(),
   members: z.array(z.object({ name: z.string(), api: z.number(), rpc: z.number(), gossip: z.number() })),
   inboxPort: z.number(),
+  /** While the lab runs, these two are the values in force: the largest that any member has (rule D6). */
   redundancy: z.number(),
   delayPerMemberMs: z.number(),
   data: z.enum(['generator', 'none', 'url', 'spawn']),
@@ -213,10 +232,15 @@ export const labProcess = z.object({
 
 export const activeFault = z.object({
   id: z.string(),
-  kind: z.enum(['crash', 'freeze', 'stop', ...linkFaultKinds]),
-  /** Member names: one for a process fault, two (source and destination) for a link fault. */
+  kind: z.enum(['crash', 'freeze', 'stop', ...linkFaultKinds, ...inboxFaultKinds]),
+  /**
+   * Member names: one for a process fault, two (source and destination) for a link fault. A fault of the inbox names the
+   * member that it affects, or none if it affects all.
+   */
   members: z.array(z.string()),
   since: z.number(),
+  /** How long a slow inbox takes to answer. */
+  delayMs: z.number().exactOptional(),
 });
 
 export const commandLine = z.object({
@@ -247,6 +271,8 @@ export const scenarioRun = z.object({
   waitingSince: z.number().nullable(),
   limitMs: z.number().nullable(),
   paused: z.boolean(),
+  /** True if the lab has been changed by hand, so that the step's text may no longer describe it. */
+  isDisturbed: z.boolean().exactOptional(),
   error: z.string().nullable(),
   finished: z.boolean(),
 });
@@ -299,6 +325,8 @@ export const connectionState = z.object({
    * which members are alive. `alerts`: the outcome of each alert.
    */
   lacks: z.array(z.enum(['members', 'alerts'])),
+  /** Above 1, only one in this many events is followed, because following all of them would burden the members. */
+  eventsOneIn: z.number().exactOptional(),
   /** The latest rollout since the app was opened. */
   rollout: rolloutState.nullable(),
   /**
@@ -330,6 +358,8 @@ export const hostState = z.object({
    * history files (`.kapfilm`) saved by older versions.
    */
   marks: z.array(mark).exactOptional(),
+  /** The stir that is running, or the last one until the user closes it. */
+  stir: stirRun.nullable().exactOptional(),
 });
 
 /** A cluster that the app can show in a tab. The name is its unique ID throughout the app. */

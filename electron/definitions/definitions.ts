@@ -1,7 +1,7 @@
 /** Reads the templates, tasks and topic handlers from a running Kapacitor. Sends only GET requests. */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { KapacitorApi } from './kapacitor-api.ts';
+import type { KapacitorApi, Query } from './kapacitor-api.ts';
 
 const vars = z
   .record(z.string(), z.looseObject({ type: z.string() }))
@@ -49,15 +49,24 @@ export interface Definitions {
   readonly unreadable: readonly (ItemName & { readonly reason: string })[];
 }
 
-/** Lists are read in pages of 100, which is also the limit in Kapacitor 1.5.4. */
 const pageSize = 100;
+const listFields = {
+  templates: ['type', 'script'],
+  tasks: ['type', 'script', 'template-id', 'dbrps', 'status', 'vars'],
+};
+/** How many definitions are fetched at once, if each needs a request of its own. */
+const concurrency = 4;
 
 /**
  * Returns a one-line error if the source is unreachable, stops responding or rejects a list request. There is no
- * partial result.
+ * partial result. Only each request has a time limit, because a large cluster takes minutes.
  */
-export async function readDefinitions(source: KapacitorApi, signal: AbortSignal): Promise<Result<Definitions, string>> {
-  const reader = new Reader(source, signal);
+export async function readDefinitions(
+  source: KapacitorApi,
+  signal: AbortSignal = new AbortController().signal,
+  onProgress: (text: string) => void = () => undefined,
+): Promise<Result<Definitions, string>> {
+  const reader = new Reader(source, signal, onProgress);
   try {
     const templates = await reader.all('templates', 'template', templateSchema);
     const tasks = await reader.all('tasks', 'task', taskSchema);
@@ -76,30 +85,51 @@ class Reader {
   readonly unreadable: (ItemName & { reason: string })[] = [];
   private readonly source: KapacitorApi;
   private readonly signal: AbortSignal;
+  private readonly onProgress: (text: string) => void;
 
-  constructor(source: KapacitorApi, signal: AbortSignal) {
+  constructor(source: KapacitorApi, signal: AbortSignal, onProgress: (text: string) => void) {
     this.source = source;
     this.signal = signal;
+    this.onProgress = onProgress;
   }
 
-  /** Fetches each object separately, because list responses do not say which template a task uses. */
   async all<T>(list: 'templates' | 'tasks', kind: ItemName['kind'], schema: z.ZodType<T>): Promise<T[]> {
-    const found: T[] = [];
-    for (const id of await this.ids(list)) {
-      const { status, body } = await this.get(`/${list}/${encodeURIComponent(id)}`, { 'script-format': 'raw' });
-      // The definition was deleted after it had been listed.
-      if (status === 404) continue;
-      const parsed = schema.safeParse(body.ok ? body.value : null);
-      if (parsed.success) found.push(parsed.data);
-      else this.unreadable.push({ kind, id, topic: null, reason: body.ok ? issueOf(parsed.error) : body.error });
+    const found = new Map<string, T>();
+    const page = z.object({ [list]: z.array(z.looseObject({ id: z.string() })) });
+    // The lists of 1.5.4 don't say which template a task uses, so each of its tasks is fetched separately.
+    const sample = await this.get(`/${list}`, { fields: listFields[list], limit: '1' });
+    const fields = sample.body.ok ? listFields[list] : ['link'];
+    for (let offset = 0; ; offset += pageSize) {
+      const query = { fields, 'script-format': 'raw', offset: String(offset), limit: String(pageSize) };
+      const items = (await this.list(`/${list}`, query, page))[list] ?? [];
+      for (let at = 0; at < items.length; at += concurrency) {
+        const read = items.slice(at, at + concurrency).map(async (item) => {
+          const one = schema.safeParse(item).data ?? (await this.one(list, kind, item.id, schema));
+          return [item.id, one] as const;
+        });
+        for (const [id, one] of await Promise.all(read)) if (one !== null) found.set(id, one);
+      }
+      this.onProgress(`Read ${found.size} ${list}`);
+      if (items.length < pageSize) return [...found.values()];
     }
-    return found;
+  }
+
+  private async one<T>(list: string, kind: ItemName['kind'], id: string, schema: z.ZodType<T>): Promise<T | null> {
+    const { status, body } = await this.get(`/${list}/${encodeURIComponent(id)}`, { 'script-format': 'raw' });
+    // The definition was deleted after it had been listed.
+    if (status === 404) return null;
+    const parsed = schema.safeParse(body.ok ? body.value : null);
+    if (parsed.success) return parsed.data;
+    this.unreadable.push({ kind, id, topic: null, reason: body.ok ? issueOf(parsed.error) : body.error });
+    return null;
   }
 
   async handlers(): Promise<HandlerDefinition[]> {
     const topics = z.object({ topics: z.array(z.object({ id: z.string() })) });
     const found: HandlerDefinition[] = [];
-    for (const { id: topic } of (await this.list('/alerts/topics', {}, topics)).topics) {
+    const all = (await this.list('/alerts/topics', {}, topics)).topics;
+    for (const [index, { id: topic }] of all.entries()) {
+      this.onProgress(`Read the handlers of ${index} of ${all.length} topics`);
       const path = `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
       const { handlers } = await this.list(path, {}, z.object({ handlers: z.array(z.unknown()) }));
       for (const handler of handlers) {
@@ -111,18 +141,7 @@ class Reader {
     return found;
   }
 
-  private async ids(list: 'templates' | 'tasks'): Promise<ReadonlySet<string>> {
-    const ids = new Set<string>();
-    const schema = z.object({ [list]: z.array(z.object({ id: z.string() })) });
-    for (let offset = 0; ; offset += pageSize) {
-      const query = { fields: 'link', offset: String(offset), limit: String(pageSize) };
-      const page = (await this.list(`/${list}`, query, schema))[list] ?? [];
-      for (const { id } of page) ids.add(id);
-      if (page.length < pageSize) return ids;
-    }
-  }
-
-  private async list<T>(path: string, query: Readonly<Record<string, string>>, schema: z.ZodType<T>): Promise<T> {
+  private async list<T>(path: string, query: Query, schema: z.ZodType<T>): Promise<T> {
     const { status, body } = await this.get(path, query);
     if (!body.ok) throw new SourceFailure(`${this.source.shown} refused to list ${path}: ${body.error} (${status})`);
     const parsed = schema.safeParse(body.value);
@@ -132,7 +151,7 @@ class Reader {
     );
   }
 
-  private async get(path: string, query: Readonly<Record<string, string>>) {
+  private async get(path: string, query: Query) {
     if (this.signal.aborted) throw new SourceFailure('interrupted; nothing has been copied');
     const answer = await this.source.call('GET', path, { query });
     if (answer.ok) return answer.value;

@@ -88,7 +88,7 @@ function taskBody(task: TaskDefinition): Body {
   };
 }
 
-function declaresDatabases(script: string): boolean {
+export function declaresDatabases(script: string): boolean {
   const code = script.replace(/'''[^]*?'''|'(?:\\'|[^'])*'|\/\/.*/g, '');
   return /(^|\s)dbrp\s+"/.test(code);
 }

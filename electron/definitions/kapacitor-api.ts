@@ -4,8 +4,10 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, jsonOf, type Access, type HttpCall } from '../clusters/http-call.ts';
 
+export type Query = Readonly<Record<string, string | readonly string[]>>;
+
 export interface ApiCall {
-  readonly query?: Readonly<Record<string, string>>;
+  readonly query?: Query;
   readonly json?: unknown;
 }
 
@@ -15,17 +17,18 @@ export interface ApiAnswer {
   readonly body: Result<unknown, string>;
 }
 
-/** The outcome of a request other than GET. `error` says why it failed, or is null if it succeeded. */
 export interface SentChange {
   readonly method: string;
   readonly path: string;
-  readonly error: string | null;
+  readonly json: unknown;
 }
+
+/** Called before each request other than GET. The function that it returns gets the request's error, or null. */
+export type Audit = (api: KapacitorApi, change: SentChange) => Promise<(error: string | null) => Promise<void>>;
 
 type ApiAccess = Access &
   Pick<HttpCall, 'skipVerify'> & {
-    /** Called after each request that may have changed something. */
-    readonly onChange?: (change: SentChange) => void;
+    readonly audit?: Audit;
   };
 
 const limitMs = 15_000;
@@ -64,8 +67,10 @@ export class KapacitorApi {
   ): Promise<Result<ApiAnswer, string>> {
     const url = new URL(this.url);
     url.pathname = `${url.pathname.replace(/\/$/, '')}/kapacitor/v1${path}`;
-    for (const [name, value] of Object.entries(call.query ?? {})) url.searchParams.set(name, value);
-    const { onChange, ...access } = this.access;
+    for (const [name, value] of Object.entries(call.query ?? {}))
+      for (const one of [value].flat()) url.searchParams.append(name, one);
+    const { audit, ...access } = this.access;
+    const ended = method === 'GET' ? undefined : await audit?.(this, { method, path, json: call.json });
     const answer = await httpCall(url.href, {
       method,
       timeoutMs: limitMs,
@@ -73,7 +78,7 @@ export class KapacitorApi {
       ...(call.json === undefined ? {} : { body: JSON.stringify(call.json) }),
     });
     const body = answer.ok ? jsonOf(answer.value) : answer;
-    if (method !== 'GET') onChange?.({ method, path, error: body.ok ? null : body.error });
+    await ended?.(body.ok ? null : body.error);
     if (!answer.ok) return err(`cannot reach ${this.shown}: ${answer.error}`);
     return ok({ status: answer.value.status, body });
   }

@@ -18,6 +18,8 @@ import { troubleCalls } from './calls/trouble-calls.ts';
 import { terminalCalls } from './calls/terminal-calls.ts';
 import { Terminals } from './terminals.ts';
 import { testCalls } from './calls/test-calls.ts';
+import { backtestCalls } from './backtests.ts';
+import { projectCalls } from './calls/project-calls.ts';
 
 export interface HostOptions extends ServeOptions {
   readonly lab: Lab;
@@ -48,6 +50,8 @@ export function createHost(options: HostOptions): Host {
     ...scenarioCalls(player),
     ...terminalCalls(lab, terminals),
     ...testCalls(lab),
+    ...projectCalls(lab),
+    ...backtestCalls(lab.programs.backtest),
   };
   // Close the terminals when the lab stops. The members they talk to are gone, and the lab's watchdog
   // would kill the shells anyway.

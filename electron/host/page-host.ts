@@ -10,7 +10,7 @@ import type { WindowCalls } from '../contract/requests.ts';
 import type { ConnectionSettings } from '../contract/connections.ts';
 import type { ClusterSummary, HostState } from '../contract/state.ts';
 import { labHome } from '../lab/folder/lab-files.ts';
-import { defaultFolder, newFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
+import { defaultFolder, isLabName, newFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { channelServer } from './transport/channel-server.ts';
@@ -29,6 +29,7 @@ import { openHost, type OpenedHost } from './open-host.ts';
 import { serveContract } from './transport/serve-contract.ts';
 import { settingsCalls } from './calls/settings-calls.ts';
 import { wireServer, type WireConnection, type WireServer } from './transport/wire-server.ts';
+import { draftCalls } from './calls/draft-calls.ts';
 
 export interface PageHostOptions {
   readonly kind: HostState['host'];
@@ -142,6 +143,18 @@ export class PageHost implements WireServer {
     return newFolder(this.home, this.takenNames);
   }
 
+  /** Returns the name if a new lab can have it. */
+  private freeName(name: string): string {
+    if (!isLabName(name))
+      throw new HostFailure(
+        'invalid-input',
+        `A name may have letters, digits, "_", "-" and ".", and must begin with a letter or digit.`,
+      );
+    if (newFolder(this.home, this.takenNames, name).name !== name)
+      throw new HostFailure('invalid-input', `There is already a lab or connection named ${name}.`);
+    return name;
+  }
+
   /** Does nothing if this process or another one is already running the lab. */
   private async startLab(name: string): Promise<LabFolder> {
     const gateway = this.gatewayOf(name);
@@ -188,6 +201,7 @@ export class PageHost implements WireServer {
     }));
     const calls: WindowCalls = {
       ...settingsCalls(join(this.home, 'settings.json')),
+      ...draftCalls(join(this.home, 'drafts.json')),
       ...connectionCalls({
         book: this.book,
         isLab: (name) => existsSync(join(this.home, name)) || this.gateways.some(({ folder }) => folder.name === name),
@@ -198,7 +212,9 @@ export class PageHost implements WireServer {
           isNew: name === null,
         }),
       }),
-      'clusters.create': async () => ({ name: this.newLab().name }),
+      'clusters.create': async (wanted) => ({
+        name: wanted === null ? this.newLab().name : this.freeName(wanted.name),
+      }),
       'clusters.openProfile': async (file) => {
         const opened = await openProfile(file, this.home, this.takenNames);
         if (!opened.ok) throw new HostFailure('invalid-input', opened.error);

@@ -9,6 +9,7 @@ import { followFilm } from '../lab/folder/film.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { StreamSources } from './transport/serve-contract.ts';
 import type { Terminals } from './terminals.ts';
+import { followBacktest } from './backtests.ts';
 
 const batchMs = 50;
 /**
@@ -47,6 +48,8 @@ export function labStreams(lab: Lab, terminals: Terminals): Omit<StreamSources, 
       (listener) => lab.history.followObservations(listener),
       (member, listener) => lab.history.followLog(member, listener),
     ),
+    project: (_nothing, listener) => lab.project.follow(listener),
+    backtest: (job, listener) => followBacktest(lab.programs.backtest, job, listener),
     terminal: (id, listener) => terminals.follow(id, listener),
     film: (_nothing, listener) => {
       const batch = new Batch<string>((texts) => listener(texts.join('')));

@@ -1,14 +1,14 @@
 /** Reads, validates and replaces each lab member's kapacitor.conf. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { tomlChanges, tomlEntries, tomlEntry } from '../../member/base/toml-text.ts';
-import { explainConfig, loadConfig, optionAt, withOverrides } from '../../member/config/config.ts';
+import { explainConfig, optionAt, withOverrides } from '../../member/config/config.ts';
 import { jsonOf } from '../clusters/http-call.ts';
 import { memberState } from '../clusters/member-state.ts';
 import { configCommand } from '../contract/config-command.ts';
 import type { AppliedConfig, ConfigCheck, MemberConfigFile } from '../contract/configuration.ts';
 import { labFiles, savePlan, writeWhole } from './folder/lab-files.ts';
 import { readSections } from '../definitions/overrides.ts';
-import { clientOf, planShown, updateLab, type LabContext } from './lab-context.ts';
+import { clientOf, clusterSettingsIn, showPlan, type LabContext } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
 import { lockedValues } from './plan/member-config.ts';
 import { planSchema, type Plan, type PlannedMember } from './plan/plan.ts';
@@ -154,17 +154,16 @@ async function followFiles(context: LabContext): Promise<void> {
   for (const member of plan.members) {
     const file = await readMemberConfig(plan, member.name);
     const environment = readEnvironment(plan, member).variables;
-    const loaded = loadConfig({ file, dataDirWithoutFile: '', environment, flags: {} });
-    if (!loaded.ok) return;
-    const { redundancy, 'delay-per-member': delay } = loaded.value.config.alert;
-    found.add(JSON.stringify({ redundancy, delayPerMemberMs: Number(delay / 1_000_000n) }));
+    const own = clusterSettingsIn(file, environment);
+    if (own === null) return;
+    found.add(JSON.stringify(own));
   }
   const [settings = '{}'] = found;
   const next = planSchema.safeParse({ ...plan, ...JSON.parse(settings) });
   if (found.size !== 1 || !next.success || JSON.stringify(next.data) === JSON.stringify(plan)) return;
   context.plan = next.data;
   await savePlan(next.data);
-  updateLab(context, { plan: planShown(next.data) });
+  showPlan(context);
 }
 
 function memberNamed(plan: Plan, name: string): Result<PlannedMember, LabError> {

@@ -18,10 +18,22 @@ export class LabConfig {
   }
 
   /** Saves the new redundancy and restarts the running members. Members that are down apply it when they next start. */
-  setRedundancy(redundancy: number): Promise<Result<void, LabError>> {
-    if (this.lab.isUp && this.lab.plan.redundancy === redundancy) return Promise.resolve(ok(undefined));
-    return this.lab.act(`kapacitor-lab down && kapacitor-lab up --redundancy ${redundancy}`, (running) =>
-      running.setRedundancy(redundancy),
+  async setRedundancy(redundancy: number): Promise<Result<void, LabError>> {
+    if (!this.lab.isUp || this.lab.plan.redundancy !== redundancy) {
+      const line = `kapacitor-lab down && kapacitor-lab up --redundancy ${redundancy}`;
+      const set = await this.lab.act(line, (running) => running.setRedundancy(redundancy));
+      if (!set.ok) return set;
+    }
+    const { members, lab } = this.lab.store.state;
+    const inForce = lab.plan.redundancy;
+    const holder = members.find(
+      ({ name, process }) =>
+        process === 'running' && this.lab.running?.context.settings.get(name)?.redundancy === inForce,
+    );
+    if (inForce === redundancy || holder === undefined) return ok(undefined);
+    return failure(
+      'wrong-state',
+      `${holder.name} has redundancy ${inForce} in its own configuration, and the largest value applies`,
     );
   }
 

@@ -1,5 +1,7 @@
 /** The context shared by all parts of a lab: its plan, state, processes and journal. */
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { loadConfig } from '../../member/config/config.ts';
+import { isInboxFault } from '../contract/inbox-faults.ts';
 import type { Change } from '../contract/notices.ts';
 import type { Lab as LabState, LabMember, LabPlan, PlanStep } from '../contract/state.ts';
 import type { FaultBook } from './faults/fault-book.ts';
@@ -20,7 +22,32 @@ export interface LabContext {
   readonly supervisor: Supervisor;
   readonly watchdog: WatchdogLink;
   readonly faults: FaultBook;
+  /** The cluster-wide settings that each member was last started with. */
+  readonly settings: Map<string, ClusterSettings>;
   plan: Plan;
+}
+
+type ClusterSettings = Pick<Plan, 'redundancy' | 'delayPerMemberMs'>;
+
+/** Shows the plan with the settings that are in force: the largest that any member has (rule D6). */
+export function showPlan(context: Pick<LabContext, 'store' | 'plan' | 'settings'>): void {
+  const { plan } = context;
+  const all = plan.members.map(({ name }) => context.settings.get(name) ?? plan);
+  const redundancies = all.map(({ redundancy }) => redundancy);
+  const redundancy = redundancies.includes(0) ? 0 : Math.max(...redundancies);
+  const delayPerMemberMs = Math.max(...all.map((settings) => settings.delayPerMemberMs));
+  updateLab(context, { plan: { ...planShown(plan), redundancy, delayPerMemberMs } });
+}
+
+/** Null if the member would refuse this configuration. */
+export function clusterSettingsIn(
+  file: string | null,
+  environment: Readonly<Record<string, string>>,
+): ClusterSettings | null {
+  const loaded = loadConfig({ file, dataDirWithoutFile: '', environment, flags: {} });
+  if (!loaded.ok) return null;
+  const { redundancy, 'delay-per-member': delay } = loaded.value.config.alert;
+  return { redundancy, delayPerMemberMs: Number(delay / 1_000_000n) };
 }
 
 export function updateLab(context: { readonly store: StateStore }, part: Partial<LabState>): void {
@@ -124,7 +151,12 @@ export function planShown(plan: Plan): LabPlan {
 /** Sends the current faults to the page and the journal. */
 export function showFaults(context: LabContext): void {
   const links = context.faults.linkFaults();
-  const changes: Change[] = [{ part: 'faults', value: context.faults.active() }];
+  const faults = context.faults.active();
+  const changes: Change[] = [{ part: 'faults', value: faults }];
+  context.faults.record(Date.now());
+  const inbox = faults.filter(({ kind }) => isInboxFault(kind));
+  if (JSON.stringify(inbox) !== JSON.stringify(context.store.state.faults.filter(({ kind }) => isInboxFault(kind))))
+    context.journal.write({ kind: 'inbox', faults: inbox });
   if (JSON.stringify(links) !== JSON.stringify(context.store.state.links)) {
     changes.push({ part: 'links', value: links });
     context.journal.write({ kind: 'links', links });

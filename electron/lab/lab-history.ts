@@ -2,6 +2,7 @@
 import type { ScenarioResult } from '../contract/state.ts';
 import type { LogLine } from '../contract/notices.ts';
 import { labFiles } from './folder/lab-files.ts';
+import type { InboxDelivery } from '../clusters/alert-log.ts';
 import type { Noticed } from '../clusters/cluster-watch.ts';
 import { logLine } from './processes/log-level.ts';
 import type { KeptLine } from './processes/log-file.ts';
@@ -13,6 +14,7 @@ export class LabHistory {
   private readonly lab: LabCore;
   readonly listeners: FilmListeners = { journal: new Set(), log: new Set() };
   private readonly noticeListeners = new Set<(noticed: readonly Noticed[]) => void>();
+  private readonly deliveryListeners = new Set<(delivery: InboxDelivery) => void>();
 
   constructor(lab: LabCore) {
     this.lab = lab;
@@ -46,6 +48,12 @@ export class LabHistory {
     return () => this.noticeListeners.delete(listener);
   }
 
+  /** Follows the alerts that the inbox accepts. */
+  followDeliveries(listener: (delivery: InboxDelivery) => void): () => void {
+    this.deliveryListeners.add(listener);
+    return () => this.deliveryListeners.delete(listener);
+  }
+
   scenarioEnded(name: string, result: ScenarioResult): void {
     const value = this.lab.store.state.scenarios.map((one) => (one.name === name ? { ...one, last: result } : one));
     this.lab.store.change({ part: 'scenarios', value });
@@ -59,6 +67,10 @@ export class LabHistory {
 
   noticed(noticed: readonly Noticed[]): void {
     for (const listener of this.noticeListeners) listener(noticed);
+  }
+
+  delivered(delivery: InboxDelivery): void {
+    for (const listener of this.deliveryListeners) listener(delivery);
   }
 
   journaled(line: string): void {

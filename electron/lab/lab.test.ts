@@ -360,6 +360,13 @@ describe('a lab with fake members', () => {
     expect(file()).toBe(edited.replace('redundancy = 2', 'redundancy = 3'));
   });
 
+  test('shows the redundancy that is in force, which is the largest of the members', async () => {
+    await lab.start();
+    const file = readFileSync(join(dir, 'kapacitor-2', 'kapacitor.conf'), 'utf8');
+    await lab.config.apply('kapacitor-2', file.replace('redundancy = 2', 'redundancy = 3'));
+    expect([lab.plan.redundancy, lab.store.state.lab.plan.redundancy]).toEqual([2, 3]);
+  });
+
   test('refuses an invalid value, or a change to a setting the lab manages, before writing any file', async () => {
     await lab.start();
     const file = readFileSync(join(dir, 'kapacitor-1', 'kapacitor.conf'), 'utf8');

@@ -21,6 +21,8 @@ import { LabConfig } from './lab-config.ts';
 import type { LabCore } from './lab-core.ts';
 import { LabHistory } from './lab-history.ts';
 import { LabMembers } from './lab-members.ts';
+import { LabStir } from './stir/lab-stir.ts';
+import { LabProject } from './project/lab-project.ts';
 
 const portRetries = 3;
 
@@ -29,9 +31,11 @@ export class Lab implements LabCore {
   readonly programs: Programs;
   readonly members = new LabMembers(this);
   readonly faults = new LabFaults(this);
+  readonly stir = new LabStir(this);
   readonly config = new LabConfig(this);
   readonly inbox = new LabInbox(this);
   readonly history = new LabHistory(this);
+  readonly project: LabProject;
   private readonly setup: LabSetup;
   private options: PlanOptions;
   private current: Plan;
@@ -70,6 +74,7 @@ export class Lab implements LabCore {
       scenario: null,
       commands: [],
     });
+    this.project = new LabProject(this, setup.programs.scriptFiles);
   }
 
   static async open(setup: LabSetup): Promise<Result<Lab, string>> {
@@ -160,6 +165,7 @@ export class Lab implements LabCore {
       store: this.store,
       programs: this.programs,
       onNoticed: (noticed) => this.history.noticed(noticed),
+      onDelivery: (delivery) => this.history.delivered(delivery),
       onLog: (name, line) => this.history.logged(name, line),
       onJournal: (line) => this.history.journaled(line),
     });
@@ -177,7 +183,7 @@ export class Lab implements LabCore {
     this.current = running.context.plan;
     this.run = null;
     this.ending = null;
-    updateLab(this, { status: 'stopped', steps: [] });
+    updateLab(this, { status: 'stopped', steps: [], plan: planShown(this.current) });
     await this.release();
   }
 

@@ -3,12 +3,16 @@
  * `RunningLab`. Anything that outlives a run (plan, state, subscribers) belongs to `Lab`.
  */
 import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { linksVariable } from '../../member/api/private-channel.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { InboxPage } from '../contract/inbox.ts';
 import type { LeftSubscription } from '../contract/requests.ts';
 import { clusterIdOf } from '../contract/state.ts';
 import { present } from '../../member/base/assert.ts';
-import { causeOf, FaultBook } from './faults/fault-book.ts';
+import { causeOf } from './faults/duplicate-cause.ts';
+import { FaultBook } from './faults/fault-book.ts';
+import { linksOf } from './faults/member-links.ts';
 import { addToCluster, formCluster } from './formation.ts';
 import { WatchdogLink } from './processes/watchdog-link.ts';
 import { DeliveryStore } from './alerts/delivery-store.ts';
@@ -18,21 +22,24 @@ import {
   anotherMember,
   apiOf,
   clientOf,
+  clusterSettingsIn,
   emptyMember,
   shownUrl,
   ownerUrl,
   planShown,
   runningMembers,
   showFaults,
+  showPlan,
   updateLab,
   updateStep,
   type LabContext,
 } from './lab-context.ts';
 import { LabData } from './data/lab-data.ts';
 import { failure, type LabError } from './lab-error.ts';
-import { labFiles, savePlan } from './folder/lab-files.ts';
+import { labFiles, savePlan, writeWhole } from './folder/lab-files.ts';
 import { ClusterWatch, type Noticed } from '../clusters/cluster-watch.ts';
-import { memberState, updateMember } from '../clusters/member-state.ts';
+import type { InboxDelivery } from '../clusters/alert-log.ts';
+import { memberState, nameOf, updateMember } from '../clusters/member-state.ts';
 import { alertRedirect, influxUrl } from './plan/member-config.ts';
 import {
   foreignControl,
@@ -59,6 +66,7 @@ export interface RunningLabOptions {
   readonly store: StateStore;
   readonly programs: Programs;
   readonly onNoticed: (noticed: readonly Noticed[]) => void;
+  readonly onDelivery: (delivery: InboxDelivery) => void;
   readonly onLog: (name: string, line: KeptLine) => void;
   /** Called with each line of the journal as it is written. */
   readonly onJournal: (line: string) => void;
@@ -98,13 +106,22 @@ export class RunningLab {
     journal.follow(store);
     const watchdog = new WatchdogLink(programs.watchdog, (message) => journal.write({ kind: 'trouble', message }));
     const supervisor = new Supervisor(watchdog, (event) => this.happened(event));
-    this.context = { store, programs, journal, supervisor, watchdog, faults: new FaultBook(), plan };
+    this.context = {
+      store,
+      programs,
+      journal,
+      supervisor,
+      watchdog,
+      faults: new FaultBook(),
+      settings: new Map(),
+      plan,
+    };
     this.data = new LabData(this.context);
     this.watch = new ClusterWatch({
       store,
-      delayPerMemberMs: () => this.context.plan.delayPerMemberMs,
+      delayPerMemberMs: () => store.state.lab.plan.delayPerMemberMs,
       canAnswer: (name) => memberState(this.context, name)?.process === 'running',
-      causeOf: (record) => causeOf(record, store.state),
+      causeOf: (record) => causeOf(record, this.context.faults.spans, store.state.members),
       onObservations: (noticed) => {
         journal.writeNoticed(noticed);
         options.onNoticed(noticed);
@@ -167,6 +184,7 @@ export class RunningLab {
     await this.inbox?.close();
     supervisor.killAll();
     await watchdog.close();
+    await rm(labFiles.memberUrls(plan.dir), { force: true });
     releasePorts(plan.dir);
     supervisor.closeLogs();
     journal.write({ kind: 'lab', status: 'stopped' });
@@ -212,7 +230,7 @@ export class RunningLab {
     await savePlan(plan);
     this.reservePorts();
     this.context.store.change({ part: 'member', value: emptyMember(member, shownUrl(plan, member.api)) });
-    updateLab(this.context, { plan: planShown(plan) });
+    showPlan(this.context);
     const started = await this.start(member);
     if (!started.ok) return failure('member-failed', `${member.name} did not start: ${started.error}`);
     const adder = anotherMember(this.context, member.name);
@@ -244,7 +262,7 @@ export class RunningLab {
     await savePlan(this.context.plan);
     this.reservePorts();
     store.change({ part: 'member-gone', name });
-    updateLab(this.context, { plan: planShown(this.context.plan) });
+    showPlan(this.context);
     this.linksChanged();
     await this.watch.readNow();
     const gone = plan.members.find((one) => one.name === name);
@@ -257,10 +275,15 @@ export class RunningLab {
    * Restarts the running members one by one, so that the cluster keeps working. While their redundancy settings differ,
    * the highest one applies (rule D6).
    */
-  async setRedundancy(redundancy: number): Promise<Result<void, LabError>> {
-    const plan: Plan = { ...this.context.plan, redundancy };
+  setRedundancy(redundancy: number): Promise<Result<void, LabError>> {
+    return this.restartWith({ ...this.context.plan, redundancy });
+  }
+
+  /** Changes the plan, and restarts the running members one by one. */
+  async restartWith(plan: Plan): Promise<Result<void, LabError>> {
     const changed = await this.changePlan(plan);
     if (!changed.ok) return changed;
+    this.reservePorts();
     for (const member of runningMembers(this.context)) {
       await this.context.supervisor.stop(member.name, false);
       const started = await this.start(member);
@@ -280,7 +303,7 @@ export class RunningLab {
    * members right away, so that it takes effect before any definitions are copied into the lab.
    */
   async redirectAlerts(
-    part: Partial<Pick<Plan, 'isSandboxed' | 'redirectsOutsideAlerts'>>,
+    part: Partial<Pick<Plan, 'isSandboxed' | 'isSandboxLiftable' | 'redirectsOutsideAlerts'>>,
   ): Promise<Result<void, LabError>> {
     const plan: Plan = { ...this.context.plan, ...part };
     const changed = await this.changePlan(plan);
@@ -298,7 +321,7 @@ export class RunningLab {
     }
     await savePlan(plan);
     this.context.plan = plan;
-    updateLab(this.context, { plan: planShown(plan) });
+    showPlan(this.context);
     return ok(undefined);
   }
 
@@ -394,7 +417,16 @@ export class RunningLab {
     const store = new DeliveryStore(labFiles.inbox(dir), (deliveries) =>
       this.context.store.changeRoutinely({ part: 'lab', value: { ...this.context.store.state.lab, deliveries } }),
     );
-    const opened = await Inbox.open({ port, secret, store, onDelivery: (delivery) => this.watch.delivered(delivery) });
+    const opened = await Inbox.open({
+      port,
+      secret,
+      store,
+      faultOf: (id) => this.context.faults.inboxFault(id === null ? null : nameOf(this.context)(id)),
+      onDelivery: (delivery) => {
+        this.watch.delivered(delivery);
+        this.options.onDelivery(delivery);
+      },
+    });
     if (!opened.ok) return opened;
     this.inbox = opened.value;
     this.deliveries = store;
@@ -424,11 +456,16 @@ export class RunningLab {
   private async start(member: PlannedMember): Promise<Result<void, string>> {
     const { plan, programs } = this.context;
     const environment = readEnvironment(plan, member).variables;
-    const spec = memberSpec(plan, member, programs, environment);
+    const links = { [linksVariable]: JSON.stringify(linksOf(this.context, member.name)) };
+    const spec = memberSpec(plan, member, programs, { ...environment, ...links });
     if (!spec.ok) return spec;
     const { cwd } = spec.value;
     if (!existsSync(cwd)) return err(`its folder ${cwd} was deleted. Stop the lab and start it again.`);
-    this.startedWith.set(member.name, { file: (await readMemberConfig(plan, member.name)) ?? '', environment });
+    const file = (await readMemberConfig(plan, member.name)) ?? '';
+    this.startedWith.set(member.name, { file, environment });
+    await writeWhole(labFiles.memberUrls(plan.dir), plan.members.map(({ api }) => `${shownUrl(plan, api)}\n`).join(''));
+    this.context.settings.set(member.name, clusterSettingsIn(file, environment) ?? plan);
+    showPlan(this.context);
     return this.context.supervisor.start(spec.value);
   }
 
@@ -475,7 +512,8 @@ export class RunningLab {
     updateMember(this.context, info.name, (shown) => ({ ...shown, pid, process, processSince, reason, byFault }));
     if (process === 'running') {
       faults.processHealed(info.name);
-      if (before !== 'frozen') {
+      if (before === 'frozen') void this.watch.readNow();
+      else {
         this.sendLinkFaults(member);
         this.watch.open({ name: member.name, url: ownerUrl(plan, member.api) });
       }
@@ -484,14 +522,8 @@ export class RunningLab {
     showFaults(this.context);
   }
 
-  private sendLinkFaults(member: PlannedMember): void {
-    const faults = this.context.faults.linkFaults().filter(({ from }) => from === member.name);
-    const sent = faults.flatMap(({ from: _from, to, ...settings }) => {
-      const peer = this.context.plan.members.find(({ name }) => name === to);
-      if (peer === undefined) return [];
-      return [{ peerAddresses: [`127.0.0.1:${peer.gossip}`, `127.0.0.1:${peer.rpc}`], ...settings }];
-    });
-    this.context.supervisor.send(member.name, { kind: 'link-faults', faults: sent });
+  private sendLinkFaults({ name }: PlannedMember): void {
+    this.context.supervisor.send(name, { kind: 'link-faults', ...linksOf(this.context, name) });
   }
 }
 

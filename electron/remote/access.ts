@@ -3,13 +3,18 @@ import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import { systemAuthorities } from '../clusters/authorities.ts';
 import type { Access } from '../clusters/http-call.ts';
-import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
+import { loginUrlsOf, type ConnectionSecrets, type ConnectionSettings } from '../contract/connections.ts';
 
 /** Where to connect instead of the member's own address. Null means a direct connection. */
 export type Detour = { readonly socketPath: string } | { readonly host: string; readonly port: number } | null;
 
 export type Certificates = Pick<ConnectionSettings, 'ca' | 'certificate' | 'skipVerify'> &
   Pick<ConnectionSecrets, 'clientKey'>;
+
+/** The settings for one of a connection's addresses. They have no login unless it was given for that address. */
+export function settingsFor(url: string, settings: ConnectionSettings): ConnectionSettings {
+  return loginUrlsOf(settings).includes(url) ? settings : { ...settings, login: 'none', user: null };
+}
 
 export function accessTo(
   url: string,
@@ -23,7 +28,7 @@ export function accessTo(
   const agent = url.startsWith('https:')
     ? new HttpsAgent({ ...options, ...tlsOptions({ ...settings, clientKey: secrets.clientKey }) })
     : new HttpAgent(options);
-  return { agent, headers: loginHeaders(settings, secrets) };
+  return { agent, headers: loginHeaders(settings, secrets), isCompressed: true };
 }
 
 export function tlsOptions({ ca, certificate, skipVerify, clientKey }: Certificates) {

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { aConnection } from '../contract/testing/states.ts';
 import { KapacitorApi } from '../definitions/kapacitor-api.ts';
 import { fakeKapacitor } from '../definitions/testing/fake-kapacitor.ts';
-import { copyService } from './alert-services.ts';
+import { copyService, usedIn } from './alert-services.ts';
 import { contentsOf } from './copy-to-lab.ts';
 import { readConnection } from './read-connection.ts';
 
@@ -16,7 +16,7 @@ async function memberWith(config: Readonly<Record<string, readonly object[]>> | 
   const [api, setup] = [KapacitorApi.at(fake.url), await readConnection(aConnection({ urls: [fake.url] }), {})];
   if (!api.ok || !setup.ok) throw new Error('the member was not read');
   const { services } = setup.value;
-  return { name: 'a', api: api.value, contents: contentsOf(setup.value), services: services.ok ? services.value : [] };
+  return { name: 'a', api: api.value, contents: contentsOf(setup.value), services: usedIn(services) };
 }
 
 it('reads only the alert services in use, without secrets and file paths', async () => {
@@ -25,6 +25,8 @@ it('reads only the alert services in use, without secrets and file paths', async
     kubernetes: [{ id: 'prod', enabled: true }],
     scraper: [{ name: 'prod', enabled: true }],
     smtp: [{ enabled: false }],
+    consul: [{ id: '', enabled: false }],
+    pigeon: [{ enabled: true }],
     slack: [{ workspace: 'ops', enabled: true, default: false, url: true, 'ssl-ca': '/etc/ca.pem', unknown: 1 }],
     httppost: [
       { endpoint: 'example', url: 'http://example.com' },
@@ -47,6 +49,15 @@ it('reads only the alert services in use, without secrets and file paths', async
     'slack/ops': { enabled: true, default: true, url: 'https://slack.invalid/removed' },
   });
   expect(contents.secrets).toHaveLength(5);
+  expect(contents.leftBehind.slice(0, -1).toSorted()).toEqual([
+    '[httppost/pager] row-template-file: it names a file on the old server',
+    '[influxdb/prod]: it would connect the copy to the same servers',
+    '[kubernetes/prod]: it would connect the copy to the same servers',
+    "[pigeon]: our members don't have this service",
+    "[scraper/prod]: our members don't have this service",
+    '[slack/ops] ssl-ca: it names a file on the old server',
+    "[slack/ops] unknown: our members don't have this option",
+  ]);
 });
 
 it('says why the configuration is missing if a member does not show it', async () => {

@@ -1,13 +1,21 @@
 /**
- * Copies the configuration of alert services into a lab, because the copied scripts may refer to HTTP endpoints and
- * Slack workspaces by name. No other sections are copied, because the InfluxDB, scraper and autoscaling settings would
- * connect the lab to production.
+ * Copies the configuration of alert services, because the copied scripts may refer to HTTP endpoints and Slack
+ * workspaces by name. The API shows it with its overrides, which is where Chronograf keeps it. Other sections are only
+ * named, because the InfluxDB, scraper and autoscaling settings would connect the target to production.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { secretNames } from '../../member/base/hide-passwords.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isWireList, isWireObject, type WireValue } from '../../member/base/wire-value.ts';
-import { handlerSections, hideIn, optionAt, type ShownSections } from '../../member/config/config.ts';
+import {
+  handlerSections,
+  hideIn,
+  isAlertService,
+  isSectionName,
+  optionAt,
+  sections,
+  type ShownSections,
+} from '../../member/config/config.ts';
 import { failed, together, type Copied, type Target } from '../definitions/copy.ts';
 import type { KapacitorApi } from '../definitions/kapacitor-api.ts';
 import { namesFile, readSections } from '../definitions/overrides.ts';
@@ -28,27 +36,68 @@ export interface AlertService {
   readonly options: Readonly<Record<string, WireValue>>;
   /** The names of the options that contained a secret. */
   readonly secrets: readonly string[];
+  /** The options that are set but can't be copied, each with the reason. */
+  readonly dropped: readonly string[];
 }
 
+export interface Services {
+  readonly all: readonly AlertService[];
+  /** The other sections that are in use, each with the reason why it is not copied. */
+  readonly others: readonly string[];
+}
+
+const redacted = '[REDACTED]';
 const secretOption = new RegExp(`(?:${secretNames})$`, 'i');
 
-export async function readServices(api: KapacitorApi): Promise<Result<readonly AlertService[], string>> {
+/** With `keepsSecrets`, only the secrets that the API hides become placeholders. */
+export async function readServices(api: KapacitorApi, keepsSecrets = false): Promise<Result<Services, string>> {
   const answer = await api.call('GET', '/config');
   const body = answer.ok ? answer.value.body : answer;
   if (!body.ok) return body;
   const shown = readSections(body.value);
-  return shown === null ? err(`${api.shown} does not show its configuration`) : ok(servicesIn(shown));
+  if (shown === null) return err(`${api.shown} does not show its configuration`);
+  return ok({ all: servicesIn(shown, keepsSecrets), others: othersIn(shown) });
 }
 
-function servicesIn(shown: ShownSections): readonly AlertService[] {
+export function usedIn(services: Result<Services, string>): readonly AlertService[] {
+  return services.ok ? services.value.all.filter(({ isUsed }) => isUsed) : [];
+}
+
+/** Names the configuration that a copy of these services lacks. */
+export function leftBehind(services: Result<Services, string>): readonly string[] {
+  if (!services.ok) return [`all of it: ${services.error}`];
+  return [
+    ...services.value.others,
+    ...usedIn(services).flatMap(({ id, dropped }) => dropped.map((text) => `[${id}] ${text}`)),
+    "[deadman], [udf], [udp] and the rest of kapacitor.conf: the API doesn't show them",
+  ];
+}
+
+function othersIn(shown: ShownSections): readonly string[] {
+  return Object.entries(shown).flatMap(([section, elements]) => {
+    const reason =
+      isSectionName(section) && sections[section].hasEffect
+        ? 'it would connect the copy to the same servers'
+        : "our members don't have this service";
+    return (isAlertService(section) ? [] : (elements ?? []))
+      .filter(({ enabled }) => enabled !== false)
+      .map((options) => {
+        const name = options['name'] ?? options['id'];
+        return `[${typeof name === 'string' && name !== '' ? `${section}/${name}` : section}]: ${reason}`;
+      });
+  });
+}
+
+function servicesIn(shown: ShownSections, keepsSecrets: boolean): readonly AlertService[] {
   return Object.entries(handlerSections).flatMap(([section, { elementKey: key }]) => {
     const elements = shown[section] ?? [];
     const services = elements.map((given): AlertService => {
       const named = given[key ?? ''];
       const name = typeof named === 'string' ? named : '';
-      const { options, secrets } = cleanOptions(
+      const { options, secrets, dropped } = cleanOptions(
         section,
         Object.entries(given).filter(([option]) => option !== key),
+        keepsSecrets,
       );
       // If a config section has only one element (such as one Slack workspace), that element is implicitly the default.
       // In the lab, the section already has a built-in element, so the copy must be marked as the default explicitly.
@@ -63,6 +112,7 @@ function servicesIn(shown: ShownSections): readonly AlertService[] {
         isUsed,
         options,
         secrets,
+        dropped,
       };
     });
     // Copy the default element first, because a member rejects a second MQTT broker unless one of them is the default.
@@ -70,23 +120,29 @@ function servicesIn(shown: ShownSections): readonly AlertService[] {
   });
 }
 
-function cleanOptions(section: string, given: readonly (readonly [string, WireValue])[]) {
+function cleanOptions(section: string, given: readonly (readonly [string, WireValue])[], keepsSecrets: boolean) {
   const options: Record<string, WireValue> = {};
-  const secrets: string[] = [];
+  const [secrets, dropped]: [string[], string[]] = [[], []];
   for (const [name, value] of given) {
     const field = optionAt(`${section}.${name}`)?.field;
-    if (field === undefined || value === null || namesFile(name)) continue;
-    if (!field.secret && !secretOption.test(name)) {
+    if (value === null) continue;
+    const isSet = value !== false && value !== '';
+    if (field === undefined || namesFile(name)) {
+      const reason = field === undefined ? "our members don't have this option" : 'it names a file on the old server';
+      if (isSet) dropped.push(`${name}: ${reason}`);
+    } else if (keepsSecrets && typeof value !== 'boolean' && !JSON.stringify(value).includes(redacted)) {
+      options[name] = value;
+    } else if (!field.secret && !secretOption.test(name)) {
       options[name] = cleanValue(hideIn(value));
       if (!isDeepStrictEqual(options[name], value)) secrets.push(name);
-    } else if (value !== false && value !== '') {
+    } else if (isSet) {
       // The API reports only whether a secret is set. An enabled service still needs a valid value, so use a
       // placeholder.
       secrets.push(name);
       if (field.kind === 'string') options[name] = placeholderFor(section, name);
     }
   }
-  return { options, secrets };
+  return { options, secrets, dropped };
 }
 
 function cleanValue(value: WireValue): WireValue {
@@ -94,7 +150,7 @@ function cleanValue(value: WireValue): WireValue {
   if (isWireObject(value))
     return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, cleanValue(one)]));
   if (typeof value !== 'string') return value;
-  return cleanText(value).replaceAll('[REDACTED]', placeholder);
+  return cleanText(value).replaceAll(redacted, placeholder);
 }
 
 /** Configures the service on each member. If a member already uses the service, its settings are not overwritten. */
@@ -107,12 +163,13 @@ export async function copyService(service: AlertService, targets: readonly Targe
 async function copyTo(api: KapacitorApi, { id, section, element, options }: AlertService): Promise<Copied> {
   const present = await readServices(api);
   if (!present.ok) return failed(present.error);
-  const old = present.value.find((service) => service.id === id);
+  const old = present.value.all.find((service) => service.id === id);
   if (old?.isUsed === true) {
-    const isSame = isDeepStrictEqual(old.options, { ...old.options, ...options });
+    const shown = cleanOptions(section, Object.entries(options), false).options;
+    const isSame = isDeepStrictEqual(old.options, { ...old.options, ...shown });
     return isSame
       ? { outcome: 'unchanged', reason: null }
-      : failed('the lab has other settings for it; copy into a new lab');
+      : failed('the target has other settings for it, and keeps them');
   }
   const answer = await (old === undefined && element.key !== null
     ? api.call('POST', `/config/${section}`, { json: { add: { ...options, [element.key]: element.name } } })

@@ -13,7 +13,7 @@ import { savedText } from '../lab/folder/saved-file.ts';
 import type { SecretStore } from './secrets/secret-store.ts';
 
 const bookSchema = z.object({
-  version: z.literal(formatVersions.connections),
+  version: z.literal([1, formatVersions.connections]),
   connections: z.array(connectionSettings),
 });
 
@@ -116,6 +116,8 @@ export function readConnections(text: string): Result<readonly ConnectionSetting
   return err(`not a list of connections: ${place === '' ? '' : `${place}: `}${issue?.message ?? ''}`);
 }
 
+/** Only `loginUrls` needs version 2. Without it, colleagues with an earlier release can still import the file. */
 function bookText(connections: readonly ConnectionSettings[]): string {
-  return `${JSON.stringify({ version: formatVersions.connections, connections }, null, 2)}\n`;
+  const version = connections.some(({ loginUrls }) => loginUrls !== undefined) ? formatVersions.connections : 1;
+  return `${JSON.stringify({ version, connections }, null, 2)}\n`;
 }

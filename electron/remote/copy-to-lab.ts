@@ -4,16 +4,20 @@
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ClusterContents, CopyName, CopyResult } from '../contract/connections.ts';
+import type { LabPlan } from '../contract/state.ts';
+import type { TaskDefinition } from '../definitions/definitions.ts';
+import { samplePlace } from '../lab/data/generator.ts';
+import { readPlan } from '../lab/folder/lab-files.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import { copyDefinitions, type Target } from '../definitions/copy.ts';
 import { KapacitorApi } from '../definitions/kapacitor-api.ts';
 import { withoutSecrets } from '../definitions/secrets.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
-import { copyService, type AlertService } from './alert-services.ts';
-import type { ClusterSetup } from './read-connection.ts';
+import { copyService, leftBehind, usedIn, type AlertService } from './alert-services.ts';
+import type { ClusterSetup, LongWork } from './read-connection.ts';
 import { recordCopy } from './rollout/copy-record.ts';
 
-const servicesOf = ({ services }: ClusterSetup): readonly AlertService[] => (services.ok ? services.value : []);
+const servicesOf = ({ services }: ClusterSetup): readonly AlertService[] => usedIn(services);
 const configName = (id: string): CopyName => ({ kind: 'config', id, topic: null });
 
 export function contentsOf(setup: ClusterSetup): ClusterContents {
@@ -36,7 +40,7 @@ export function contentsOf(setup: ClusterSetup): ClusterContents {
       })),
       ...handlers.map(({ id, kind, topic }) => ({ kind: 'handler' as const, id, topic, detail: kind, problem: null })),
       ...(services.ok
-        ? services.value.map(({ id, options }) => ({
+        ? servicesOf(setup).map(({ id, options }) => ({
             ...configName(id),
             detail: options['global'] === true ? 'alert service, global' : 'alert service',
             problem: null,
@@ -48,13 +52,15 @@ export function contentsOf(setup: ClusterSetup): ClusterContents {
       ...withoutSecrets(setup).removed,
       ...servicesOf(setup).flatMap(({ id, secrets }) => secrets.map((name) => `config ${id}: ${name}`)),
     ],
+    leftBehind: services.ok ? [...leftBehind(services)] : [],
   };
 }
 
 /** Returns the chosen definitions. If a task uses a template, that template is included. */
 export function chosenOf(setup: ClusterSetup, items: readonly CopyName[]): ClusterSetup {
+  const chosen = new Set(items.map(({ kind, id, topic }) => JSON.stringify([kind, id, topic])));
   const isChosen = (kind: CopyName['kind'], id: string, topic: string | null = null): boolean =>
-    items.some((item) => item.kind === kind && item.id === id && item.topic === topic);
+    chosen.has(JSON.stringify([kind, id, topic]));
   const tasks = setup.tasks.filter(({ id }) => isChosen('task', id));
   const needed = new Set(tasks.map((task) => task['template-id']));
   return {
@@ -62,17 +68,17 @@ export function chosenOf(setup: ClusterSetup, items: readonly CopyName[]): Clust
     templates: setup.templates.filter(({ id }) => needed.has(id) || isChosen('template', id)),
     handlers: setup.handlers.filter(({ id, topic }) => isChosen('handler', id, topic)),
     unreadable: [],
-    services: ok(servicesOf(setup).filter(({ id }) => isChosen('config', id))),
+    services: ok({ all: servicesOf(setup).filter(({ id }) => isChosen('config', id)), others: [] }),
   };
 }
 
 /** The lab must be running, in this process or in another one. */
 export async function copyIntoLab(
-  lab: LabFolder,
+  /** A new lab contains only samples, which are safe to overwrite. */
+  lab: LabFolder & { readonly isNew: boolean },
   from: string,
   setup: ClusterSetup,
-  /** Whether the lab is new. A new lab contains only samples, which are safe to overwrite. */
-  isNew: boolean,
+  { signal, onProgress }: LongWork,
 ): Promise<Result<CopyResult['items'], string>> {
   const control = await connectControl(lab.dir);
   if (control === null) return err(`${lab.name} is not running`);
@@ -91,14 +97,35 @@ export async function copyIntoLab(
   // Copy the alert services first. When a task starts, it looks up its endpoints and the services with `global = true`.
   for (const service of servicesOf(setup))
     items.push({ ...configName(service.id), ...(await copyService(service, targets)) });
+  const total = items.length + setup.templates.length + setup.handlers.length + setup.tasks.length;
   const copied = await copyDefinitions(withoutSecrets(setup).definitions, {
     targets: [first, ...others],
-    replaces: isNew,
+    replaces: lab.isNew,
     isLab: true,
-    signal: AbortSignal.timeout(120_000),
-    onItem: (item) => items.push(item),
+    signal,
+    onItem: (item) => onProgress(`Copied ${items.push(item)} of ${total}`),
   });
   if (!copied.ok) return copied;
   const recorded = await recordCopy(lab.dir, from, setup, first.api);
-  return recorded.ok ? ok(items) : recorded;
+  if (!recorded.ok) return recorded;
+  const plan = await readPlan(lab.dir);
+  if (!plan.ok) return plan;
+  const tasks = new Map(setup.tasks.map((task) => [task.id, task]));
+  return ok(
+    items.map((item) => {
+      const task = item.kind === 'task' && item.outcome !== 'failed' ? tasks.get(item.id) : undefined;
+      const caveat = task && caveatOf(task, plan.value?.data.kind ?? 'none');
+      return caveat === undefined ? item : { ...item, caveat };
+    }),
+  );
+}
+
+/** Why a task can't do its work in a lab with this source of data. Undefined if it may. */
+export function caveatOf({ type, dbrps, script }: TaskDefinition, data: LabPlan['data']): string | undefined {
+  const hasInflux = data === 'url' || data === 'spawn';
+  if (type === 'batch' && !hasInflux) return 'it queries InfluxDB, and this lab has none';
+  if (/\|\s*sideload\s*\(/.test(script)) return 'its sideload files were not copied';
+  if (data === 'url') return undefined;
+  const isFed = data !== 'none' && dbrps.some(({ db, rp }) => db === samplePlace.db && rp === samplePlace.rp);
+  return isFed ? undefined : `the lab has no data for ${dbrps.map(({ db, rp }) => `${db}.${rp}`).join(', ')}`;
 }

@@ -1,39 +1,73 @@
 /**
  * Reads a remote cluster's definitions and alert services from the first member that responds. Sends only GET requests.
  */
+import type { ScriptVersion } from '../../member/api/backtest.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
-import { readDefinitions, type Definitions } from '../definitions/definitions.ts';
+import { readDefinitions, taskSchema, type Definitions } from '../definitions/definitions.ts';
 import { KapacitorApi } from '../definitions/kapacitor-api.ts';
-import { accessTo } from './access.ts';
-import { readServices, type AlertService } from './alert-services.ts';
+import { accessTo, settingsFor } from './access.ts';
+import { readServices, type Services } from './alert-services.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
 
-const limitMs = 60_000;
+/** Long work reports how far it has got, and stops when it is cancelled. */
+export interface LongWork {
+  readonly signal: AbortSignal;
+  readonly onProgress: (text: string) => void;
+}
 
 export interface ClusterSetup extends Definitions {
   /**
-   * The alert services in use, or an error if the member refuses to list them. The definitions can be copied even
+   * The alert services, or an error if the member refuses to list them. The definitions can be copied even
    * if it refuses.
    */
-  readonly services: Result<readonly AlertService[], string>;
+  readonly services: Result<Services, string>;
 }
 
-export async function readConnection(
+export function readConnection(
   settings: ConnectionSettings,
   secrets: ConnectionSecrets,
+  work?: LongWork,
 ): Promise<Result<ClusterSetup, string>> {
+  return fromAnyMember(settings, secrets, (api) => readSetup(api, work));
+}
+
+/** Reads one task. Null if the member that responds has no such task. */
+export function readDeployedTask(
+  settings: ConnectionSettings,
+  secrets: ConnectionSecrets,
+  id: string,
+): Promise<Result<ScriptVersion | null, string>> {
+  return fromAnyMember(settings, secrets, (api) => readTaskVersion(api, id));
+}
+
+export async function readTaskVersion(api: KapacitorApi, id: string): Promise<Result<ScriptVersion | null, string>> {
+  const answer = await api.call('GET', `/tasks/${encodeURIComponent(id)}`, { query: { 'script-format': 'raw' } });
+  if (!answer.ok) return answer;
+  const { status, body } = answer.value;
+  if (status === 404) return ok(null);
+  if (!body.ok) return err(`${api.shown}: ${id}: ${body.error}`);
+  const { data } = taskSchema.safeParse(body.value);
+  if (data === undefined) return err(`${api.shown} does not respond like a Kapacitor server`);
+  const { script, dbrps, vars } = data;
+  return ok({ task: id, script, dbrps, vars });
+}
+
+async function fromAnyMember<T>(
+  settings: ConnectionSettings,
+  secrets: ConnectionSecrets,
+  read: (api: KapacitorApi) => Promise<Result<T, string>>,
+): Promise<Result<T, string>> {
   const { tunnel: through, urls } = settings;
   const tunnel = through === null ? null : new TunnelKeeper(through, secrets.tunnelPassword ?? null, () => undefined);
-  const signal = AbortSignal.timeout(limitMs);
-  let last: Result<ClusterSetup, string> = err('this connection has no address');
+  let last: Result<T, string> = err('this connection has no address');
   try {
     for (const url of urls) {
       const entrance = await tunnel?.entranceTo(url);
       if (entrance?.ok === false) return err(`${entrance.error.cause} ${entrance.error.text}`.trim());
-      const access = accessTo(url, settings, secrets, entrance?.value ?? null);
+      const access = accessTo(url, settingsFor(url, settings), secrets, entrance?.value ?? null);
       const api = KapacitorApi.at(url, access);
-      last = api.ok ? await readSetup(api.value, signal) : api;
+      last = api.ok ? await read(api.value) : api;
       access.agent.destroy();
       if (last.ok) return last;
     }
@@ -43,9 +77,16 @@ export async function readConnection(
   }
 }
 
-async function readSetup(api: KapacitorApi, signal: AbortSignal): Promise<Result<ClusterSetup, string>> {
-  const definitions = await readDefinitions(api, signal);
+/** Reads the definitions of one member among several. The progress says which one it is. */
+export function readMember(
+  { name, api }: { readonly name: string; readonly api: KapacitorApi },
+  work: LongWork | undefined,
+): Promise<Result<Definitions, string>> {
+  return readDefinitions(api, work?.signal, (text) => work?.onProgress(`${name}: ${text}`));
+}
+
+async function readSetup(api: KapacitorApi, work: LongWork | undefined): Promise<Result<ClusterSetup, string>> {
+  const definitions = await readDefinitions(api, work?.signal, work?.onProgress);
   if (!definitions.ok) return definitions;
-  const all = await readServices(api);
-  return ok({ ...definitions.value, services: all.ok ? ok(all.value.filter(({ isUsed }) => isUsed)) : all });
+  return ok({ ...definitions.value, services: await readServices(api) });
 }

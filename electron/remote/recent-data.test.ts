@@ -38,6 +38,8 @@ it('queries the InfluxDB that the members use, resolving its host from their poi
 it('says why the data cannot be read', async () => {
   options['username'] = 'kapacitor';
   expect(await read()).toMatchObject({ ok: false, error: expect.stringContaining('needs a login') });
+  Object.assign(options, { username: '', token: true });
+  expect(await read()).toMatchObject({ ok: false, error: expect.stringContaining('needs a login') });
   options['enabled'] = false;
   expect(await read()).toMatchObject({ ok: false, error: expect.stringContaining('do not say which InfluxDB') });
   expect(statements).toEqual([]);

@@ -20,7 +20,8 @@ export async function recentElsewhere(api: KapacitorApi, seconds: number): Promi
   const first = Array.isArray(urls) ? urls[0] : undefined;
   if (used === undefined || typeof first !== 'string' || !URL.canParse(first))
     return err('its members do not say which InfluxDB they use');
-  if (typeof used['username'] === 'string' && used['username'] !== '')
+  // A secret is shown only as true or false.
+  if (used['token'] === true || (typeof used['username'] === 'string' && used['username'] !== ''))
     return err(`its InfluxDB at ${first} needs a login, which the members do not reveal`);
   const url = new URL(first);
   // In the member's configuration, `localhost` means the member's machine, not ours, so use the member's host name.

@@ -18,10 +18,12 @@ async function member(id: string, others: (() => readonly SomeMember[]) | null):
   return made;
 }
 
-function connect(...urls: string[]): StateStore {
+const connect = (...urls: string[]) => connectThrough(realNetwork, urls);
+
+function connectThrough(network, urls: string[]): StateStore {
   const settings = aConnection({ urls });
   const store = new StateStore(connectionHost(settings));
-  const cluster = new RemoteCluster({ settings, secrets: {}, store, network: realNetwork, onNoticed: () => undefined });
+  const cluster = new RemoteCluster({ settings, secrets: {}, store, network, onNoticed: () => undefined });
   open.push({ close: () => cluster.close() });
   return store;
 }
@@ -95,6 +97,20 @@ describe('a remote cluster', () => {
     const url = all[0]?.url ?? '';
     const store = connect(url, url.replace('127.0.0.1', 'localhost'));
     expect(await store.until(({ members }) => members.length === 1 && members[0]?.id === 'a', 20_000)).toBe(true);
+  });
+
+  it('keeps the address that the user gave, even if the listed one answers first', async () => {
+    const all: SomeMember[] = [];
+    all.push(await member('a', () => all), await member('b', () => all));
+    const given = [all[0].url, all[1].url.replace('127.0.0.1', 'localhost')];
+    let letThrough;
+    const held = new Promise((resolve) => (letThrough = resolve));
+    const resolve = async (host) => (host === 'localhost' ? held : host);
+    const store = connectThrough({ ...realNetwork, resolve }, given);
+    expect(await store.until(({ members }) => members.some(({ id }) => id === 'b'), 20_000)).toBe(true);
+    letThrough('127.0.0.1');
+    expect(await store.until(({ members }) => members.length === 2, 40_000)).toBe(true);
+    expect(store.state.members.map(({ api }) => api)).toEqual(given);
   });
 
   it('can be made up of original Kapacitor servers, which have no member list', async () => {

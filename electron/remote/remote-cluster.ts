@@ -13,8 +13,8 @@ import { withClusterView } from '../clusters/member-views.ts';
 import type { StateStore } from '../clusters/state-store.ts';
 import type { ConnectionSecrets, ConnectionSettings, ProbeReport } from '../contract/connections.ts';
 import type { ConnectionState, LabMember } from '../contract/state.ts';
-import { KapacitorApi, type SentChange } from '../definitions/kapacitor-api.ts';
-import { accessTo, type Detour } from './access.ts';
+import { KapacitorApi, type Audit } from '../definitions/kapacitor-api.ts';
+import { accessTo, settingsFor, type Detour } from './access.ts';
 import { ForeignTopics } from './foreign-topics.ts';
 import { nameFor } from './member-names.ts';
 import { probe } from './probe/probe.ts';
@@ -46,6 +46,8 @@ export interface RemoteOptions {
 interface Reached {
   readonly name: string;
   readonly url: string;
+  /** A member that was found through another one gets that one's login, and no other. */
+  readonly settings: ConnectionSettings;
   access: Required<Access> | null;
   detour: Detour;
   report: ProbeReport | null;
@@ -72,6 +74,7 @@ export class RemoteCluster {
   private readonly watch: ClusterWatch;
   private readonly topics = new ForeignTopics();
   private readonly tunnel: TunnelKeeper | null;
+  private eventsOneIn = 1;
   private isClosed = false;
 
   constructor(options: RemoteOptions) {
@@ -89,10 +92,14 @@ export class RemoteCluster {
       onObservations: onNoticed,
       onAlerts: () => undefined,
       onView: (name, view) => this.viewed(name, view),
+      onSampling: (oneIn) => {
+        this.eventsOneIn = oneIn;
+        this.showReach();
+      },
     });
     // Remove members left over from an earlier connection. Otherwise they would count as known and never be watched.
     for (const { name } of store.state.members) store.change({ part: 'member-gone', name });
-    for (const url of settings.urls) this.add(url);
+    for (const url of settings.urls) this.add(url, settingsFor(url, settings));
   }
 
   /** Retries the tunnel and all members now. Resolves when each has responded or failed. */
@@ -120,15 +127,15 @@ export class RemoteCluster {
   }
 
   /**
-   * Returns an API client for each reachable member, and the names of the others. `onChange` is called for every
-   * non-GET request that the clients send.
+   * Returns an API client for each reachable member, and the names of the others. Every change that the clients
+   * send goes through the member's audit.
    */
-  reached(onChange: (name: string, change: SentChange) => void): RemoteMembers {
+  reached(auditOf: (name: string) => Audit): RemoteMembers {
     const known = this.options.store.state.members;
     const running = known.filter(({ process }) => process === 'running');
     const reached = [...this.members.values()].flatMap(({ name, url, access }) => {
       const isUp = access !== null && running.some((member) => member.name === name);
-      const api = isUp ? KapacitorApi.at(url, { ...access, onChange: (change) => onChange(name, change) }) : null;
+      const api = isUp ? KapacitorApi.at(url, { ...access, audit: auditOf(name) }) : null;
       return api?.ok === true ? [{ name, api: api.value }] : [];
     });
     const away = known.filter(({ name }) => reached.every((member) => member.name !== name)).map(({ name }) => name);
@@ -147,11 +154,12 @@ export class RemoteCluster {
     this.tunnel?.close();
   }
 
-  private add(url: string): void {
+  private add(url: string, settings: ConnectionSettings): void {
     const name = nameFor(url, [...this.members.keys()]);
     const member: Reached = {
       name,
       url,
+      settings,
       access: null,
       detour: null,
       report: null,
@@ -175,7 +183,7 @@ export class RemoteCluster {
   }
 
   private async tryToReach(member: Reached): Promise<void> {
-    const { settings, secrets, network, store } = this.options;
+    const { secrets, network, store } = this.options;
     if (member.timer !== null) clearTimeout(member.timer);
     member.timer = null;
     if (this.tunnel !== null) {
@@ -190,7 +198,7 @@ export class RemoteCluster {
       if (JSON.stringify(entrance.value) !== JSON.stringify(member.detour)) member.access = null;
       member.detour = entrance.value;
     }
-    const { url, detour } = member;
+    const { url, settings, detour } = member;
     const report = await probe({ url, settings, secrets, detour, network });
     if (this.isClosed || this.members.get(member.name) !== member) return;
     member.report = report;
@@ -273,10 +281,16 @@ export class RemoteCluster {
     const { name, url } = asked;
     const { store } = this.options;
     const own = view['member-id'];
-    const double = store.state.members.find((other) => other.id === own && other.name !== name);
-    // Two addresses point to the same member, so drop the one that was found later.
-    if (double !== undefined) return this.drop(name);
     const { protocol } = new URL(url);
+    const listedUrl = `${protocol}//${view.members.find(({ id }) => id === own)?.api ?? ''}`;
+    const isSame = (other: Reached): boolean => {
+      const id = memberState({ store }, other.name)?.id ?? null;
+      const wasFound = !this.options.settings.urls.includes(other.url);
+      return other === asked || id === own || (id === null && wasFound && other.url === listedUrl);
+    };
+    // If several addresses lead to one member, the first stays. The user's addresses come first, however slow they are.
+    for (const double of [...this.members.values()].filter(isSame).slice(1)) this.drop(double.name);
+    if (!this.members.has(name)) return;
     // Members list each other in random order, but the UI and rollouts need a stable order.
     for (const { id, api } of view.members.toSorted((a, b) => a.api.localeCompare(b.api, 'en', { numeric: true }))) {
       const found = `${protocol}//${api}`;
@@ -284,7 +298,7 @@ export class RemoteCluster {
         id === own ||
         store.state.members.some((member) => member.id === id) ||
         [...this.members.values()].some((member) => member.url === found);
-      if (!isKnown && URL.canParse(found)) this.add(found);
+      if (!isKnown && URL.canParse(found)) this.add(found, asked.settings);
     }
     asked.view = view;
     this.dropRemoved();
@@ -358,6 +372,7 @@ export class RemoteCluster {
         nextTryAt,
       })),
       lacks: this.lacks(),
+      eventsOneIn: this.eventsOneIn,
       rollout: this.options.store.state.connection?.rollout ?? null,
       tunnel: this.tunnel?.failure ?? null,
     };

@@ -5,9 +5,9 @@ import { itemName, itemsToAlign } from '../contract/alignment.ts';
 import type { AlignedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import { comparisonOf, copyItems, type MemberContent, type ReadContent } from '../definitions/compare.ts';
-import { readDefinitions } from '../definitions/definitions.ts';
 import type { KapacitorApi } from '../definitions/kapacitor-api.ts';
 import { readSections, setOverride } from '../definitions/overrides.ts';
+import { readMember, type LongWork } from './read-connection.ts';
 
 export interface ReachedMember {
   readonly name: string;
@@ -22,11 +22,9 @@ export interface RemoteMembers {
   readonly isCluster: boolean;
 }
 
-const readLimitMs = 30_000;
-
-export async function compareRemote(members: RemoteMembers): Promise<Comparison> {
+export async function compareRemote(members: RemoteMembers, work?: LongWork): Promise<Comparison> {
   const { reached, away, isCluster } = members;
-  const read = reached.map(async (member) => ({ name: member.name, content: await contentOf(member) }));
+  const read = reached.map(async (member) => ({ name: member.name, content: await contentOf(member, work) }));
   const unread = away.map((name): ReadContent => ({ name, content: err('it is not responding') }));
   return comparisonOf([...(await Promise.all(read)), ...unread], isCluster);
 }
@@ -53,8 +51,8 @@ export async function alignRemote(
   return ok(aligned);
 }
 
-async function contentOf({ name, api }: ReachedMember): Promise<Result<MemberContent, string>> {
-  const definitions = await readDefinitions(api, AbortSignal.timeout(readLimitMs));
+async function contentOf({ name, api }: ReachedMember, work?: LongWork): Promise<Result<MemberContent, string>> {
+  const definitions = await readMember({ name, api }, work);
   if (!definitions.ok) return definitions;
   const values = await valuesOf(api);
   // This option is the hostname at which InfluxDB reaches the member, so it differs for each member.

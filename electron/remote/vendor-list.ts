@@ -60,7 +60,8 @@ export function readMemberList(text: string, at: number): ClusterView | null {
   const members = lines.slice(head + 1).flatMap((line) => {
     const [member = '', gossip = '', rpc = '', address = '', ...rest] = line.trim().split(/\s+/);
     const status = /^(alive|suspect|dead|left)$/.exec(rest.at(-1) ?? '')?.[1] as
-      ClusterView['members'][number]['status'] | undefined;
+      | ClusterView['members'][number]['status']
+      | undefined;
     if (status === undefined) return [];
     const roles = rest.slice(0, -1).join(' ').split(/[ ,]+/);
     const since = new Date(at).toISOString();

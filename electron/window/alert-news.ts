@@ -1,58 +1,37 @@
 /**
- * Decides which of a cluster's alerts trigger a notification. It has no side effects, and depends only on the time and
- * the cluster state that the host sends to pages. An alert qualifies when its level rises to WARNING or CRITICAL.
- * Notifications are suppressed for the first few seconds, because members replay their recent alerts to each new
- * client.
+ * Decides which of a cluster's alerts trigger a notification. It has no side effects. An alert qualifies when its level
+ * rises to WARNING or CRITICAL, unless it is silenced. What a member lists the first time is not news.
  */
-import type { StateNotice } from '../contract/notices.ts';
-import type { AlertRecord, LabMember, LevelName } from '../contract/state.ts';
-
-const severity: Readonly<Record<LevelName, number>> = { OK: 0, INFO: 1, WARNING: 2, CRITICAL: 3 };
-const pastMs = 5_000;
+import type { FiringAlert } from '../../member/api/firing.ts';
+import { firingKey, severity } from '../contract/firing.ts';
 
 export class AlertNews {
-  /** The latest event for each alert. */
-  private readonly latest = new Map<string, { readonly at: number; readonly level: LevelName }>();
-  /** When a running member was first seen. No notifications are shown for the first `pastMs` after that. */
-  private answeredAt: number | null = null;
+  /** The severity of each alert, by member. */
+  private readonly known = new Map<string, ReadonlyMap<string, number>>();
 
-  /** Returns the alerts that should trigger a notification, worst first. */
-  take(notice: StateNotice, now: number): readonly AlertRecord[] {
-    const { members, alerts } = partsOf(notice);
-    if (members.some(({ process }) => process === 'running')) this.answeredAt ??= now;
-    const isPast = this.answeredAt === null || now - this.answeredAt < pastMs;
-    const news = alerts.toSorted((a, b) => a.at - b.at).filter((alert) => this.isWorse(alert));
-    return isPast ? [] : news.toSorted((a, b) => severity[b.level] - severity[a.level]);
+  /** Takes everything that is firing on one member. Returns the alerts that are news, worst first. */
+  take(member: string, firing: readonly FiringAlert[]): readonly FiringAlert[] {
+    const alerts = firing.filter(({ silence }) => silence === undefined);
+    const isNews = (alert: FiringAlert): boolean =>
+      alert.level !== 'INFO' &&
+      [...this.known.values()].every((levels) => (levels.get(firingKey(alert)) ?? 0) < severity[alert.level]);
+    const news = this.known.has(member) ? alerts.filter(isNews) : [];
+    this.known.set(member, new Map(alerts.map((alert) => [firingKey(alert), severity[alert.level]])));
+    return news.toSorted((a, b) => severity[b.level] - severity[a.level]);
   }
 
-  private isWorse({ topic, event, at, level }: AlertRecord): boolean {
-    const id = `${topic}\n${event}`;
-    const before = this.latest.get(id);
-    if (before !== undefined && before.at >= at) return false;
-    this.latest.set(id, { at, level });
-    return severity[level] >= severity.WARNING && severity[level] > severity[before?.level ?? 'OK'];
+  /** Call this for a member that doesn't respond, or its old list would hide the same alerts when they fire again. */
+  forget(member: string): void {
+    this.known.delete(member);
   }
-}
-
-function partsOf(notice: StateNotice): {
-  readonly members: readonly LabMember[];
-  readonly alerts: readonly AlertRecord[];
-} {
-  if (notice.kind === 'snapshot') return notice.state;
-  return {
-    members: notice.changes.flatMap((change) => (change.part === 'member' ? [change.value] : [])),
-    alerts: notice.changes.flatMap((change) =>
-      change.part === 'alert' ? [change.value] : change.part === 'alerts' ? change.value : [],
-    ),
-  };
 }
 
 /** The notification text. Alerts that arrive together share one notification. */
-export function newsText(cluster: string, alerts: readonly AlertRecord[]): { title: string; body: string } {
+export function newsText(cluster: string, alerts: readonly FiringAlert[]): { title: string; body: string } {
   const [worst] = alerts;
   const others = alerts.length - 1;
   return {
-    title: `${worst?.level}: ${worst?.event}`,
+    title: `${worst?.level}: ${worst?.id}`,
     body: `${cluster}, topic ${worst?.topic}${others === 0 ? '' : `, and ${others} more`}`,
   };
 }

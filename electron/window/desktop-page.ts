@@ -33,7 +33,10 @@ export class DesktopPage {
   }
 
   run(id: string): void {
-    this.page?.send('desktop:run', id);
+    const { page } = this;
+    // A click in the menu is no gesture in the page, and without one the page may not ask for a file or fill the screen.
+    const send = (): void => this.page?.send('desktop:run', id);
+    void page?.executeJavaScript('', true).then(send, send);
   }
 
   open(place: Place): void {

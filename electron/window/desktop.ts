@@ -52,9 +52,7 @@ export class Desktop {
     });
     this.links.subscribe(windowLink, 'clusters', null, () => this.followLabs());
     watchAlerts(this.links, (cluster, alerts) => {
-      const [worst] = alerts;
-      if (worst === undefined) return;
-      const place = { cluster, alert: worst.key, at: null, screen: null, member: null };
+      const place = { cluster, alert: null, at: null, screen: 'firing', member: null };
       this.notifier.show(newsText(cluster, alerts), () => this.open(place));
     });
     void this.lookForCommands();

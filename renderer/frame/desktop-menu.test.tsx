@@ -1,11 +1,13 @@
 /** Tests the page inside the desktop app: the menu, and navigation from links and notifications. */
-import { act, screen } from '@testing-library/react';
+import { act, fireEvent, screen } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { Place } from '../../electron/contract/app-link.ts';
 import type { Desktop, DesktopAction } from '../../electron/contract/desktop.ts';
+import { filmLine } from '../../electron/contract/film.ts';
 import { present } from '../../member/base/assert.ts';
 import { renderLab, type RenderedLab } from '../testing/render-lab.tsx';
 import { session } from '../shared/app/session.ts';
+import { FilmReader } from '../state/film-file.ts';
 import { followPlaces } from './open-place.ts';
 
 let actions: readonly DesktopAction[] = [];
@@ -31,6 +33,16 @@ async function inDesktop(): Promise<RenderedLab> {
   const rendered = await renderLab('topology');
   followPlaces(desktop, rendered.tabs);
   return rendered;
+}
+
+/** Opens a film of the lab in a tab of its own. */
+function showFilm({ tabs, host }: RenderedLab): void {
+  const reader = new FilmReader();
+  reader.take(filmLine({ kind: 'film', format: 1, name: 'triangle-mon', moment: null }));
+  reader.take(filmLine({ at: Date.now(), kind: 'state', state: host.cluster.state }));
+  const opened = reader.end();
+  if (!opened.ok) throw new Error(opened.error);
+  act(() => tabs.showFilm(opened.value));
 }
 
 beforeEach(() => {
@@ -59,7 +71,16 @@ test('the keys that the menu shows do the same as its entries', async () => {
     await change();
     await pass(100);
     const { screen: shown, panes, isPresenting, isPaletteOpen, isKeyTableOpen } = session.getState();
-    return { asked: asked().slice(before), shown, panes, isPresenting, isPaletteOpen, isKeyTableOpen };
+    return {
+      asked: asked()
+        .slice(before)
+        .filter((name) => name !== 'api.read'),
+      shown,
+      panes,
+      isPresenting,
+      isPaletteOpen,
+      isKeyTableOpen,
+    };
   };
   const typed: Readonly<Record<string, string>> = { Ctrl: '{Control>}', Shift: '{Shift>}' };
   for (const title of [
@@ -126,4 +147,31 @@ test('a link to an unknown lab creates none, and says so', async () => {
   expect(screen.getByText('There is no lab or connection named square-fri here.')).toBeTruthy();
   expect(session.getState().cluster).toBe('triangle-mon');
   expect(() => links.host('square-fri')).toThrow('there is no lab');
+});
+
+test('with a film of the lab in front, a link to the lab opens the lab', async () => {
+  showFilm(await inDesktop());
+  expect(session.getState().cluster).toBe('triangle-mon, film');
+  act(() => open(place({})));
+  expect(session.getState().cluster).toBe('triangle-mon');
+});
+
+test("a film's tab stays when the lab's tab is closed", async () => {
+  const rendered = await inDesktop();
+  showFilm(rendered);
+  act(() => rendered.tabs.close('triangle-mon'));
+  expect(screen.getByRole('tab', { name: 'triangle-mon, film, read-only', selected: true })).toBeTruthy();
+});
+
+test('Open asks for a file, and names the kinds that it takes when it gets another', async () => {
+  const { pass } = await inDesktop();
+  const click = vi.spyOn(HTMLInputElement.prototype, 'click');
+  choose('Open…');
+  const [field] = click.mock.contexts;
+  click.mockRestore();
+  expect(field.accept).toBe('.kapfilm,.kaplab,.yml,.yaml');
+  fireEvent.change(field, { target: { files: [new File([''], 'notes.txt')] } });
+  await pass(100);
+  expect(screen.getByText('Could not open notes.txt.')).toBeTruthy();
+  expect(screen.getByText(/^Choose a film/)).toBeTruthy();
 });

@@ -26,4 +26,9 @@ test('a film opens in a read-only tab, at the moment that was shared with it', a
   await user.keyboard('{End}');
   expect(screen.getByRole('link', { name: /^kapacitor-2, dead/ })).toBeTruthy();
   expect(asked().length).toBe(before);
+  // The film keeps its tab when it is the only one left.
+  await user.pointer({ keys: '[MouseMiddle]', target: screen.getByRole('tab', { name: /, lab$/ }) });
+  await pass(100);
+  expect(screen.queryByRole('tab', { name: /, lab$/ })).toBeNull();
+  expect(screen.getByRole('tab', { name: 'elsewhere, film, read-only' })).toBeTruthy();
 }, 90_000);

@@ -1,16 +1,16 @@
 import { History } from 'lucide-react';
-import { Suspense, useEffect, type ReactElement } from 'react';
+import { Suspense, useEffect, useMemo, type ReactElement } from 'react';
 import { LostBanner } from '../shared/screen/lost-banner.tsx';
 import { useSession, type Screen } from '../shared/app/session.ts';
 import { Overlays } from '../ui/overlays.tsx';
 import { EmptyPanel, LoadingPanel } from '../ui/panels.tsx';
 import { clearNotes } from '../ui/toasts.tsx';
 import { Dock } from './dock.tsx';
-import { bodyOf, screensFor, viewsOf } from './places.tsx';
+import { bodyOf, screensFor, viewsOf, withUsableViews } from './places.tsx';
 import { classes } from '../ui/class-names.ts';
 import { ReturnToLive } from '../shared/history/past-actions.tsx';
 import { ScreenHeader, ViewsContext } from '../shared/screen/screen-header.tsx';
-import { useHost, useIsLab, useIsPast, useLab } from '../shared/app/lab-context.tsx';
+import { useHost, useIsLab, useIsPast, useLab, useLacks } from '../shared/app/lab-context.tsx';
 
 /**
  * The screens that can show history. The rest get their data from the members, which report only their current state.
@@ -33,7 +33,9 @@ export function LabFrame(): ReactElement {
   // While history is shown, leave out the lab-only screens, such as the inbox, because they can show only live data.
   const places = screensFor(isLab && !(isPast && isShown));
   // If the previously open screen is not available for this cluster, fall back to the first screen.
-  const screen = places.find(({ id }) => id === shown) ?? places[0];
+  const place = places.find(({ id }) => id === shown) ?? places[0];
+  const areOriginals = useLacks('alerts');
+  const screen = useMemo(() => place && withUsableViews(place, isPast, areOriginals), [place, isPast, areOriginals]);
   const views = useSession((state) => state.views);
   useEffect(() => {
     // Clear the toasts, because their Undo buttons only work in the live view.

@@ -11,6 +11,9 @@ import { followHistory, shownBefore } from './browser-history.ts';
 import { persistSettings } from './saved-settings.ts';
 import { openNotes } from './notes/open-notes.tsx';
 import { followPlaces } from './open-place.ts';
+import { textDrafts } from '../shared/app/drafts.ts';
+import { persistDrafts } from '../shared/app/persist-drafts.ts';
+import { newTaskDrafts } from '../shared/rules/new-task.ts';
 
 /** Renders the app itself, or only the speaker's notes if this page was opened to show them. */
 function content(): ReactElement {
@@ -22,6 +25,8 @@ function content(): ReactElement {
   tabs.window.watch((isConnected) => {
     if (!isConnected || hasSettings) return;
     hasSettings = true;
+    void persistDrafts(tabs.window, textDrafts);
+    void persistDrafts(tabs.window, newTaskDrafts);
     // Load the settings first, so that the browser history starts with the screen that was open last time.
     void persistSettings(tabs).then(() => {
       followHistory(window, tabs);

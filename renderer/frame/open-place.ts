@@ -37,6 +37,7 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
   if (at !== null) showMoment(replay, cluster, at);
   else if (!replay.isFilm) replay.leave();
   if (screen !== null && isScreen(screen)) goTo(screen);
+  if (screen === 'firing') goTo('alerts', 'firing');
   if (alert !== null) openAlert(alert);
   if (member !== null) select({ kind: 'member', name: member });
 }

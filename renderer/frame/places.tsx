@@ -30,6 +30,8 @@ import { TimelineTools } from '../features/timeline/timeline-tools.tsx';
 import { TopologyScreen } from '../features/topology/topology-screen.tsx';
 import { useNewTask } from '../shared/rules/new-task.ts';
 import type { DockTab, Screen, Session } from '../shared/app/session.ts';
+import { FolderDialog } from '../shared/project/folder-dialog.tsx';
+import { useProject } from '../shared/project/use-project.ts';
 
 /** Screens with an editor load when they are first opened, because CodeMirror is large. */
 const ConfigurationScreen = lazy(() => import('../features/configuration/configuration-screen.tsx'));
@@ -37,6 +39,11 @@ const DifferencesView = lazy(() => import('../features/differences/differences-v
 const OptionsView = lazy(() => import('../features/configuration/options-view.tsx'));
 const WhatIfView = lazy(() => import('../features/configuration/what-if/what-if-view.tsx'));
 const TasksScreen = lazy(() => import('../features/tasks/tasks-screen.tsx'));
+const FiringView = lazy(() => import('../features/alerts/firing/firing-view.tsx'));
+const SilencesView = lazy(() => import('../features/alerts/silences/silences-view.tsx'));
+const HealthView = lazy(() => import('../features/tasks/health/health-view.tsx'));
+const ProjectScreen = lazy(() => import('../features/tasks/project/project-screen.tsx'));
+const BacktestScreen = lazy(() => import('../features/backtest/backtest-screen.tsx'));
 const InboxView = lazy(() => import('../features/inbox/inbox-view.tsx'));
 const TopicsScreen = lazy(() => import('../features/topics/topics-screen.tsx'));
 const GeneratorView = lazy(() => import('../features/data/generator-view.tsx'));
@@ -48,7 +55,14 @@ const RecordingsScreen = lazy(() => import('../features/recordings/recordings-sc
 
 /** The editor for a new task replaces the Tasks screen until the user defines or discards the task. */
 function Scripts(): ReactElement {
-  return useNewTask()?.isShown === true ? <NewTaskScreen /> : <TasksScreen />;
+  const isNew = useNewTask()?.isShown === true;
+  const project = useProject();
+  return (
+    <>
+      {isNew ? <NewTaskScreen /> : project ? <ProjectScreen project={project} /> : <TasksScreen />}
+      <FolderDialog />
+    </>
+  );
 }
 
 const RolloutView = lazy(() => import('../features/rollout/rollout-view.tsx'));
@@ -61,6 +75,10 @@ export interface ScreenView {
   readonly name: string;
   readonly body: ReactElement;
   readonly only?: ClusterKind;
+  /** True if the view is left out while history is shown. */
+  readonly isLive?: boolean;
+  /** True if the view is left out for InfluxData's Kapacitor. */
+  readonly needsOurs?: boolean;
 }
 
 export interface ScreenPlace {
@@ -83,7 +101,9 @@ const screens: readonly ScreenPlace[] = [
     name: 'Alerts',
     icon: Bell,
     body: [
+      { id: 'firing', name: 'Firing', body: <FiringView />, isLive: true },
       { id: 'events', name: 'Events', body: <AlertsScreen /> },
+      { id: 'silences', name: 'Silences', body: <SilencesView />, isLive: true, needsOurs: true },
       { id: 'inbox', name: 'Inbox', body: <InboxView />, only: 'labs' },
     ],
   },
@@ -92,8 +112,12 @@ const screens: readonly ScreenPlace[] = [
     name: 'Tasks',
     icon: FileCode2,
     body: [
+      // Connections open on Health, and labs on Scripts.
+      { id: 'health', name: 'Health', body: <HealthView />, only: 'connections' },
       { id: 'scripts', name: 'Scripts', body: <Scripts /> },
+      { id: 'health', name: 'Health', body: <HealthView />, only: 'labs' },
       { id: 'recordings', name: 'Recordings', body: <RecordingsScreen /> },
+      { id: 'backtest', name: 'Backtest', body: <BacktestScreen /> },
       { id: 'differences', name: 'Differences', body: <DifferencesView /> },
       { id: 'rollout', name: 'Roll out', body: <RolloutView />, only: 'connections' },
     ],
@@ -158,6 +182,12 @@ export function mainScreens(isLab: boolean): readonly ScreenPlace[] {
 
 export function viewsOf({ body }: ScreenPlace): readonly ScreenView[] {
   return isViews(body) ? body : [];
+}
+
+/** The screen without the views that make no sense at the moment. */
+export function withUsableViews(screen: ScreenPlace, isPast: boolean, areOriginals: boolean): ScreenPlace {
+  const isUsable = ({ isLive, needsOurs }: ScreenView): boolean => !(isPast && isLive) && !(areOriginals && needsOurs);
+  return viewsOf(screen).every(isUsable) ? screen : { ...screen, body: viewsOf(screen).filter(isUsable) };
 }
 
 /** The content to show for a screen: its body or, if it has several views, the view that was last open. */

@@ -1,21 +1,22 @@
 import { ChevronsUpDown, Copy, Plus, Save, Square } from 'lucide-react';
 import { Tooltip } from 'radix-ui';
-import { Fragment, useMemo, type ReactElement, type ReactNode } from 'react';
-import type { AlertRecord, HostState } from '../../electron/contract/state.ts';
+import { Fragment, type ReactElement, type ReactNode } from 'react';
+import type { HostState } from '../../electron/contract/state.ts';
 import { topicScene, type Owner } from '../state/selectors/deliveries.ts';
 import { statusWord } from '../state/selectors/member-words.ts';
 import { allMembers, beliefMatrix, type MemberFacts } from '../state/selectors/members.ts';
 import { clusterSides } from '../state/selectors/sides.ts';
 import { shownTopic } from '../state/selectors/topics.ts';
-import { countdown, inWords } from '../state/selectors/words.ts';
+import { countdown, figure, inWords } from '../state/selectors/words.ts';
 import { classes } from '../ui/class-names.ts';
 import { copyText } from '../ui/clipboard.ts';
 import { StatusGlyph } from '../ui/glyphs.tsx';
 import { Icon } from '../ui/icon.tsx';
 import { ButtonMenu } from '../ui/menu.tsx';
-import { overlayPlace } from '../ui/overlays.tsx';
+import { useOverlayPlace } from '../ui/overlays.tsx';
 import { Spoken } from '../ui/spoken.tsx';
 import { useNow } from '../ui/use-now.ts';
+import { useFiring } from '../shared/alerts/use-firing.ts';
 import { taskNames, taskNamesPath } from '../shared/api/tasks.ts';
 import { useAnswering, useEachLive } from '../shared/api/use-live.ts';
 import { useFrame } from '../shared/app/frame-context.tsx';
@@ -26,14 +27,14 @@ import { mainScreens, screensFor, type ScreenPlace } from './places.tsx';
 
 export function Sidebar(): ReactElement {
   const { isNarrow } = useFrame();
-  const alerts = useHost((host) => host.alerts);
-  const open = useMemo(() => openEvents(alerts), [alerts]);
+  const { alerts, isWhole } = useFiring();
+  const open = alerts?.length ?? 0;
   const isLab = useIsLab();
   const isPast = useIsPast();
   const topics = useHost((host) => host.topics.length);
   const tasks = useTaskCount(isLab && !isPast && !isNarrow);
   const notes: Partial<Record<ScreenPlace['id'], string>> = {
-    ...(open > 0 ? { alerts: `${open} open` } : {}),
+    ...(open > 0 ? { alerts: `${figure(open)}${isWhole ? '' : '+'} open` } : {}),
     ...(tasks > 0 ? { tasks: String(tasks) } : {}),
     ...(topics > 0 && !isNarrow ? { topics: String(topics) } : {}),
   };
@@ -69,19 +70,6 @@ function useTaskCount(isShown: boolean): number {
   const members = useAnswering();
   const lists = useEachLive(isShown ? members : [], taskNamesPath, taskNames, { everyMs: 5_000 });
   return new Set([...lists.values()].flatMap(({ value }) => value?.tasks.map(({ id }) => id) ?? [])).size;
-}
-
-/** The number of events whose latest level is not OK. */
-function openEvents(alerts: readonly AlertRecord[]): number {
-  const seen = new Set<string>();
-  let open = 0;
-  for (const alert of alerts) {
-    const id = `${alert.topic}\n${alert.event}`;
-    if (seen.has(id)) continue;
-    seen.add(id);
-    if (alert.level !== 'OK') open += 1;
-  }
-  return open;
 }
 
 function ConnectionHead(): ReactElement {
@@ -336,11 +324,12 @@ function AddMember(): ReactElement {
  */
 function RailTip({ label, children }: { readonly label: string; readonly children: ReactNode }): ReactElement {
   const { isNarrow } = useFrame();
+  const place = useOverlayPlace();
   if (!isNarrow) return <>{children}</>;
   return (
     <Tooltip.Root delayDuration={200}>
       <Tooltip.Trigger asChild>{children}</Tooltip.Trigger>
-      <Tooltip.Portal container={overlayPlace()}>
+      <Tooltip.Portal container={place}>
         <Tooltip.Content
           side="right"
           sideOffset={8}

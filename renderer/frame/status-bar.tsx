@@ -1,12 +1,12 @@
-import { History, Radio, Unplug, Zap } from 'lucide-react';
+import { Clock as ClockIcon, History, Radio, Unplug, Zap } from 'lucide-react';
 import { Fragment, type ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { clusterIdOf, type HostState } from '../../electron/contract/state.ts';
 import { allMembers, carriesOn } from '../state/selectors/members.ts';
 import { shortId } from '../state/selectors/names.ts';
-import { isDisconnected } from '../state/selectors/remote-story.ts';
+import { isDisconnected, staleFor } from '../state/selectors/remote-story.ts';
 import { answers, clusterSides } from '../state/selectors/sides.ts';
-import { clock, counted, figure, listed, span, zone } from '../state/selectors/words.ts';
+import { age, clock, counted, figure, listed, span, zone } from '../state/selectors/words.ts';
 import { StatusGlyph, type StatusShape } from '../ui/glyphs.tsx';
 import { Icon } from '../ui/icon.tsx';
 import { useWallNow } from '../ui/use-now.ts';
@@ -180,7 +180,8 @@ function LabFacts(): ReactElement {
  * known to be down are not counted as alive.
  */
 function ClusterFact({ isShort }: { readonly isShort: boolean }): ReactElement {
-  const [text, worst] = useWorldParts(({ host }) => clusterFact(host, isShort));
+  const [known, status] = useWorldParts(({ host }) => clusterFact(host, isShort));
+  const [text, worst] = useStaleFor() === null ? [known, status] : (['status unknown', 'unknown'] as const);
   const ink = worst === 'suspect' ? 'text-suspect' : worst === 'dead' ? 'text-dead' : '';
   return (
     <span className={`flex items-center gap-[5px] ${ink}`}>
@@ -243,10 +244,20 @@ function StartFacts(): ReactElement | null {
   return <span>{count === 0 ? 'No lab is running' : `${counted(count, 'lab is', 'labs are')} running`}</span>;
 }
 
+function useStaleFor(): number | null {
+  const now = useWallNow(1000);
+  return useHost((host) => staleFor(host, now));
+}
+
 function Liveness(): ReactElement {
+  const staleMs = useStaleFor();
   return useWorld(isDisconnected) ? (
     <span className="flex items-center gap-[5px] text-dead">
       <Icon of={Unplug} size={12} /> Not connected
+    </span>
+  ) : staleMs !== null ? (
+    <span className="flex items-center gap-[5px] text-suspect">
+      <Icon of={ClockIcon} size={12} /> {age(staleMs)} old
     </span>
   ) : (
     <span className="flex items-center gap-[5px]">

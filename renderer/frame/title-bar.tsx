@@ -58,7 +58,8 @@ function Tabs(): ReactElement {
   const status = useHost((host) => host.lab.status);
   const cluster = useSession((state) => state.cluster);
   const isListShown = useSession((state) => state.isListShown);
-  const isFirstStart = open.length === 1 && !others && status !== 'running' && !isListShown;
+  const isFirstStart =
+    open.length === 1 && open[0]?.isFilm === false && !others && status !== 'running' && !isListShown;
   return (
     <>
       <div role="tablist" aria-label="Labs and connections" className="flex items-stretch">

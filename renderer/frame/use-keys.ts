@@ -4,10 +4,12 @@ import { useTabs, type ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import { isInTerminal, isTyping } from '../shared/app/keys.ts';
 import { presentHost, useLab } from '../shared/app/lab-context.tsx';
 import { goTo, openManual, openTerminal, session, toggleDock, togglePresenter } from '../shared/app/session.ts';
+import { chooseFile } from '../shared/files/open-file.ts';
 import { mainScreens, viewsOf, type ScreenPlace } from './places.tsx';
 import type { Replay } from '../state/replay.ts';
 import { actionsOf, type Actions } from '../shared/app/use-actions.tsx';
 import { toggleInspector } from '../shared/app/use-inspector.ts';
+import { chooseFolder } from '../shared/project/use-project.ts';
 
 type Run = () => void;
 
@@ -39,6 +41,8 @@ function everywhere(event: KeyboardEvent, tabs: ClusterTabs): Run | null {
   const key = event.key.toLowerCase();
   if (isMod(event) && !event.altKey && ((key === 'k' && !event.shiftKey) || (key === 'p' && event.shiftKey)))
     return () => session.setState({ isPaletteOpen: true });
+  if (isMod(event) && key === 'o' && !event.altKey && !event.shiftKey && !isInTerminal(event.target))
+    return () => chooseFile(tabs);
   if (event.key === '?' && !isTyping(event.target) && !isMod(event))
     return () => session.setState({ isKeyTableOpen: true });
   if (event.ctrlKey && event.key === 'Tab') return () => tabs.openNext(event.shiftKey ? -1 : 1);
@@ -62,6 +66,8 @@ function inLab(event: KeyboardEvent, actions: Actions, replay: Replay, host: () 
   if (event.key === 'Escape' && replay.isPast && !replay.isFilm && !isTyping(event.target) && !hasOverlay())
     return () => replay.leave();
   if (isMod(event) && event.shiftKey && key === 'h') return () => void actions.healAll();
+  if (isMod(event) && event.shiftKey && key === 'o' && host().connection === null && !replay.isPast)
+    return () => chooseFolder('open');
   if (event.altKey && event.key === 'ArrowLeft') return () => window.history.back();
   if (event.altKey && event.key === 'ArrowRight') return () => window.history.forward();
   if (!isMod(event) || event.shiftKey || event.altKey) return null;

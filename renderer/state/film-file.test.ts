@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import { filmLine, type FilmTitle } from '../../electron/contract/film.ts';
-import { aHost } from '../../electron/contract/testing/states.ts';
+import type { HostState } from '../../electron/contract/state.ts';
+import { aHost, aLab } from '../../electron/contract/testing/states.ts';
 import { sizeLimits } from '../../member/base/size-limits.ts';
 import { FilmReader, openFilm, savedFilm } from './film-file.ts';
+import { Film } from './film.ts';
+import { feedFilm } from './store.ts';
 
 const title: FilmTitle = { kind: 'film', format: 1, name: 'triangle-mon', moment: null };
 const state = filmLine({ at: 1, kind: 'state', state: aHost() });
@@ -64,4 +67,20 @@ test.each([
   ['a line that never ends', 'x'.repeat(sizeLimits.filmLineBytes + 1)],
 ])('stops reading after %s', (_, text) => {
   expect(new FilmReader().take(text)).toBe(false);
+});
+
+test('a film opens shortly before its first fault and at normal speed, or else once its lab is running', () => {
+  const starting = aHost({ lab: aLab({ status: 'starting' }) });
+  const crashed = aHost({ faults: [{ id: 'crash', kind: 'crash', members: ['kapacitor-1'], since: 20_000 }] });
+  const opened = (states: Record<number, HostState>) => {
+    const film = new Film();
+    for (const [at, shown] of Object.entries(states))
+      film.append(filmLine({ at: Number(at), kind: 'state', state: shown }));
+    return feedFilm({}, film, () => 0, null).replay.moment.getState();
+  };
+  const calm = { 1_000: starting, 4_000: aHost(), 12_000: aHost() };
+  expect([opened({ ...calm, 20_000: crashed }), opened(calm)]).toMatchObject([
+    { at: 18_000, speed: 1 },
+    { at: 4_000, speed: 1 },
+  ]);
 });

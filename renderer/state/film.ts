@@ -3,6 +3,7 @@
  * `World`) at a given time, so any screen that draws this state can also draw history. The result must always equal the
  * live state that the UI had at that time.
  */
+import { publishedAt } from '../../electron/contract/alert-times.ts';
 import { withDifference } from '../../electron/contract/difference.ts';
 import type { FilmEntry } from '../../electron/contract/film.ts';
 import type { LogLine, ObservationNotice } from '../../electron/contract/notices.ts';
@@ -27,6 +28,8 @@ const keepEvery = 400;
  * time counts as unknown.
  */
 const silenceMs = 10_000;
+/** How much of the calm before the first fault a film shows. */
+const leadMs = 2_000;
 
 export class Film {
   /** All log lines, oldest first. */
@@ -75,6 +78,21 @@ export class Film {
     }
     this.last = { count, world };
     return world;
+  }
+
+  /** Where to begin watching: shortly before the first fault, or else the first alert, or else once the lab is running. */
+  get opening(): number {
+    const [from, to] = [this.from ?? 0, this.to ?? 0];
+    const running = this.isRecordedAt(from)
+      ? from
+      : this.firstMoment(from, to, ({ host }) => host?.lab.status === 'running');
+    if (running === null) return from;
+    const { history, host } = this.worldAt(to);
+    const firstOf = (times: readonly number[]): number | undefined =>
+      times.filter((at) => at >= running).toSorted((a, b) => a - b)[0];
+    const first = firstOf(history.faults.map((fault) => fault.from)) ?? firstOf(host?.alerts.map(publishedAt) ?? []);
+    const early = (first ?? running) - leadMs;
+    return this.isRecordedAt(early) ? Math.max(running, early) : (first ?? running);
   }
 
   /** False if the lab was not running at the given time, or if its host had been killed. */

@@ -36,9 +36,9 @@ function record(...steps: readonly (readonly [number, HostState])[]): History {
 test('status spans follow each other without gap or overlap', () => {
   const history = record([1_000, seen('alive', 0)], [5_000, seen('suspect', 4_900)], [9_000, seen('dead', 8_900)]);
   expect(history.statuses[two]).toEqual([
-    { status: 'alive', from: 0, to: 4_900 },
-    { status: 'suspect', from: 4_900, to: 8_900 },
-    { status: 'dead', from: 8_900, to: null },
+    { status: 'alive', from: 0, to: 5_000 },
+    { status: 'suspect', from: 5_000, to: 9_000 },
+    { status: 'dead', from: 9_000, to: null },
   ]);
 });
 
@@ -46,7 +46,7 @@ test('a status that returns because a newer belief disappeared begins now', () =
   const alone = aHost({ members: [aMember(2, { process: 'crashed', processSince: 4_000 })] });
   const history = record([1_000, seen('alive', 0)], [9_000, seen('dead', 8_900)], [20_000, alone]);
   expect(history.statuses[two]?.slice(1)).toEqual([
-    { status: 'dead', from: 8_900, to: 20_000 },
+    { status: 'dead', from: 9_000, to: 20_000 },
     { status: 'unknown', from: 20_000, to: null },
   ]);
 });
@@ -75,7 +75,7 @@ test('a fault lasts from its own start time until it is no longer active', () =>
 
 test('returns what was believed at a given instant', () => {
   const history = record([1_000, seen('alive', 0)], [5_000, seen('suspect', 4_900)]);
-  expect([statusAt(history, two, 4_899)?.status, statusAt(history, two, 4_900)?.status]).toEqual(['alive', 'suspect']);
+  expect([statusAt(history, two, 4_999)?.status, statusAt(history, two, 5_000)?.status]).toEqual(['alive', 'suspect']);
 });
 
 test('another lab starts a new history', () => {
@@ -100,10 +100,10 @@ test('a page that opens late learns what happened before, without gap or overlap
   const live = record([12_000, opened], [12_500, { ...opened, faults: [] }], [13_000, seen('alive', 12_900)]);
   const history = withPast(live, opened, past, 12_000);
   expect(history.statuses[two]).toEqual([
-    { status: 'alive', from: 900, to: 4_900 },
-    { status: 'suspect', from: 4_900, to: 8_900 },
-    { status: 'dead', from: 8_900, to: 12_900 },
-    { status: 'alive', from: 12_900, to: null },
+    { status: 'alive', from: 900, to: 5_000 },
+    { status: 'suspect', from: 5_000, to: 9_000 },
+    { status: 'dead', from: 9_000, to: 13_000 },
+    { status: 'alive', from: 13_000, to: null },
   ]);
   expect(history.faults).toEqual([{ id: 'crash:2', kind: 'crash', members: [two], from: 4_800, to: 12_500 }]);
   expect(history.since).toBe(1_000);

@@ -1,12 +1,14 @@
 /**
  * Records how each member's status changed over time, and when each fault was active, for the timeline and the alert
  * diagrams. The page builds this history from the states that it receives. Anything from before the page was opened
- * comes from the lab's journal.
+ * comes from the lab's journal. What has been recorded never changes: a span begins when the page learns of it.
  */
 import { applyChange } from '../../electron/contract/apply-change.ts';
 import type { PastChange } from '../../electron/contract/notices.ts';
-import type { ActiveFault, HostState } from '../../electron/contract/state.ts';
+import { recordFaults, spanLimit, type FaultSpan } from '../../electron/contract/fault-spans.ts';
+import type { HostState } from '../../electron/contract/state.ts';
 import { memberFacts, type MapStatus } from './selectors/members.ts';
+import { clusterSides, splitSince } from './selectors/sides.ts';
 
 export interface StatusSpan {
   readonly status: MapStatus;
@@ -15,10 +17,11 @@ export interface StatusSpan {
   readonly to: number | null;
 }
 
-export interface FaultSpan {
-  readonly id: string;
-  readonly kind: ActiveFault['kind'];
-  readonly members: readonly string[];
+/** A time during which a member was on the smaller side of a split. */
+export interface ApartSpan {
+  readonly member: string;
+  /** The other members on its side. */
+  readonly others: readonly string[];
   readonly from: number;
   readonly to: number | null;
 }
@@ -32,12 +35,10 @@ export interface History {
   /** Each member's status spans, oldest first, keyed by member name. */
   readonly statuses: Readonly<Record<string, readonly StatusSpan[]>>;
   readonly faults: readonly FaultSpan[];
+  readonly apart: readonly ApartSpan[];
 }
 
-export const emptyHistory: History = { since: null, statuses: {}, faults: [] };
-
-/** How many spans are kept for each member, and how many faults in total. */
-const spanLimit = 500;
+export const emptyHistory: History = { since: null, statuses: {}, faults: [], apart: [] };
 
 export function recordState(history: History, before: HostState | null, host: HostState, at: number): History {
   const isSameLab = before === null || before.lab.plan.dir === host.lab.plan.dir;
@@ -46,6 +47,7 @@ export function recordState(history: History, before: HostState | null, host: Ho
     since: base.since ?? at,
     statuses: before?.members === host.members && isSameLab ? base.statuses : recordStatuses(base, host, at),
     faults: before?.faults === host.faults && isSameLab ? base.faults : recordFaults(base.faults, host.faults, at),
+    apart: before?.members === host.members && isSameLab ? base.apart : recordApart(base, host, at),
   };
 }
 
@@ -64,10 +66,9 @@ function recordStatuses(history: History, host: HostState, at: number): History[
 function withStatus(spans: readonly StatusSpan[], status: MapStatus, since: number, at: number): readonly StatusSpan[] {
   const last = spans.at(-1);
   if (last !== undefined && last.to === null && last.status === status) return spans;
-  // `since` is when the members first saw the new status, and `at` is when the page learned of it. The new span
-  // normally starts at `since`. But a few members may have seen the status long before the majority did, even before
-  // the previous span began. In that case the new span starts at `at`.
-  const from = last !== undefined && since <= last.from ? at : Math.min(at, Math.max(since, last?.to ?? 0));
+  // `since` may be long ago, for example if the members that now decide the status have believed it all through a
+  // split. It counts only for a member's first span, where nothing has been drawn yet.
+  const from = last === undefined ? Math.min(at, since) : Math.max(at, last.from);
   return [...closed(spans, from), { status, from, to: null }].slice(-spanLimit);
 }
 
@@ -78,16 +79,22 @@ function closed(spans: readonly StatusSpan[], at: number): readonly StatusSpan[]
     : [...spans.slice(0, -1), { ...last, to: Math.max(at, last.from) }];
 }
 
-function recordFaults(known: readonly FaultSpan[], active: readonly ActiveFault[], at: number): readonly FaultSpan[] {
-  const ids = new Set(active.map((fault) => fault.id));
-  const kept = known.map((fault) => (fault.to === null && !ids.has(fault.id) ? { ...fault, to: at } : fault));
-  const open = new Set(kept.filter((fault) => fault.to === null).map((fault) => fault.id));
-  const begun = active
-    .filter((fault) => !open.has(fault.id))
-    .map((fault) => ({ ...fault, from: fault.since, to: null }));
-  return [...kept, ...begun.map(({ id, kind, members, from, to }) => ({ id, kind, members, from, to }))].slice(
-    -spanLimit,
+/** If one side of a split is larger than all the others, its members don't count as apart. */
+function recordApart({ apart: known, since }: History, host: HostState, at: number): readonly ApartSpan[] {
+  // A page that opens during a split has drawn nothing yet that it would have to take back.
+  const from = since === null ? (splitSince(host) ?? at) : at;
+  const { sides } = clusterSides(host);
+  const current = sides
+    .slice(sides[0]?.length === sides[1]?.length ? 0 : 1)
+    .flatMap((side) =>
+      side.map((member) => ({ member, others: side.filter((other) => other !== member), from, to: null })),
+    );
+  const goesOn = (span: ApartSpan, now: ApartSpan): boolean =>
+    span.to === null && span.member === now.member && span.others.join() === now.others.join();
+  const kept = known.map((span) =>
+    span.to !== null || current.some((now) => goesOn(span, now)) ? span : { ...span, to: at },
   );
+  return [...kept, ...current.filter((now) => !known.some((span) => goesOn(span, now)))].slice(-spanLimit);
 }
 
 /** Builds a history from past changes, processing them exactly like live ones. */
@@ -122,10 +129,17 @@ export function withPast(live: History, host: HostState, changes: readonly PastC
   const earlier = past.faults
     .filter((fault) => !isSeen(fault))
     .map((fault) => (fault.to === null ? { ...fault, to: seenSince } : fault));
+  const apart = live.apart.filter(({ to }) => to === null || to > seenSince);
+  const goesOn = ({ member, to }: ApartSpan): boolean =>
+    to === null && apart.some((span) => span.member === member && span.from < seenSince);
   return {
     since: Math.min(past.since, live.since ?? past.since),
     statuses: Object.fromEntries(statuses),
     faults: [...earlier, ...seen].slice(-spanLimit),
+    apart: [
+      ...past.apart.filter((span) => !goesOn(span)).map((span) => ({ ...span, to: span.to ?? seenSince })),
+      ...apart,
+    ].slice(-spanLimit),
   };
 }
 

@@ -13,7 +13,7 @@ import { isNotable } from './selectors/journal.ts';
 import type { World } from './world.ts';
 
 /** The speed of a replay. 1 is real time. */
-export type Speed = 1 | 0.1 | 0.01;
+export type Speed = 16 | 4 | 1 | 0.1 | 0.01;
 
 export interface Moment {
   /** The time being shown, in wall-clock milliseconds. Null in the live view. */
@@ -58,6 +58,8 @@ export class Replay {
   constructor(options: ReplayOptions) {
     this.options = options;
     this.read = options.film ?? null;
+    // In a lab, the user goes back to study a moment. A film is there to be watched.
+    if (this.isFilm) this.setSpeed(1);
   }
 
   /** The loaded history. Null in the live view. */
@@ -215,11 +217,11 @@ export class Replay {
     const isRecorded = this.read.isRecordedAt(at);
     if (this.shown?.past === past && isRecorded === (this.shown.world.host?.lab.status === 'running')) return;
     const { host } = past;
-    // The journal doesn't record the command list, so take it from the live state. Clear the scenario, because it
-    // can't be resumed while the user is viewing history.
+    // The journal doesn't record the command list, so take it from the live state. Clear the scenario and the stir, because
+    // they can't be controlled while the user is viewing history.
     const commands = this.options.live.getState().host?.commands.filter((command) => command.at <= at) ?? [];
     const status = isRecorded ? host.lab.status : 'stopped';
-    const world = { ...past, host: { ...host, commands, scenario: null, lab: { ...host.lab, status } } };
+    const world = { ...past, host: { ...host, commands, scenario: null, stir: null, lab: { ...host.lab, status } } };
     this.shown = { past, world: { ...world, latest: world.host } };
     this.options.onWorld(this.shown.world);
   }

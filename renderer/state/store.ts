@@ -79,7 +79,7 @@ export function feedWorld(bridge: LabBridge, now: () => number): Feed {
   };
 }
 
-/** Shows a saved history file (`.kapfilm`) instead of a lab, starting at the given time or else at the beginning. */
+/** Shows a saved history file (`.kapfilm`) instead of a lab, starting at the given time or else where it has something to show. */
 export function feedFilm(bridge: LabBridge, film: Film, now: () => number, at: number | null): Feed {
   const end = film.worldAt(film.to ?? 0);
   const shown = showMoments(
@@ -88,7 +88,7 @@ export function feedFilm(bridge: LabBridge, film: Film, now: () => number, at: n
     now,
     film,
   );
-  shown.replay.goTo(at ?? film.from ?? 0);
+  shown.replay.goTo(at ?? film.opening);
   return { ...shown, setConnected: () => undefined };
 }
 

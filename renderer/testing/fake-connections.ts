@@ -15,7 +15,16 @@ const cpuScript = `stream
 const version = (script: string) => ({ script, dbrps: [{ db: 'telegraf', rp: 'autogen' }], vars: {} });
 
 const everywhere = (before: string, after: string) => ({
-  diffs: [{ members: ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'], before, after }],
+  diffs: [
+    {
+      members: ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'],
+      before,
+      after,
+      commands: [['define', 'cpu_high', '-file', 'cpu_high.json']],
+    },
+  ],
+  risk: null,
+  loadFile: null,
   fingerprint: '',
   needs: [],
 });
@@ -78,9 +87,17 @@ const sampleChanges: RequestOutput<'rollout.compare'>['changes'] = [
         members: ['kapacitor-1', 'kapacitor-2'],
         before: 'kind: slack\nchannel: #ops',
         after: 'kind: slack\nchannel: #on-call',
+        commands: [],
       },
-      { members: ['kapacitor-3'], before: 'kind: slack\nchannel: #night', after: 'kind: slack\nchannel: #on-call' },
+      {
+        members: ['kapacitor-3'],
+        before: 'kind: slack\nchannel: #night',
+        after: 'kind: slack\nchannel: #on-call',
+        commands: [],
+      },
     ],
+    risk: null,
+    loadFile: null,
     fingerprint: '',
     needs: [],
     versions: null,
@@ -98,7 +115,14 @@ const sampleChanges: RequestOutput<'rollout.compare'>['changes'] = [
 export function connectionAnswers(state: () => HostState): ConnectionCalls {
   return {
     'connection.probe': async () => null,
+    'connection.progress': async () => 'kapacitor-1: Read 300 tasks',
+    'connection.cancel': async () => null,
     'rollout.compare': async () => ({ changes: [...sampleChanges] }),
+    'connections.task': async ({ id }) => ({ task: id, ...version(cpuScript) }),
+    'connections.account': async () => 'ops',
+    'rollout.last': async () => null,
+    'connections.progress': async () => null,
+    'connections.cancel': async () => null,
     'rollout.start': async () => null,
     'rollout.control': async () => null,
     'connections.probe': async ({ settings }) => ({
@@ -120,6 +144,7 @@ export function connectionAnswers(state: () => HostState): ConnectionCalls {
         { kind: 'config', id: 'slack/ops', topic: null, detail: 'alert service', problem: null },
       ],
       secrets: ['handler ops-chat of topic cpu-alerts: token'],
+      leftBehind: ['[influxdb/default]: it would connect the copy to the same servers'],
     }),
     'connections.copy': async ({ items }) => ({
       lab: 'triangle-wed',

@@ -26,6 +26,7 @@ import type {
 import type { InboxDelivery } from '../../electron/contract/inbox.ts';
 import type { ActiveFault, HostState, PlanStep } from '../../electron/contract/state.ts';
 import { fakeAnswer, type FakeAnswers } from './fake-api.ts';
+import { fakeFiring } from './fake-firing.ts';
 import { fakeSubscriptions } from './fake-subscriptions.ts';
 import { fakeConfigCalls } from './fake-config-calls.ts';
 import { FakeCluster } from './fake-cluster.ts';
@@ -33,6 +34,7 @@ import { copy } from './copy.ts';
 import { FakeFilm } from './fake-film.ts';
 import { fakeTrouble } from './fake-trouble.ts';
 import { FakeInbox, withSwitch } from './fake-inbox.ts';
+import { faultAnswers } from './fake-faults.ts';
 import { FakeScenario } from './fake-scenario.ts';
 import { FakeShell } from './fake-shell.ts';
 import { fakeTests } from './fake-tests.ts';
@@ -41,6 +43,7 @@ import { sampleWrites } from './sample-writes.ts';
 import { incidentAt, withIncident, withShape, type Incident, type Shape } from '../../electron/contract/sample-data.ts';
 import { linkFaultKind } from '../../electron/contract/link-faults.ts';
 import { aHost, aLab, aMember, aPlan, aTopic } from '../../electron/contract/testing/states.ts';
+import { fakeProjectCalls } from './fake-project.ts';
 
 class Refusal extends Error {
   readonly code: ErrorCode;
@@ -181,15 +184,18 @@ export class FakeHost {
       }
       case 'log': {
         const each = listener as (lines: LogLine[]) => void;
-        this.logListeners.set(each, String(parameter));
+        this.logListeners.set(each, parameter as string);
         each(this.lines.filter((line) => parameter === '*' || line.member === parameter));
         return () => this.logListeners.delete(each);
       }
+      case 'project':
+      case 'backtest':
+        return () => undefined;
       case 'film':
         return this.film.follow(listener as (text: string) => void, this.cluster.now);
       default: {
         const each = listener as (notice: TerminalNotice) => void;
-        const terminal = this.terminals.get(String(parameter));
+        const terminal = this.terminals.get(parameter as string);
         terminal?.listeners.add(each);
         if (terminal !== undefined) each({ kind: 'data', data: terminal.shell.greeting() });
         return () => terminal?.listeners.delete(each);
@@ -428,6 +434,7 @@ export class FakeHost {
     'member.start': async ({ name }) => this.nothing(() => this.start(name)),
     'link.fault': async ({ links, fault }) =>
       this.nothing(() => links.forEach((link) => this.setLink({ ...link, fault }))),
+    ...faultAnswers(() => this.cluster),
     'faults.undo': async () => {
       const last = this.cluster.state.faults.at(-1);
       if (last === undefined) return { undone: null };
@@ -499,7 +506,9 @@ export class FakeHost {
     'trouble.read': async () => fakeTrouble(this.cluster.now),
     'trouble.report': async () => ({ text: 'Kapacitor Lab report\n\nVersions\n  Kapacitor Lab: 0.1.0\n' }),
     'trouble.save': async () => ({ file: `${this.cluster.state.lab.plan.dir}/report-2026-11-25T14-36-04.txt` }),
+    ...fakeProjectCalls(),
     'tests.save': async () => ({ folder: `${this.cluster.state.lab.plan.dir}/tests` }),
+    'tests.data': async () => ({ writes: [], queries: [], vars: {}, restMs: 0 }),
     'tests.run': async () => ({ tests: fakeTests }),
     'terminal.open': async ({ member }) => {
       this.count += 1;
@@ -520,6 +529,8 @@ export class FakeHost {
     'terminal.close': async ({ id }) => this.nothing(() => this.terminals.delete(id)),
     'scenario.start': async ({ name }) => this.nothing(() => this.scenario.start(name)),
     'scenario.next': async () => this.nothing(() => this.scenario.next()),
+    'scenario.back': async () => this.nothing(() => this.scenario.back()),
+    'scenario.open': async ({ name }) => ({ name }),
     'scenario.repeat': async () => this.nothing(() => this.scenario.repeat()),
     'scenario.pause': async ({ paused }) => this.nothing(() => this.scenario.pause(paused)),
     'scenario.leave': async ({ heal }) =>
@@ -539,7 +550,7 @@ export class FakeHost {
   private askApi(request: Parameters<typeof fakeAnswer>[1]): ReturnType<typeof fakeAnswer> {
     if (this.cluster.state.members.find(({ name }) => name === this.need(request.member))?.process !== 'running')
       throw new Refusal('unreachable', 'connect ECONNREFUSED');
-    return fakeAnswer(this.options.api ?? {}, request);
+    return fakeAnswer({ ...fakeFiring(this.cluster.state), ...this.options.api }, request);
   }
 
   private nothing(run: () => unknown): null {

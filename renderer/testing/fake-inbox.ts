@@ -38,7 +38,7 @@ function slack({ event, level }: AlertRecord): Sent {
   const text = `${event} is ${level}`;
   const color = level === 'CRITICAL' ? 'danger' : level === 'WARNING' ? 'warning' : 'good';
   const attachments = [{ fallback: text, color, text, mrkdwn_in: ['text'] }];
-  const body = { as_user: false, attachments, channel: '#ops', icon_emoji: ':fire:', text: '', username: 'kapacitor' };
+  const body = { attachments, channel: '#ops', icon_emoji: ':fire:', text: '', username: 'kapacitor' };
   return {
     handler: 'slack-ops',
     kind: 'slack',

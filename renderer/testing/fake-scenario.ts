@@ -97,6 +97,10 @@ export class FakeScenario {
     else this.enter(this.index + 1);
   }
 
+  back(): void {
+    if (this.index >= 0) this.enter(Math.max(0, this.index - 1));
+  }
+
   repeat(): void {
     if (this.index >= 0) this.enter(this.index);
   }

@@ -168,7 +168,11 @@ export function fakeTasks(members = ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'
   const changeTemplate = ({ id = '', ...part }: Partial<ListedTemplate>): void =>
     void templates.set(id, { ...hostThreshold, ...templates.get(id), ...part, id });
   return {
-    'GET /tasks': (request) => ({ tasks: [...of(request).values()] }),
+    'GET /tasks': (request) => ({
+      tasks: Array.from(of(request).values(), (task) =>
+        request.query.get('fields') === 'stats' ? detail(task) : task,
+      ),
+    }),
     'GET /templates': () => ({ templates: [...templates.values()] }),
     'POST /templates': ({ json }) => changeTemplate(json as Partial<ListedTemplate>),
     'PATCH /templates/*': ({ path, json }) =>

@@ -9,7 +9,14 @@ const alert = (second: number, level: string): TestResult['missing'][number] => 
 
 /** The second test fails, because its script was changed. */
 export const fakeTests: TestResult[] = [
-  { name: 'samples/threshold/script', passed: true, error: null, fired: 3, missing: [], unexpected: [] },
+  {
+    name: 'samples/threshold/script',
+    passed: true,
+    error: null,
+    fired: 3,
+    missing: [],
+    unexpected: [],
+  },
   {
     name: 'tests/web-03-runs-hot',
     passed: false,

@@ -6,6 +6,7 @@ import type { AlertRecord, HostState, TopicOwners } from '../../electron/contrac
 import { aHandledAlert, aTopic, idOf } from '../../electron/contract/testing/states.ts';
 import type { HandlerSpec } from '../../member/alerts/event.ts';
 import { FakeApiError, type FakeAnswers, type FakeRequest } from './fake-api.ts';
+import { aTask } from './fake-tasks.ts';
 
 export const fakeTopics: readonly TopicOwners[] = [
   aTopic({ topic: 'cpu-alerts', level: 'CRITICAL', owners: [idOf(2), idOf(3)], handlers: 3 }),
@@ -113,11 +114,11 @@ export function fakeTopicApi(downOwner: string | null = null): FakeAnswers {
         handlers = handlers.filter((one) => one.topic !== topic || one.id !== id);
       }),
     'GET /tasks': () => ({
-      tasks: scripts.map(([id, topic]) => ({
-        id,
-        script: `stream\n    |from()\n    |alert()\n        .topic('${topic}')\n`,
-      })),
+      tasks: scripts.map(([id, topic]) =>
+        aTask(id, { script: `stream\n    |from()\n    |alert()\n        .topic('${topic}')\n` }),
+      ),
     }),
+    'GET /templates': () => ({ templates: [] }),
   };
 }
 

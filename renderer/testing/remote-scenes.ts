@@ -35,6 +35,7 @@ export const rollingOut: Part = (now) => {
   const at = (ago: number, text: string): { at: number; text: string } => ({ at: now - ago, text });
   const rollout: NonNullable<HostState['connection']>['rollout'] = {
     lab: 'triangle-mon',
+    startedAt: 0,
     status: 'running',
     members: [
       { name: memberName(1), state: 'done', healthyAt: null, figures: figures(18_190, 18_204) },

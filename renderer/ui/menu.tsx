@@ -9,7 +9,7 @@ import { classes } from './class-names.ts';
 import { copyText } from './clipboard.ts';
 import { Kbd } from './chip.tsx';
 import { Icon } from './icon.tsx';
-import { overlayPlace } from './overlays.tsx';
+import { useOverlayPlace } from './overlays.tsx';
 import { Spoken } from './spoken.tsx';
 
 export interface MenuItem {
@@ -101,6 +101,7 @@ function MenuContent({
   side = 'bottom',
   onClose,
 }: MenuProps & { readonly side?: 'bottom' | 'right'; readonly onClose: () => void }): ReactElement {
+  const place = useOverlayPlace();
   const byKey = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const item = groups.flat().find((candidate) => candidate.key?.toLowerCase() === event.key.toLowerCase());
@@ -117,7 +118,7 @@ function MenuContent({
     returnFocus.focus({ preventScroll: true });
   };
   return (
-    <DropdownMenu.Portal container={overlayPlace()}>
+    <DropdownMenu.Portal container={place}>
       <DropdownMenu.Content
         aria-label={label}
         aria-labelledby={undefined}

@@ -1,6 +1,11 @@
 import type { ReactElement } from 'react';
+import { create } from 'zustand';
 
-const id = 'overlays';
+const usePlace = create<{ readonly place: HTMLElement | null }>(() => ({ place: null }));
+
+function setPlace(place: HTMLElement | null): void {
+  usePlace.setState({ place });
+}
 
 /**
  * The container for menus and tooltips. It is inside the page's `main` landmark, but the zoom for the user's text size
@@ -8,9 +13,10 @@ const id = 'overlays';
  * content.
  */
 export function Overlays(): ReactElement {
-  return <div id={id} className="unzoomed" />;
+  return <div ref={setPlace} className="unzoomed" />;
 }
 
-export function overlayPlace(): HTMLElement | null {
-  return document.getElementById(id);
+/** The current container. It can't be looked up while a new screen renders: the page still has the previous one's. */
+export function useOverlayPlace(): HTMLElement | null {
+  return usePlace(({ place }) => place);
 }

@@ -26,7 +26,7 @@ steps:
   - title: web-03 runs hot
     text: >-
       All members see it and publish the same alert. Its owners recognise the copies as one event, and {first}, the
-      first owner, delivers it at once.
+      first owner, delivers it at once. Then web-03 calms down, and the OK follows.
     notes: >-
       Ask the room how many alerts should arrive: every member has the data and runs the task. The inbox on the right
       counts one. {second} holds a copy and waits {delay} for the news that the alert was handled.

@@ -9,7 +9,7 @@ steps:
   - title: Not every failure is a crash
     text: >-
       A process can hang: a paused virtual machine, a disk that does not answer. {first} is the first owner of
-      cpu-alerts. We will stop its clock for a few seconds.
+      cpu-alerts. We will stop its clock for a while.
     notes: >-
       Ask who has seen a machine that answered pings but did nothing. This is the case that home-made failover scripts
       get wrong, because the process is still in the list.

@@ -48,7 +48,7 @@ steps:
   - title: Late, but not lost
     text: >-
       {first} returns, gets the alert from the others, and delivers it. An alert about a server that ran hot a while ago
-      is better than none, but not by much.
+      is better than none, but not by much. The OK follows.
     notes: >-
       Look at the time between event and delivery on the Alerts screen. It is the length of the outage, whatever you set
       as delay-per-member.

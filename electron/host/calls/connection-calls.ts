@@ -1,16 +1,19 @@
+import type { Result } from '../../../member/base/result.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../../contract/connections.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
 import { readAddress } from '../../remote/address.ts';
+import { accountName } from '../../remote/change-log.ts';
 import { readConnections, type ConnectionBook } from '../../remote/connection-book.ts';
 import { realNetwork, type ProbeNetwork } from '../../remote/probe/probe-network.ts';
 import { RemoteCluster } from '../../remote/remote-cluster.ts';
 import { StateStore } from '../../clusters/state-store.ts';
 import type { LabFolder } from '../../lab/folder/lab-folder.ts';
 import { chosenOf, contentsOf, copyIntoLab } from '../../remote/copy-to-lab.ts';
-import { readConnection, type ClusterSetup } from '../../remote/read-connection.ts';
+import { readConnection, readDeployedTask, type ClusterSetup, type LongWork } from '../../remote/read-connection.ts';
 import type { CallGroup } from './call-group.ts';
 import { connectionHost } from '../gateways/connection-gateway.ts';
 import { HostFailure } from '../host-failure.ts';
+import { RunningWork } from '../running-work.ts';
 
 const probeLimitMs = 10_000;
 
@@ -39,13 +42,7 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
     if (isRollingOut(name))
       throw new HostFailure('wrong-state', `a rollout to ${name} is running; let it finish or roll it back first`);
   };
-  const read = async (name: string): Promise<ClusterSetup> => {
-    const settings = book.find(name);
-    if (settings === undefined) throw new HostFailure('not-found', `there is no connection ${name}`);
-    const definitions = await readConnection(settings, await book.secretsOf(name));
-    if (!definitions.ok) throw new HostFailure('unreachable', definitions.error);
-    return definitions.value;
-  };
+  const running = new RunningWork();
   return {
     'connections.probe': async ({ settings, secrets, before }) =>
       tried(settings, { ...(before === null ? {} : await book.secretsOf(before)), ...secrets }, network),
@@ -69,15 +66,26 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
       if (!removed.ok) throw new HostFailure('unknown', removed.error);
       return null;
     },
-    'connections.contents': async ({ name }) => contentsOf(await read(name)),
-    'connections.copy': async ({ name, into, items }) => {
-      const startedAt = Date.now();
-      const definitions = chosenOf(await read(name), items);
-      const lab = await startLab(into);
-      const copied = await copyIntoLab(lab, name, definitions, lab.isNew);
-      if (!copied.ok) throw new HostFailure('member-failed', copied.error);
-      return { lab: lab.name, result: { items: [...copied.value], ms: Date.now() - startedAt } };
+    'connections.contents': ({ name }) =>
+      running.run(name, async (work) => contentsOf(await readSetup(book, name, work))),
+    'connections.copy': ({ name, into, items }) =>
+      running.run(name, async (work) => {
+        const startedAt = Date.now();
+        const definitions = chosenOf(await readSetup(book, name, work), items);
+        work.onProgress('Starting the lab');
+        const lab = await startLab(into);
+        const copied = await copyIntoLab(lab, name, definitions, work);
+        if (!copied.ok) throw new HostFailure('member-failed', copied.error);
+        return { lab: lab.name, result: { items: [...copied.value], ms: Date.now() - startedAt } };
+      }),
+    'connections.task': ({ name, id }) =>
+      readFrom(book, name, (settings, secrets) => readDeployedTask(settings, secrets, id)),
+    'connections.progress': async ({ name }) => running.progress(name),
+    'connections.cancel': async ({ name }) => {
+      running.cancel(name);
+      return null;
     },
+    'connections.account': async () => accountName(),
     'connections.export': async ({ names }) => ({ text: book.export(names) }),
     'connections.read': async ({ text }) => {
       const read = readConnections(text);
@@ -99,4 +107,20 @@ async function tried(
   const { connection, members } = store.state;
   const clusterId = members.find((member) => member.clusterId !== null)?.clusterId ?? null;
   return { clusterId, state: connection ?? { settings, reach: [], lacks: [], rollout: null, tunnel: null } };
+}
+
+function readSetup(book: ConnectionBook, name: string, work: LongWork): Promise<ClusterSetup> {
+  return readFrom(book, name, (settings, secrets) => readConnection(settings, secrets, work));
+}
+
+async function readFrom<T>(
+  book: ConnectionBook,
+  name: string,
+  read: (settings: ConnectionSettings, secrets: ConnectionSecrets) => Promise<Result<T, string>>,
+): Promise<T> {
+  const settings = book.find(name);
+  if (settings === undefined) throw new HostFailure('not-found', `there is no connection ${name}`);
+  const found = await read(settings, await book.secretsOf(name));
+  if (!found.ok) throw new HostFailure('unreachable', found.error);
+  return found.value;
 }

@@ -10,6 +10,8 @@ import { apiOf } from '../../lab/lab-context.ts';
 import type { CallGroup } from './call-group.ts';
 import { valueOf } from '../host-failure.ts';
 import { unsubscribe } from '../../lab/data/unsubscribe.ts';
+import { addInflux } from '../../lab/data/add-influx.ts';
+import { findInfluxd } from '../../lab/data/influx-process.ts';
 
 export function dataCalls(lab: Lab): CallGroup<'data'> {
   return {
@@ -28,6 +30,11 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
       valueOf(await lab.act(line, async ({ data }) => data.pause(paused)));
       return null;
     },
+    'data.influxHint': async () => {
+      const found = findInfluxd();
+      return found.ok ? null : found.error;
+    },
+    'data.addInflux': async () => valueOf(await lab.act('kapacitor-lab up --data spawn', addInflux)) ?? null,
     'data.taken': async () => lab.running?.data.taken ?? [],
     'data.write': (input) => write(lab, input),
     'data.recent': async ({ seconds }) => ({ writes: valueOf(await recentWrites(lab, seconds)) }),

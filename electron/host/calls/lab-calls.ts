@@ -16,7 +16,9 @@ export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
         ...(members === undefined ? {} : { members }),
         ...(redundancy === undefined ? {} : { redundancy }),
         ...(delayPerMemberMs === undefined ? {} : { delayPerMemberMs }),
-        ...(data === undefined ? {} : { data: { kind: data } }),
+        ...(data === undefined
+          ? {}
+          : { data: typeof data === 'string' ? { kind: data } : { kind: 'url', url: data.url } }),
         ...(members === undefined || home === null ? {} : await folderFor(home, members, lab.plan.dir)),
       };
       valueOf(await lab.replan(options, freshPorts ?? false));

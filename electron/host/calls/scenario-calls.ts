@@ -4,6 +4,7 @@ import { HostFailure, valueOf } from '../host-failure.ts';
 
 export function scenarioCalls(player: ScenarioPlayer): CallGroup<'scenario'> {
   return {
+    'scenario.open': async ({ name, text }) => ({ name: valueOf(player.open(name, text)) }),
     'scenario.start': async ({ name }) => {
       const scenario = player.find(name);
       if (scenario === undefined) throw new HostFailure('not-found', `there is no scenario ${name}`);
@@ -12,6 +13,10 @@ export function scenarioCalls(player: ScenarioPlayer): CallGroup<'scenario'> {
     },
     'scenario.next': async () => {
       valueOf(player.give({ kind: 'next' }));
+      return null;
+    },
+    'scenario.back': async () => {
+      valueOf(player.give({ kind: 'back' }));
       return null;
     },
     'scenario.repeat': async () => {

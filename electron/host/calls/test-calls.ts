@@ -1,35 +1,55 @@
-/** A lab's script tests, which are stored as files in the lab's folder (script-tests.md). */
-import { execFile } from 'node:child_process';
+/** A lab's script tests. They are files in its project, or else in the lab's own folder (script-tests.md). */
+import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
-import { testResult, type TestResult } from '../../contract/requests.ts';
+import { dirname, join, posix } from 'node:path';
+import { errorText } from '../../../member/base/error-text.ts';
+import { testEnding } from '../../../member/base/project-files.ts';
+import { requests, testResult } from '../../contract/requests.ts';
 import { writeWhole } from '../../lab/folder/lab-files.ts';
 import type { Lab } from '../../lab/lab.ts';
-import { childEnvironment } from '../../lab/processes/child-environment.ts';
-import type { CallGroup } from './call-group.ts';
+import { outputOf } from '../../lab/processes/run-program.ts';
+import { placeIn } from '../../lab/project/project-folder.ts';
 import { HostFailure } from '../host-failure.ts';
+import type { CallGroup } from './call-group.ts';
 
 export function testCalls(lab: Lab): CallGroup<'tests'> {
   return {
-    'tests.save': async ({ files }) => {
-      const folder = join(lab.plan.dir, 'tests');
-      await mkdir(folder, { recursive: true, mode: 0o700 });
-      for (const { name, text } of files) await writeWhole(join(folder, name), text);
-      return { folder };
+    'tests.save': async ({ files, beside, replaces = true }) => {
+      const project = beside === undefined ? null : lab.project.state;
+      if (beside !== undefined && project?.files.some(({ path }) => path === beside) !== true)
+        throw new HostFailure('not-found', `the project has no file ${beside}`);
+      // Beside a script there is only room for a test and its data. Anything else could replace a script.
+      const other = files.find(({ name }) => !testEnding.test(name) && !/\.(lp|query\d+\.json)$/.test(name));
+      if (project !== null && other !== undefined)
+        throw new HostFailure('invalid-input', `${other.name} is not part of a test`);
+      await mkdir(lab.plan.dir, { recursive: true, mode: 0o700 });
+      const folder = beside === undefined ? 'tests' : posix.dirname(beside);
+      const placed = await Promise.all(
+        files.map(async (file) => ({
+          ...file,
+          path: await placeIn(project?.dir ?? lab.plan.dir, `${folder}/${file.name}`),
+        })),
+      ).catch((error: unknown) => Promise.reject(new HostFailure('refused', errorText(error))));
+      const taken = placed.find(({ name, path }) => !replaces && !name.endsWith('.tick') && existsSync(path));
+      if (taken !== undefined) throw new HostFailure('refused', `${taken.name} exists already; choose another name`);
+      // The test comes last, so that nobody runs it before its data is there.
+      for (const { path, text } of placed.toReversed()) await writeWhole(path, text, project === null ? 0o600 : 0o644);
+      return { folder: dirname(placed[0]?.path ?? '') };
     },
-    'tests.run': async () => ({ tests: await runTests(lab.programs.scriptTests, lab.plan.dir) }),
+    'tests.data': async ({ path }) => {
+      const project = lab.project.state;
+      if (project?.files.some((file) => file.kind === 'test' && file.path === path) !== true)
+        throw new HostFailure('not-found', `the project has no test ${path}`);
+      const printed = await outputOf([lab.programs.scriptTests, join(project.dir, path), '--data']);
+      if (!printed.ok) throw new HostFailure('refused', printed.error);
+      return requests['tests.data'].output.parse(JSON.parse(printed.value));
+    },
+    'tests.run': async (current) => {
+      const folder = lab.project.state?.dir ?? lab.plan.dir;
+      const printed = await outputOf([lab.programs.scriptTests, folder, '--json', '--current'], current ?? {});
+      if (!printed.ok) throw new HostFailure('refused', printed.error);
+      const lines = printed.value.split('\n').filter((line) => line !== '');
+      return { tests: lines.map((line) => testResult.parse(JSON.parse(line))) };
+    },
   };
-}
-
-/** Runs the script tests in the lab's folder. These include the tests for the sample tasks. */
-function runTests(program: string, folder: string): Promise<TestResult[]> {
-  const options = { env: childEnvironment(), maxBuffer: 64 << 20, windowsHide: true };
-  return new Promise((resolve, reject) => {
-    execFile(process.execPath, [program, folder, '--json'], options, (error, stdout, stderr) => {
-      const lines = stdout.split('\n').filter((line) => line !== '');
-      // An exit code of 1 only means that a test failed, so the results are still returned.
-      if (lines.length > 0) resolve(lines.map((line) => testResult.parse(JSON.parse(line))));
-      else reject(new HostFailure('refused', stderr.trim() || (error?.message ?? 'the tests printed nothing')));
-    });
-  });
 }

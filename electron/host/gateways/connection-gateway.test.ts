@@ -10,6 +10,7 @@ import { requests } from '../../contract/requests.ts';
 import { aConnection } from '../../contract/testing/states.ts';
 import { KapacitorApi } from '../../definitions/kapacitor-api.ts';
 import { fakeKapacitor } from '../../definitions/testing/fake-kapacitor.ts';
+import { readMember } from '../../remote/read-connection.ts';
 import { healthOf } from '../../remote/rollout/health.ts';
 import { changesOf } from '../../remote/rollout/merge.ts';
 import { prepareRollout } from '../../remote/rollout/prepare.ts';
@@ -100,6 +101,9 @@ describe('a connection', () => {
       cluster: 'prod-eu',
       member: '127.0.0.1',
       command: 'kapacitor delete tasks cpu',
+      by: expect.stringContaining('@'),
+      kind: 'task',
+      id: 'cpu',
     });
   });
 });
@@ -112,7 +116,16 @@ async function pageWithRollout() {
   if (!api.ok) throw new Error(api.error);
   const before = { templates: [], tasks: [], handlers: [], unreadable: [] };
   const lab = { ...before, templates: [{ id: 'limit', type: 'stream', script: 'stream|from()' }] };
-  const members = [{ name: 'a', api: api.value, before, health: healthOf('a', api.value, Date.now), earlier: null }];
+  const members = [
+    {
+      name: 'a',
+      api: api.value,
+      before,
+      health: healthOf('a', api.value, Date.now),
+      earlier: null,
+      earlierTasks: new Map(),
+    },
+  ];
   const changes = changesOf({ copied: before, lab, members, logins: [] });
   vi.mocked(prepareRollout).mockResolvedValue(ok({ members, changes, record: async () => ok(undefined) }));
   const opened = await page({ isReadOnly: false, isProduction: false });
@@ -124,6 +137,28 @@ async function pageWithRollout() {
     start: (watchMs: number) => opened.ask('rollout.start', { lab: 'copy', items, watchMs }),
   };
 }
+
+it('a comparison reports its progress, and stops reading when it is cancelled', async () => {
+  const tasks = Array.from({ length: 300 }, (_, id) => [`/tasks/t${id}`, { id: `t${id}` }]);
+  const large = await fakeKapacitor(Object.fromEntries(tasks));
+  onTestFinished(() => large.close());
+  const { ask } = await page({});
+  const of = 'rollout.compare';
+  vi.mocked(prepareRollout).mockImplementationOnce(({ work }) =>
+    readMember({ name: 'a', api: KapacitorApi.at(large.url).value }, work),
+  );
+  let progress: Promise<unknown> | undefined;
+  large.onRequest = (_method, path) => {
+    if (path === '/tasks/t0') {
+      progress = ask('connection.progress', { of });
+      void ask('connection.cancel', { of });
+    }
+    return null;
+  };
+  expect(await ask(of, { lab: 'copy' })).toMatchObject({ error: { message: 'you cancelled the comparison' } });
+  expect(await progress).toEqual(ok('a: Read 0 templates'));
+  expect(large.asked.length).toBeLessThan(20);
+});
 
 describe('a running rollout', () => {
   it('keeps the connection open after the last page has left, until it ends', async () => {

@@ -2,26 +2,31 @@
  * Gives this process's pages access to one remote cluster. The cluster is watched while a page shows it or a rollout is
  * running. A read-only connection rejects every call that would change the cluster, regardless of the caller.
  */
-import { appendFile } from 'node:fs/promises';
-import { formatVersions } from '../../../member/base/format-version.ts';
+import { dirname } from 'node:path';
+import { parseJson } from '../../../member/base/text-checks.ts';
 import type { Noticed } from '../../clusters/cluster-watch.ts';
 import { jsonOf } from '../../clusters/http-call.ts';
 import { StateStore } from '../../clusters/state-store.ts';
-import type { ConnectionSecrets, ConnectionSettings } from '../../contract/connections.ts';
+import { needsConfirmation, type ConnectionSecrets, type ConnectionSettings } from '../../contract/connections.ts';
 import { requests, type ClusterCalls, type RequestInput, type RequestOutput } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
-import type { SentChange } from '../../definitions/kapacitor-api.ts';
 import type { LabFolder } from '../../lab/folder/lab-folder.ts';
+import { changeLog } from '../../remote/change-log.ts';
+import { ReadBudget } from '../../remote/read-budget.ts';
 import { realNetwork, type ProbeNetwork } from '../../remote/probe/probe-network.ts';
+import type { LongWork } from '../../remote/read-connection.ts';
 import { recentElsewhere } from '../../remote/recent-data.ts';
 import { alignRemote, compareRemote, valuesOf, type RemoteMembers } from '../../remote/remote-comparison.ts';
 import { RemoteCluster } from '../../remote/remote-cluster.ts';
 import { RemoteLogs } from '../../remote/remote-logs.ts';
 import { HostFailure } from '../host-failure.ts';
+import { RunningWork } from '../running-work.ts';
 import { Rollouts, type RolloutPrograms } from './rollouts.ts';
 import { serveContract } from '../transport/serve-contract.ts';
 import { clusterStreams } from '../streams.ts';
 import { wireServer, type WireConnection, type WireServer } from '../transport/wire-server.ts';
+import { backtestCalls, followBacktest } from '../backtests.ts';
+import { browse, exportFrom } from '../calls/project-calls.ts';
 
 export interface ConnectionGatewayOptions {
   readonly settings: ConnectionSettings;
@@ -46,6 +51,8 @@ export class ConnectionGateway implements WireServer {
   private readonly pages = new Set<() => void>();
   private readonly rollouts: Rollouts;
   private readonly logs = new RemoteLogs();
+  private readonly budgets = new Map<string, ReadBudget>();
+  private readonly running = new RunningWork();
   private cluster: RemoteCluster | null = null;
 
   constructor(options: ConnectionGatewayOptions) {
@@ -55,6 +62,7 @@ export class ConnectionGateway implements WireServer {
     this.rollouts = new Rollouts({
       store: this.store,
       name: settings.name,
+      home: dirname(options.changesFile),
       labOf,
       programs,
       members: () => this.reached(),
@@ -62,11 +70,14 @@ export class ConnectionGateway implements WireServer {
     });
     const served = serveContract(
       this.calls(),
-      clusterStreams(
-        this.store,
-        (listener) => this.follow(listener),
-        (member, listener) => this.logs.follow(member, listener),
-      ),
+      {
+        ...clusterStreams(
+          this.store,
+          (listener) => this.follow(listener),
+          (member, listener) => this.logs.follow(member, listener),
+        ),
+        backtest: (job, listener) => followBacktest(programs.backtest, job, listener),
+      },
       {
         checksOutputs,
         onTrouble,
@@ -139,12 +150,11 @@ export class ConnectionGateway implements WireServer {
 
   private calls(): Partial<ClusterCalls> {
     return {
+      ...backtestCalls(this.options.programs.backtest),
+      'project.browse': browse,
+      'project.export': ({ dir }) => exportFrom(this.reached().reached[0]?.api, dir, null),
       'lab.past': async () => [],
-      'api.read': async ({ member, path }) => {
-        const answer = await this.member(member).request(path, { timeoutMs: 10_000 });
-        if (!answer.ok) throw new HostFailure('unreachable', answer.error);
-        return answer.value;
-      },
+      'api.read': (order) => this.read(order),
       'api.change': (change) => this.change(change),
       'data.recent': async ({ seconds }) => {
         const [first] = this.reached().reached;
@@ -160,14 +170,17 @@ export class ConnectionGateway implements WireServer {
         if (values === null) throw new HostFailure('refused', `${name} does not show its options`);
         return { file: '', running: '', values, locked: [] };
       },
-      'align.compare': () => compareRemote(this.reached()),
+      'align.compare': () => this.compare('align.compare', (work) => compareRemote(this.reached(), work)),
       'align.run': async (order) => {
         this.confirm(order.confirmed);
         const aligned = await alignRemote(this.reached(), order);
         if (!aligned.ok) throw new HostFailure('unreachable', aligned.error);
         return { items: aligned.value };
       },
-      'rollout.compare': async ({ lab }) => ({ changes: [...(await this.rollouts.compare(lab))] }),
+      'rollout.compare': async (source) => ({
+        changes: [...(await this.compare('rollout.compare', (work) => this.rollouts.compare(source, work)))],
+      }),
+      'rollout.last': async () => this.rollouts.last(),
       'rollout.start': async (order) => {
         this.confirm(order.confirmed);
         await this.rollouts.start(order);
@@ -177,6 +190,11 @@ export class ConnectionGateway implements WireServer {
         this.rollouts.control(order);
         return null;
       },
+      'connection.progress': async ({ of }) => this.running.progress(of),
+      'connection.cancel': async ({ of }) => {
+        this.running.cancel(of);
+        return null;
+      },
       'connection.probe': async () => {
         await this.cluster?.probeNow();
         return null;
@@ -184,9 +202,24 @@ export class ConnectionGateway implements WireServer {
     };
   }
 
+  /** A cancelled comparison is incomplete, so its result is never returned. */
+  private compare<T>(name: RequestInput<'connection.cancel'>['of'], run: (work: LongWork) => Promise<T>): Promise<T> {
+    return this.running.run(name, (work) =>
+      run(work).finally(() => {
+        if (work.signal.aborted) throw new HostFailure('refused', 'you cancelled the comparison');
+      }),
+    );
+  }
+
   private reached(): RemoteMembers {
-    const onChange = (member: string, change: SentChange): void => void this.record({ member, ...change });
-    return this.cluster?.reached(onChange) ?? { reached: [], away: [], isCluster: false };
+    const { changesFile, settings } = this.options;
+    return (
+      this.cluster?.reached((member) => changeLog(changesFile, settings, { member })) ?? {
+        reached: [],
+        away: [],
+        isCluster: false,
+      }
+    );
   }
 
   private member(name: string): NonNullable<ReturnType<RemoteCluster['client']>> {
@@ -201,34 +234,35 @@ export class ConnectionGateway implements WireServer {
       throw new HostFailure('refused', `type ${name} to confirm this change, because it is a production cluster`);
   }
 
+  private async read({ member, path, isRoutine }: RequestInput<'api.read'>): Promise<RequestOutput<'api.read'>> {
+    const request = async () => this.member(member).request(path, { timeoutMs: 10_000 });
+    const budget = this.budgets.get(member) ?? new ReadBudget();
+    this.budgets.set(member, budget);
+    const answer = await (isRoutine === true
+      ? budget.spend(request, (read) => (read.ok ? read.value.sentBytes : 0))
+      : request());
+    if (!answer.ok) throw new HostFailure('unreachable', answer.error);
+    return { status: answer.value.status, body: answer.value.body };
+  }
+
   private async change(change: RequestInput<'api.change'>): Promise<RequestOutput<'api.change'>> {
     const { member, method, path, body, command: line, confirmed } = change;
-    this.confirm(confirmed);
+    if (needsConfirmation(change)) this.confirm(confirmed);
     const client = this.member(member);
+    const api = this.reached().reached.find(({ name }) => name === member)?.api;
+    if (api === undefined) throw new HostFailure('unreachable', `${member} is not responding`);
+    const json = parseJson(body ?? 'null');
+    const audit = changeLog(this.options.changesFile, this.options.settings, { member, command: line });
+    const ended = await audit(api, { method, path, json: json.ok ? json.value : null });
     const at = Date.now();
     this.store.change({ part: 'command', value: { at, line, outcome: 'running', error: null } });
     const answer = await client.request(path, { method, timeoutMs: 30_000, ...(body === null ? {} : { body }) });
     const read = answer.ok ? jsonOf(answer.value) : answer;
     const error = read.ok ? null : read.error;
     this.store.change({ part: 'command', value: { at, line, outcome: error === null ? 'done' : 'failed', error } });
-    await this.record({ member, method, path, command: line, error });
+    await ended(error);
     if (!answer.ok) throw new HostFailure('unreachable', answer.error);
-    return answer.value;
-  }
-
-  /**
-   * Logs a change sent to the remote cluster in `changesFile`. Called for every change, whichever part of the host sent
-   * it.
-   */
-  private async record(change: SentChange & { readonly member: string; readonly command?: string }): Promise<void> {
-    const { settings, changesFile } = this.options;
-    const line = JSON.stringify({
-      version: formatVersions.changeLog,
-      at: new Date().toISOString(),
-      cluster: settings.name,
-      ...change,
-    });
-    await appendFile(changesFile, `${line}\n`, { mode: 0o600 });
+    return { status: answer.value.status, body: answer.value.body };
   }
 }
 

@@ -4,26 +4,29 @@
  */
 import type { StateStore } from '../../clusters/state-store.ts';
 import type { RolloutChange, RolloutState } from '../../contract/connections.ts';
-import type { RequestInput } from '../../contract/requests.ts';
+import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import type { LabFolder } from '../../lab/folder/lab-folder.ts';
 import type { Programs } from '../../lab/processes/programs.ts';
+import type { LongWork } from '../../remote/read-connection.ts';
 import type { RemoteMembers } from '../../remote/remote-comparison.ts';
-import { prepareRollout } from '../../remote/rollout/prepare.ts';
-import type { MemberCounts } from '../../remote/rollout/figures.ts';
+import { lastRolloutFile, readLastRollout } from '../../remote/rollout/last-rollout.ts';
+import { prepareRollout, prepareUndo } from '../../remote/rollout/prepare.ts';
 import { reviewedChanges, shownChange } from '../../remote/rollout/review.ts';
-import { Rollout } from '../../remote/rollout/rollout.ts';
+import { Rollout, type RolloutMember } from '../../remote/rollout/rollout.ts';
 import { HostFailure } from '../host-failure.ts';
 
 /**
  * `resources` is the folder with the app's sample tasks and handlers, which are excluded from rollouts. `checkScripts`
  * compiles the changed scripts.
  */
-export type RolloutPrograms = Pick<Programs, 'resources' | 'checkScripts'>;
+export type RolloutPrograms = Pick<Programs, 'resources' | 'checkScripts' | 'scriptFiles' | 'backtest'>;
 
 interface RolloutsOptions {
   readonly store: StateStore;
   /** The name of the connection. */
   readonly name: string;
+  /** The folder with the app's own files. */
+  readonly home: string;
   /** Returns the named lab's folder, or null if the name is not valid. */
   readonly labOf: (name: string) => LabFolder | null;
   readonly programs: RolloutPrograms;
@@ -42,21 +45,25 @@ export class Rollouts {
   private work: Promise<void> | null = null;
   private isClosed = false;
   /**
-   * Each member's counters, as read when a lab was first compared with this cluster. They are the baseline for
-   * computing the member's load before a rollout. The oldest reading is kept, because a longer period gives more
-   * reliable averages.
+   * Each member's counters, as read when a lab was last compared with this cluster. They are the baseline for
+   * computing the member's load before a rollout.
    */
-  private readonly earlier = new Map<string, MemberCounts>();
+  private readonly earlier = new Map<string, Pick<RolloutMember, 'earlier' | 'earlierTasks'>>();
 
   constructor(options: RolloutsOptions) {
     this.options = options;
   }
 
-  async compare(lab: string): Promise<readonly RolloutChange[]> {
-    const { members, changes } = await this.prepare(lab);
-    for (const { name, earlier } of members)
-      if (earlier !== null && !this.earlier.has(name)) this.earlier.set(name, earlier);
+  async compare(source: RequestInput<'rollout.compare'>, work: LongWork): Promise<readonly RolloutChange[]> {
+    const { members, changes } = await this.prepare(source, work);
+    for (const { name, earlier, earlierTasks } of members) this.earlier.set(name, { earlier, earlierTasks });
     return changes.map(shownChange);
+  }
+
+  last(): RequestOutput<'rollout.last'> {
+    const last = readLastRollout(lastRolloutFile(this.options.home, this.options.name));
+    if (!last.ok) throw new HostFailure('wrong-state', last.error);
+    return last.value && { lab: last.value.lab, at: last.value.at };
   }
 
   get isBusy(): boolean {
@@ -100,8 +107,9 @@ export class Rollouts {
     else current.pause(order === 'pause');
   }
 
-  private async create({ lab, items, watchMs }: RequestInput<'rollout.start'>): Promise<Rollout> {
-    const { members, changes, record } = await this.prepare(lab);
+  private async create(order: RequestInput<'rollout.start'>): Promise<Rollout> {
+    const { lab, items, watchMs } = order;
+    const { members, changes, record } = await this.prepare(order);
     if (this.isClosed) throw new HostFailure('wrong-state', 'the connection was closed, so nothing was changed');
     const away = this.options.store.state.members.filter(({ process }) => process !== 'running');
     if (away.length > 0)
@@ -110,7 +118,7 @@ export class Rollouts {
     if (!chosen.ok) throw new HostFailure('refused', chosen.error);
     this.current = new Rollout({
       lab,
-      members: members.map((member) => ({ ...member, earlier: this.earlier.get(member.name) ?? member.earlier })),
+      members: members.map((member) => ({ ...member, ...this.earlier.get(member.name) })),
       changes: chosen.value,
       record,
       sharesHandlers: this.options.members().isCluster,
@@ -123,11 +131,12 @@ export class Rollouts {
     return this.current;
   }
 
-  private async prepare(name: string) {
-    const { labOf, programs, members } = this.options;
+  private async prepare({ lab: name, isUndo }: RequestInput<'rollout.compare'>, work?: LongWork) {
+    const { labOf, programs, members, home, name: connection } = this.options;
     const lab = labOf(name);
     if (lab === null) throw new HostFailure('not-found', `there is no lab ${name}`);
-    const prepared = await prepareRollout(lab, programs, this.options.name, members().reached);
+    const source = { lab, programs, connection, lastFile: lastRolloutFile(home, connection), work };
+    const prepared = await (isUndo === true ? prepareUndo : prepareRollout)(source, members().reached);
     if (!prepared.ok) throw new HostFailure('wrong-state', prepared.error);
     return prepared.value;
   }

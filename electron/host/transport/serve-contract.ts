@@ -51,7 +51,8 @@ export function serveContract(
       // The cast is safe: `streams` and `sources` have the same keys, so the validated parameter has the right type for
       // this source.
       const source = sources[stream] as
-        ((parameter: unknown, listener: (notice: unknown) => void, isVisible: () => boolean) => () => void) | undefined;
+        | ((parameter: unknown, listener: (notice: unknown) => void, isVisible: () => boolean) => () => void)
+        | undefined;
       return parsed.success ? source?.(parsed.data, listener, isVisible) : undefined;
     },
   };

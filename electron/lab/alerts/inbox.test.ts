@@ -3,14 +3,23 @@ import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { freePorts } from '../../../member/shell/testing/free-ports.ts';
 import type { InboxDelivery } from '../../clusters/alert-log.ts';
+import { inboxFaultOf, type InboxFault } from '../../contract/inbox-faults.ts';
 import { Inbox } from './inbox.ts';
 
 let inbox: Inbox;
 let told: InboxDelivery[] = [];
+let faults: Record<string, InboxFault> = {};
 beforeEach(async () => {
   const [port = 0] = await freePorts(1);
   told = [];
-  const opened = await Inbox.open({ port, store: null, secret: 's', onDelivery: (delivery) => told.push(delivery) });
+  faults = {};
+  const opened = await Inbox.open({
+    port,
+    store: null,
+    secret: 's',
+    faultOf: (member) => faults[member] ?? null,
+    onDelivery: (delivery) => told.push(delivery),
+  });
   if (!opened.ok) throw new Error(opened.error);
   inbox = opened.value;
 });
@@ -31,6 +40,33 @@ const post = (path: string, body: unknown, headers: Record<string, string> = {})
     body: typeof body === 'string' ? body : JSON.stringify(body),
     headers,
   });
+
+describe('an inbox that fails for one member', () => {
+  const from = (member: string) => post('/t/cpu-alerts', alert, { 'X-Kapacitor-Member': member });
+
+  test.each([
+    ['down', 'no answer'],
+    ['503', [503, null]],
+    ['429', [429, '3']],
+  ])('%s: accepts alerts only from the others', async (mode, expected) => {
+    faults = { a: inboxFaultOf(mode) };
+    const answer = await from('a').then(
+      ({ status, headers }) => [status, headers.get('retry-after')],
+      () => 'no answer',
+    );
+    expect([answer, (await from('b')).status, told.map(({ member }) => member)]).toEqual([expected, 200, ['b']]);
+  });
+
+  test('slow: has the alert at once, but answers the others first', async () => {
+    faults = { a: inboxFaultOf('slow', 60_000) };
+    const late = from('a').then(
+      () => 'a',
+      () => 'closed',
+    );
+    await expect.poll(() => told.length).toBe(1);
+    expect(await Promise.race([late, from('b').then(() => 'b')])).toBe('b');
+  });
+});
 
 describe('inbox', () => {
   test('groups deliveries by event, with their senders and times', async () => {

@@ -10,6 +10,7 @@ import { isHandlerTest } from '../../../member/api/handler-test.ts';
 import { ok, err, type Result } from '../../../member/base/result.ts';
 import { decodeText } from '../../../member/base/text-decoding.ts';
 import type { InboxDelivery as EventDelivery } from '../../clusters/alert-log.ts';
+import type { InboxFault } from '../../contract/inbox-faults.ts';
 import { isOwnCall } from '../access/own-call.ts';
 import { isSameSecret } from '../access/secret.ts';
 import type { DeliveryStore } from './delivery-store.ts';
@@ -17,6 +18,8 @@ import { readAlert, shownDelivery } from './read-delivery.ts';
 
 const bodyLimit = 4 * 1024 * 1024;
 const keptEvents = 10_000;
+/** How long the inbox asks members to wait when it answers 429. */
+const retryAfterSeconds = 3;
 
 interface Received {
   readonly topic: string;
@@ -33,6 +36,8 @@ interface Received {
 export interface InboxOptions {
   readonly port: number;
   readonly onDelivery: (delivery: EventDelivery) => void;
+  /** The fault that a request from this member ID meets. The ID is null if the sender does not give one. */
+  readonly faultOf: (member: string | null) => InboxFault | null;
   /** Stores each request as it arrived. If null, requests are not stored. */
   readonly store: DeliveryStore | null;
   /**
@@ -102,24 +107,38 @@ export class Inbox {
     const topic = /^\/t\/(.+)$/.exec(path)?.[1];
     if (request.method !== 'POST' || topic === undefined)
       return answer(response, 404, { error: 'post alerts to /t/TOPIC; read them from /deliveries' });
+    return this.receive(request, response, { at, path, topic: decoded(topic) });
+  }
+
+  private async receive(
+    request: IncomingMessage,
+    response: ServerResponse,
+    arrival: Pick<EventDelivery, 'at' | 'path' | 'topic'>,
+  ): Promise<void> {
+    const sender = request.headers['x-kapacitor-member'];
+    const member = typeof sender === 'string' ? sender : null;
+    const fault = this.options.faultOf(member);
+    if (fault !== null && fault.kind !== 'inbox-slow') return refuse(request, response, fault);
     const body = await readBody(request);
     if (body === null) return answer(response, 413, { error: `an alert may have at most ${bodyLimit} bytes` });
     const alert = readAlert(body);
     if (alert === null)
       return answer(response, 400, { error: 'an alert must be a JSON object with id, time and level' });
-    const sender = request.headers['x-kapacitor-member'];
     const kind = request.headers['x-kapacitor-handler'];
-    const member = typeof sender === 'string' ? sender : null;
     const { event, time, level } = alert;
-    const delivery = { event, time, level, topic: decoded(topic), member, at, path };
-    const tookMs = Date.now() - at;
+    const delivery = { event, time, level, member, ...arrival };
+    const delayMs = fault?.delayMs ?? 0;
+    const tookMs = Date.now() - arrival.at + delayMs;
     this.options.store?.add({
-      ...shownDelivery(request, { body, alert, url: `${this.url}${path}` }, delivery),
+      ...shownDelivery(request, { body, alert, url: `${this.url}${arrival.path}` }, delivery),
       tookMs,
     });
     // An alert that only tests a handler does not count as an event.
     if (!isHandlerTest(event)) this.keep(delivery, typeof kind === 'string' ? { handler: kind } : {});
-    answer(response, 200, {});
+    if (delayMs === 0) return answer(response, 200, {});
+    // A slow inbox has the alert at once, but the member learns this only from the answer.
+    const timer = setTimeout(() => answer(response, 200, {}), delayMs);
+    response.once('close', () => clearTimeout(timer));
   }
 
   private keep(delivery: EventDelivery, meant: { readonly handler?: string }): void {
@@ -143,6 +162,13 @@ export class Inbox {
       this.received.delete(key);
     }
   }
+}
+
+/** An inbox that is down keeps listening and resets the connection, because it may be down for only one member. */
+function refuse(request: IncomingMessage, response: ServerResponse, { kind }: InboxFault): void {
+  if (kind === 'inbox-down') return void request.socket.resetAndDestroy();
+  if (kind === 'inbox-503') return answer(response, 503, { error: 'the inbox is unavailable' });
+  answer(response.setHeader('Retry-After', retryAfterSeconds), 429, { error: 'too many requests' });
 }
 
 function listed(event: Received): object {

@@ -27,7 +27,7 @@ export class LabInbox {
       const away = this.lab.store.state.members.find(({ process }) => process !== 'running');
       if (away !== undefined)
         return failure('wrong-state', `${away.name} is ${away.process}; kapacitor-lab fault heal brings it back`);
-      const redirected = await running.redirectAlerts({ isSandboxed: true });
+      const redirected = await running.redirectAlerts({ isSandboxed: true, isSandboxLiftable: false });
       if (!redirected.ok) return redirected;
       return ok({ members: plan.members.map((member) => ({ name: member.name, api: ownerUrl(plan, member.api) })) });
     });
@@ -41,6 +41,11 @@ export class LabInbox {
     return this.lab.act(`kapacitor-lab inbox ${isOn ? 'on' : 'off'}`, async (running) => {
       const { engine, isSandboxed } = running.context.plan;
       if (engine.kind === 'path') return failure('refused', foreignEngineCatchesNothing);
+      if (running.context.plan.isSandboxLiftable === true && !isOn)
+        return failure(
+          'refused',
+          'the open folder is not trusted yet, so none of its alerts may reach the real targets',
+        );
       if (isSandboxed && !isOn)
         return failure('refused', 'this lab holds copied tasks, so none of its alerts may reach the real targets');
       return running.redirectAlerts({ redirectsOutsideAlerts: isOn });

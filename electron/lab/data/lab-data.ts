@@ -116,6 +116,13 @@ export class LabData {
     });
   }
 
+  /** Call this when the plan names another source for the sample data. */
+  sourceChanged(): void {
+    const { kind, title, url, hosts: all } = dataShown(this.context.plan);
+    this.show({ ...this.context.store.state.data, kind, title, url, hosts: this.generator?.shown.hosts ?? all });
+    if (this.generator === null) this.begin();
+  }
+
   private async turnOn(): Promise<void> {
     const plan: Plan = { ...this.context.plan, data: { kind: 'generator' } };
     this.context.plan = plan;

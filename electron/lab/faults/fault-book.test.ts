@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { causeOf, FaultBook, linkCommands } from './fault-book.ts';
+import { causeOf } from './duplicate-cause.ts';
+import { inboxFaultOf } from '../../contract/inbox-faults.ts';
+import { FaultBook, linkCommands } from './fault-book.ts';
 import { anAlert } from '../../contract/testing/states.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
 
@@ -87,19 +89,31 @@ describe('fault book', () => {
   });
 });
 
+test("a member's own inbox fault wins over that for all, and undo goes back one change", () => {
+  const book = new FaultBook();
+  book.setInbox(null, inboxFaultOf('503'), 1);
+  book.setInbox('b', inboxFaultOf('down'), 2);
+  const kinds = () => ['a', 'b'].map((member) => book.inboxFault(member)?.kind);
+  expect(kinds()).toEqual(['inbox-503', 'inbox-down']);
+  book.restoreInbox(book.takeLast().previous, 3);
+  expect([kinds(), book.active()]).toMatchObject([['inbox-503', 'inbox-503'], [{ members: [], since: 1 }]]);
+  book.clearLinksAndInbox();
+  expect([kinds(), book.takeLast()]).toEqual([[undefined, undefined], null]);
+});
+
 describe('the cause of a second delivery', () => {
-  const alert = anAlert({ owners: ['a', 'b'], steps: [] });
-  const frozen = (name: string) => ({
-    faults: [{ id: name, kind: 'freeze' as const, members: [name], since: 0 }],
-    members: [],
+  const alert = anAlert({ at: 60_000, owners: ['a', 'b'], steps: [] });
+  const fault = (kind: string, name: string, to: number | null = null) => [
+    { id: name, kind, members: [name], from: 0, to },
+  ];
+
+  test("is an owner's fault, even if it has just been healed", () => {
+    for (const to of [null, 61_000])
+      expect(causeOf(alert, fault('freeze', 'b', to), [])).toBe('b was frozen while it was handling the alert');
   });
 
-  test("is an owner's fault", () => {
-    expect(causeOf(alert, frozen('b'))).toBe('b was frozen while it was handling the alert');
-  });
-
-  test('is never the fault of a member that only published the alert', () => {
-    const published = { at: 0, member: 'c', rank: null, did: 'published' as const, note: '' };
-    expect(causeOf({ ...alert, steps: [published] }, frozen('c'))).toBeNull();
+  test('is never a fault that is long over, of the inbox, or of a member that is no owner', () => {
+    const faults = [fault('freeze', 'b', 10_000), fault('inbox-down', 'b'), fault('freeze', 'c')];
+    expect(faults.map((spans) => causeOf(alert, spans, []))).toEqual([null, null, null]);
   });
 });

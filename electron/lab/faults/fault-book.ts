@@ -1,28 +1,70 @@
 /** The faults that the lab has injected, in undo order. Bookkeeping only: the callers inject and undo the faults. */
 import { linkSettings, type LinkSettings } from '../../../member/api/link-settings.ts';
+import { recordFaults, type FaultSpan } from '../../contract/fault-spans.ts';
+import type { InboxFault } from '../../contract/inbox-faults.ts';
 import { linkCommand, linkFaultKind } from '../../contract/link-faults.ts';
-import type { ActiveFault, AlertRecord, HostState, LabMember, LinkFaultState } from '../../contract/state.ts';
+import type { ActiveFault, LinkFaultState } from '../../contract/state.ts';
 
 /** One direction of a link. `from` and `to` are member names. */
 export type Direction = Pick<LinkFaultState, 'from' | 'to'>;
 export type ProcessFault = 'crash' | 'freeze' | 'stop';
 
+/** The inbox's faults by member name. The key null stands for all members. */
+type InboxFaults = ReadonlyMap<string | null, InboxFault & { readonly since: number }>;
+
 /** What must be done to undo a fault. */
 export type Undo =
   | { readonly kind: 'process'; readonly name: string; readonly fault: ProcessFault }
+  | { readonly kind: 'inbox'; readonly previous: InboxFaults }
   | { readonly kind: 'links'; readonly links: readonly { from: string; to: string; previous: LinkSettings | null }[] };
 
 export class FaultBook {
   private readonly links = new Map<string, { settings: LinkSettings; since: number }>();
   private readonly processes = new Map<string, { fault: ProcessFault; since: number }>();
+  private inbox: InboxFaults = new Map();
   private done: Undo[] = [];
+  private recorded: readonly FaultSpan[] = [];
+
+  /** The recent faults, including those that have ended, as of the last call to `record`. */
+  get spans(): readonly FaultSpan[] {
+    return this.recorded;
+  }
+
+  record(at: number): void {
+    this.recorded = recordFaults(this.recorded, this.active(), at);
+  }
+
+  /** A change for all members (`member` is null) replaces the faults for single ones. */
+  setInbox(member: string | null, fault: InboxFault | null, at: number): void {
+    const next = new Map(member === null ? [] : this.inbox);
+    if (fault === null) next.delete(member);
+    else next.set(member, { ...fault, since: at });
+    this.done.push({ kind: 'inbox', previous: this.inbox });
+    this.inbox = next;
+  }
+
+  /** Records that an undo has restored these faults. Adds nothing to the undo history. */
+  restoreInbox(previous: InboxFaults, at: number): void {
+    this.inbox = new Map(
+      Array.from(previous, ([member, fault]) => [
+        member,
+        this.inbox.get(member) === fault ? fault : { ...fault, since: at },
+      ]),
+    );
+  }
+
+  /** The fault that this member's requests meet. Its own takes precedence over that for all members. */
+  inboxFault(member: string | null): InboxFault | null {
+    return this.inbox.get(member) ?? this.inbox.get(null) ?? null;
+  }
 
   /** Records the same fault settings for each of the given one-way links. A single undo reverts them all. */
   setLinks(directions: readonly Direction[], settings: LinkSettings | null, at: number): void {
     const links = directions.map(({ from, to }) => {
       const known = this.links.get(linkKey(from, to));
+      const isSameKind = known !== undefined && linkFaultKind(known.settings) === linkFaultKind(settings);
       if (settings === null || linkFaultKind(settings) === null) this.links.delete(linkKey(from, to));
-      else this.links.set(linkKey(from, to), { settings, since: known?.since ?? at });
+      else this.links.set(linkKey(from, to), { settings, since: isSameKind ? known.since : at });
       return { from, to, previous: known?.settings ?? null };
     });
     this.done.push({ kind: 'links', links });
@@ -51,6 +93,7 @@ export class FaultBook {
 
   memberGone(name: string): void {
     this.processHealed(name);
+    this.inbox = new Map([...this.inbox].filter(([member]) => member !== name));
     for (const key of this.links.keys()) if (key.split(' ').includes(name)) this.links.delete(key);
   }
 
@@ -58,6 +101,7 @@ export class FaultBook {
   takeLast(): Undo | null {
     for (let undo = this.done.pop(); undo !== undefined; undo = this.done.pop()) {
       if (undo.kind === 'process' && this.processes.has(undo.name)) return undo;
+      if (undo.kind === 'inbox' && (this.inbox.size > 0 || undo.previous.size > 0)) return undo;
       if (
         undo.kind === 'links' &&
         undo.links.some(({ from, to, previous }) => !sameSettings(this.settings(from, to), previous))
@@ -67,9 +111,10 @@ export class FaultBook {
     return null;
   }
 
-  clearLinks(): void {
+  clearLinksAndInbox(): void {
     this.links.clear();
-    this.done = this.done.filter((undo) => undo.kind !== 'links');
+    this.inbox = new Map();
+    this.done = this.done.filter((undo) => undo.kind === 'process');
   }
 
   settings(from: string, to: string): LinkSettings | null {
@@ -97,6 +142,8 @@ export class FaultBook {
       if (back !== undefined && sameSettings(this.settings(to, from), settings)) continue;
       faults.push({ id: `${kind}:${from}:${to}`, kind, members: [from, to], since });
     }
+    for (const [member, fault] of this.inbox)
+      faults.push({ ...fault, id: `${fault.kind}:${member ?? ''}`, members: member === null ? [] : [member] });
     return faults.sort((a, b) => a.since - b.since);
   }
 }
@@ -111,39 +158,6 @@ export function linkCommands(links: readonly Direction[], settings: LinkSettings
     .filter((link, index) => !links.slice(0, index).some(isBack(link)))
     .map((link) => linkCommand(link.from, link.to, settings, !links.some(isBack(link))));
   return lines.join(' && ');
-}
-
-/**
- * Explains why an alert may have been delivered twice (rule D25): one of its owners had a fault, or the first owner was
- * so busy that another took over. Returns null if there is no explanation.
- */
-export function causeOf(
-  record: AlertRecord,
-  { faults, members }: Pick<HostState, 'faults' | 'members'>,
-): string | null {
-  // If no member reported publishing the alert, its owners are unknown, so check all members.
-  const owners = record.owners.length > 0 ? record.owners : members.map(({ name }) => name);
-  for (const name of owners) {
-    const words = faultWords(name, faults, members);
-    if (words !== null) return words;
-  }
-  return record.steps.some(({ did }) => did === 'took-over') ? 'the delay expired under load' : null;
-}
-
-/**
- * Describes the member's fault, worded to explain why an alert was delivered twice. Null if the member has no fault.
- */
-function faultWords(name: string, faults: readonly ActiveFault[], members: readonly LabMember[]): string | null {
-  const fault = faults.find(({ members }) => members.includes(name));
-  if (fault === undefined) {
-    const member = members.find((one) => one.name === name);
-    return member?.process === 'crashed' || member?.process === 'failed'
-      ? `${name} crashed while it was handling the alert`
-      : null;
-  }
-  if (fault.kind === 'crash' || fault.kind === 'stop') return `${name} was taken down while it was handling the alert`;
-  if (fault.kind === 'freeze') return `${name} was frozen while it was handling the alert`;
-  return `the link between ${fault.members.join(' and ')} had a fault, so both sides had owners that delivered`;
 }
 
 function sameSettings(a: LinkSettings | null, b: LinkSettings | null): boolean {

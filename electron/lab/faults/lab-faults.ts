@@ -1,12 +1,13 @@
-/** Causes and heals faults in a lab's processes, links and data. */
+/** Causes and heals faults in a lab's processes, links, inbox and data. */
 import { ok, type Result } from '../../../member/base/result.ts';
+import { inboxCommand, type InboxFault } from '../../contract/inbox-faults.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import type { LabMember } from '../../contract/state.ts';
 import type { Incident } from '../../contract/sample-data.ts';
 import type { LinkSettings } from '../../../member/api/link-settings.ts';
 import { linkCommands, processAfter, restoredText, type Direction, type ProcessFault } from './fault-book.ts';
 import { causeFault } from './process-faults.ts';
-import { clientOf } from '../lab-context.ts';
+import { clientOf, showFaults } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { memberState } from '../../clusters/member-state.ts';
 import { sendTestAlert } from '../alerts/test-alert.ts';
@@ -61,6 +62,24 @@ export class LabFaults {
     });
   }
 
+  /** A null `member` stands for all members. A null `fault` heals the inbox. */
+  inboxFault(member: string | null, fault: InboxFault | null): Promise<Result<void, LabError>> {
+    return this.lab.act(inboxCommand(fault, member), async ({ context }) => {
+      if (member !== null && memberState(this.lab, member) === undefined)
+        return failure('not-found', `there is no ${member} in this lab`);
+      if (member !== null && this.lab.plan.engine.kind === 'path')
+        return failure(
+          'refused',
+          "only the bundled member tells the inbox who is calling, so it can't fail for just one",
+        );
+      if (member !== null && fault === null && context.faults.inboxFault(null) !== null)
+        return failure('wrong-state', 'the inbox fails for all members; heal it with kapacitor-lab fault inbox ok');
+      context.faults.setInbox(member, fault, Date.now());
+      showFaults(context);
+      return ok(undefined);
+    });
+  }
+
   /** Undoes the most recent active fault. Returns a description of what was undone, or null if no fault is active. */
   async undo(): Promise<Result<string | null, LabError>> {
     const { running } = this.lab;
@@ -72,17 +91,22 @@ export class LabFaults {
       running.linksChanged();
       return ok(restoredText(undo.links));
     }
+    if (undo.kind === 'inbox') {
+      running.context.faults.restoreInbox(undo.previous, Date.now());
+      showFaults(running.context);
+      return ok(undo.previous.size === 0 ? 'The inbox works again.' : 'The inbox has its earlier fault again.');
+    }
     const healed = await this.healMember(undo.name);
     return healed.ok
       ? ok(`${undo.name} ${undo.fault === 'freeze' ? 'has been thawed' : 'has been restarted'}.`)
       : healed;
   }
 
-  /** Heals all links, thaws frozen members and starts members that are down. Returns the number of faults healed. */
+  /** Heals the links and the inbox, and thaws or starts members that are down. Returns the number of faults healed. */
   async heal(): Promise<Result<number, LabError>> {
     return this.lab.act('kapacitor-lab fault heal', async (running) => {
       const healed = this.lab.store.state.faults.length;
-      running.context.faults.clearLinks();
+      running.context.faults.clearLinksAndInbox();
       running.linksChanged();
       const { supervisor } = running.context;
       const names = [...this.lab.store.state.members.map(({ name }) => name), 'influxd'];

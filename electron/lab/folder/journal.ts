@@ -5,7 +5,7 @@
  */
 import type { StampedObservation } from '../../../member/base/observation.ts';
 import { differenceOf, type Difference } from '../../contract/difference.ts';
-import type { AlertRecord, HostState, LinkFaultState, ScenarioResult } from '../../contract/state.ts';
+import type { ActiveFault, AlertRecord, HostState, LinkFaultState, ScenarioResult } from '../../contract/state.ts';
 import { isEventObservation } from '../../clusters/alert-log.ts';
 import type { Noticed } from '../../clusters/cluster-watch.ts';
 import type { StateStore } from '../../clusters/state-store.ts';
@@ -18,6 +18,7 @@ export type JournalEntry =
   | { readonly kind: 'lab'; readonly status: string }
   | { readonly kind: 'process'; readonly process: ProcessInfo }
   | { readonly kind: 'links'; readonly links: readonly LinkFaultState[] }
+  | { readonly kind: 'inbox'; readonly faults: readonly ActiveFault[] }
   | { readonly kind: 'observation'; readonly member: string; readonly observation: StampedObservation }
   | { readonly kind: 'alert'; readonly alert: AlertRecord }
   | { readonly kind: 'command'; readonly line: string; readonly error: string | null }

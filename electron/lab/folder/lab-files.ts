@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { chmod, mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
+import { labHomeFolder, labHomeVariable, memberUrlsFile } from '../../../member/api/lab-home.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { storedPlan, storedPlanSchema, type Plan } from '../plan/plan.ts';
 import { rename } from './rename.ts';
@@ -11,7 +12,7 @@ import { newerLines, savedJson } from './saved-file.ts';
 
 /** `~/.kapacitor-lab`, or the folder in KAPACITOR_LAB_HOME. */
 export function labHome(environment: NodeJS.ProcessEnv = process.env): string {
-  return environment['KAPACITOR_LAB_HOME'] ?? join(homedir(), '.kapacitor-lab');
+  return environment[labHomeVariable] ?? join(homedir(), labHomeFolder);
 }
 
 export const labFiles = {
@@ -19,6 +20,7 @@ export const labFiles = {
   journal: (dir: string) => join(dir, 'journal.jsonl'),
   inbox: (dir: string) => join(dir, 'inbox.jsonl'),
   control: (dir: string) => join(dir, 'control.json'),
+  memberUrls: (dir: string) => join(dir, memberUrlsFile),
   /** Holds a profile that the user has opened, until it is applied when the lab first starts. */
   pendingProfile: (dir: string) => join(dir, 'pending.kaplab'),
   memberConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf'),

@@ -11,6 +11,10 @@ export interface LabFolder {
   readonly name: string;
 }
 
+export function isLabName(name: string): boolean {
+  return /^\w[\w.-]*$/.test(name);
+}
+
 export async function defaultFolder(home: string, members: number | undefined): Promise<LabFolder> {
   const last = await lastLab(home);
   if (last !== null && (members === undefined || (await fits(last, members))))

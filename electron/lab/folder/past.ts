@@ -5,7 +5,14 @@
 import { keptAlerts, newestFirst } from '../../contract/apply-change.ts';
 import { withMark, type Mark } from '../../contract/marks.ts';
 import type { Change, PastChange } from '../../contract/notices.ts';
-import type { AlertRecord, HostState, LabMember, ProcessState, ScenarioResult } from '../../contract/state.ts';
+import type {
+  ActiveFault,
+  AlertRecord,
+  HostState,
+  LabMember,
+  ProcessState,
+  ScenarioResult,
+} from '../../contract/state.ts';
 import { asWrittenToday } from '../../clusters/alert-log.ts';
 import { FaultBook, type ProcessFault } from '../faults/fault-book.ts';
 import type { JournalEntry } from './journal.ts';
@@ -32,7 +39,7 @@ const keptChanges = 2_000;
 const repeatMs = 100;
 /** Matches the journal lines worth parsing. Most lines are about probes and data, and are skipped. */
 const wanted =
-  /^\{"at":\d+,"kind":"(?:lab|process|links|alert|scenario|mark)"|"kind":"(?:status|suspected|suspicion-confirmed|forgotten)"/;
+  /^\{"at":\d+,"kind":"(?:lab|process|links|inbox|alert|scenario|mark)"|"kind":"(?:status|suspected|suspicion-confirmed|forgotten)"/;
 
 /** Reads the current journal file and the previous, rotated one. Unreadable parts are omitted from the history. */
 export async function readPast(journal: string): Promise<Past> {
@@ -100,6 +107,7 @@ class Replay {
   private readonly nameOf: (memberId: string) => string;
   private readonly members = new Map<string, LabMember>();
   private faults = new FaultBook();
+  private inboxFaults: readonly ActiveFault[] = [];
   private shownFaults = '[]';
 
   constructor(nameOf: (memberId: string) => string) {
@@ -129,6 +137,10 @@ class Replay {
         for (const { from, to, ...settings } of entry.links) this.faults.setLinks([{ from, to }], settings, entry.at);
         this.showFaults(entry.at);
         return;
+      case 'inbox':
+        this.inboxFaults = entry.faults;
+        this.showFaults(entry.at);
+        return;
       case 'observation':
         this.show(entry.at, entry.member, (member) => withObservation(member, entry.observation, this.nameOf));
         return;
@@ -145,7 +157,7 @@ class Replay {
   }
 
   private showFaults(at: number): void {
-    const value = this.faults.active();
+    const value = [...this.faults.active(), ...this.inboxFaults];
     const text = JSON.stringify(value);
     if (text === this.shownFaults) return;
     this.shownFaults = text;
@@ -156,6 +168,7 @@ class Replay {
     for (const name of this.members.keys()) this.add(at, { part: 'member-gone', name });
     this.members.clear();
     this.faults = new FaultBook();
+    this.inboxFaults = [];
     this.showFaults(at);
   }
 

@@ -49,9 +49,11 @@ export const planSchema = z.object({
   settings: z.array(memberSetting),
   /**
    * True if the lab contains definitions copied from another Kapacitor. All its alerts then go to the inbox, regardless
-   * of their handlers. Once set, this flag is never cleared.
+   * of their handlers. Once set, this flag is never cleared, unless `isSandboxLiftable` is set.
    */
   isSandboxed: z.boolean(),
+  /** True if the lab is sandboxed only because its project folder is not trusted yet. */
+  isSandboxLiftable: z.boolean().optional(),
   /** If true, alerts that would leave this computer go to the inbox instead. The user can change this at any time. */
   redirectsOutsideAlerts: z.boolean(),
   /**
@@ -109,7 +111,7 @@ export type TakenPorts = ReadonlyMap<number, string>;
 const noPort = 0;
 const firstMemberPort = 19_090;
 const firstInboxPort = 19_080;
-const firstInfluxPort = 19_060;
+export const firstInfluxPort = 19_060;
 
 /**
  * Computes the plan, or returns an error that says why the lab can't be created. `secret` is used only if the lab does
@@ -158,6 +160,7 @@ export function makePlan(
     engine,
     settings: [...(options.settings ?? saved?.settings ?? [])],
     isSandboxed,
+    ...(saved?.isSandboxLiftable === true && options.isSandboxed !== true ? { isSandboxLiftable: true } : {}),
     redirectsOutsideAlerts,
     secret: saved === null || saved.secret === '' ? secret : saved.secret,
     portNotes: ports.notes,

@@ -11,6 +11,9 @@ export interface Programs {
   readonly replay: string;
   /** The program that compiles scripts before a rollout. */
   readonly checkScripts: string;
+  /** The program that checks and formats files, reads projects and serves editors. */
+  readonly scriptFiles: string;
+  readonly backtest: string;
   readonly lab: string;
   readonly watchdog: string;
   /** The folder with the built UI. It may be missing if only the lab program was built. */
@@ -44,6 +47,8 @@ function programsIn(root: string): Programs {
     scriptTests: join(dist, 'member/script-tests.js'),
     replay: join(dist, 'member/replay-recording.js'),
     checkScripts: join(dist, 'member/check-scripts.js'),
+    scriptFiles: join(dist, 'member/script-files.js'),
+    backtest: join(dist, 'member/backtest.js'),
     lab: join(dist, 'lab/kapacitor-lab.js'),
     watchdog: join(dist, 'lab/watchdog.js'),
     renderer: join(dist, 'renderer'),

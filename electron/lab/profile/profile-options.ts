@@ -92,6 +92,6 @@ function placeholdersBeside(path: string): (readonly [string, string])[] {
   const section = optionAt(path)?.section ?? '';
   if (!isAlertService(section)) return [];
   return Object.entries<Field<unknown>>(sections[section].fields)
-    .filter(([, { secret, kind }]) => secret && kind === 'string')
+    .filter(([, { secret, kind, isHiddenUntilSet }]) => secret && kind === 'string' && !isHiddenUntilSet)
     .map(([key]) => [path.replace(/[^.]+$/, key), JSON.stringify(placeholderFor(section, key))]);
 }

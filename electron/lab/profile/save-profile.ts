@@ -7,6 +7,7 @@ import type { DataSource, ProcessState } from '../../contract/state.ts';
 import { memberState } from '../../clusters/member-state.ts';
 import { definitionsOf } from '../comparison.ts';
 import { readConfig } from '../configuration.ts';
+import { isInboxFault } from '../../contract/inbox-faults.ts';
 import type { ProcessFault } from '../faults/fault-book.ts';
 import type { Definitions } from '../../definitions/definitions.ts';
 import { withoutSecrets } from '../../definitions/secrets.ts';
@@ -38,6 +39,8 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
   };
   const notes = new Set([...members.value.notes, ...definitions.value.notes]);
   if (plan.data.kind === 'url') notes.add('Your InfluxDB was left out, so the profile has no data source.');
+  if (running.context.faults.active().some(({ kind }) => isInboxFault(kind)))
+    notes.add('The fault of the inbox was left out.');
   if (plan.engine.kind === 'path') notes.add(`The profile runs the bundled member, not ${plan.engine.path}.`);
   return ok({ text: profileText(withReplaced(profile, inboxUrl(plan), inboxPlaceholder)), notes: [...notes] });
 }

@@ -3,6 +3,7 @@ import { healthyLink } from '../../../member/api/link-settings.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import { jsonOf } from '../../clusters/http-call.ts';
+import { inboxFaultOf } from '../../contract/inbox-faults.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import type { Direction } from '../faults/fault-book.ts';
 import type { Lab } from '../lab.ts';
@@ -25,7 +26,9 @@ export class ScenarioDeeds {
 
   perform(deed: Deed): Done {
     const { lab } = this;
+    if ('heal' in deed && deed.heal === 'inbox') return lab.faults.inboxFault(null, null);
     if ('heal' in deed) return deed.heal === 'all' ? this.healAll() : this.healLinks();
+    if ('inbox' in deed) return lab.faults.inboxFault(deed.for ?? null, inboxFaultOf(deed.inbox, deed.delay));
     if ('incident' in deed) {
       const { host, kind } = deed.incident;
       return lab.faults.incident(host, kind === 'none' ? null : kind);

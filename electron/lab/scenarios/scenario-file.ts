@@ -10,6 +10,7 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import { parseYamlWith } from '../../../member/base/text-checks.ts';
 import { lineAt } from '../../../member/base/text-decoding.ts';
+import { inboxModes } from '../../contract/inbox-faults.ts';
 import type { ScenarioSummary } from '../../contract/state.ts';
 
 const duration = z.string().transform((text, context) => {
@@ -52,7 +53,7 @@ export const condition = z.discriminatedUnion('is', [
     event: text,
     level,
     member: text,
-    did: z.enum(['waiting', 'took-over', 'handled', 'told']),
+    did: z.enum(['waiting', 'took-over', 'handled', 'told', 'failed']),
   }),
   /** The alert was delivered once by each of these members, in any order, and by no other member. */
   z.strictObject({
@@ -72,8 +73,14 @@ export const condition = z.discriminatedUnion('is', [
 ]);
 
 const items = {
-  /** `all` clears every fault and incident. `links` clears only link faults. */
-  heal: z.strictObject({ heal: z.enum(['all', 'links']) }),
+  /** `all` clears every fault and incident. `links` and `inbox` clear only their own faults. */
+  heal: z.strictObject({ heal: z.enum(['all', 'links', 'inbox']) }),
+  /** Makes the inbox fail, for all members or `for` one. A slow inbox answers after `delay`. */
+  inbox: z.strictObject({
+    inbox: z.preprocess(String, z.enum(inboxModes)),
+    for: text.optional(),
+    delay: duration.pipe(z.number().max(60_000)).optional(),
+  }),
   incident: z.strictObject({
     incident: z.strictObject({ host: text, kind: z.enum(['hot', 'gap', 'flapping', 'none']) }),
   }),

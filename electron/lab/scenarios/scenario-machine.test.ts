@@ -71,7 +71,7 @@ describe('scenario machine', () => {
       [{ kind: 'look' }, 9_999, calm],
     );
     expect(actions).toEqual([{ crash: 'kapacitor-2' }, null, null, null, null, null]);
-    expect(scenarioRun(played.machine)).toMatchObject({
+    expect(scenarioRun(played.machine, hostState())).toMatchObject({
       steps: [
         {
           title: 'Crash kapacitor-2',
@@ -90,9 +90,46 @@ describe('scenario machine', () => {
     });
   });
 
+  test('says when the lab has been changed by hand, until that is undone', () => {
+    const { played } = play(beginScenario(twoSteps, { now: 0, state: calm }), [
+      { kind: 'acted', error: null },
+      10,
+      crashed,
+    ]);
+    const inboxDown = { ...crashed, faults: [{ id: 'i', kind: 'inbox-down' as const, members: [], since: 20 }] };
+    const states = [crashed, calm, inboxDown];
+    expect(states.map((state) => scenarioRun(played.machine, state).isDisturbed)).toEqual([false, true, true]);
+  });
+
+  test('going back restores the lab, then plays the previous step again', () => {
+    const threeSteps = scenarioOf(`
+  - { title: Begin, text: x, do: [{ expect: { is: owners }, says: owners }] }
+  - { title: Crash, text: x, do: [crash: '{first}'] }
+  - { title: Look, text: x, do: [{ expect: { is: owners }, says: owners }] }
+`);
+    const acted: ScenarioInput = { kind: 'acted', error: null };
+    const { actions, played } = play(
+      beginScenario(threeSteps, { now: 0, state: calm }),
+      [{ kind: 'next' }, 1, calm],
+      [acted, 2, crashed],
+      [{ kind: 'next' }, 3, crashed],
+      [{ kind: 'back' }, 4, crashed],
+      [acted, 5, calm],
+      [acted, 6, calm],
+      [acted, 7, crashed],
+    );
+    const crash = { crash: 'kapacitor-2' };
+    expect(actions.filter(Boolean)).toEqual([crash, { heal: 'all' }, { redundancy: 2 }, crash]);
+    expect(scenarioRun(played.machine, crashed).steps.map(({ state }) => state)).toEqual([
+      'past',
+      'fulfilled',
+      'ahead',
+    ]);
+  });
+
   test('a running action says what it waits for', () => {
     const { machine } = beginScenario(twoSteps, { now: 0, state: calm });
-    expect(scenarioRun(machine)).toMatchObject({
+    expect(scenarioRun(machine, hostState())).toMatchObject({
       steps: [{ state: 'acting' }, {}],
       waitingFor: 'kapacitor-2 to crash',
       waitingSince: null,
@@ -105,13 +142,13 @@ describe('scenario machine', () => {
       10,
       calm,
     ]);
-    expect(scenarioRun(played.machine)).toMatchObject({
+    expect(scenarioRun(played.machine, hostState())).toMatchObject({
       waitingFor: 'kapacitor-2 to be gone',
       waitingSince: 10,
       limitMs: 4_000,
     });
     const late = playScenario(played.machine, { kind: 'look' }, { now: 4_010, state: calm });
-    expect(scenarioRun(late.machine)).toMatchObject({
+    expect(scenarioRun(late.machine, hostState())).toMatchObject({
       steps: [{ state: 'failed' }, {}],
       error: 'waited 4 s for kapacitor-2 to be gone, but kapacitor-2 is running',
       waitingFor: null,
@@ -130,7 +167,11 @@ describe('scenario machine', () => {
       [{ kind: 'pause', paused: false }, 60_000, calm],
       [{ kind: 'look' }, 62_000, calm],
     );
-    expect(scenarioRun(played.machine)).toMatchObject({ waitingSince: 59_000, paused: false, error: null });
+    expect(scenarioRun(played.machine, hostState())).toMatchObject({
+      waitingSince: 59_000,
+      paused: false,
+      error: null,
+    });
     expect(playScenario(played.machine, { kind: 'look' }, { now: 63_001, state: calm }).machine.phase).toBe('failed');
   });
 
@@ -154,7 +195,7 @@ describe('scenario machine', () => {
   test('an action on an owner waits until the owners are known', () => {
     const justStarted = hostState({ topics: [] });
     const start = beginScenario(twoSteps, { now: 0, state: justStarted });
-    expect(scenarioRun(start.machine).waitingFor).toBe('the owners of cpu-alerts to be known');
+    expect(scenarioRun(start.machine, hostState()).waitingFor).toBe('the owners of cpu-alerts to be known');
     const { actions } = play(start, [{ kind: 'look' }, 100, justStarted], [{ kind: 'look' }, 200, calm]);
     expect(actions).toEqual([null, null, { crash: 'kapacitor-2' }]);
     const { played } = play(start, [{ kind: 'look' }, 30_000, justStarted]);
@@ -169,7 +210,7 @@ describe('scenario machine', () => {
       10,
       calm,
     ]);
-    expect(scenarioRun(played.machine)).toMatchObject({ error: 'kapacitor-2 is stopped, not running' });
+    expect(scenarioRun(played.machine, hostState())).toMatchObject({ error: 'kapacitor-2 is stopped, not running' });
   });
 
   test('a run in which a failed step was skipped has failed, even if the last step succeeds', () => {
@@ -306,7 +347,7 @@ describe('restoring the state at the start of a step', () => {
     expect(playScenario(machine, { kind: 'next' }, { now: 1, state: calm }).action).toEqual({ crash: 'kapacitor-2' });
     const next = playScenario(machine, { kind: 'next' }, { now: 1, state: meanwhile });
     expect(next.action).toEqual({ heal: 'all' });
-    expect(scenarioRun(next.machine)).toMatchObject({ current: 1, waitingFor: 'faults to be healed' });
+    expect(scenarioRun(next.machine, hostState())).toMatchObject({ current: 1, waitingFor: 'faults to be healed' });
   });
 
   test('faults that the scenario needs are reapplied', () => {

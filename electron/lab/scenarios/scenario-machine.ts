@@ -45,6 +45,10 @@ export interface ScenarioMachine {
   readonly words: readonly { readonly title: string; readonly text: string; readonly notes: string }[];
   /** The lab's state when the step began. Null for the first step, which does its own setup. */
   readonly scene: Scene | null;
+  /** How each earlier step began, so that the presenter can go back to it. */
+  readonly earlier: readonly { readonly scene: Scene; readonly names: Names }[];
+  /** The lab's state after the scenario's last action. If it is different now, somebody else has changed it. */
+  readonly expected: Scene | null;
   /** The lab's state when the step was completed, and which members owned the scenario's topic at that time. */
   readonly end: { readonly scene: Scene; readonly names: Names } | null;
 }
@@ -54,6 +58,7 @@ export type ScenarioInput =
   | { readonly kind: 'look' }
   | { readonly kind: 'acted'; readonly error: string | null }
   | { readonly kind: 'next' }
+  | { readonly kind: 'back' }
   | { readonly kind: 'repeat' }
   | { readonly kind: 'pause'; readonly paused: boolean };
 
@@ -74,6 +79,7 @@ const ownersLimitMs = 30_000;
 export function refusal(scenario: Scenario, state: HostState): string | null {
   const { members, redundancy } = scenario.needs;
   if (state.lab.status !== 'running') return 'the lab is not running';
+  if ((state.stir?.phase ?? 'over') !== 'over') return 'the lab is being stirred; stop that first';
   const count = state.members.length;
   if (count < members) return `this scenario needs ${members} members, and the lab has ${count}; add some first`;
   const owners = state.lab.plan.redundancy === 0 ? count : state.lab.plan.redundancy;
@@ -98,6 +104,8 @@ export function beginScenario(scenario: Scenario, moment: Moment): Played {
     names: namesOf(scenario.topic, moment.state),
     words: scenario.steps,
     scene: null,
+    earlier: [],
+    expected: null,
     end: null,
   };
   return begin(machine, [], moment);
@@ -112,14 +120,20 @@ export function playScenario(before: ScenarioMachine, input: ScenarioInput, mome
       return machine.phase === 'waiting' && machine.pausedAt === null ? look(machine, moment) : still(machine);
     case 'acted':
       if (machine.phase !== 'acting') return still(machine);
-      return input.error === null ? enter(machine, machine.item + 1, moment) : fail(machine, input.error);
+      return acted({ ...machine, expected: sceneOf(moment.state, machine.tasks) }, input.error, moment);
     case 'next':
       return next(machine, moment);
+    case 'back':
+      return back(machine, moment);
     case 'repeat':
       return repeat(machine, moment);
     case 'pause':
       return pause(machine, input.paused, moment);
   }
+}
+
+function acted(machine: ScenarioMachine, error: string | null, moment: Moment): Played {
+  return error === null ? enter(machine, machine.item + 1, moment) : fail(machine, error);
 }
 
 /** Advances to the next step. This is allowed even if the current step has failed. */
@@ -130,7 +144,22 @@ function next(machine: ScenarioMachine, moment: Moment): Played {
   const skipped = machine.skipped ?? failureOf(machine);
   const isUsed = end !== null && isTouched(end.scene, now.scene);
   const { scene, names } = isUsed ? end : now;
-  return begin({ ...machine, step: step + 1, skipped, scene, names }, isUsed ? wayBack(scene, now.scene) : [], moment);
+  // The first step does its own setup, so going back to it restores the state that it led to.
+  const earlier = [...machine.earlier, { scene: machine.scene ?? scene, names: machine.names }];
+  const restoring = isUsed ? wayBack(scene, now.scene) : [];
+  return begin({ ...machine, step: step + 1, skipped, scene, names, earlier }, restoring, moment);
+}
+
+/** Plays the previous step again, from the state in which it began. In the first step, this repeats it. */
+function back(machine: ScenarioMachine, moment: Moment): Played {
+  const { phase, step, earlier, skipped } = machine;
+  const previous = earlier.at(-1);
+  if (previous === undefined || phase === 'acting') return repeat(machine, moment);
+  const stillSkipped = skipped !== null && skipped.step < step - 1 ? skipped : null;
+  return repeat(
+    { ...machine, ...previous, step: step - 1, earlier: earlier.slice(0, -1), skipped: stillSkipped },
+    moment,
+  );
 }
 
 function repeat(machine: ScenarioMachine, moment: Moment): Played {
@@ -157,8 +186,8 @@ export function scenarioEnd(machine: ScenarioMachine): Pick<ScenarioResult, 'out
   return { outcome: isFinished(machine) ? 'done' : 'left', step: machine.step + 1, error: null };
 }
 
-export function scenarioRun(machine: ScenarioMachine): ScenarioRun {
-  const { scenario, step, phase } = machine;
+export function scenarioRun(machine: ScenarioMachine, state: HostState): ScenarioRun {
+  const { scenario, step, phase, expected } = machine;
   const item = machine.items[machine.item];
   const waits = phase === 'waiting' && item !== undefined && 'wait' in item;
   return {
@@ -178,6 +207,7 @@ export function scenarioRun(machine: ScenarioMachine): ScenarioRun {
     waitingSince: waits ? machine.since : null,
     limitMs: waits ? item.limit : null,
     paused: machine.pausedAt !== null,
+    isDisturbed: phase !== 'acting' && expected !== null && isTouched(expected, sceneOf(state, machine.tasks)),
     error: machine.error,
     finished: isFinished(machine),
   };
@@ -195,6 +225,7 @@ function actionWords(item: Deed): string {
   if ('start' in item) return `${item.start} to start`;
   if ('incident' in item) return `the data of ${item.incident.host} to change`;
   if ('cut' in item || 'isolate' in item || 'links' in item) return 'links to change';
+  if ('inbox' in item) return 'the inbox to fail';
   if ('add' in item) return 'a new member to start and join';
   if ('remove' in item) return `${item.remove} to leave the cluster`;
   if ('redundancy' in item) return 'all members to restart with another redundancy';
@@ -207,9 +238,9 @@ function still(machine: ScenarioMachine): Played {
   return { machine, action: null };
 }
 
-function begin(machine: ScenarioMachine, back: readonly Item[], moment: Moment): Played {
-  const items = [...back, ...(machine.scenario.steps[machine.step]?.do ?? [])];
-  return enter(withWords({ ...machine, end: null, items }), 0, moment);
+function begin(machine: ScenarioMachine, restoring: readonly Item[], moment: Moment): Played {
+  const items = [...restoring, ...(machine.scenario.steps[machine.step]?.do ?? [])];
+  return enter(withWords({ ...machine, end: null, items, expected: sceneOf(moment.state, machine.tasks) }), 0, moment);
 }
 
 /** Replaces the placeholders in the title and text of this step and all later ones. */

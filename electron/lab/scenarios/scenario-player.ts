@@ -10,7 +10,7 @@ import { readTextFile } from '../../../member/base/text-file.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { ScenarioDeeds } from './scenario-deeds.ts';
-import { readScenario, type Scenario } from './scenario-file.ts';
+import { readScenario, summary, type Scenario } from './scenario-file.ts';
 import {
   beginScenario,
   isFinished,
@@ -50,6 +50,8 @@ interface Playing {
 export class ScenarioPlayer {
   private readonly lab: Lab;
   private readonly scenarios: readonly Scenario[];
+  /** The scenarios that the user has opened from files, by name. */
+  private readonly own = new Map<string, Scenario>();
   private playing: Playing | null = null;
   private shown = '';
 
@@ -62,7 +64,19 @@ export class ScenarioPlayer {
   }
 
   find(name: string): Scenario | undefined {
-    return this.scenarios.find((scenario) => scenario.name === name);
+    return this.own.get(name) ?? this.scenarios.find((scenario) => scenario.name === name);
+  }
+
+  /** Adds a scenario to the list, in place of one that was opened from a file with the same name. Returns its name. */
+  open(file: string, text: string): Result<string, LabError> {
+    const stem = file.replace(/\.ya?ml$/i, '');
+    const name = this.scenarios.some((bundled) => bundled.name === stem) ? `my-${stem}` : stem;
+    const scenario = readScenario(name, text);
+    if (!scenario.ok) return failure('invalid-input', scenario.error);
+    this.own.set(name, scenario.value);
+    const others = this.lab.store.state.scenarios.filter((one) => one.name !== name);
+    this.lab.store.change({ part: 'scenarios', value: [summary(scenario.value), ...others] });
+    return ok(name);
   }
 
   start(scenario: Scenario): Result<void, LabError> {
@@ -176,7 +190,7 @@ export class ScenarioPlayer {
   }
 
   private show(): void {
-    const value = this.playing === null ? null : scenarioRun(this.playing.machine);
+    const value = this.playing === null ? null : scenarioRun(this.playing.machine, this.lab.store.state);
     const text = JSON.stringify(value);
     if (text === this.shown || (value === null && this.lab.store.state.scenario === null)) return;
     this.shown = text;

@@ -4,6 +4,7 @@
  * ordinary scenario items. This module has no side effects.
  */
 import type { HostState, LinkFaultState } from '../../contract/state.ts';
+import { inboxModes } from '../../contract/inbox-faults.ts';
 import type { Incident } from '../../contract/sample-data.ts';
 import { lossOf } from './scenario-condition.ts';
 import type { ScenarioItem } from './scenario-file.ts';
@@ -14,6 +15,8 @@ export interface Scene {
   /** The members that were down or frozen, each with its process state. */
   readonly down: readonly { readonly name: string; readonly process: 'crashed' | 'frozen' | 'stopped' }[];
   readonly links: readonly LinkFaultState[];
+  /** The items that give the inbox the faults that it had. */
+  readonly inbox: readonly Extract<ScenarioItem, { inbox: unknown }>[];
   readonly incidents: readonly { readonly host: string; readonly kind: Incident }[];
   /** Running members that were isolated: each considered all other members dead, and they all considered it dead. */
   readonly splitOff: readonly string[];
@@ -44,7 +47,7 @@ export interface SetLinks {
 const limit = 60_000;
 
 export function sceneOf(state: HostState, tasks: Tasks): Scene {
-  const { members, lab, links, data, alerts } = state;
+  const { members, lab, links, faults, data, alerts } = state;
   const events = new Map<string, EventScene>();
   for (const { event, level, key, deliveries, outcome } of alerts) {
     if (!data.hosts.some(({ host }) => event.endsWith(`:${host}`)) || events.has(event)) continue;
@@ -57,6 +60,9 @@ export function sceneOf(state: HostState, tasks: Tasks): Scene {
       process === 'crashed' || process === 'frozen' || process === 'stopped' ? [{ name, process }] : [],
     ),
     links,
+    inbox: faults.flatMap(({ kind, members: [member], delayMs }) =>
+      inboxModes.filter((mode) => kind === `inbox-${mode}`).map((inbox) => ({ inbox, for: member, delay: delayMs })),
+    ),
     incidents: data.hosts.flatMap(({ host, incident }) => (isIncident(incident) ? [{ host, kind: incident }] : [])),
     splitOff: members
       .filter(({ name, process }) => process === 'running' && links.length > 0 && lossOf(name, state) === null)
@@ -75,8 +81,8 @@ function isIncident(incident: string | null): incident is Incident {
  * the members' views of each other, because both also change on their own.
  */
 export function isTouched(before: Scene, now: Scene): boolean {
-  const touchable = ({ members, redundancy, down, links, incidents }: Scene): string =>
-    JSON.stringify([members, redundancy, down, links, incidents]);
+  const touchable = ({ members, redundancy, down, links, inbox, incidents }: Scene): string =>
+    JSON.stringify([members, redundancy, down, links, inbox, incidents]);
   return touchable(before) !== touchable(now);
 }
 
@@ -115,6 +121,7 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
       process === 'crashed' ? { crash: name } : process === 'frozen' ? { freeze: name } : { stop: name },
     ),
     ...(scene.links.length === 0 ? [] : [{ links: scene.links }]),
+    ...scene.inbox,
     ...scene.splitOff.map((member) => wait({ is: 'split-off', member })),
     ...scene.incidents.map((incident) => ({ incident })),
     ...scene.alerts

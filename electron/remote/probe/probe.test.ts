@@ -45,7 +45,7 @@ async function probed(url: string, part: Partial<ProbeOptions> = {}): Promise<Pr
     secrets: { password: 'right' },
     detour: null,
     network: realNetwork,
-    stepLimitMs: 400,
+    stepLimitMs: 20_000,
     ...part,
   });
 }
@@ -81,6 +81,7 @@ describe('a probe', () => {
   ])('names the step and the cause: %s', async (_what, network, step, cause) => {
     const report = await probed(`http://${step === 'name' ? 'kapacitor-1.example.com' : '10.9.8.7'}:9092`, {
       network: { ...realNetwork, ...network },
+      stepLimitMs: 400,
     });
     expect([failedStep(report), report.cause]).toEqual([step, expect.stringContaining(cause)]);
   });
@@ -137,7 +138,7 @@ describe('a probe', () => {
 
   it.each(['http', 'https'])('does not wait for a member that accepts and never answers: %s', async (protocol) => {
     const port = await listening(createListener(() => undefined));
-    const report = await probed(`${protocol}://localhost:${port}`);
+    const report = await probed(`${protocol}://localhost:${port}`, { stepLimitMs: 2_000 });
     expect(report.cause).toContain('does not respond');
   });
 

@@ -3,7 +3,8 @@
  * uses the databases that they read. It changes nothing in the cluster and has no side effects.
  */
 import { z } from 'zod';
-import type { RolloutCheck } from '../../contract/connections.ts';
+import type { LoadedDefinition } from '../../../member/api/loaded.ts';
+import { isSameName, type RolloutCheck } from '../../contract/connections.ts';
 import type { Definitions, TaskDefinition } from '../../definitions/definitions.ts';
 import { withoutSecrets } from '../../definitions/secrets.ts';
 import type { Change, Step } from './merge.ts';
@@ -55,6 +56,27 @@ export function databaseChecks(
       text: `${place} may not exist in the cluster: no task there reads it, and ${points}.`,
     };
   });
+}
+
+/**
+ * Warns if a member's `[load]` folder would undo the change. `loaded` has what each member's folder owns, or null if the
+ * member doesn't say.
+ */
+export function loadChecks(
+  change: Change,
+  loaded: ReadonlyMap<string, readonly LoadedDefinition[] | null>,
+): readonly RolloutCheck[] {
+  const holders = change.steps.filter(({ had }) => had !== null).map(({ member }) => member);
+  const owning = holders.filter((member) => loaded.get(member)?.some((one) => isSameName(one, change)));
+  const silent = holders.filter((member) => loaded.get(member) === null);
+  const effect = 'the next reload or restart undoes this change. Change the file there too.';
+  if (owning.length > 0)
+    return [
+      { of: 'load', result: 'note', text: `It comes from the [load] folder on ${owning.join(', ')}, so ${effect}` },
+    ];
+  if (silent.length === 0) return [];
+  const text = `It is unknown whether it comes from the [load] folder on ${silent.join(', ')}. If it does, ${effect}`;
+  return [{ of: 'load', result: 'unknown', text }];
 }
 
 const placesOf = ({ dbrps }: TaskDefinition): readonly string[] => dbrps.map(({ db, rp }) => `${db}.${rp}`);

@@ -22,13 +22,14 @@ import type { Change } from './merge.ts';
 import { hostsWithLogin } from './placeholders.ts';
 
 const handler = z.object({ ...handlerSchema.shape, topic: z.string() });
+export const definitionSchema = z.union([taskSchema, templateSchema, handler]);
 const recordSchema = z.object({
   connection: z.string(),
   templates: z.array(templateSchema),
   tasks: z.array(taskSchema),
   handlers: z.array(handler),
   // Files saved by earlier versions don't have the next two fields.
-  unrelated: z.array(z.union([taskSchema, templateSchema, handler])).default([]),
+  unrelated: z.array(definitionSchema).default([]),
   logins: z.array(z.string()).default([]),
 });
 
@@ -61,7 +62,7 @@ export async function recordCopy(
   sent: Definitions,
   lab: KapacitorApi,
 ): Promise<Result<void, string>> {
-  const read = await readDefinitions(lab, AbortSignal.timeout(60_000));
+  const read = await readDefinitions(lab);
   if (!read.ok) return read;
   const saved = savedRecord(dir);
   if (!saved.ok && saved.error.kind === 'newer') return err(saved.error.message);
@@ -90,7 +91,7 @@ export async function recordCopy(
 export async function recordRollout(
   dir: string,
   connection: string,
-  changes: readonly Change[],
+  changes: readonly Pick<Change, 'kind' | 'id' | 'topic' | 'inLab'>[],
 ): Promise<Result<void, string>> {
   const record = await readCopy(dir, connection);
   if (!record.ok) return record;

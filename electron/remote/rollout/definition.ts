@@ -38,6 +38,16 @@ export function named(list: readonly Definition[], name: DefinitionName): Defini
   return list.find((one) => one.id === name.id && isSameName(nameOf(one), name)) ?? null;
 }
 
+/** The tasks that these steps restart: the changed ones, and those whose template changes. */
+export function affectedTasks(
+  steps: readonly { readonly wanted: Definition | null }[],
+  { tasks }: Definitions,
+): ReadonlySet<string> {
+  const wanted = definitionsOf(steps.flatMap((step) => step.wanted ?? []));
+  const users = tasks.filter((task) => wanted.templates.some(({ id }) => id === task['template-id']));
+  return new Set([...wanted.tasks, ...users].map(({ id }) => id));
+}
+
 export function itemOf(one: Definition): Item {
   if (isHandler(one)) return handlerItem(one, null);
   return isTask(one) ? taskItem(one, true) : templateItem(one);
@@ -75,4 +85,14 @@ export function fileOf(definition: Definition): string {
     return JSON.stringify({ id, topic, kind, match, options }, null, 2);
   }
   return isTask(one) ? JSON.stringify(itemOf(one).body, null, 2) : one.script;
+}
+
+/** The file from which a `[load]` folder would create the definition, without secrets. */
+export function loadFileOf(definition: Definition): { readonly name: string; readonly text: string } {
+  const one = cleaned(definition);
+  if (!isTask(one)) return { name: `${one.id}.${isHandler(one) ? 'json' : 'tick'}`, text: fileOf(one) };
+  const { id, script, dbrps, vars, 'template-id': template } = one;
+  if (template === '') return { name: `${id}.tick`, text: script };
+  const own = 'dbrps' in itemOf(one).body ? { dbrps } : {};
+  return { name: `${id}.json`, text: JSON.stringify({ 'template-id': template, ...own, vars }, null, 2) };
 }

@@ -1,64 +1,96 @@
-/** Checks whether a member is still healthy after a change. */
+/** Checks whether a member is still healthy after a change. Only the tasks that the change affects are read. */
 import { z } from 'zod';
-import type { KapacitorApi } from '../../definitions/kapacitor-api.ts';
 import { countsIn } from '../../contract/member-counts.ts';
+import { taskCounts, taskStats } from '../../contract/task-counts.ts';
+import type { KapacitorApi, Query } from '../../definitions/kapacitor-api.ts';
 import type { MemberCounts } from './figures.ts';
+import { noPast, pastOf, verdict, type TaskPast, type TaskReading } from './judge.ts';
+
+export type Readings = ReadonlyMap<string, TaskReading>;
 
 export interface Health {
-  /** The tasks that currently report an error. */
-  readonly errors: () => Promise<ReadonlySet<string>>;
+  /** The tasks with these IDs that the member has. Null if it does not respond. */
+  readonly tasks: (ids: ReadonlySet<string>) => Promise<Readings | null>;
   /**
-   * Returns a one-sentence description of what has gone wrong since the change, or null. `errorsBefore` contains the
-   * tasks that already reported an error before the change.
+   * Call this just before the change. The function that it returns says in one sentence what has gone wrong since, or
+   * returns null.
    */
-  readonly problem: (errorsBefore: ReadonlySet<string>) => Promise<string | null>;
+  readonly watch: (ids: ReadonlySet<string>, earlier: Readings) => Promise<(isOver: boolean) => Promise<string | null>>;
   /** Null if the member does not respond or does not expose its statistics. */
   readonly counts: () => Promise<MemberCounts | null>;
 }
 
-const tasks = z.object({ tasks: z.array(z.object({ id: z.string(), error: z.string().default('') })) });
-const topics = z.object({ topics: z.array(z.object({ collected: z.number() })) });
+const listedTask = z.object({
+  id: z.string(),
+  error: z.string().default(''),
+  stats: taskStats,
+  'last-enabled': z.string().default(''),
+  'last-errors': z.record(z.string(), z.object({ error: z.string() })).nullish(),
+});
+const taskList = z.object({ tasks: z.array(listedTask) });
 
 const silentLimitMs = 10_000;
-const alertsPerMinute = 20;
+/** With more changed tasks than this, one list of all tasks is cheaper than a request for each. */
+const mostSingleReads = 10;
+const everything = '1000000';
 
 /** `now` returns the wall-clock time in milliseconds. */
 export function healthOf(name: string, api: KapacitorApi, now: () => number): Health {
-  let answeredAt = now();
-  /** The total number of events in all topics at the last check, and the time of that check. */
-  let counted: { readonly at: number; readonly events: number } | null = null;
-  const read = async <T>(path: string, schema: z.ZodType<T>, query = {}): Promise<T | null> => {
+  const read = async <T>(path: string, schema: z.ZodType<T>, query: Query = {}): Promise<T | null> => {
     const answer = await api.call('GET', path, { query });
     if (!answer.ok || !answer.value.body.ok) return null;
     return schema.safeParse(answer.value.body.value).data ?? null;
   };
-  const failing = async (): Promise<ReadonlySet<string> | null> => {
-    const list = await read('/tasks', tasks, { fields: 'error', limit: '-1' });
-    if (list === null) return null;
-    answeredAt = now();
-    return new Set(list.tasks.filter(({ error }) => error !== '').map(({ id }) => id));
+  const listed = async (ids: ReadonlySet<string>): Promise<readonly z.infer<typeof listedTask>[] | null> => {
+    const isLong = ids.size > mostSingleReads;
+    // The short list only shows that the member responds.
+    const query = isLong
+      ? { fields: ['error', 'stats', 'last-enabled'], limit: everything }
+      : { fields: 'id', limit: '1' };
+    const list = await read('/tasks', taskList, query);
+    if (list === null || isLong) return list?.tasks.filter(({ id }) => ids.has(id)) ?? null;
+    const each = await Promise.all(Array.from(ids, (id) => read(`/tasks/${encodeURIComponent(id)}`, listedTask)));
+    return each.filter((task) => task !== null);
+  };
+  const tasks: Health['tasks'] = async (ids) => {
+    const all = await listed(ids);
+    return all && new Map(all.map((task) => [task.id, readingOf(task, now())]));
   };
   return {
-    errors: async () => (await failing()) ?? new Set(),
-    async problem(errorsBefore) {
-      const errors = await failing();
-      if (errors === null)
-        return now() - answeredAt < silentLimitMs ? null : `${name} has not responded for ${silentLimitMs / 1_000} s.`;
-      const fresh = [...errors].find((id) => !errorsBefore.has(id));
-      if (fresh !== undefined) return `${name} reports an error in the task ${fresh}.`;
-      const list = await read('/alerts/topics', topics);
-      if (list === null) return null;
-      const events = list.topics.reduce((sum, { collected }) => sum + collected, 0);
-      counted ??= { at: now(), events };
-      if (now() - counted.at > 60_000) counted = { at: now(), events };
-      return events - counted.events > alertsPerMinute
-        ? `${name} has raised more than ${alertsPerMinute} alerts within a minute.`
-        : null;
+    tasks,
+    async watch(ids, earlier) {
+      const pasts = new Map<string, TaskPast>();
+      for (const [id, last] of (await tasks(ids)) ?? []) pasts.set(id, pastOf(earlier.get(id), last));
+      const startedAt = now();
+      let answeredAt = startedAt;
+      return async (isOver) => {
+        const readings = await tasks(ids);
+        if (readings === null)
+          return now() - answeredAt < silentLimitMs
+            ? null
+            : `${name} has not responded for ${silentLimitMs / 1_000} s.`;
+        answeredAt = now();
+        for (const [id, reading] of readings) {
+          const problem = verdict(id, pasts.get(id) ?? noPast, reading, { ms: answeredAt - startedAt, isOver });
+          if (problem !== null) return `${name} ${problem}.`;
+        }
+        return null;
+      };
     },
     async counts() {
-      const [errors, statistics] = await Promise.all([failing(), read('/debug/vars', z.unknown())]);
+      const [list, statistics] = await Promise.all([
+        read('/tasks', taskList, { fields: 'error', limit: everything }),
+        read('/debug/vars', z.unknown()),
+      ]);
       const counts = countsIn(statistics);
-      return errors === null || counts === null ? null : { at: now(), ...counts, failingTasks: errors.size };
+      if (list === null || counts === null) return null;
+      return { at: now(), ...counts, failingTasks: list.tasks.filter(({ error }) => error !== '').length };
     },
   };
+}
+
+function readingOf(task: z.infer<typeof listedTask>, at: number): TaskReading {
+  const counts = taskCounts(task.stats);
+  const lastError = task['last-errors']?.[counts?.worstNode ?? '']?.error ?? null;
+  return { at, error: task.error, enabledAt: Date.parse(task['last-enabled']) || 0, counts, lastError };
 }

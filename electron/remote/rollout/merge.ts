@@ -40,7 +40,7 @@ export interface Step {
   readonly wanted: Definition | null;
 }
 
-export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fingerprint'> {
+export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fingerprint' | 'risk' | 'loadFile'> {
   readonly inLab: Definition | null;
   /**
    * One step for each member that will change. If there is a conflict, the step's `wanted` holds the lab's version, for

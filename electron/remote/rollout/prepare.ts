@@ -2,9 +2,10 @@
  * Prepares a rollout from a lab to a cluster. It compares three versions of the definitions: those originally copied
  * from the cluster, those now in the lab, and those now on the cluster's members.
  */
+import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { readDefinitions, type Definitions } from '../../definitions/definitions.ts';
+import type { Definitions } from '../../definitions/definitions.ts';
 import { KapacitorApi } from '../../definitions/kapacitor-api.ts';
 import { readSamples, type Samples } from '../../lab/data/samples.ts';
 import { ownerUrl } from '../../lab/lab-context.ts';
@@ -12,13 +13,18 @@ import { readPlan } from '../../lab/folder/lab-files.ts';
 import type { LabFolder } from '../../lab/folder/lab-folder.ts';
 import { inboxUrl } from '../../lab/plan/member-config.ts';
 import type { Programs } from '../../lab/processes/programs.ts';
+import { readMember, type LongWork } from '../read-connection.ts';
 import type { ReachedMember } from '../remote-comparison.ts';
 import { readCopy, recordRollout, type CopyRecord } from './copy-record.ts';
-import { cleaned, definitionsOf, isSame, isTask, listOf, named, nameOf } from './definition.ts';
+import { affectedTasks, cleaned, definitionsOf, isSame, isTask, listOf, named, nameOf } from './definition.ts';
 import { healthOf } from './health.ts';
+import { lastRolloutOf, readLastRollout, saveLastRollout, undoChanges } from './last-rollout.ts';
 import { changesOf, type Change } from './merge.ts';
 import type { RolloutMember, RolloutOptions } from './rollout.ts';
 import { checkChanges } from './run-checks.ts';
+import { readProjectOnce } from '../../lab/project/project-reader.ts';
+import { readProjectRecord } from '../../lab/project/project-record.ts';
+import { projectChanges, projectDefinitions } from './project-changes.ts';
 
 interface Prepared {
   readonly members: readonly RolloutMember[];
@@ -26,37 +32,110 @@ interface Prepared {
   readonly record: RolloutOptions['record'];
 }
 
-const readLimitMs = 30_000;
+interface Source {
+  readonly lab: LabFolder;
+  readonly programs: Pick<Programs, 'resources' | 'checkScripts' | 'scriptFiles'>;
+  readonly connection: string;
+  /** Where the cluster's last rollout is kept. */
+  readonly lastFile: string;
+  readonly work?: LongWork | undefined;
+}
 
 /** The lab must be running, in this process or in another one. */
 export async function prepareRollout(
-  lab: LabFolder,
-  programs: Pick<Programs, 'resources' | 'checkScripts'>,
-  connection: string,
+  source: Source,
   reached: readonly ReachedMember[],
 ): Promise<Result<Prepared, string>> {
-  const copied = await readCopy(lab.dir, connection);
-  if (!copied.ok) return copied;
-  const now = await labDefinitions(lab, programs.resources, copied.value);
+  const { lab, connection, lastFile } = source;
+  const project = readProjectRecord(lab.dir);
+  if (!project.ok) return project;
+  if (project.value.dir !== null) return prepareProject(source, reached, project.value.dir);
+  const record = await readCopy(lab.dir, connection);
+  if (!record.ok) return record;
+  const now = await labDefinitions(source, record.value);
   if (!now.ok) return now;
-  const members: RolloutMember[] = [];
+  const { copied, logins } = record.value;
+  return prepare(source, reached, {
+    changesFor: (members) => changesOf({ copied: definitionsOf(copied), lab: now.value, members, logins }),
+    async record(done, members) {
+      await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied }, done, members));
+      return recordRollout(lab.dir, connection, done);
+    },
+  });
+}
+
+/** If the lab follows a folder, the saved files are rolled out, whatever its members have. */
+async function prepareProject(
+  source: Source,
+  reached: readonly ReachedMember[],
+  dir: string,
+): Promise<Result<Prepared, string>> {
+  const { lab, programs, lastFile } = source;
+  const files = await readProjectOnce(programs.scriptFiles, dir);
+  const project = files.ok ? projectDefinitions(files.value) : files;
+  if (!project.ok) return project;
+  return prepare(source, reached, {
+    changesFor: (members) => projectChanges(project.value, members),
+    record: async (done, members) =>
+      ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members))),
+  });
+}
+
+/** Prepares a rollout that takes the last one back. The lab need not be running, and may be gone. */
+export async function prepareUndo(
+  source: Source,
+  reached: readonly ReachedMember[],
+): Promise<Result<Prepared, string>> {
+  const { lab, connection, lastFile } = source;
+  const read = readLastRollout(lastFile);
+  if (!read.ok) return read;
+  const last = read.value;
+  if (last === null) return err(`nothing has been rolled out to ${connection} from this computer`);
+  if (last.lab !== lab.name)
+    return err(`the last rollout to ${connection} came from ${last.lab}, not from ${lab.name}`);
+  const project = readProjectRecord(lab.dir);
+  const hasRecord = existsSync(lab.dir) && !(project.ok && project.value.dir !== null);
+  return prepare(source, reached, {
+    changesFor: (members) => undoChanges(last, members),
+    record: async (done) => (hasRecord ? recordRollout(lab.dir, connection, done) : ok(undefined)),
+  });
+}
+
+type ReadMember = ReachedMember & { readonly before: Definitions };
+
+interface Direction {
+  readonly changesFor: (members: readonly ReadMember[]) => readonly Change[];
+  readonly record: (done: readonly Change[], members: readonly ReadMember[]) => Promise<Result<void, string>>;
+}
+
+async function prepare(
+  { programs, work }: Source,
+  reached: readonly ReachedMember[],
+  { changesFor, record }: Direction,
+): Promise<Result<Prepared, string>> {
+  const read: ReadMember[] = [];
   for (const { name, api } of reached) {
-    const before = await readDefinitions(api, AbortSignal.timeout(readLimitMs));
+    const before = await readMember({ name, api }, work);
     if (!before.ok) return err(`${name}: ${before.error}`);
-    const health = healthOf(name, api, Date.now);
-    members.push({ name, api, before: before.value, health, earlier: await health.counts() });
+    read.push({ name, api, before: before.value });
   }
-  if (members.length === 0) return err('no member of this cluster is responding');
-  const { copied: list, logins } = copied.value;
-  const changes = changesOf({ copied: definitionsOf(list), lab: now.value, members, logins });
-  const checked = await checkChanges(changes, members, programs.checkScripts);
+  if (read.length === 0) return err('no member of this cluster is responding');
+  work?.onProgress('Checking the changes');
+  const checked = await checkChanges(changesFor(read), read, programs.checkScripts);
   if (!checked.ok) return checked;
-  return ok({ members, changes: checked.value, record: (done) => recordRollout(lab.dir, connection, done) });
+  const steps = checked.value.flatMap((change) => change.steps);
+  const members = await Promise.all(
+    read.map(async (member): Promise<RolloutMember> => {
+      const health = healthOf(member.name, member.api, Date.now);
+      const earlierTasks = (await health.tasks(affectedTasks(steps, member.before))) ?? new Map();
+      return { ...member, health, earlier: await health.counts(), earlierTasks };
+    }),
+  );
+  return ok({ members, changes: checked.value, record: (done) => record(done, read) });
 }
 
 async function labDefinitions(
-  lab: LabFolder,
-  resources: string,
+  { lab, programs, work }: Source,
   record: CopyRecord,
 ): Promise<Result<Definitions, string>> {
   const plan = await readPlan(lab.dir);
@@ -64,12 +143,12 @@ async function labDefinitions(
   let all: Result<Definitions, string> | null = null;
   for (const { api: port } of plan.value?.members ?? []) {
     const api = plan.value === null ? null : KapacitorApi.at(ownerUrl(plan.value, port));
-    if (api?.ok === true) all = await readDefinitions(api.value, AbortSignal.timeout(readLimitMs));
+    if (api?.ok === true) all = await readMember({ name: lab.name, api: api.value }, work);
     if (all?.ok === true) break;
   }
   if (plan.value === null || all?.ok !== true)
     return err(`start ${lab.name} first, because the changes are read from its members`);
-  const samples = await readSamples(resources, inboxUrl(plan.value));
+  const samples = await readSamples(programs.resources, inboxUrl(plan.value));
   return ok(withoutLabsOwn(all.value, record, samples));
 }
 

@@ -4,8 +4,9 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isSameName, type RolloutChange } from '../../contract/connections.ts';
 import type { RequestInput } from '../../contract/requests.ts';
 import type { TaskDefinition } from '../../definitions/definitions.ts';
-import { cleaned, isTask, textOf } from './definition.ts';
+import { cleaned, isTask, loadFileOf, textOf } from './definition.ts';
 import type { Change } from './merge.ts';
+import { requestsFor, riskOf } from './requests.ts';
 
 /**
  * A change's fingerprint is a hash of data that includes secrets. Without this random key, somebody could guess a
@@ -23,17 +24,24 @@ function fingerprintOf({ steps, checks }: Change): string {
 export function shownChange(change: Change): RolloutChange {
   const { steps, inLab: _inLab, ...shown } = change;
   const diffs: RolloutChange['diffs'] = [];
-  for (const { member, had, wanted } of steps) {
+  const stopsFirst = change.needs.some(({ kind }) => kind === 'template');
+  for (const step of steps) {
+    const { member, had, wanted } = step;
     const [before, after] = [textOf(had), textOf(wanted)];
     const same = diffs.find((diff) => diff.before === before && diff.after === after);
-    if (same === undefined) diffs.push({ members: [member], before, after });
+    const commands = requestsFor(step, stopsFirst)
+      .toSorted((a, b) => Number(b.phase === 'stop') - Number(a.phase === 'stop'))
+      .map(({ command }) => [...command]);
+    if (same === undefined) diffs.push({ members: [member], before, after, commands });
     else same.members.push(member);
   }
   const { had = null, wanted = null } = steps[0] ?? {};
   const version = ({ script, dbrps, vars }: TaskDefinition) => ({ script, dbrps, vars });
   const versions =
     isTask(had) && isTask(wanted) ? { before: version(cleaned(had)), after: version(cleaned(wanted)) } : null;
-  return { ...shown, diffs, versions, fingerprint: fingerprintOf(change) };
+  const risk = steps.map(riskOf).find((one) => one !== null) ?? null;
+  const loadFile = wanted !== null && change.checks.some(({ of }) => of === 'load') ? loadFileOf(wanted) : null;
+  return { ...shown, diffs, versions, risk, loadFile, fingerprint: fingerprintOf(change) };
 }
 
 /**

@@ -48,7 +48,7 @@ async function rolledOut(
       const { api, before } = await definitionsOf(member);
       const name = `kapacitor-${index + 1}`;
       const health = healthOf(name, api, () => now);
-      return { name, api, before, health, earlier: await health.counts() };
+      return { name, api, before, health, earlier: await health.counts(), earlierTasks: new Map() };
     }),
   );
   const copied = members[0]?.before;
@@ -178,6 +178,22 @@ describe('a rollout', () => {
     const state = await rolledOut(() => cluster[1]?.definitions.set('/tasks/cpu', task('stream')));
     expect(state).toMatchObject({ status: 'rolled-back', reason: expect.stringContaining('stopped at kapacitor-2') });
     expect(scripts()).toEqual([script, 'stream', script]);
+  });
+
+  it('updates and reloads a task, because deleting it would page again', async () => {
+    await rolledOut(() => undefined);
+    const sent = cluster[0]?.asked.filter(({ method }) => method !== 'GET');
+    expect(sent?.map(({ method, body }) => [method, body['status'] ?? body['script']])).toEqual([
+      ['PATCH', better],
+      ['PATCH', 'disabled'],
+      ['PATCH', 'enabled'],
+    ]);
+  });
+
+  it('goes on if a member has got the change from another one', async () => {
+    const state = await rolledOut(() => cluster[1]?.definitions.set('/tasks/cpu', task(better)));
+    expect(state.status).toBe('done');
+    expect(cluster[1]?.asked.filter(({ method }) => method !== 'GET')).toEqual([]);
   });
 
   it('waits while it is paused, and rolls back when asked', async () => {

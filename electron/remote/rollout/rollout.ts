@@ -3,15 +3,15 @@
  * changed. If a member becomes unhealthy or the user requests a rollback, all changed members are restored in reverse
  * order. Handlers belong to the whole cluster, so they are changed last and all at once.
  */
-import { err, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { RolloutState } from '../../contract/connections.ts';
 import type { Definitions } from '../../definitions/definitions.ts';
 import type { KapacitorApi } from '../../definitions/kapacitor-api.ts';
-import { fileOf, nameOf } from './definition.ts';
+import { affectedTasks, fileOf, nameOf } from './definition.ts';
 import { figuresBetween, type MemberCounts } from './figures.ts';
-import type { Health } from './health.ts';
+import type { Health, Readings } from './health.ts';
 import type { Change, Step } from './merge.ts';
-import { checkUnchanged, undoSteps, writeSteps } from './write-steps.ts';
+import { openSteps, undoSteps, writeSteps } from './write-steps.ts';
 
 export interface RolloutMember {
   readonly name: string;
@@ -21,6 +21,8 @@ export interface RolloutMember {
   readonly health: Health;
   /** The member's point and alert counters, read some time before the rollout to establish its baseline load. */
   readonly earlier: MemberCounts | null;
+  /** The tasks that will change, read at the same time. */
+  readonly earlierTasks: Readings;
 }
 
 export interface RolloutOptions {
@@ -59,6 +61,7 @@ export class Rollout {
     const { lab, members, changes } = options;
     this.state = {
       lab,
+      startedAt: options.now(),
       status: 'running',
       members: members.map(({ name }) => ({
         name,
@@ -106,9 +109,9 @@ export class Rollout {
     }
     const [first] = members;
     if (first !== undefined && shared.length > 0) {
-      const obstacle = await this.awaitTurn(first, shared);
-      if (obstacle !== null) return this.restore(done, false, obstacle);
-      const applied = await writeSteps(first.api, shared);
+      const open = await this.awaitTurn(first, shared);
+      if (!open.ok) return this.restore(done, false, open.error);
+      const applied = await writeSteps(first.api, open.value);
       if (!applied.ok) return this.restore(done, true, `The handlers were not changed: ${applied.error}`);
       this.tell(`The cluster has ${shared.length === 1 ? 'the handler' : `${shared.length} handlers`}.`);
     }
@@ -116,21 +119,19 @@ export class Rollout {
     for (const { name, state } of this.state.members) if (state === 'waiting') this.mark(name, 'changed');
     const recorded = await record(changes).catch((error: unknown) => err(String(error)));
     if (!recorded.ok)
-      this.tell(
-        `The lab could not record this rollout, so copy the cluster again before the next one: ${recorded.error}`,
-      );
+      this.tell(`This rollout could not be recorded, so copy the cluster again before the next one: ${recorded.error}`);
     this.show({ status: 'done' });
   }
 
-  /**
-   * Waits while the rollout is paused. Returns null if the steps can now be applied to the member, or else the reason
-   * why not.
-   */
-  private async awaitTurn({ name, api }: RolloutMember, steps: readonly Step[]): Promise<string | null> {
+  /** Waits while the rollout is paused. Returns the steps that the member still needs, or why it must not be changed. */
+  private async awaitTurn(
+    { name, api }: RolloutMember,
+    steps: readonly Step[],
+  ): Promise<Result<readonly Step[], string>> {
     while (this.isPaused && this.backReason === null) await this.options.wait(lookEveryMs);
-    if (this.backReason !== null) return this.backReason;
-    const unchanged = await checkUnchanged(api, steps);
-    return unchanged.ok ? null : `The rollout stopped at ${name}: ${unchanged.error}.`;
+    if (this.backReason !== null) return err(this.backReason);
+    const open = await openSteps(api, steps);
+    return open.ok ? ok(open.value) : err(`The rollout stopped at ${name}: ${open.error}.`);
   }
 
   /** Applies the changes to one member. Returns the reason why all members must be rolled back, or null on success. */
@@ -139,19 +140,22 @@ export class Rollout {
     own: readonly Step[],
     done: RolloutMember[],
   ): Promise<string | null> {
-    const obstacle = await this.awaitTurn(member, own);
-    if (obstacle !== null) return obstacle;
+    const open = await this.awaitTurn(member, own);
+    if (!open.ok) return open.error;
     this.mark(member.name, 'changing');
-    const errorsBefore = await member.health.errors();
+    const problemOf = await member.health.watch(affectedTasks(own, member.before), member.earlierTasks);
     // From this point on, the member may be partially changed, so a rollback must include it.
     done.push(member);
-    const applied = await writeSteps(member.api, own);
+    const applied = await writeSteps(member.api, open.value);
     if (!applied.ok) return `${member.name} did not accept the changes: ${applied.error}`;
     this.tell(`${member.name} has the changes.`);
-    return this.watch(member, errorsBefore);
+    return this.watch(member, problemOf);
   }
 
-  private async watch(member: RolloutMember, errorsBefore: ReadonlySet<string>): Promise<string | null> {
+  private async watch(
+    member: RolloutMember,
+    problemOf: (isOver: boolean) => Promise<string | null>,
+  ): Promise<string | null> {
     const { now, wait, watchMs } = this.options;
     const healthyAt = now() + watchMs;
     this.isSkipped = false;
@@ -160,7 +164,7 @@ export class Rollout {
     let measuredAt = now();
     while (now() < healthyAt && !this.isSkipped) {
       await wait(lookEveryMs);
-      const problem = this.backReason ?? (await member.health.problem(errorsBefore));
+      const problem = this.backReason ?? (await problemOf(now() >= healthyAt));
       if (problem !== null) return problem;
       if (now() - measuredAt < countEveryMs) continue;
       measuredAt = now();

@@ -1,73 +1,78 @@
 /** Sends the steps of a rollout to one member, or undoes them. */
 import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { copyDefinitions, lookAt } from '../../definitions/copy.ts';
+import { lookAt } from '../../definitions/copy.ts';
+import { taskSchema } from '../../definitions/definitions.ts';
 import type { KapacitorApi } from '../../definitions/kapacitor-api.ts';
-import { definitionsOf, isTask, itemOf, type Definition } from './definition.ts';
+import { isTask, itemOf, type Definition } from './definition.ts';
 import type { Step } from './merge.ts';
-
-const limitMs = 60_000;
+import { requestsOf } from './requests.ts';
 
 /**
- * Fails if somebody has changed one of these definitions on the member since the comparison. Minutes can pass before a
- * rollout reaches a member.
+ * The steps that the member still needs. Fails if somebody has changed one of these definitions since the comparison,
+ * because minutes can pass before a rollout reaches a member. A definition that is already as wanted is no obstacle:
+ * some servers share their handlers without saying that they form a cluster.
  */
-export async function checkUnchanged(api: KapacitorApi, steps: readonly Step[]): Promise<Result<void, string>> {
+export async function openSteps(api: KapacitorApi, steps: readonly Step[]): Promise<Result<readonly Step[], string>> {
+  const open: Step[] = [];
   for (const step of steps) {
-    const isOld = await isAsBefore(api, step);
-    if (!isOld.ok) return isOld;
-    if (!isOld.value) return err(`${(step.had ?? step.wanted)?.id} no longer matches the version that was compared`);
+    const now = await look(api, step);
+    if (!now.ok) return now;
+    if (now.value.is(step.had)) open.push(step);
+    else if (!now.value.is(step.wanted))
+      return err(`${(step.had ?? step.wanted)?.id} no longer matches the version that was compared`);
   }
-  return ok(undefined);
+  return ok(open);
 }
 
-async function isAsBefore(api: KapacitorApi, { had, wanted }: Step): Promise<Result<boolean, string>> {
-  const definition = had ?? wanted;
-  if (definition === null) return ok(true);
+interface Found {
+  readonly is: (version: Definition | null) => boolean;
+  /** The member's version. Null if it has none. */
+  readonly definition: Definition | null;
+}
+
+async function look(api: KapacitorApi, { had, wanted }: Step): Promise<Result<Found, string>> {
+  const definition = wanted ?? had;
+  const missing = { is: (version: Definition | null) => version === null, definition: null };
+  if (definition === null) return ok(missing);
   const item = itemOf(definition);
   const found = await lookAt(item, api);
   if (!found.ok) return found;
   const { status, body } = found.value;
-  if (status === 404) return ok(had === null);
-  return ok(had !== null && body.ok && isDeepStrictEqual(item.read(body.value), item.body));
+  if (status === 404) return ok(missing);
+  const json = body.ok ? body.value : null;
+  return ok({
+    is: (version) => version !== null && isDeepStrictEqual(item.read(json), itemOf(version).body),
+    // A task takes several requests, so it may be halfway between the two versions.
+    definition: (isTask(definition) ? taskSchema.safeParse(json).data : undefined) ?? definition,
+  });
 }
 
+/** Continues if the member rejects a step, so that as much as possible is restored. */
 export async function undoSteps(api: KapacitorApi, steps: readonly Step[]): Promise<Result<void, string>> {
   const back: Step[] = [];
   for (const step of steps) {
-    const isOld = await isAsBefore(api, step);
-    if (!isOld.ok) return isOld;
-    if (!isOld.value) back.push({ ...step, had: step.wanted, wanted: step.had });
+    const now = await look(api, step);
+    if (!now.ok) return now;
+    if (!now.value.is(step.had)) back.push({ ...step, had: now.value.definition, wanted: step.had });
   }
-  return writeSteps(api, back);
+  return send(api, back, false);
 }
 
-/**
- * Continues if the member rejects a step, so that a rollback restores as much as possible. The error lists every
- * rejected step.
- */
-export async function writeSteps(api: KapacitorApi, steps: readonly Step[]): Promise<Result<void, string>> {
-  const definitions = definitionsOf(steps.flatMap(({ wanted }) => wanted ?? []));
-  // A member rejects a template update if the template's existing tasks have incompatible variables. So those tasks are
-  // deleted first.
-  const isInTheWay = (had: Definition): boolean =>
-    isTask(had) && definitions.templates.some(({ id }) => id === had['template-id']);
+/** Stops at the first request that the member rejects. */
+export function writeSteps(api: KapacitorApi, steps: readonly Step[]): Promise<Result<void, string>> {
+  return send(api, steps, true);
+}
+
+async function send(api: KapacitorApi, steps: readonly Step[], stopsEarly: boolean): Promise<Result<void, string>> {
   const refusals: string[] = [];
-  for (const { had, wanted } of steps) {
-    if (had === null || (wanted !== null && !isInTheWay(had))) continue;
-    const removed = await api.call('DELETE', itemOf(had).path);
-    if (!removed.ok) return removed;
-    const { status, body } = removed.value;
-    if (!body.ok && status !== 404) refusals.push(`${had.id}: ${body.error}`);
+  for (const { id, method, path, json } of requestsOf(steps)) {
+    const answer = await api.call(method, path, { json });
+    if (!answer.ok) return answer;
+    const { status, body } = answer.value;
+    if (body.ok || (method === 'DELETE' && status === 404)) continue;
+    refusals.push(`${id}: ${body.error}`);
+    if (stopsEarly) break;
   }
-  const copied = await copyDefinitions(definitions, {
-    targets: [{ name: api.shown, api }],
-    replaces: true,
-    // Set `isLab` even though the target is a remote cluster. Without it, copied tasks would start disabled, and topics
-    // that are in use would get no new handlers.
-    isLab: true,
-    signal: AbortSignal.timeout(limitMs),
-    onItem: ({ id, reason }) => void (reason !== null && refusals.push(`${id}: ${reason}`)),
-  });
-  return copied.ok && refusals.length > 0 ? err(refusals.join('; ')) : copied;
+  return refusals.length === 0 ? ok(undefined) : err(refusals.join('; '));
 }

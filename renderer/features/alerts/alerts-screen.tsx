@@ -1,6 +1,7 @@
 import { Bell, ChevronDown, Clock, Flame, SearchX, Send, Split } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import type { AlertRecord, LevelName } from '../../../electron/contract/state.ts';
+import { useAlertViewCounts } from '../../shared/alerts/use-firing.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost, useIsLab, useIsPast, useLacks, useWorld } from '../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
@@ -8,7 +9,7 @@ import { goTo, session, useSession } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { useHeldList } from '../../shared/screen/use-held-list.ts';
 import { countAlerts, filterAlerts, type AlertCounts, type AlertFilter } from '../../state/selectors/alerts.ts';
-import { age, figure } from '../../state/selectors/words.ts';
+import { age, counted, figure } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -27,13 +28,12 @@ export function AlertsScreen(): ReactElement {
   const alerts = useHost((host) => host.alerts);
   const [filter, setFilter] = useState<AlertFilter>({ level: null, topic: null, text: '' });
   const counts = useMemo(() => countAlerts(alerts), [alerts]);
-  const deliveries = useHost((host) => host.lab.deliveries);
-  const lacksAlerts = useLacks('alerts');
+  const viewCounts = useAlertViewCounts();
   return (
     <>
       <ScreenHeader
         title="Alerts"
-        counts={lacksAlerts ? {} : { events: alerts.length, inbox: deliveries }}
+        counts={viewCounts}
         facts={<AlertFacts counts={counts} />}
         actions={<AlertActions filter={filter} onFilter={setFilter} />}
       />
@@ -51,7 +51,9 @@ const shownAtZero: ReadonlySet<string> = new Set(['delivered once', 'duplicates'
 
 function AlertFacts({ counts }: { readonly counts: AlertCounts }): ReactElement | null {
   const { isNarrow } = useFrame();
+  const isLab = useIsLab();
   if (counts.events === 0) return null;
+  if (!isLab) return <RemoteFacts counts={counts} />;
   // Apart from `takenOver`, these counts add up to the number of events in the list. `takenOver` is a subset of `once`.
   const all: readonly (readonly [number, string])[] = [
     [counts.once, 'delivered once'],
@@ -72,6 +74,27 @@ function AlertFacts({ counts }: { readonly counts: AlertCounts }): ReactElement 
           <b className="num">{figure(count)}</b> {word}
         </Fact>
       ))}
+    </>
+  );
+}
+
+/** Only the number of waiting events comes from the members. Nobody counts what the receivers of a remote cluster get. */
+function RemoteFacts({ counts }: { readonly counts: AlertCounts }): ReactElement {
+  const waiting = useHost((host) => host.topics.reduce((sum, { pending }) => sum + pending, 0));
+  const oneIn = useHost((host) => host.connection?.eventsOneIn ?? 1);
+  const failed = counts.unsent + counts.partial;
+  return (
+    <>
+      <Fact>
+        <b className="num">{figure(waiting)}</b> in progress
+      </Fact>
+      <Fact>
+        {oneIn > 1 ? `a sample: 1 in ${figure(oneIn)} events` : `the last ${counted(counts.events, 'event')} seen`}
+      </Fact>
+      {failed > 0 && <Fact>{figure(failed)} not fully delivered</Fact>}
+      <Fact>
+        {counts.duplicates > 0 ? `at least ${counted(counts.duplicates, 'duplicate')}` : 'duplicates unknown'}
+      </Fact>
     </>
   );
 }
@@ -277,17 +300,17 @@ function NoAlerts(): ReactElement {
     return (
       <EmptyPanel
         icon={Bell}
-        title="These members don't report their alerts"
-        action={<Button onClick={() => goTo('topics')}>Show topics</Button>}
+        title="These members don't report single events"
+        action={<Button onClick={() => goTo('alerts', 'firing')}>Show what is firing</Button>}
       >
-        InfluxData’s Kapacitor only reports the current level of each topic.
+        InfluxData’s Kapacitor lists the current state of each alert, but not its history.
       </EmptyPanel>
     );
   return (
     <div data-region="canvas" className="min-h-0 flex-1">
       <EmptyPanel
         icon={Bell}
-        title="No alerts yet"
+        title={isLab ? 'No alerts yet' : 'No events seen yet'}
         action={
           host !== null &&
           !isPast && (
@@ -299,7 +322,7 @@ function NoAlerts(): ReactElement {
       >
         {isLab
           ? 'Increase the load on one host and watch what the cluster does.'
-          : 'Alerts appear here as soon as the cluster raises them.'}
+          : 'Events appear here as the cluster raises them. Firing lists the alerts that are already open.'}
       </EmptyPanel>
     </div>
   );

@@ -3,12 +3,12 @@
  * secret.
  */
 import { useState, type ReactElement } from 'react';
-import type { ConnectionSettings, TunnelSettings } from '../../../electron/contract/connections.ts';
+import { loginUrlsOf, type ConnectionSettings, type TunnelSettings } from '../../../electron/contract/connections.ts';
 import type { ConnectionState } from '../../../electron/contract/state.ts';
 import { readChosenFile } from '../../shared/files/chosen-file.ts';
 import { Button } from '../../ui/button.tsx';
 import { CheckField, SelectField, TextField } from '../../ui/fields.tsx';
-import { freshTunnel, type Draft } from './draft.ts';
+import { freshTunnel, withLoginUrls, type Draft } from './draft.ts';
 
 interface AccessProps {
   readonly draft: Draft;
@@ -44,6 +44,9 @@ export function AccessStep({ draft, onDraft, failure }: AccessProps): ReactEleme
           />
         )}
       </div>
+      {settings.login !== 'none' && (settings.urls.length > 1 || settings.loginUrls !== undefined) && (
+        <LoginAddresses settings={settings} onChange={(changed) => onDraft({ ...draft, settings: changed })} />
+      )}
       {isSecure && (
         <div className="grid gap-2">
           <PemField label="CA file" value={settings.ca} onChange={(ca) => set({ ca })} />
@@ -88,6 +91,30 @@ export function AccessStep({ draft, onDraft, failure }: AccessProps): ReactEleme
         />
       )}
     </div>
+  );
+}
+
+interface LoginAddressesProps {
+  readonly settings: ConnectionSettings;
+  readonly onChange: (settings: ConnectionSettings) => void;
+}
+
+function LoginAddresses({ settings, onChange }: LoginAddressesProps): ReactElement {
+  const chosen = loginUrlsOf(settings);
+  return (
+    <fieldset className="grid">
+      <legend className="text-xs text-ink-2">Send the login to</legend>
+      {settings.urls.map((url) => (
+        <CheckField
+          key={url}
+          label={url}
+          isOn={chosen.includes(url)}
+          onChange={(isOn) =>
+            onChange(withLoginUrls(settings, isOn ? [...chosen, url] : chosen.filter((other) => other !== url)))
+          }
+        />
+      ))}
+    </fieldset>
   );
 }
 

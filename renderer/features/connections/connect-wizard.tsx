@@ -158,7 +158,9 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
       read.push(answer.value);
     }
     if (read.length === 0) return setProblem({ title: 'Enter the address of a member.', original: null });
-    const next = withAddresses(draft, read);
+    const changed = withAddresses(draft, read);
+    if (!changed.ok) return setProblem({ title: changed.error, original: null });
+    const next = changed.value;
     // Remove any credentials from the addresses shown in the input field.
     setText(next.settings.urls.join(' '));
     setDraft(next);

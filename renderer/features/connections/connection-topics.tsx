@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import type { HostState } from '../../../electron/contract/state.ts';
+import { useTopics } from '../../shared/alerts/use-firing.ts';
 import { nameOf } from '../../state/selectors/names.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
@@ -7,7 +8,8 @@ import { SeverityGlyph } from '../../ui/glyphs.tsx';
 
 /** Lists the cluster's topics and the members that send each topic's alerts. Kapacitor 1.5.4 reports no owners. */
 export function ConnectionTopics({ host }: { readonly host: HostState }): ReactElement | null {
-  if (host.topics.length === 0) return null;
+  const topics = useTopics();
+  if (topics.length === 0) return null;
   const head = 'h-8 px-2 text-2xs font-normal text-ink-3 first:pl-5 last:pr-5';
   return (
     <table aria-label="Topics" className="w-full border-t border-line-1 text-start">
@@ -20,7 +22,7 @@ export function ConnectionTopics({ host }: { readonly host: HostState }): ReactE
         </tr>
       </thead>
       <tbody>
-        {host.topics.map(({ topic, level, owners }) => {
+        {topics.map(({ topic, level, owners }) => {
           const [first = '–', ...others] = owners.map((owner) => nameOf(host.members, owner));
           return (
             <tr

@@ -1,10 +1,11 @@
 /**
  * Copies definitions from a remote cluster into a lab on this computer. The lab sends all its alerts to its own inbox.
  */
-import { BellOff, Check, KeyRound, Minus } from 'lucide-react';
+import { BellOff, Check, KeyRound, Minus, TriangleAlert } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
 import type { ClusterContents, CopyResult, CopyName } from '../../../electron/contract/connections.ts';
 import { shellWord } from '../../../electron/contract/shell-word.ts';
+import { grouped } from '../../../member/base/grouped.ts';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { counted, duration } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -29,6 +30,7 @@ const groups = [
 export function CopyDialog({ from, onClose }: { readonly from: string; readonly onClose: () => void }): ReactElement {
   const copy = useCopy(from);
   const { contents, chosen, done, error, isBusy } = copy;
+  const progress = useProgress(from, isBusy || (contents === null && error === null));
   if (done !== null) return <DoneDialog from={from} lab={done.lab} result={done.result} onClose={onClose} />;
   const target = copy.into === '' ? 'a new lab' : copy.into;
   // The `kapacitor-lab copy` command always copies everything, so it is only shown while every item is ticked.
@@ -46,8 +48,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
           <span className="ml-auto flex items-center gap-2">
             {isBusy && (
               <span role="status" className="flex items-center gap-2 text-xs text-ink-2">
-                <StatusGlyph of="starting" size={12} /> Starting the lab and copying everything. This takes a few
-                seconds.
+                <StatusGlyph of="starting" size={12} /> {progress ?? 'Copying'}
               </span>
             )}
             <Button look="ghost" onClick={onClose}>
@@ -65,9 +66,9 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
         <CopyCards from={from} into={copy.into} onInto={copy.setInto} />
         <div className="min-w-0">
           {error !== null ? (
-            <ErrorPanel title="Nothing was copied." original={error} onRetry={copy.again} />
+            <ErrorPanel title="The copy failed." original={error} onRetry={copy.again} />
           ) : contents === null ? (
-            <LoadingPanel what={`Reading ${from}`} />
+            <LoadingPanel what={`Reading ${from}`} note={progress === null ? '' : `${progress}.`} />
           ) : (
             <div role="group" aria-label="What to copy" className="rounded-md shadow-line">
               {groups.map(([kind, title]) => (
@@ -90,11 +91,36 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
             </span>
           </p>
           {contents !== null && contents.secrets.length > 0 && <Secrets from={from} secrets={contents.secrets} />}
-          <p className="text-ink-2">Data points and recordings are not copied.</p>
+          <div>
+            <h3 className="mb-1 text-ink-3">Not copied</h3>
+            <ul aria-label="Not copied" className="grid gap-1 break-words text-ink-2">
+              {contents?.leftBehind.map((text) => (
+                <li key={text}>{text}</li>
+              ))}
+              <li>Data points, recordings, users and the state of alerts</li>
+            </ul>
+          </div>
         </aside>
       </div>
     </Dialog>
   );
+}
+
+/** How far the host has got. The work is cancelled if the dialog closes. */
+function useProgress(name: string, isWorking: boolean): string | null {
+  const { window: link } = useTabs();
+  const [progress, setProgress] = useState<string | null>(null);
+  useEffect(() => () => void link.request('connections.cancel', { name }), [link, name]);
+  useEffect(() => {
+    if (!isWorking) return undefined;
+    const timer = setInterval(() => {
+      void link
+        .request('connections.progress', { name })
+        .then((answer) => setProgress(answer.ok ? answer.value : null));
+    }, 500);
+    return () => clearInterval(timer);
+  }, [link, name, isWorking]);
+  return isWorking ? progress : null;
 }
 
 function useCopy(from: string) {
@@ -224,6 +250,10 @@ function DoneDialog({ from, lab, result, onClose }: DoneProps): ReactElement {
   const tabs = useTabs();
   const failed = result.items.filter(({ outcome }) => outcome === 'failed');
   const copied = result.items.length - failed.length;
+  const idle = grouped(
+    result.items.filter(({ caveat }) => caveat !== undefined),
+    ({ caveat }) => caveat,
+  );
   return (
     <Dialog
       label={`${lab} is ready`}
@@ -253,7 +283,9 @@ function DoneDialog({ from, lab, result, onClose }: DoneProps): ReactElement {
         </p>
         <ul aria-label="What was copied" className="rounded-md shadow-line">
           {groups.map(([kind, title]) => {
-            const count = result.items.filter((item) => item.kind === kind && item.outcome !== 'failed').length;
+            const count = result.items.filter(
+              (item) => item.kind === kind && item.outcome !== 'failed' && item.caveat === undefined,
+            ).length;
             return (
               <li
                 key={kind}
@@ -263,6 +295,17 @@ function DoneDialog({ from, lab, result, onClose }: DoneProps): ReactElement {
               </li>
             );
           })}
+          {Array.from(idle, ([caveat, items]) => (
+            <li key={caveat} className="flex min-h-9 gap-2.5 border-t border-line-2 px-3.5 py-2">
+              <Icon of={TriangleAlert} size={14} className="mt-0.5 shrink-0 text-suspect" />
+              <span className="min-w-0">
+                <b className="font-[550]">{counted(items.length, 'task')} can’t run here:</b> {caveat}.
+                <span className="block max-h-24 overflow-y-auto text-xs text-ink-2">
+                  {items.map(({ id }) => id).join(', ')}
+                </span>
+              </span>
+            </li>
+          ))}
           {failed.map((item) => (
             <li key={keyOf(item)} className="flex min-h-9 items-center gap-2.5 border-t border-line-2 px-3.5 py-2">
               <Icon of={Minus} size={14} className="shrink-0 text-suspect" />

@@ -5,7 +5,7 @@ const at = (url: string, user: string | null = null, password: string | null = n
 
 test('an address suggests a name, and production if it says so', () => {
   const name = (url: string) => {
-    const { settings } = withAddresses(freshDraft, [at(url)]);
+    const { settings } = withAddresses(freshDraft, [at(url)]).value;
     return [settings.name, settings.isProduction, settings.isReadOnly];
   };
   expect(name('https://kapacitor-1.prod-eu.example.com:9092')).toEqual(['prod-eu', true, true]);
@@ -14,8 +14,23 @@ test('an address suggests a name, and production if it says so', () => {
 });
 
 test('credentials in an address become the login, and leave the address', () => {
-  const draft = withAddresses(freshDraft, [at('http://a:9092', 'viewer', 'hunter22'), at('http://b:9092')]);
+  const draft = withAddresses(freshDraft, [at('http://a:9092', 'viewer', 'hunter22'), at('http://b:9092')]).value;
   expect(draft.settings).toMatchObject({ login: 'password', user: 'viewer', urls: ['http://a:9092', 'http://b:9092'] });
   expect(draft.secrets).toEqual({ password: 'hunter22' });
   expect(JSON.stringify(draft.settings)).not.toContain('hunter22');
+});
+
+test('a login is only for the address that it was given for', () => {
+  const { value } = withAddresses(freshDraft, [at('http://a:9092'), at('https://b:9092', 'ops', 'pw')]);
+  expect(value.settings.loginUrls).toEqual(['https://b:9092']);
+  expect(withAddresses(freshDraft, [at('http://a:9092', 'ops', 'one'), at('http://b:9092', 'ops', 'two')]).ok).toBe(
+    false,
+  );
+});
+
+test('a stored login does not go to an address that is added later', () => {
+  const stored = withAddresses(freshDraft, [at('https://b:9092', 'ops', 'pw')]).value;
+  expect(stored.settings).not.toHaveProperty('loginUrls');
+  const { value } = withAddresses({ ...stored, secrets: {} }, [at('https://b:9092'), at('http://c:9092')]);
+  expect(value.settings.loginUrls).toEqual(['https://b:9092']);
 });

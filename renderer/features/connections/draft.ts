@@ -1,11 +1,13 @@
 /** What the user has entered for a connection so far. Secrets stay here until they are saved, and are never shown. */
-import type {
-  ConnectionSecrets,
-  ConnectionSettings,
-  ProbeReport,
-  TunnelSettings,
+import {
+  loginUrlsOf,
+  type ConnectionSecrets,
+  type ConnectionSettings,
+  type ProbeReport,
+  type TunnelSettings,
 } from '../../../electron/contract/connections.ts';
 import type { ConnectionState } from '../../../electron/contract/state.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
 
 export interface Draft {
   readonly settings: ConnectionSettings;
@@ -41,21 +43,36 @@ interface ReadAddress {
 
 /**
  * Sets the draft's addresses. A connection can have several, so that it can reach members that don't know about each
- * other.
+ * other. A login goes only to the addresses that contain it, and an earlier login never goes to a new address.
  */
-export function withAddresses(draft: Draft, addresses: readonly ReadAddress[]): Draft {
-  const login = addresses.find(({ user, password }) => user !== null || password !== null);
-  const name = draft.settings.name === '' ? suggestedName(addresses[0]?.url ?? '') : draft.settings.name;
-  return {
-    settings: {
-      ...draft.settings,
-      urls: [...new Set(addresses.map(({ url }) => url))],
-      name,
-      isProduction: draft.settings.isProduction || /prod/i.test(`${name} ${addresses[0]?.url ?? ''}`),
-      ...(login === undefined ? {} : { login: 'password', user: login.user }),
-    },
-    secrets: { ...draft.secrets, ...(typeof login?.password === 'string' ? { password: login.password } : {}) },
+export function withAddresses(draft: Draft, addresses: readonly ReadAddress[]): Result<Draft, string> {
+  const given = addresses.filter(({ user, password }) => user !== null || password !== null);
+  const [login] = given;
+  if (given.some(({ user, password }) => user !== login?.user || password !== login.password))
+    return err('These addresses have different logins. Make one connection for each login.');
+  const urls = [...new Set(addresses.map(({ url }) => url))];
+  const name = draft.settings.name === '' ? suggestedName(urls[0] ?? '') : draft.settings.name;
+  const settings: ConnectionSettings = {
+    ...draft.settings,
+    urls,
+    name,
+    isProduction: draft.settings.isProduction || /prod/i.test(`${name} ${urls[0] ?? ''}`),
+    ...(login === undefined ? {} : { login: 'password', user: login.user }),
   };
+  const earlier = draft.settings.login === 'none' ? urls : loginUrlsOf(draft.settings);
+  return ok({
+    settings: withLoginUrls(settings, login === undefined ? earlier : given.map(({ url }) => url)),
+    // Null removes a stored password, which was given for other addresses.
+    secrets: { ...draft.secrets, ...(login === undefined ? {} : { password: login.password }) },
+  });
+}
+
+export function withLoginUrls(
+  { loginUrls: _earlier, ...settings }: ConnectionSettings,
+  wanted: readonly string[],
+): ConnectionSettings {
+  const loginUrls = settings.urls.filter((url) => wanted.includes(url));
+  return loginUrls.length === settings.urls.length ? settings : { ...settings, loginUrls };
 }
 
 /**

@@ -4,6 +4,7 @@ import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react'
 import type { Comparison } from '../../../electron/contract/configuration.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { Comparing } from '../../shared/connections/comparing.tsx';
 import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { counted } from '../../state/selectors/words.ts';
@@ -21,6 +22,8 @@ import { useComparison, type Compared } from './use-comparison.ts';
 export default function DifferencesView(): ReactElement {
   const compared = useComparison();
   const { isNarrow } = useFrame();
+  const isLab = useIsLab();
+  const loading = { what: 'Comparing the members', list: isNarrow ? 'w-[420px]' : 'w-[535px]' };
   if (compared.value !== null) return <Body comparison={compared.value} compared={compared} />;
   return (
     <>
@@ -38,12 +41,16 @@ export default function DifferencesView(): ReactElement {
         }
       />
       {compared.error === null ? (
-        <LoadingColumns what="Comparing the members" list={isNarrow ? 'w-[420px]' : 'w-[535px]'} />
+        isLab ? (
+          <LoadingColumns {...loading} />
+        ) : (
+          <Comparing of="align.compare" {...loading} />
+        )
       ) : (
         <ErrorPanel
           title="The members could not be compared."
           original={compared.error.message}
-          next="Start a member, or check its log."
+          {...(compared.error.code === 'refused' ? {} : { next: 'Start a member, or check its log.' })}
           onRetry={compared.again}
         />
       )}

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Comparison } from '../../../electron/contract/configuration.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
-import { useLab } from '../../shared/app/lab-context.tsx';
+import { useIsLab, useLab } from '../../shared/app/lab-context.tsx';
 import { wallNow } from '../../ui/clock.ts';
 
 export interface Compared {
@@ -31,5 +31,11 @@ export function useComparison(): Compared {
       isShown.current = false;
     };
   }, [again]);
-  return { ...state, again };
+  const isLab = useIsLab();
+  const retry = useCallback(() => {
+    // A remote cluster takes long, so its progress replaces the error. A lab's error stays, with the time of the retry.
+    if (!isLab) setState((before) => ({ ...before, error: null }));
+    return again();
+  }, [again, isLab]);
+  return { ...state, again: retry };
 }

@@ -20,6 +20,7 @@ import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { GhostMap } from './ghost-map.tsx';
+import { LabOptions } from './lab-options.tsx';
 import { StepLog } from './step-log.tsx';
 import { WatchScenario } from './watch-scenario.tsx';
 import { Overlays } from '../../ui/overlays.tsx';
@@ -60,6 +61,13 @@ function Headline({ children }: { readonly children: ReactNode }): ReactElement 
   );
 }
 
+const feeds: Readonly<Record<LabPlan['data'], string>> = {
+  generator: ' and feeds them sample data',
+  spawn: ' and feeds them sample data through InfluxDB',
+  url: ' and subscribes them to your InfluxDB',
+  none: '',
+};
+
 function Plan(): ReactElement {
   const lab = useHost((host) => host.lab);
   const actions = useActions();
@@ -87,8 +95,7 @@ function Plan(): ReactElement {
       </Headline>
       <p className="mt-3.5 mb-[26px] max-w-[500px] text-md text-ink-2">
         A lab runs {inWords(count)} real kapacitord processes, joins them into a cluster
-        {lab.plan.data === 'none' ? '' : ' and feeds them sample data'}. Break links, crash members and watch what
-        happens to your alerts.
+        {feeds[lab.plan.data]}. Break links, crash members and watch what happens to your alerts.
       </p>
       <div className="flex gap-2.5">
         <Button look="primary" large icon={Play} isOff={isAsked} title={startCommand(lab)} onClick={start}>
@@ -105,7 +112,10 @@ function Plan(): ReactElement {
         <span>No account, no network, nothing to install.</span>
       </div>
       <div className="mt-11">
-        <h2 className="mb-1.5 text-xs font-medium text-ink-3">What will run</h2>
+        <div className="mb-1.5 flex items-center">
+          <h2 className="text-xs font-medium text-ink-3">What will run</h2>
+          <LabOptions plan={lab.plan} />
+        </div>
         <PlanTable plan={lab.plan} />
         {lab.plan.keepsAlerts && (
           <p className="mt-2.5 text-xs text-ink-2">This lab runs imported tasks, so all alerts go to its inbox.</p>

@@ -5,6 +5,7 @@ import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useInbox } from '../../shared/deliveries/use-inbox.ts';
+import { useAlertViewCounts } from '../../shared/alerts/use-firing.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { handlerIcon } from '../../shared/icons/handler-icons.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
@@ -25,7 +26,7 @@ import { OutsideTargets } from './outside-targets.tsx';
 
 export default function InboxView(): ReactElement {
   const { deliveries, error } = useInbox();
-  const events = useHost((host) => host.alerts.length);
+  const counts = useAlertViewCounts();
   const count = useHost((host) => host.lab.deliveries);
   const plan = useHost((host) => host.lab.plan);
   const { isNarrow } = useFrame();
@@ -34,7 +35,7 @@ export default function InboxView(): ReactElement {
     <>
       <ScreenHeader
         title="Alerts"
-        counts={{ events, inbox: count }}
+        counts={counts}
         facts={
           <>
             {deliveries !== null && deliveries.length > 0 && <DeliveryFact count={count} deliveries={deliveries} />}
@@ -82,6 +83,7 @@ function DeliveryFact({
 function InboxActions({ isEmpty }: { readonly isEmpty: boolean }): ReactElement {
   const actions = useActions();
   const { isBundled, keepsAlerts: isSandboxed, catchesAlerts: redirectsOutside } = useHost((host) => host.lab.plan);
+  const { isSlim } = useFrame();
   const label = 'Redirect this lab’s alerts to the inbox';
   const why = !isBundled
     ? 'This lab runs a custom kapacitord, which always sends to the real targets.'
@@ -97,7 +99,7 @@ function InboxActions({ isEmpty }: { readonly isEmpty: boolean }): ReactElement 
         isOff={!isBundled || isSandboxed}
         onChange={(isOn) => void actions.catchAlerts(isOn)}
       >
-        {label}
+        {isSlim ? 'Redirect' : label}
       </SwitchButton>
       <Button
         icon={Eraser}
@@ -169,6 +171,7 @@ function Body({ deliveries }: { readonly deliveries: readonly InboxDelivery[] })
               ...kinds.map((one) => ({
                 value: one,
                 name: handlerKind(one)?.form.title ?? one,
+                title: handlerKind(one)?.form.title ?? one,
                 label: <Icon of={handlerIcon(one)} size={13} />,
               })),
             ]}

@@ -4,19 +4,20 @@ import type { EditorView } from '@codemirror/view';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { keyText } from '../../shared/app/keys.ts';
 import type { NewTask } from '../../shared/rules/new-task.ts';
-import { missingIn, type Rule } from '../../shared/rules/rule.ts';
+import { missingIn, withAmount, type Rule } from '../../shared/rules/rule.ts';
 import { Sentence } from '../../shared/text/sentence.tsx';
 import { useTry } from '../../shared/try/use-try.ts';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
-import { ruleEvents, stepFor } from './rule-events.ts';
+import { noEvents, ruleEvents, stepFor } from './rule-events.ts';
 import { RuleFiring } from './rule-firing.tsx';
 import { RuleForm } from './rule-form.tsx';
 import { ruleSentence } from './rule-words.ts';
 import { TaskHead, TaskName, useNameProblem } from './task-head.tsx';
 import { useRuleDraft, type RuleDraft } from './use-rule-draft.ts';
+import { scriptOf } from '../../shared/rules/rule-script.ts';
 
 /** The preview limits are high, because the chart needs every value that the rule compares. */
 const limits = { inputRows: 200_000, work: 5_000_000, timeMs: 4_000, pointsPerNode: 10_000, alerts: 1_000 };
@@ -29,16 +30,25 @@ export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {
   const problem = useNameProblem(task, name);
   const isMissing = isForm && missingIn(rule).length > 0;
   const { db, rp } = rule;
+  // Until there is a threshold, the rule runs with a stand-in, so that the chart can show the data.
+  const lacksOnlyAmount = isMissing && missingIn(withAmount(rule, 'crit', 0)).length === 0;
+  const tested = lacksOnlyAmount ? scriptOf(withAmount(rule, 'crit', 0)) : isMissing ? null : script;
   const request = useMemo(
     () =>
-      writes === null || isMissing
+      writes === null || tested === null
         ? null
-        : { script, type: 'stream' as const, taskId: name, dbrps: [{ db, rp }], writes, limits },
-    [writes, isMissing, script, name, db, rp],
+        : { script: tested, type: 'stream' as const, taskId: name, dbrps: [{ db, rp }], writes, limits },
+    [writes, tested, name, db, rp],
   );
   const { tried } = useTry(request);
   const outcome = isMissing ? null : (tried?.outcome ?? null);
-  const events = useMemo(() => ruleEvents(outcome, rule), [outcome, rule]);
+  const events = useMemo(
+    () =>
+      lacksOnlyAmount
+        ? { ...noEvents, series: ruleEvents(tried?.outcome ?? null, rule).series }
+        : ruleEvents(outcome, rule),
+    [lacksOnlyAmount, tried, outcome, rule],
+  );
   const step = stepFor(events);
   const editor = useRef<EditorView>(null);
   return (

@@ -1,6 +1,6 @@
 /** A rule as one sentence. Missing parts are shown as blanks. */
 import type { Comparison, Rule, RuleLevel } from '../../shared/rules/rule.ts';
-import type { StoryPart } from '../../state/selectors/story.ts';
+import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { listed } from '../../state/selectors/words.ts';
 
 const gap = '…';

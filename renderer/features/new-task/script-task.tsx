@@ -3,7 +3,7 @@ import { useId, type ReactElement } from 'react';
 import { keyText } from '../../shared/app/keys.ts';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
-import { useDataNames } from '../../shared/tickscript/data-names.ts';
+import { useDataNames } from '../../shared/tickscript/use-data-names.ts';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
 import { formatScript } from '../../shared/tickscript/tickscript.ts';
 import { TryPanel } from '../../shared/try/try-panel.tsx';
@@ -14,18 +14,18 @@ import { TaskHead, TaskName, useNameProblem } from './task-head.tsx';
 
 /** A task that begins with an empty script. */
 export function ScriptTask({ task }: { readonly task: NewTask }): ReactElement {
-  const { own: script, rule } = task;
-  const name = task.name === '' ? 'new_task' : task.name;
+  const { own: script, rule, isTemplate } = task;
+  const name = task.name === '' ? (isTemplate ? 'new_template' : 'new_task') : task.name;
   const problem = useNameProblem(task, name);
   const { databases, retentionPolicies } = useDataNames();
-  const dbrps = hasOwnDbrps(script) ? [] : [{ db: rule.db, rp: rule.rp }];
+  const dbrps = isTemplate || hasOwnDbrps(script) ? [] : [{ db: rule.db, rp: rule.rp }];
   const place = (part: { readonly db?: string; readonly rp?: string }): void =>
     changeNewTask({ rule: { ...rule, ...part } });
   return (
     <>
       <TaskHead
         task={task}
-        content={{ id: name, script, templateId: '', dbrps, vars: {} }}
+        content={{ id: name, isTemplate, script, templateId: '', dbrps, vars: {} }}
         isOff={problem !== null || script.trim() === ''}
       />
       <section
@@ -39,9 +39,11 @@ export function ScriptTask({ task }: { readonly task: NewTask }): ReactElement {
         }}
       >
         <div className="flex h-11 shrink-0 items-center gap-2.5 border-b border-line-1 pr-3.5 pl-5">
-          <TaskName name={name} problem={problem} isFixed={false} />
+          <TaskName name={name} problem={problem} isFixed={false} what={isTemplate ? 'Template' : 'Task'} />
           <span className="ml-auto flex items-center gap-2.5 text-xs text-ink-2">
-            {dbrps.length === 0 ? (
+            {isTemplate ? (
+              'Declare what each task sets, as in: var crit float'
+            ) : dbrps.length === 0 ? (
               'The databases are set in the script.'
             ) : (
               <>
@@ -67,11 +69,12 @@ export function ScriptTask({ task }: { readonly task: NewTask }): ReactElement {
         <TickEditor
           label={`TICKscript of ${name}`}
           value={script}
+          isTemplate={isTemplate}
           onChange={(own) => changeNewTask({ own })}
           placeholder="Start with “stream” or “batch”. Press Ctrl Space for suggestions."
           className="flex-1 bg-sunken"
         />
-        <TryPanel script={script} type={null} task={name} dbrps={dbrps} />
+        {!isTemplate && <TryPanel script={script} type={null} task={name} dbrps={dbrps} />}
       </section>
     </>
   );

@@ -7,7 +7,7 @@ import { keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { changeNewTask, discardNewTask, type NewTask } from '../../shared/rules/new-task.ts';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { openTask } from '../../shared/app/session.ts';
+import { openTask, templateKey } from '../../shared/app/session.ts';
 import type { TaskContent } from '../../shared/tasks/task-changes.ts';
 import { useDefine } from '../../shared/tasks/use-define.tsx';
 import { counted } from '../../state/selectors/words.ts';
@@ -15,14 +15,16 @@ import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Segmented } from '../../ui/segmented.tsx';
+import { useCatalog } from '../../shared/api/catalog.ts';
 
 /** Validates the task name. Returns an error message, or null if the name can be used. */
-export function useNameProblem({ changes }: NewTask, name: string): string | null {
+export function useNameProblem({ changes, isTemplate }: NewTask, name: string): string | null {
   const [member = null] = useAnswering();
-  const { value } = useLive(member, taskNamesPath, taskNames);
-  const isTaken = useMemo(() => value?.tasks.some(({ id }) => id === name) === true, [value, name]);
+  const tasks = useLive(isTemplate ? null : member, taskNamesPath, taskNames).value?.tasks;
+  const templates = useCatalog(isTemplate ? member : null)?.templates;
+  const isTaken = useMemo(() => (tasks ?? templates)?.some(({ id }) => id === name) === true, [tasks, templates, name]);
   if (!/^[\w.-]+$/.test(name)) return 'Use only letters, digits, hyphens, dots and underscores.';
-  return isTaken && name !== changes ? `There is already a task named ${name}.` : null;
+  return isTaken && name !== changes ? `There is already a ${isTemplate ? 'template' : 'task'} named ${name}.` : null;
 }
 
 interface TaskNameProps {
@@ -30,10 +32,11 @@ interface TaskNameProps {
   readonly problem: string | null;
   /** True for an existing task, whose name can't be changed here. */
   readonly isFixed: boolean;
+  readonly what?: 'Task' | 'Template';
 }
 
 /** The input field for the task's name, shown above the script, with any validation error next to it. */
-export function TaskName({ name, problem, isFixed }: TaskNameProps): ReactElement {
+export function TaskName({ name, problem, isFixed, what = 'Task' }: TaskNameProps): ReactElement {
   const input = useRef<HTMLInputElement>(null);
   const rename = (): void => {
     input.current?.focus();
@@ -42,11 +45,11 @@ export function TaskName({ name, problem, isFixed }: TaskNameProps): ReactElemen
   return (
     <>
       <span aria-hidden="true" className="text-xs whitespace-nowrap text-ink-2">
-        Task name
+        {what} name
       </span>
       <input
         ref={input}
-        aria-label="Task name"
+        aria-label={`${what} name`}
         aria-invalid={problem !== null || undefined}
         aria-describedby={problem === null ? undefined : 'name-problem'}
         value={name}
@@ -98,7 +101,7 @@ export function TaskHead({ task, content, isOff }: TaskHeadProps): ReactElement 
     defined.current = new Set([...defined.current, ...names]);
     if (!wanted.every((name) => defined.current.has(name))) return;
     discardNewTask();
-    openTask(content.id);
+    openTask(content.isTemplate === true ? templateKey(content.id) : content.id);
   };
   const order = {
     content,
@@ -123,7 +126,7 @@ export function TaskHead({ task, content, isOff }: TaskHeadProps): ReactElement 
   return (
     <>
       <ScreenHeader
-        title={task.changes ?? 'New task'}
+        title={task.changes ?? (task.isTemplate ? 'New template' : 'New task')}
         lead={
           <Button
             look="ghost"
@@ -144,7 +147,7 @@ export function TaskHead({ task, content, isOff }: TaskHeadProps): ReactElement 
               { value: 'template', label: 'Template' },
               { value: 'script', label: 'Empty script' },
             ]}
-            onChange={(from) => changeNewTask({ from })}
+            onChange={(from) => changeNewTask({ from, isTemplate: false })}
           />
         }
         actions={

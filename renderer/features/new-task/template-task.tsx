@@ -1,8 +1,11 @@
 import { FilePen, Info, LayoutTemplate } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { readAgain } from '../../shared/api/read-again.ts';
-import { templateList, templatesPath, type ListedTemplate } from '../../shared/api/tasks.ts';
-import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { catalogs } from '../../shared/api/catalog.ts';
+import { nothingYet } from '../../shared/api/poll.ts';
+import { useLives } from '../../shared/api/use-source.ts';
+import type { ListedTemplate } from '../../shared/api/tasks.ts';
+import { useAnswering } from '../../shared/api/use-live.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
@@ -11,7 +14,7 @@ import { openTask, templateKey } from '../../shared/app/session.ts';
 import { defineWords, hasOwnDbrps, type TaskContent } from '../../shared/tasks/task-changes.ts';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
-import type { StoryPart } from '../../state/selectors/story.ts';
+import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CommandLine, CopyButton } from '../../ui/copy-button.tsx';
@@ -27,7 +30,7 @@ const nothing: TaskContent = { id: '', script: '', templateId: '', dbrps: [], va
 /** The form for creating a task from a template, with one row per variable. */
 export function TemplateTask({ task }: { readonly task: NewTask }): ReactElement {
   const [member = null] = useAnswering();
-  const { value, error } = useLive(member, templatesPath, templateList);
+  const { value, error } = useLives(catalogs, member === null ? [] : [member]).get(member ?? '') ?? nothingYet;
   const templates = value?.templates ?? [];
   const template = templates.find(({ id }) => id === task.template) ?? templates[0];
   if (template !== undefined) return <TemplateBody task={task} template={template} templates={templates} />;
@@ -35,9 +38,12 @@ export function TemplateTask({ task }: { readonly task: NewTask }): ReactElement
     <>
       <TaskHead task={task} content={nothing} isOff />
       {value !== null ? (
-        <EmptyPanel icon={LayoutTemplate} title="No templates yet">
-          A template is a script with variables that many tasks can share. Define one in a terminal:
-          <code className="mono mt-1 block">kapacitor define-template NAME -tick FILE</code>
+        <EmptyPanel
+          icon={LayoutTemplate}
+          title="No templates yet"
+          action={<Button onClick={() => changeNewTask({ from: 'script', isTemplate: true })}>Write a template</Button>}
+        >
+          A template is a script with variables that many tasks can share. It is defined on every member.
         </EmptyPanel>
       ) : error === null ? (
         <LoadingPanel what={`Reading templates from ${member ?? 'the lab'}`} />

@@ -1,7 +1,7 @@
 import { useState, type ReactElement } from 'react';
-import { taskList, tasksPath } from '../../shared/api/tasks.ts';
+import { useCatalog } from '../../shared/api/catalog.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
-import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { listed } from '../../state/selectors/words.ts';
@@ -71,7 +71,7 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
   const members = useAnswering();
   const member = members.find((name) => name === filled.member) ?? members[0] ?? '';
   const target = useHost((host) => host.members.find(({ name }) => name === member));
-  const { value } = useLive(member === '' ? null : member, tasksPath, taskList);
+  const value = useCatalog(member === '' ? null : member);
   const streams = (value?.tasks ?? []).filter(({ type }) => type === 'stream').map(({ id }) => id);
   const task = streams.find((id) => id === filled.task) ?? streams[0] ?? '';
   const [error, setError] = useState<string | null>(null);

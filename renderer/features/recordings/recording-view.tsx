@@ -1,9 +1,9 @@
 import { ChevronDown, FileCode2, Play, Send } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { readAgain } from '../../shared/api/read-again.ts';
-import { taskList, tasksPath, type ListedTask } from '../../shared/api/tasks.ts';
+import { useCatalog } from '../../shared/api/catalog.ts';
+import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
-import { useLive } from '../../shared/api/use-live.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost } from '../../shared/app/lab-context.tsx';
 import { Sentence } from '../../shared/text/sentence.tsx';
@@ -137,7 +137,7 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
 
 /** The tasks that this recording can be replayed through. Null until they have loaded. */
 function useTasksFor({ member, type }: Recorded): readonly ListedTask[] | null {
-  const { value } = useLive(member, tasksPath, taskList);
+  const value = useCatalog(member);
   return useMemo(() => value?.tasks.filter((task) => task.type === type) ?? null, [value, type]);
 }
 

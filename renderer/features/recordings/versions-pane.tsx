@@ -1,17 +1,18 @@
 /** The replay inspector: how the two scripts differ, how that changed the alerts, and what to do next. */
 import { FlaskConical, PanelRightClose } from 'lucide-react';
-import type { ReactElement } from 'react';
+import { useState, type ComponentProps, type ReactElement } from 'react';
 import { commandLine } from '../../../electron/contract/shell-word.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useCanChange, useIsLab, useLab } from '../../shared/app/lab-context.tsx';
+import { useCanChange, useIsLab } from '../../shared/app/lab-context.tsx';
 import { openTask } from '../../shared/app/session.ts';
 import { useDraft } from '../../shared/app/drafts.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { useDefine } from '../../shared/tasks/use-define.tsx';
-import { saveTest } from '../../shared/try/save-test.ts';
+import { SaveTestDialog } from '../../shared/try/save-test-dialog.tsx';
+import { err, ok } from '../../../member/base/result.ts';
 import { cutNotice, mostPoints } from '../../shared/try/try-data.ts';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { counted } from '../../state/selectors/words.ts';
@@ -19,7 +20,6 @@ import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CommandLine } from '../../ui/copy-button.tsx';
 import { TextDiffView } from '../../ui/text-diff.tsx';
-import { showNote } from '../../ui/toasts.tsx';
 import { recordedData, type Recorded } from './recorded.ts';
 import { countChanges, type Compared } from './replay-words.ts';
 
@@ -121,7 +121,18 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
   const members = useAnswering();
   const define = useDefine();
   const { edit } = useDraft(task.id, task.script);
-  const save = useSaveTest(recorded, task, draft ?? task.script);
+  const api = useMemberApi();
+  const [isSaving, setSaving] = useState(false);
+  const readData: ComponentProps<typeof SaveTestDialog>['readData'] = async () => {
+    const data = await api.read(
+      recorded.member,
+      `/recordings/${encodeURIComponent(recorded.id)}/data?limit=${mostPoints}`,
+      recordedData,
+    );
+    return data.ok
+      ? ok({ ...data.value, notice: data.value.points > mostPoints ? cutNotice : '' })
+      : err(data.error.message);
+  };
   const script = draft ?? task.script;
   const order = {
     content: {
@@ -142,7 +153,7 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
           <Button onClick={() => define.run(order, members)}>Define on {counted(members.length, 'member')}</Button>
         )}
         {isLab && (
-          <Button look="ghost" icon={FlaskConical} onClick={save}>
+          <Button look="ghost" icon={FlaskConical} onClick={() => setSaving(true)}>
             Save as test
           </Button>
         )}
@@ -151,30 +162,14 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
         <CommandLine line={commandLine('kapacitor-lab', 'replay', recorded.id, '--task', task.id, ...compare)} />
       )}
       {define.dialog}
+      {isSaving && (
+        <SaveTestDialog
+          suggestedName={recorded.id}
+          test={{ task: task.id, script, dbrps: order.content.dbrps, vars: task.vars ?? {} }}
+          readData={readData}
+          onClose={() => setSaving(false)}
+        />
+      )}
     </section>
   );
-}
-
-/**
- * Saves a test for `kapacitor-lab test`. The test consists of the recording, the script, and the alerts that the script
- * currently raises.
- */
-function useSaveTest({ member, id }: Recorded, task: ListedTask, script: string): () => Promise<void> {
-  const { bridge } = useLab();
-  const api = useMemberApi();
-  return async () => {
-    const refuse = (original: string): void => showNote({ title: 'Could not save the test.', original, tone: 'bad' });
-    const data = await api.read(member, `/recordings/${encodeURIComponent(id)}/data?limit=${mostPoints}`, recordedData);
-    if (!data.ok) return refuse(data.error.message);
-    const { id: name, dbrps, vars } = task;
-    const own = hasOwnDbrps(script) ? [] : dbrps;
-    const test = { name: id, task: name, script, dbrps: own, vars: vars ?? {}, data: data.value };
-    const saved = await saveTest(bridge, test);
-    if (!saved.ok) return refuse(saved.error);
-    showNote({
-      title: `Saved as a test that expects ${counted(saved.value.alerts, 'alert')}.`,
-      text: `${data.value.points > mostPoints ? `${cutNotice} ` : ''}Run it with kapacitor-lab test ${saved.value.folder}`,
-      icon: FlaskConical,
-    });
-  };
 }

@@ -8,11 +8,16 @@ export interface CheckLine {
 
 const passed = {
   script: 'All scripts compile',
+  original: 'The original Kapacitor runs them as the lab does',
   database: 'The cluster already uses all the required databases',
+  data: 'The changed tasks run on recent data',
 };
 
 function problemOf(id: string, { of, result }: RolloutCheck): string {
+  if (of === 'original')
+    return `The original Kapacitor ${result === 'error' ? `refuses ${id}` : `runs ${id} differently`}`;
   if (of === 'database') return `The database for ${id} may not exist`;
+  if (of === 'data') return result === 'error' ? `${id} fails on recent data` : `${id} is not proven on recent data`;
   return result === 'error' ? `${id} does not compile` : `The script for ${id} could not be checked`;
 }
 
@@ -29,7 +34,9 @@ export function checkSummary(changes: readonly RolloutChange[], away: string | n
   };
   return [
     ...linesOf('script'),
+    ...linesOf('original'),
     ...linesOf('database'),
+    ...linesOf('data'),
     away === null
       ? { isGood: true, text: 'All members are responding' }
       : { isGood: false, text: `${away} is not responding` },

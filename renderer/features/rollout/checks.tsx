@@ -1,10 +1,12 @@
 /**
  * Shows the results of the pre-rollout checks: a summary of all changes, and any problems with an individual change.
  */
-import { Check, TriangleAlert } from 'lucide-react';
+import { Check, Download, TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
+import { download } from '../../shared/files/download.ts';
+import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { checkSummary } from './check-summary.ts';
 
@@ -28,15 +30,20 @@ export function Checks({ of: changes }: { readonly of: readonly RolloutChange[] 
   );
 }
 
-export function ChangeChecks({ of: { checks } }: { readonly of: RolloutChange }): ReactElement | null {
+export function ChangeChecks({ of: { checks, loadFile } }: { readonly of: RolloutChange }): ReactElement | null {
   const open = checks.filter(({ result }) => result !== 'good');
   if (open.length === 0) return null;
   return (
     <ul aria-label="Problems" className="grid gap-1.5 border-b border-line-1 bg-suspect-soft px-5 py-2.5">
-      {open.map(({ text }) => (
+      {open.map(({ of, text }) => (
         <li key={text} className="flex gap-2">
           <Icon of={TriangleAlert} className="mt-0.5 shrink-0 text-suspect" />
           <span className="min-w-0 break-words">{text}</span>
+          {of === 'load' && loadFile !== null && (
+            <Button icon={Download} className="ml-auto" onClick={() => download(loadFile.name, loadFile.text)}>
+              Save as file
+            </Button>
+          )}
         </li>
       ))}
     </ul>

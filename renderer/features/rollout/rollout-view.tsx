@@ -1,43 +1,66 @@
 /** Applies a lab's changes to the cluster that the lab was copied from, one member at a time. */
-import { GitCompare, RefreshCw } from 'lucide-react';
-import { useState, type ReactElement } from 'react';
-import { canRollOut, type RolloutChange, type RolloutState } from '../../../electron/contract/connections.ts';
+import { GitCompare, RefreshCw, Undo2 } from 'lucide-react';
+import { useEffect, useState, type ReactElement } from 'react';
+import { createStore, useStore } from 'zustand';
+import { canRollOut, effectOf, type RolloutChange } from '../../../electron/contract/connections.ts';
+import type { RequestOutput } from '../../../electron/contract/requests.ts';
 import { useTabsState } from '../../shared/app/cluster-tabs.ts';
 import { languageOf } from '../../shared/text/definition-language.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useCanChange, useHost } from '../../shared/app/lab-context.tsx';
-import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
+import { useCanChange, useHost, useLab } from '../../shared/app/lab-context.tsx';
+import { Comparing } from '../../shared/connections/comparing.tsx';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { counted } from '../../state/selectors/words.ts';
+import { counted, dayAndTime } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
+import { wallNow } from '../../ui/clock.ts';
 import { CheckField, SelectField } from '../../ui/fields.tsx';
 import { EmptyPanel, ErrorPanel } from '../../ui/panels.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { textDiff, TextDiffView } from '../../ui/text-diff.tsx';
 import { ChangeChecks } from './checks.tsx';
-import { LastHour } from './last-hour.tsx';
+import { BacktestOffer } from './backtest-offer.tsx';
 import { Progress } from './progress.tsx';
-import { keyOf, useRollout, type Rollout } from './use-rollout.ts';
+import { keyOf, useRollout, type Rollout, type Source } from './use-rollout.ts';
 import { WhatHappens } from './what-happens.tsx';
+
+/** The start times of the finished rollouts whose result the user has closed. */
+const closed = createStore<readonly number[]>(() => []);
 
 export default function RolloutView(): ReactElement {
   const state = useHost((host) => host.connection?.rollout ?? null);
-  const [isSeen, setSeen] = useState<RolloutState | null>(null);
-  const isRunning = state !== null && /^(running|paused|rolling-back)$/.test(state.status);
-  if (state !== null && (isRunning || isSeen?.log !== state.log)) {
-    return <Progress state={state} onClose={() => setSeen(state)} />;
-  }
-  return <Compare />;
+  const seen = useStore(closed);
+  if (state === null || seen.includes(state.startedAt)) return <Compare />;
+  return <Progress state={state} onClose={() => closed.setState([...seen, state.startedAt], true)} />;
+}
+
+function UndoLast({ onUndo }: { readonly onUndo: (source: Source) => void }): ReactElement | null {
+  const { bridge } = useLab();
+  const [last, setLast] = useState<RequestOutput<'rollout.last'> | string>(null);
+  useEffect(() => {
+    void bridge
+      .request('rollout.last', null)
+      .then((answer) => setLast(answer.ok ? answer.value : answer.error.message));
+  }, [bridge]);
+  if (last === null) return null;
+  if (typeof last === 'string') return <p className="ml-auto text-xs text-suspect">{last}</p>;
+  return (
+    <span className="ml-auto flex flex-wrap items-center justify-end gap-x-3 text-xs text-ink-3">
+      Last rollout: from {last.lab}, {dayAndTime(last.at, wallNow())}
+      <Button icon={Undo2} onClick={() => onUndo({ lab: last.lab, isUndo: true })}>
+        Review its undo
+      </Button>
+    </span>
+  );
 }
 
 function Compare(): ReactElement {
   const list = useTabsState((state) => state.list);
   const labs = list?.clusters.filter(({ connection, status }) => connection === null && status === 'running') ?? [];
-  const [lab, setLab] = useState<string | null>(null);
+  const [source, setSource] = useState<Source | null>(null);
   const name = useHost((host) => host.lab.plan.name);
-  const rollout = useRollout(lab);
+  const rollout = useRollout(source);
   const canChange = useCanChange();
   const count = rollout.chosen.size;
   const away = useHost((host) => host.members.find(({ process }) => process !== 'running')?.name ?? null);
@@ -46,9 +69,9 @@ function Compare(): ReactElement {
       <ScreenHeader
         title="Tasks"
         actions={
-          lab !== null && (
+          source !== null && (
             <>
-              <Button icon={RefreshCw} onClick={rollout.compare}>
+              <Button icon={RefreshCw} isOff={rollout.changes === null} onClick={rollout.compare}>
                 Compare again
               </Button>
               {canChange && (
@@ -65,12 +88,12 @@ function Compare(): ReactElement {
           <SelectField
             label="Lab to roll out from"
             className="w-64"
-            value={lab ?? ''}
+            value={source === null || source.isUndo === true ? '' : source.lab}
             options={[
               { value: '', name: 'Choose a lab' },
               ...labs.map((each) => ({ value: each.name, name: each.name })),
             ]}
-            onChange={(value) => setLab(value === '' ? null : value)}
+            onChange={(value) => setSource(value === '' ? null : { lab: value })}
           />
           {!canChange && (
             <p className="text-xs text-ink-3">{name} is read-only. You can compare changes but not roll them out.</p>
@@ -78,20 +101,28 @@ function Compare(): ReactElement {
           {canChange && away !== null && (
             <p className="text-xs text-suspect">{away} is not responding, so nothing can be rolled out.</p>
           )}
+          {canChange && <UndoLast onUndo={setSource} />}
         </div>
-        {lab === null ? (
+        {source === null ? (
           <EmptyPanel icon={GitCompare} title="Roll out changes from a lab">
-            Copy {name} into a lab, change tasks and handlers there, then compare here.
+            Copy {name} into a lab, change tasks and handlers there, then compare here. For a lab that follows a folder,
+            its files are compared.
           </EmptyPanel>
         ) : (
-          <Changes lab={lab} rollout={rollout} />
+          <Changes key={JSON.stringify(source)} source={source} rollout={rollout} />
         )}
       </div>
     </>
   );
 }
 
-function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rollout }): ReactElement {
+function Changes({
+  source: { lab, isUndo },
+  rollout,
+}: {
+  readonly source: Source;
+  readonly rollout: Rollout;
+}): ReactElement {
   const { changes, error, chosen, choose } = rollout;
   const { isNarrow, isSlim } = useFrame();
   const [shown, setShown] = useState<string | null>(null);
@@ -100,12 +131,13 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
     return (
       <ErrorPanel title="The lab could not be compared with the cluster." original={error} onRetry={rollout.compare} />
     );
-  if (changes === null) return <LoadingColumns what="Comparing the lab with the cluster" list="w-[270px]" />;
+  if (changes === null)
+    return <Comparing of="rollout.compare" what="Comparing the lab with the cluster" list="w-[270px]" />;
   const change = changes.find((each) => keyOf(each) === shown) ?? changes[0];
   if (change === undefined)
     return (
       <EmptyPanel icon={GitCompare} title="Nothing to roll out">
-        The lab has no changes to roll out.
+        {isUndo === true ? 'The last rollout has already been undone.' : 'The lab has no changes to roll out.'}
       </EmptyPanel>
     );
   return (
@@ -117,7 +149,9 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
         )}
       >
         <h2 className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-4 pl-5 text-xs text-ink-3">
-          <span className="truncate">Changes in {lab}</span>
+          <span className="truncate">
+            {isUndo === true ? 'Undo the rollout from' : 'Changes in'} {lab}
+          </span>
           <span className="ml-auto whitespace-nowrap text-ink-2">
             {chosen.size} of {changes.length} chosen
           </span>
@@ -148,9 +182,7 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
         <ChangeHead of={change} isWhole={isWhole} onWhole={setWhole} />
         <ChangeChecks of={change} />
         <Diffs of={change} isWhole={isWhole} />
-        {change.versions !== null && (
-          <LastHour key={`${keyOf(change)} ${change.fingerprint}`} versions={change.versions} />
-        )}
+        <BacktestOffer of={change} />
       </div>
       {(!isNarrow || isSlim) && <WhatHappens changes={changes} />}
     </div>
@@ -204,10 +236,10 @@ function ChangeHead({ of: { id, kind, diffs }, isWhole, onWhole }: ChangeHeadPro
 }
 
 function Fact({ of: change }: { readonly of: RolloutChange }): ReactElement {
-  const { kind, state, needs, isAlsoChangedThere } = change;
-  const fact = isAlsoChangedThere ? 'also changed in the cluster' : canRollOut(change) ? state : 'blocked';
+  const { kind, risk, needs, isAlsoChangedThere } = change;
+  const fact = isAlsoChangedThere ? 'also changed in the cluster' : canRollOut(change) ? effectOf(change) : 'blocked';
   return (
-    <span className={classes('text-xs', canRollOut(change) ? 'text-ink-2' : 'text-suspect')}>
+    <span className={classes('text-xs', canRollOut(change) && risk === null ? 'text-ink-2' : 'text-suspect')}>
       {kind}, {fact}
       {needs.length > 0 && `, only with ${needs.map(({ id }) => id).join(', ')}`}
     </span>

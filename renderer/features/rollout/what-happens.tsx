@@ -48,8 +48,9 @@ export function WhenRolledBack(): ReactElement {
       <h2 className="mb-2 text-ink-3">All changes are rolled back if an updated member</h2>
       <ul className="grid list-disc gap-1 pl-4 text-ink-2">
         <li>does not respond for 10 s</li>
-        <li>reports an error in a task that ran without errors before</li>
-        <li>raises more than 20 alerts within a minute</li>
+        <li>reports more errors in a changed task than before</li>
+        <li>passes no points to a changed task that had them before</li>
+        <li>raises far more alerts in a changed task than before</li>
       </ul>
     </section>
   );

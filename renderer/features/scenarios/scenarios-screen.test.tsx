@@ -101,7 +101,7 @@ test("presenter mode shows large text, a list of steps and the trainer's keys", 
   expect(within(player()).getByRole('heading', { level: 1 }).textContent).toBe('Crash the first owner.');
 });
 
-test('in presenter mode, a presentation remote continues and repeats steps', async () => {
+test('in presenter mode, a presentation remote continues and goes back', async () => {
   const { user, pass, asked } = await renderLab('topology', { isPresenting: true });
   await user.click(screen.getByRole('button', { name: 'Run scenario' }));
   await user.click(screen.getByRole('menuitem', { name: 'Failover' }));
@@ -110,13 +110,13 @@ test('in presenter mode, a presentation remote continues and repeats steps', asy
   await user.keyboard('{ArrowRight}');
   await pass(300);
   expect(heading()).toBe('Crash the first owner.');
-  await user.keyboard('{PageUp}');
-  await user.keyboard('{ArrowLeft}');
-  expect(asked().filter((name) => name === 'scenario.repeat')).toHaveLength(2);
-  await pass(300);
   await user.keyboard('{PageDown}');
   await pass(300);
   expect(heading()).toBe('web-03 runs hot.');
+  await user.keyboard('{PageUp}');
+  await pass(300);
+  await user.keyboard('{ArrowLeft}');
+  expect(asked().filter((name) => name === 'scenario.back')).toHaveLength(2);
 });
 
 test('while a member starts, the player says so instead of calling the step done', async () => {

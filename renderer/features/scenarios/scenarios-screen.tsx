@@ -1,7 +1,9 @@
-import { Check, Clapperboard, LogOut, Play, Presentation, X } from 'lucide-react';
+import { Check, Clapperboard, FolderOpen, LogOut, Play, Presentation, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ScenarioResult, ScenarioSummary } from '../../../electron/contract/state.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
+import { useTabs } from '../../shared/app/cluster-tabs.ts';
+import { openScenarioFile } from '../../shared/files/open-file.ts';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { goTo, session } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
@@ -10,9 +12,11 @@ import { coarseAge, counted, duration } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
+import { FileButton } from '../../ui/file-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 import { useNow } from '../../ui/use-now.ts';
+import { StirForm } from './stir-form.tsx';
 
 /**
  * Lessons that use the running lab. Each step performs an action, waits for its effect, then pauses until the trainer
@@ -20,16 +24,27 @@ import { useNow } from '../../ui/use-now.ts';
  */
 export function ScenariosScreen(): ReactElement {
   const scenarios = useHost((host) => host.scenarios);
+  const tabs = useTabs();
   return (
     <>
       <ScreenHeader
         title="Scenarios"
         facts={<Fact>{counted(scenarios.length, 'scenario')} using real processes</Fact>}
+        actions={
+          <FileButton
+            icon={FolderOpen}
+            label="Scenario file to open"
+            accept=".yml,.yaml"
+            onFile={(file) => openScenarioFile(tabs, file)}
+          >
+            Open scenario file
+          </FileButton>
+        }
       />
       <div data-region="canvas" className="min-h-0 flex-1 overflow-y-auto p-5">
         {scenarios.length === 0 ? (
           <EmptyPanel icon={Clapperboard} title="No scenarios">
-            To run your own scenario file, use: kapacitor-lab scenario FILE
+            To play your own, open its file.
           </EmptyPanel>
         ) : (
           <ul className="flex max-w-[860px] flex-col gap-3">
@@ -38,6 +53,7 @@ export function ScenariosScreen(): ReactElement {
             ))}
           </ul>
         )}
+        <StirForm />
       </div>
     </>
   );

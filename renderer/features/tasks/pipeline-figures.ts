@@ -93,7 +93,7 @@ function sumOf(each: readonly NodeStats[]): NodeStats {
   return { ...total, avg_exec_time_ns: collected === 0 ? plain : spent / collected };
 }
 
-const givesBatches = new Set(['window', 'query']);
+const givesBatches = new Set(['window', 'query', 'queryFlux']);
 const filters = new Set(['from', 'where', 'sample', 'changeDetect']);
 
 /** A short summary of a node's activity. */

@@ -1,5 +1,5 @@
 import { Clock, PanelRightClose } from 'lucide-react';
-import { useMemo, useRef, type ReactElement } from 'react';
+import { useMemo, useRef, type ReactElement, type ReactNode } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
 import { setInspector } from '../../shared/app/use-inspector.ts';
@@ -22,6 +22,8 @@ import type { TaskRow } from './task-rows.ts';
 import type { LivePipeline } from './use-pipeline.ts';
 
 interface PipelinePaneProps {
+  /** Shown instead of the title. */
+  readonly head?: ReactNode;
   readonly row: TaskRow;
   readonly live: LivePipeline | null;
   readonly script: ScriptNodes;
@@ -35,6 +37,7 @@ interface PipelinePaneProps {
 }
 
 export function PipelinePane({
+  head,
   row,
   live,
   script,
@@ -58,8 +61,8 @@ export function PipelinePane({
       )}
     >
       <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 px-3.5">
-        <h2 className="font-semibold">Pipeline</h2>
-        <State row={row} live={live} />
+        {head ?? <h2 className="font-semibold">Pipeline</h2>}
+        {head === undefined && <State row={row} live={live} />}
         <span className="ml-auto flex items-center gap-1.5">
           {row.holders.length > 1 && (
             <Segmented
@@ -90,7 +93,11 @@ export function PipelinePane({
       {live?.isRunning === true && (
         <div className="max-h-1/2 shrink-0 overflow-y-auto border-t border-line-1 px-3.5 pt-3 pb-3.5 empty:hidden">
           {chosen !== undefined && (
-            <NodeFigures node={chosen} held={heldPoints(script.get(chosen.name), live.arriving(chosen.name))} />
+            <NodeFigures
+              node={chosen}
+              held={heldPoints(script.get(chosen.name), live.arriving(chosen.name))}
+              lastError={lastErrorOf(live, chosen.name)}
+            />
           )}
           <PipelineNotes row={row} live={live} script={script} isEdited={isEdited} onNode={onNode} />
         </div>
@@ -177,10 +184,16 @@ const levelCounts: readonly (readonly [SeverityShape, string])[] = [
 ];
 
 /** All the statistics for one node. */
+function lastErrorOf({ details }: LivePipeline, node: string): string | undefined {
+  return [...details.values()].map(({ value }) => value?.['last-errors']?.[node]?.error).find(Boolean);
+}
+
 function NodeFigures({
   node: { title, stats },
   held,
+  lastError,
 }: {
+  readonly lastError: string | undefined;
   readonly node: PipelineNode;
   /** For a `window` node: how many points it keeps in memory. */
   readonly held: number | null;
@@ -194,6 +207,9 @@ function NodeFigures({
           {shortTime(ns)} per point, {counted(errors, 'error')}
         </span>
       </div>
+      {errors > 0 && lastError !== undefined && (
+        <p className="mb-2 text-xs break-words text-dead">Last error: {lastError}</p>
+      )}
       {stats['alerts_triggered'] === undefined ? (
         <dl className="grid grid-cols-4 gap-2 text-xs">
           {(

@@ -42,6 +42,7 @@ const icons: Readonly<Record<string, LucideIcon>> = {
   from: Filter,
   where: Filter,
   query: Database,
+  queryFlux: Database,
   influxDBOut: Database,
   window: Layers,
   groupBy: Group,

@@ -2,6 +2,7 @@ import { ChevronDown, Undo2, WandSparkles } from 'lucide-react';
 import type { ComponentProps, ReactElement, ReactNode } from 'react';
 import { keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
+import { LoadNotice } from '../../shared/tasks/load-notice.tsx';
 import type { TaskContent } from '../../shared/tasks/task-changes.ts';
 import { useDefine } from '../../shared/tasks/use-define.tsx';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
@@ -31,11 +32,11 @@ interface ScriptEditorProps extends Figures, Omit<DraftState, 'text'> {
  * task or template.
  */
 export function ScriptEditor(props: ScriptEditorProps): ReactElement {
-  const { content, status, saved, holders, edit, isOutdated, chips, menu, children, ...figures } = props;
+  const { content, status, saved, holders, edit, base, isOutdated, chips, menu, children, ...figures } = props;
   const { id, script } = content;
   const canChange = useCanChange();
   const define = useDefine();
-  const order = { content, status, onDefined: () => edit(null) };
+  const order = { content, status, base, onDefined: () => edit(null) };
   const run = (): Promise<void> => define.run(order, holders);
   const where = holders.length === 1 ? (holders[0] ?? '') : `${holders.length} members`;
   return (
@@ -103,6 +104,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
           </span>
         )}
       </div>
+      <LoadNotice content={content} holders={holders} isEdited={script !== saved} />
       <TickEditor
         label={`TICKscript of ${id}`}
         value={script}

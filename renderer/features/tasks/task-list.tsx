@@ -1,8 +1,10 @@
-import { useMemo, useRef, type KeyboardEvent, type ReactElement } from 'react';
-import { keptAlerts } from '../../../electron/contract/apply-change.ts';
-import { numberOf } from '../../state/selectors/words.ts';
-import { useHost } from '../../shared/app/lab-context.tsx';
+import { useRef, type KeyboardEvent, type ReactElement } from 'react';
+import { counted, numberOf } from '../../state/selectors/words.ts';
+import { taskFigures } from '../../shared/api/task-figures.ts';
+import { useAnswering } from '../../shared/api/use-live.ts';
+import { useValues } from '../../shared/api/use-source.ts';
 import { templateKey } from '../../shared/app/session.ts';
+import { factsOf, isFromChronograf } from '../../shared/tasks/task-facts.ts';
 import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Spoken } from '../../ui/spoken.tsx';
@@ -22,6 +24,7 @@ const groupsFrom = 41;
 
 interface Item {
   readonly key: string;
+  readonly name: string;
   readonly row: Row<unknown>;
   readonly kind: string;
   /** The heading above the row, if the row is the first of its group. */
@@ -29,29 +32,21 @@ interface Item {
   readonly state: { readonly text: string; readonly ink: string };
 }
 
-/** How many of the listed alert events each task has published, by task ID. */
-function useEventCounts(): ReadonlyMap<string, number> {
-  const alerts = useHost((host) => host.alerts);
-  return useMemo(() => {
-    const counts = new Map<string, number>();
-    for (const { task } of alerts) counts.set(task, (counts.get(task) ?? 0) + 1);
-    return counts;
-  }, [alerts]);
-}
-
 export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskListProps): ReactElement {
   const list = useRef<HTMLDivElement>(null);
-  const events = useEventCounts();
-  const isPartial = useHost((host) => host.alerts.length >= keptAlerts);
+  const figures = [...useValues(taskFigures, useAnswering()).values()];
   const isGrouped = tasks.length >= groupsFrom;
   const items: readonly Item[] = [
     ...tasks.map((row, index) => {
       const isFirst = prefixOf(row.id) !== prefixOf(tasks[index - 1]?.id ?? '');
       const group = isGrouped && isFirst ? prefixOf(row.id) : null;
-      return { key: row.id, row, kind: row.model.type, group, state: stateOf(row, events.get(row.id) ?? 0, isPartial) };
+      const name = isFromChronograf(row.id) ? factsOf(row.model).name : row.id;
+      const events = figures.flatMap((each) => each.get(row.id)?.alerts ?? []);
+      return { key: row.id, name, row, kind: row.model.type, group, state: stateOf(row, events) };
     }),
     ...templates.map((row, index) => ({
       key: templateKey(row.id),
+      name: row.id,
       row,
       kind: 'template',
       group: index === 0 ? 'Templates' : null,
@@ -78,7 +73,11 @@ export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskLi
       className="min-h-0 flex-1 overflow-y-auto"
     >
       {items.map((item, index) => (
-        <div key={item.key} role="presentation">
+        <div
+          key={item.key}
+          role="presentation"
+          className="[contain-intrinsic-size:auto_77px] [content-visibility:auto]"
+        >
           {item.group !== null && (
             <div role="presentation" className="px-5 pt-3 pb-1 text-2xs font-medium text-ink-3">
               {item.group}
@@ -98,7 +97,7 @@ export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskLi
 }
 
 function prefixOf(id: string): string {
-  return id.split('_')[0] ?? id;
+  return isFromChronograf(id) ? 'Chronograf' : (id.split('_')[0] ?? id);
 }
 
 interface ItemRowProps {
@@ -110,7 +109,7 @@ interface ItemRowProps {
 }
 
 function ItemRow({ id, item, members, isChosen, onChoose }: ItemRowProps): ReactElement {
-  const { row, kind, state } = item;
+  const { name: title, row, kind, state } = item;
   const { holders, differing } = row;
   return (
     <div
@@ -123,9 +122,9 @@ function ItemRow({ id, item, members, isChosen, onChoose }: ItemRowProps): React
         isChosen ? 'bg-focus-soft shadow-[inset_2px_0_0_var(--kl-focus)]' : 'hover:bg-hover',
       )}
     >
-      <Spoken layout="through" name={`${row.id}, ${kind}, on ${holders.join(', ')}, ${state.text}`}>
+      <Spoken layout="through" name={`${title}, ${kind}, on ${holders.join(', ')}, ${state.text}`}>
         <span title={row.id} className="block overflow-hidden font-[550] text-ellipsis whitespace-nowrap">
-          {row.id}
+          {title}
         </span>
         <span className={classes('flex items-center text-xs', isChosen ? 'text-ink-2' : 'text-ink-3')}>
           <span>{kind}</span>
@@ -143,11 +142,11 @@ function ItemRow({ id, item, members, isChosen, onChoose }: ItemRowProps): React
   );
 }
 
-/** `isPartial` is true if the host has dropped older alerts, so the task may have had more events. */
-function stateOf(row: TaskRow, events: number, isPartial: boolean): Item['state'] {
+/** `events` has the number of events that the task has raised since it started, for each member that has said so. */
+function stateOf(row: TaskRow, events: readonly number[]): Item['state'] {
   const { error, status } = row.model;
   if (error !== '') return { text: 'stopped by an error', ink: 'text-dead' };
-  const count = isPartial ? `${events}+ events` : events === 1 ? '1 event' : `${events} events`;
+  const count = events.length === 0 ? 'events unknown' : counted(Math.max(...events), 'event');
   const text = status === 'disabled' ? status : count;
   return driftOf(row) ?? { text, ink: 'text-ink-2' };
 }

@@ -1,4 +1,4 @@
-import { Ellipsis, Form, Pause, Play, RotateCw, Trash2 } from 'lucide-react';
+import { Ellipsis, Form, History, Pause, Play, RotateCw, Trash2 } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { useAddress } from '../../shared/app/lab-context.tsx';
 import { isRule, openAsForm, openVariables } from '../../shared/rules/new-task.ts';
@@ -7,6 +7,7 @@ import { Button } from '../../ui/button.tsx';
 import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
 import type { TaskRow, TemplateRow } from './task-rows.ts';
 import { useTaskActions } from './use-task-actions.ts';
+import { openBacktest } from '../../shared/backtest/backtest-run.ts';
 
 /**
  * Builds `kapacitor` command lines for the first member that has the task. The commands for the other members would
@@ -44,6 +45,7 @@ export function TaskMenu({ row, templateId }: TaskMenuProps): ReactElement {
       templateId === ''
         ? { name: 'Open as form', icon: Form, isOff: !fitsForm, run: () => openAsForm(model) }
         : { name: 'Change variables', icon: Form, run: () => openVariables(model, templateId) },
+      { name: 'Backtest', icon: History, run: () => openBacktest({ subject: id }) },
     ],
     [{ name: 'Delete', icon: Trash2, command: command('delete', 'tasks', id), run: () => void actions.remove(row) }],
   ];

@@ -21,7 +21,7 @@ export function TaskView({ row }: { readonly row: TaskRow }): ReactElement {
   const { id, model, holders } = row;
   const { isNarrow } = useFrame();
   const isPipelineOpen = useInspectorOpen();
-  const { text: script, ...draft } = useDraft(id, model.script);
+  const { text: script, ...draft } = useDraft(id, model.script, true);
   const declaresDbrps = useMemo(() => hasOwnDbrps(script), [script]);
   const dbrps = useStable(declaresDbrps ? [] : model.dbrps);
   const vars = useStable(model.vars ?? {});

@@ -9,7 +9,7 @@ import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 import './tasks-screen.tsx';
 
 async function tasks(scene = 'topology'): Promise<RenderedLab> {
-  const lab = await renderLab(scene, { screen: 'tasks' });
+  const lab = await renderLab(scene, { screen: 'tasks', views: { tasks: 'scripts' } });
   await lab.pass(100);
   return lab;
 }
@@ -136,7 +136,7 @@ test('after a failure, only the member that failed is asked again', async () => 
 });
 
 test('a read-only connection shows scripts and figures, and offers no change', async () => {
-  const lab = await renderLab('remote', { screen: 'tasks' });
+  const lab = await renderLab('remote', { screen: 'tasks', views: { tasks: 'scripts' } });
   await lab.pass(100);
   const editor = screen.getByLabelText('TICKscript of cpu_high');
   expect(editor.getAttribute('aria-readonly')).toBe('true');
@@ -189,10 +189,10 @@ test('in a small window, the list stays beside the script, and the outcome of Tr
   expect(screen.getByLabelText('Trial run result').textContent).toMatch(/^\d+ events would fire\.$/);
 });
 
-test('does not claim an exact event count once older alerts have been dropped', async () => {
+test('takes the count of events from the members, and not from the events that it has seen', async () => {
   const { feed, host, pass } = await tasks();
   const alerts = Array.from({ length: keptAlerts }, (_, index) => anAlert({ key: String(index), task: 'cpu_high' }));
   feed.live.setState({ host: { ...host.cluster.state, alerts } });
   await pass(1);
-  expect(option(/^cpu_high/).textContent).toMatch(/, 1000\+ events$/);
+  expect(option(/^cpu_high/).textContent).toMatch(/, 12 events$/);
 });

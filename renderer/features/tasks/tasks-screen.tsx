@@ -1,8 +1,8 @@
 import { ChevronDown, FileCode2, PanelRightOpen, Plus, SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import { readAgain } from '../../shared/api/read-again.ts';
-import { taskList, tasksPath, templateList, templatesPath } from '../../shared/api/tasks.ts';
-import { useEachLive } from '../../shared/api/use-live.ts';
+import { catalogs, useCatalogs } from '../../shared/api/catalog.ts';
+import { useLives } from '../../shared/api/use-source.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost } from '../../shared/app/lab-context.tsx';
 import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
@@ -11,6 +11,8 @@ import { openNewTask } from '../../shared/rules/new-task.ts';
 import { goTo, session, templateKey, useSession } from '../../shared/app/session.ts';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { RunTests } from '../../shared/try/run-tests.tsx';
+import { factsOf, isFromChronograf } from '../../shared/tasks/task-facts.ts';
+import { figure } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { ButtonMenu } from '../../ui/menu.tsx';
@@ -20,32 +22,22 @@ import { TaskList } from './task-list.tsx';
 import { taskRows, templateRows, type TaskRow, type TemplateRow } from './task-rows.ts';
 import { TaskView } from './task-view.tsx';
 import { TemplateView } from './template-view.tsx';
-
-/** The polling interval. Changes made in a terminal must appear within two seconds. */
-const everyMs = 1_000;
+import { FolderButton } from '../../shared/project/folder-dialog.tsx';
 
 export default function TasksScreen(): ReactElement {
   const names = useHost((host) => host.members.map(({ name }) => name).join('\n'));
   const members = useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
-  const lives = useEachLive(members, tasksPath, taskList, { everyMs });
-  const templateLives = useEachLive(members, templatesPath, templateList, { everyMs });
+  const read = useCatalogs(members);
   const [filter, setFilter] = useState('');
   const { isNarrow, isSlim } = useFrame();
   const isPipelineOpen = useInspectorOpen();
   const canChange = useCanChange();
-  const rows = useMemo(
-    () => taskRows(new Map([...lives].flatMap(([name, { value }]) => (value === null ? [] : [[name, value.tasks]])))),
-    [lives],
-  );
+  const rows = useMemo(() => taskRows(new Map(Array.from(read, ([name, { tasks }]) => [name, tasks]))), [read]);
   const templates = useMemo(
-    () =>
-      templateRows(
-        new Map([...templateLives].flatMap(([name, { value }]) => (value === null ? [] : [[name, value.templates]]))),
-      ),
-    [templateLives],
+    () => templateRows(new Map(Array.from(read, ([name, one]) => [name, one.templates]))),
+    [read],
   );
-  const isRead = [...lives.values()].some(({ value }) => value !== null);
-  const error = [...lives.values()].find((live) => live.error !== null)?.error ?? null;
+  const isRead = read.size > 0;
   return (
     <>
       <ScreenHeader
@@ -59,6 +51,7 @@ export default function TasksScreen(): ReactElement {
               onChange={setFilter}
               className={isSlim ? 'w-36' : 'w-44'}
             />
+            <FolderButton />
             <RunTests />
             {canChange && <NewTaskButton />}
             {!isPipelineOpen && rows.length > 0 && (
@@ -84,17 +77,33 @@ export default function TasksScreen(): ReactElement {
             onClearFilter={() => setFilter('')}
           />
         )
-      ) : error === null ? (
-        <LoadingColumns what="Reading tasks from each member" list="w-[200px]" inspector="w-[min(388px,42%)]" />
       ) : (
-        <ErrorPanel
-          title="The tasks could not be read."
-          original={error.message}
-          next="Start a member, or check its log."
-          onRetry={readAgain}
-        />
+        <TasksUnread members={members} />
       )}
     </>
+  );
+}
+
+/** Shown until the first member's tasks have been read. */
+export function TasksUnread({ members }: { readonly members: readonly string[] }): ReactElement {
+  const lives = [...useLives(catalogs, members).values()];
+  const progress = lives.find((live) => live.progress !== undefined)?.progress;
+  const error = lives.find((live) => live.error !== null)?.error ?? null;
+  if (error === null || progress !== undefined)
+    return (
+      <LoadingColumns
+        what={progress ?? 'Reading tasks from each member'}
+        list="w-[200px]"
+        inspector="w-[min(388px,42%)]"
+      />
+    );
+  return (
+    <ErrorPanel
+      title="The tasks could not be read."
+      original={error.message}
+      next="Start a member, or check its log."
+      onRetry={readAgain}
+    />
   );
 }
 
@@ -104,7 +113,7 @@ const starts = [
   ['script', 'From an empty script'],
 ] as const;
 
-function NewTaskButton(): ReactElement {
+export function NewTaskButton(): ReactElement {
   return (
     <span className="flex">
       <Button icon={Plus} className="rounded-r-none" onClick={() => openNewTask()}>
@@ -112,7 +121,10 @@ function NewTaskButton(): ReactElement {
       </Button>
       <ButtonMenu
         label="Other ways to create a task"
-        groups={[starts.map(([from, name]) => ({ name, run: () => openNewTask({ from }) }))]}
+        groups={[
+          starts.map(([from, name]) => ({ name, run: () => openNewTask({ from, isTemplate: false }) })),
+          [{ name: 'New template', run: () => openNewTask({ from: 'script', isTemplate: true }) }],
+        ]}
         trigger={
           <Button
             bare
@@ -127,7 +139,7 @@ function NewTaskButton(): ReactElement {
   );
 }
 
-function TaskFacts({ rows }: { readonly rows: readonly TaskRow[] }): ReactElement | null {
+export function TaskFacts({ rows }: { readonly rows: readonly TaskRow[] }): ReactElement | null {
   const { isSlim } = useFrame();
   const differing = rows.filter((row) => row.differing.length > 0).length;
   // The slim layout has no room for the task counts.
@@ -135,10 +147,10 @@ function TaskFacts({ rows }: { readonly rows: readonly TaskRow[] }): ReactElemen
   return (
     <>
       <Fact>
-        <b className="num">{rows.length}</b> {rows.length === 1 ? 'task' : 'tasks'}
+        <b className="num">{figure(rows.length)}</b> {rows.length === 1 ? 'task' : 'tasks'}
       </Fact>
       <Fact>
-        <b className="num">{rows.filter(({ model }) => model.status === 'enabled').length}</b> enabled
+        <b className="num">{figure(rows.filter(({ model }) => model.status === 'enabled').length)}</b> enabled
       </Fact>
       {differing > 0 && (
         <Fact>
@@ -155,7 +167,7 @@ function TaskFacts({ rows }: { readonly rows: readonly TaskRow[] }): ReactElemen
   );
 }
 
-function NoTasks(): ReactElement {
+export function NoTasks(): ReactElement {
   const canChange = useCanChange();
   return (
     <div data-region="canvas" className="min-h-0 flex-1">
@@ -188,7 +200,9 @@ function TaskBody({ rows, templates, members, filter, onClearFilter }: TaskBodyP
   const { isStacked } = useFrame();
   const wanted = useSession((state) => state.task);
   const isShown = ({ id }: { readonly id: string }): boolean => id.toLowerCase().includes(filter.trim().toLowerCase());
-  const shown = rows.filter(isShown);
+  const shown = rows.filter(
+    (row) => isShown(row) || (isFromChronograf(row.id) && isShown({ id: factsOf(row.model).name })),
+  );
   const shownTemplates = templates.filter(isShown);
   const template =
     shownTemplates.find(({ id }) => templateKey(id) === wanted) ?? (shown.length === 0 ? shownTemplates[0] : undefined);

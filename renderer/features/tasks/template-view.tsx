@@ -8,7 +8,7 @@ import type { TemplateRow } from './task-rows.ts';
 /** Shows a template. Redefining it updates its tasks immediately. */
 export function TemplateView({ row }: { readonly row: TemplateRow }): ReactElement {
   const { id, model, holders } = row;
-  const { text: script, ...draft } = useDraft(`template ${id}`, model.script);
+  const { text: script, ...draft } = useDraft(`template ${id}`, model.script, true);
   return (
     <ScriptEditor
       content={{ id, isTemplate: true, script, templateId: '', dbrps: [], vars: {} }}

@@ -11,6 +11,8 @@ import { AddMark, MarkMenu } from './mark-tools.tsx';
 import { rangeNames, rangeStore, useRange, type RangeName } from './range.ts';
 
 const speeds: readonly (readonly [string, Speed])[] = [
+  ['16×', 16],
+  ['4×', 4],
   ['1×', 1],
   ['1/10', 0.1],
   ['1/100', 0.01],

@@ -1,10 +1,10 @@
 import type { ReactElement } from 'react';
+import { backlogReport, backlogRows, type BacklogRow } from '../../shared/api/backlogs.ts';
 import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
 import { useLacks } from '../../shared/app/lab-context.tsx';
 import { age, counted, listed } from '../../state/selectors/words.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { backlogReport, backlogRows, type BacklogRow } from './backlogs.ts';
 
 /** The handlers that are behind or have had a failure, inline ones too. Nothing is shown while there are none. */
 export function BacklogList(): ReactElement | null {

@@ -13,7 +13,8 @@ import { CheckField, LongTextField, SelectField, TextField } from '../../ui/fiel
 import { Time } from '../../shared/text/time.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { doesMatch, matcherOf, type EventColumn } from './who-gets-it.ts';
+import { matcherOf } from '../../shared/alerts/handler-match.ts';
+import { doesMatch, isUnknown, type EventColumn } from './who-gets-it.ts';
 
 interface HandlerFormProps {
   readonly handler: HandlerSpec;
@@ -194,7 +195,7 @@ function MatchField({
   readonly onChange: (match: string) => void;
 }): ReactElement {
   const matcher = matcherOf(match);
-  const known = events.filter(({ context }) => context !== null);
+  const known = events.filter(({ context }) => context !== null && !isUnknown(match, context));
   const matching = known.filter(({ context }) => doesMatch(match, context));
   const count = matching.length;
   const [isListed, setListed] = useState(false);

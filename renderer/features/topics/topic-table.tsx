@@ -1,7 +1,7 @@
 import { Split } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useHost } from '../../shared/app/lab-context.tsx';
+import { useHost, useLacks } from '../../shared/app/lab-context.tsx';
 import { memberFacts } from '../../state/selectors/members.ts';
 import { memberOf, nameOf } from '../../state/selectors/names.ts';
 import { figure, listed, numberOf } from '../../state/selectors/words.ts';
@@ -69,6 +69,9 @@ function Row({
   readonly onShow: () => void;
 }): ReactElement {
   const { isNarrow } = useFrame();
+  // Only our members count a topic's handlers.
+  const isCounted = !useLacks('alerts');
+  const handlers = row.state.handlers?.length ?? (isCounted ? row.handlers : null);
   return (
     <tr
       aria-current={isShown || undefined}
@@ -102,7 +105,7 @@ function Row({
       </td>
       {!isNarrow && <td>{row.sources === null ? '–' : <Sources sources={row.sources} />}</td>}
       <td className="num text-right">{row.events === null ? '–' : figure(row.events)}</td>
-      <td className="num text-right">{figure(row.state.handlers?.length ?? row.handlers)}</td>
+      <td className="num text-right">{handlers === null ? 'unknown' : figure(handlers)}</td>
     </tr>
   );
 }
@@ -135,6 +138,7 @@ function Sources({ sources }: { readonly sources: readonly Source[] }): ReactEle
   return (
     <span className="flex items-center gap-1.5 overflow-hidden text-xs whitespace-nowrap text-ink-2">
       {sources[0]?.kind === 'topic' && <Icon of={Split} size={13} />}
+      {sources.length > 3 && <span className="num text-ink-1">{figure(sources.length)} sources:</span>}
       <span className="overflow-hidden text-ellipsis">
         {sources.map(({ kind, name }) => (kind === 'topic' ? `topic ${name}` : name)).join(', ')}
       </span>

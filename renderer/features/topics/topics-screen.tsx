@@ -6,7 +6,7 @@ import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useLacks } from '../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { openTask, session, useSession } from '../../shared/app/session.ts';
-import { topicScene, type Owner } from '../../state/selectors/deliveries.ts';
+import { stepsInText, topicScene, type Owner } from '../../state/selectors/deliveries.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { age, counted, figure, listed } from '../../state/selectors/words.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
@@ -219,7 +219,7 @@ function TopicHead({ topic }: { readonly topic: TopicRow }): ReactElement {
       <h2 className="overflow-hidden text-md font-semibold text-ellipsis whitespace-nowrap">{topic.topic}</h2>
       {isDown ? <Chip tone="dead">owner down</Chip> : (topic.events ?? 0) > 0 && <SeverityChip of={topic.level} />}
       <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-2">
-        {ownersInWords(owners, host.lab.plan.delayPerMemberMs)}
+        {ownersInWords(owners)}
       </span>
       {error !== null && readAt !== null && (
         <span className="ml-auto" title={error}>
@@ -230,7 +230,7 @@ function TopicHead({ topic }: { readonly topic: TopicRow }): ReactElement {
   );
 }
 
-function ownersInWords(owners: readonly Owner[], delayMs: number): string {
+function ownersInWords(owners: readonly Owner[]): string {
   const named = (role: Owner['role']): readonly string[] =>
     owners.filter((owner) => owner.role === role).map(({ name }) => name);
   const [handles, silent] = [named('delivers'), named('silent')];
@@ -238,7 +238,7 @@ function ownersInWords(owners: readonly Owner[], delayMs: number): string {
   if (owners.length === 0) return '';
   if (silent.length === owners.length) return doNotAnswer;
   const next = owners.find(({ role }) => role === 'standby' || role === 'waits');
-  const stepsIn = next === undefined ? '' : `, ${next.name} steps in after ${(next.rank * delayMs) / 1000} s`;
+  const stepsIn = next === undefined ? '' : `, ${next.name} ${stepsInText(next)}`;
   if (handles.length === 0) return silent.length === 0 ? counted(owners.length, 'owner') : `${doNotAnswer}${stepsIn}`;
   const who = `${listed(handles)} ${handles.length === 1 ? 'handles' : 'handle'}`;
   if (silent.length > 0) return `${who} while ${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} down`;

@@ -11,7 +11,8 @@ import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import { defineCommand, handlerText, readHandler, type TextProblem } from './handler-text.ts';
 import type { TopicData } from './use-topic-data.ts';
-import { matcherOf, publishLoop } from './who-gets-it.ts';
+import { matcherOf } from '../../shared/alerts/handler-match.ts';
+import { publishLoop } from './who-gets-it.ts';
 
 export interface Choice {
   readonly topic: string;

@@ -1,15 +1,15 @@
 /** Everything that the screen shows about topics, from the lab's state and the members' API. */
 import { useMemo } from 'react';
-import { z } from 'zod';
 import type { AlertRecord, HostState, TopicOwners } from '../../../electron/contract/state.ts';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import { grouped } from '../../../member/base/grouped.ts';
+import { useTopics } from '../../shared/alerts/use-firing.ts';
+import { useCatalog } from '../../shared/api/catalog.ts';
 import { topicList, topicsPath, useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
-import { useAnswering, useEachLive, useLive } from '../../shared/api/use-live.ts';
+import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
+import { factsOf } from '../../shared/tasks/task-facts.ts';
 import { feeds } from './who-gets-it.ts';
-
-const scripts = z.object({ tasks: z.array(z.object({ id: z.string(), script: z.string() })) });
-const scriptsPath = '/tasks?fields=id&fields=script&limit=-1';
 
 /** Where a topic's events come from: a task, or another topic whose handler forwards them. */
 export interface Source {
@@ -40,14 +40,22 @@ export interface TopicData {
 const noHandlers: TopicHandlers = { handlers: null, readAt: null, error: null };
 
 export function useTopicData(): TopicData {
-  const topics = useHost((host) => host.topics);
+  const topics = useTopics();
   const alerts = useHost((host) => host.alerts);
   const answering = useAnswering();
   const [member = null] = answering;
   const names = useMemo(() => topics.map(({ topic }) => topic), [topics]);
   const states = useHandlers(member, names);
   const lists = useEachLive(answering, topicsPath, topicList);
-  const tasks = useLive(member, scriptsPath, scripts, { everyMs: 5_000 }).value?.tasks;
+  const tasks = useCatalog(member)?.tasks;
+  const publishers = useMemo(
+    () =>
+      grouped(
+        (tasks ?? []).flatMap((task) => factsOf(task).topics.map((topic) => ({ topic, id: task.id }))),
+        ({ topic }) => topic,
+      ),
+    [tasks],
+  );
   return useMemo(() => {
     const handlers = new Map(names.map((name) => [name, states.get(name)?.handlers ?? []]));
     const collected = new Map<string, number>();
@@ -57,7 +65,7 @@ export function useTopicData(): TopicData {
         collected.set(id, Math.max(count, collected.get(id) ?? 0));
     const isCounted = [...lists.values()].some(({ value }) => value !== null);
     const rows = topics.map((topic) => {
-      const sources = sourcesOf(topic.topic, alerts, tasks ?? [], handlers);
+      const sources = sourcesOf(topic.topic, alerts, publishers.get(topic.topic) ?? [], handlers);
       return {
         ...topic,
         events: collected.get(topic.topic) ?? (isCounted ? 0 : null),
@@ -67,29 +75,27 @@ export function useTopicData(): TopicData {
     });
     const publisher = tasks?.find(({ script }) => script.includes('.topic('))?.id ?? null;
     return { rows, handlers, member, publisher };
-  }, [topics, alerts, names, states, lists, tasks, member]);
+  }, [topics, alerts, names, states, lists, tasks, publishers, member]);
 }
 
 /**
- * A topic's sources: the tasks that name it in their script or have published to it, and the topics that forward events
+ * A topic's sources: the tasks that name it (`naming`) or have published to it, and the topics that forward events
  * to it.
  */
-export function sourcesOf(
+function sourcesOf(
   topic: string,
   alerts: readonly AlertRecord[],
-  tasks: readonly { readonly id: string; readonly script: string }[],
+  naming: readonly { readonly id: string }[],
   handlers: ReadonlyMap<string, readonly HandlerSpec[]>,
 ): readonly Source[] {
   const through = [...handlers].filter(
     ([from, all]) => from !== topic && all.some((handler) => feeds(handler).includes(topic)),
   );
-  const naming = tasks.filter(({ script }) =>
-    Array.from(script.matchAll(/\.topic\(\s*'((?:[^'\\]|\\.)*)'\s*\)/g)).some(([, name]) => name === topic),
-  );
   // If another topic forwards to this one, don't infer sources from events. A forwarded event still names its original
   // task, which would wrongly appear to publish here directly.
   const publishing = through.length > 0 ? [] : alerts.filter((alert) => alert.topic === topic && alert.task !== '');
-  const names = new Set([...naming.map(({ id }) => id), ...publishing.map(({ task }) => task)]);
+  const inline = /^main:(.+):alert\d+$/.exec(topic)?.slice(1) ?? [];
+  const names = new Set([...inline, ...naming.map(({ id }) => id), ...publishing.map(({ task }) => task)]);
   return [
     ...Array.from(names, (name) => ({ kind: 'task' as const, name })),
     ...through.map(([name]) => ({ kind: 'topic' as const, name })),

@@ -3,14 +3,11 @@
  * can be previewed before it is saved.
  */
 import type { AlertRecord } from '../../../electron/contract/state.ts';
-import type { HandlerSpec, MatchContext, Matcher } from '../../../member/alerts/event.ts';
+import type { HandlerSpec, MatchContext } from '../../../member/alerts/event.ts';
 import { levels } from '../../../member/alerts/publication.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
-import { localZone } from '../../../member/base/time-zone.ts';
 import { listOf, textOf } from '../../../member/handlers/json-parts.ts';
-import { compileMatch, type MatchRuntime } from '../../../member/handlers/match.ts';
+import { contextOf, matcherOf } from '../../shared/alerts/handler-match.ts';
 import { shortEvent } from '../../state/selectors/topics.ts';
-import { wallNow } from '../../ui/clock.ts';
 
 export interface EventColumn {
   readonly key: string;
@@ -28,39 +25,13 @@ export function lastEvents(alerts: readonly AlertRecord[], topic: string, count:
   return own
     .slice(0, count)
     .map((alert, index): EventColumn => {
-      const { key, event, level, at, facts, task } = alert;
+      const { key, event, level, at } = alert;
       // If an event is new to the topic, its previous level defaults to OK, as it does on members.
       const before = own.slice(index + 1).find((other) => other.event === event)?.level ?? 'OK';
-      const context = facts && {
-        level: levels.indexOf(level),
-        changed: level !== before,
-        name: facts.name,
-        taskName: task,
-        durationNs: BigInt(facts.duration),
-        tags: facts.tags,
-      };
+      const context = contextOf(alert, level !== before);
       return { key, name: shortEvent(event), level, at, context };
     })
     .reverse();
-}
-
-const runtime: MatchRuntime = {
-  nowMs: () => performance.now(),
-  wallNs: () => BigInt(wallNow()) * 1_000_000n,
-  zone: localZone(),
-  backEnd: 'closures',
-};
-const keptMatchers = 200;
-const matchers = new Map<string, Result<Matcher, string>>();
-
-/** A handler's compiled `match` expression. An empty expression matches everything. */
-export function matcherOf(match: string): Result<Matcher, string> {
-  const known = matchers.get(match);
-  if (known !== undefined) return known;
-  const matcher: Result<Matcher, string> = match.trim() === '' ? ok(() => ok(true)) : compileMatch(match, runtime);
-  if (matchers.size >= keptMatchers) matchers.clear();
-  matchers.set(match, matcher);
-  return matcher;
 }
 
 /**
@@ -72,6 +43,13 @@ export function doesMatch(match: string, context: MatchContext | null): boolean 
   if (!matcher.ok || context === null) return false;
   const result = matcher.value(context);
   return result.ok && result.value;
+}
+
+/** Members don't report an event's fields, so the window can't judge a match that may read one. */
+export function isUnknown(match: string, context: MatchContext | null): boolean {
+  const matcher = matcherOf(match);
+  const result = matcher.ok && context !== null ? matcher.value(context) : undefined;
+  return result?.ok === false && result.error.includes('missing');
 }
 
 /** The topics that a handler forwards events to. */
@@ -159,6 +137,7 @@ export function noteOn(
 ): MatchNote | null {
   const contexts = events.flatMap(({ context }) => (context === null ? [] : [context]));
   if (contexts.length === 0 || !matcherOf(handler.match).ok) return null;
+  if (contexts.some((context) => isUnknown(handler.match, context))) return null;
   const passes = (match: string, level: number): boolean =>
     contexts.some((context) => doesMatch(match, { ...context, level, changed: true }));
   const passing = levels.filter((_, level) => passes(handler.match, level));

@@ -12,7 +12,7 @@ import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 import { moveInRows } from './row-keys.ts';
-import type { EventColumn, HandlerRow } from './who-gets-it.ts';
+import { isUnknown, type EventColumn, type HandlerRow } from './who-gets-it.ts';
 
 interface WhoTableProps {
   readonly rows: readonly HandlerRow[];
@@ -112,16 +112,23 @@ function Row(props: RowProps): ReactElement {
       )}
     >
       <RowHead {...props} />
-      {events.map(({ key, name, level, at }, index) => {
+      {events.map(({ key, name, level, at, context }, index) => {
         const isReceived = row.receives[index] === true;
+        const isOpen = [row.through, row.handler].some((one) => one !== null && isUnknown(one.match, context));
+        const otherwise = isOpen ? 'unknown, because the match reads a field or a missing tag' : 'does not match';
         return (
           <div
             key={key}
             role="cell"
-            aria-label={`${level} ${name}, ${clock(at)}: ${isReceived ? 'receives it' : 'does not match'}`}
-            className="grid place-items-center"
+            aria-label={`${level} ${name}, ${clock(at)}: ${isReceived ? 'receives it' : otherwise}`}
+            title={isOpen ? otherwise : undefined}
+            className="grid place-items-center text-xs text-ink-3"
           >
-            <i className={isReceived ? 'size-[9px] rounded-full bg-ink-1' : 'h-0.5 w-2 rounded-[1px] bg-line-3'} />
+            {isOpen ? (
+              '?'
+            ) : (
+              <i className={isReceived ? 'size-[9px] rounded-full bg-ink-1' : 'h-0.5 w-2 rounded-[1px] bg-line-3'} />
+            )}
           </div>
         );
       })}

@@ -6,8 +6,8 @@ import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { select, useSession } from '../../shared/app/session.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import { keptAlerts } from '../../../electron/contract/apply-change.ts';
-import { countAlerts } from '../../state/selectors/alerts.ts';
-import type { Owner } from '../../state/selectors/deliveries.ts';
+import { stepsInText, type Owner } from '../../state/selectors/deliveries.ts';
+import { eventCounts } from '../../state/selectors/event-counts.ts';
 import { allLinks, linksSummary } from '../../state/selectors/links.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { clusterSides } from '../../state/selectors/sides.ts';
@@ -104,7 +104,7 @@ export function TopicSection(): ReactElement | null {
       <ul className="flex flex-col gap-1.5">
         {owners.map((owner) => (
           <OwnerLine key={owner.name} name={owner.name} rank={owner.rank}>
-            <OwnerDuty owner={owner} delayMs={host.lab.plan.delayPerMemberMs} />
+            <OwnerDuty owner={owner} />
           </OwnerLine>
         ))}
         {others.length > manyMembers - owners.length ? (
@@ -125,14 +125,14 @@ export function TopicSection(): ReactElement | null {
   );
 }
 
-function OwnerDuty({ owner, delayMs }: { readonly owner: Owner; readonly delayMs: number }): ReactElement {
+function OwnerDuty({ owner }: { readonly owner: Owner }): ReactElement {
   const { rank, role, tookOver } = owner;
-  const wait = duration(rank * delayMs);
   if (role === 'idle') return <>no handlers</>;
   if (role === 'silent') return <span className="text-suspect">silent</span>;
+  if (owner.isRefused) return <span className="text-fault">refused by the inbox</span>;
   if (tookOver !== null) return <b className="font-[550] text-ink-1">delivering now</b>;
-  if (role === 'waits') return <>waits {wait}, then steps in</>;
-  return <>{rank === 0 ? 'handles first' : `steps in after ${wait}`}</>;
+  if (role === 'waits' && owner.turnAfterMs !== null) return <>waits {duration(owner.turnAfterMs)}, then steps in</>;
+  return <>{rank === 0 ? 'handles first' : stepsInText(owner)}</>;
 }
 
 interface OwnerLineProps {
@@ -178,27 +178,32 @@ const windowMs = 15 * 60_000;
 function CountsSection(): ReactElement {
   const alerts = useHost((host) => host.alerts);
   const now = useNow(1000);
-  const counts = countAlerts(alerts.filter((alert) => startOf(alert) >= now - windowMs));
+  const recent = alerts.filter((alert) => startOf(alert) >= now - windowMs);
+  const counts = eventCounts(recent);
+  // Only a lab has an inbox that counts what arrives.
+  const isLab = useIsLab();
   // The host keeps only the newest alerts. If they all fall within the last 15 minutes, others from that period may
   // have been dropped, so the title gives the number of events instead of the period.
-  const title = counts.events < keptAlerts ? 'Last 15 minutes' : `Last ${figure(keptAlerts)} events`;
+  const title = recent.length < keptAlerts ? 'Last 15 minutes' : `Last ${figure(keptAlerts)} events`;
   return (
     <Section title={title}>
       <dl className="grid grid-cols-4 gap-1">
-        <Count value={counts.events} word="events" />
-        <Count value={counts.deliveries} word="deliveries" />
-        <Count value={counts.duplicates} word="duplicates" />
-        <Count value={counts.lost} word="lost" />
+        <Count value={counts.events} word={isLab ? 'events' : 'events seen'} />
+        <Count value={isLab ? counts.deliveries : null} word="deliveries" />
+        <Count value={isLab ? counts.duplicates : null} word="duplicates" />
+        <Count value={isLab ? counts.lost : null} word="lost" />
       </dl>
     </Section>
   );
 }
 
-function Count({ value, word }: { readonly value: number; readonly word: string }): ReactElement {
+function Count({ value, word }: { readonly value: number | null; readonly word: string }): ReactElement {
   return (
     <div className="flex flex-col-reverse">
       <dt className="text-2xs text-ink-3">{word}</dt>
-      <dd className="num text-lg font-semibold tracking-[-.012em]">{figure(value)}</dd>
+      <dd className="num text-lg font-semibold tracking-[-.012em]">
+        {value === null ? <span className="text-xs font-normal text-ink-2">unknown</span> : figure(value)}
+      </dd>
     </div>
   );
 }

@@ -1,14 +1,15 @@
 /** The inspector sections shown when the cluster has split or no member is running. */
 import { Check, Minus, Play, ScrollText, Undo2 } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
+import { startOf } from '../../../electron/contract/alert-times.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import { useCanBreak, useHost, useWorld } from '../../shared/app/lab-context.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { openAlert, openLog } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
-import { nameOf } from '../../state/selectors/names.ts';
+import { doubledSteps } from '../../state/selectors/takeover-steps.ts';
 import { shortEvent } from '../../state/selectors/topics.ts';
-import { age, counted, figure, inWords, listed, numberOf } from '../../state/selectors/words.ts';
+import { age, counted, figure, inWords, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
@@ -16,28 +17,20 @@ import { Section } from '../../shared/screen/inspector-parts.tsx';
 
 /** Shows the most recent alert that was delivered by more than one side of a split, and explains why. */
 export function DoubledSection(): ReactElement | null {
-  const { doubled, owners } = useTopicScene();
+  const { doubled } = useTopicScene();
   const host = useWorld((world) => world.host);
   const alert = host?.alerts.find((each) => each.key === doubled?.key);
   if (host === null || doubled === null || alert === undefined) return null;
-  const [first = '', ...others] = doubled.from;
-  const at = (name: string): number =>
-    alert.deliveries.find(({ member }) => member !== null && nameOf(host.members, member) === name)?.at ?? doubled.at;
-  const rank = owners.find((owner) => owner.name === first)?.rank ?? 0;
   return (
     <Section
       title={`What happened to ${shortEvent(doubled.event)}`}
       note={<span className="text-suspect">{counted(doubled.from.length, 'delivery', 'deliveries')}</span>}
     >
       <ol className="grid grid-cols-[44px_1fr] gap-y-[5px] text-xs">
-        <Step at="0.0 s">Each side receives the data and raises the alert.</Step>
-        <Step at={seconds(at(first) - alert.at)}>
-          <b className="font-[550]">{first}</b> has rank {rank} and delivers the alert.
-        </Step>
-        {others.map((name) => (
-          <Step key={name} at={seconds(at(name) - alert.at)}>
-            <b className="font-[550]">{name}</b> has heard nothing from {numberOf(first)}, so it delivers the alert as
-            well.
+        <Step at="0.0 s">The alert is raised, and reaches an owner on each side.</Step>
+        {doubledSteps(host, alert).map(({ at, member, text }) => (
+          <Step key={member} at={seconds(at - startOf(alert))}>
+            <b className="font-[550]">{member}</b> {text}
           </Step>
         ))}
       </ol>

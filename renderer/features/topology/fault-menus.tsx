@@ -28,6 +28,7 @@ import { memberOf } from '../../state/selectors/names.ts';
 import { duration, numberOf, percent } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { PointMenu, type MenuItem, type MenuPoint } from '../../ui/menu.tsx';
+import { inboxItems } from './inbox-menu.tsx';
 import type { LabMember } from '../../../electron/contract/state.ts';
 
 /** The defaults for Slow and Lossy, used if the user has not chosen values. */
@@ -44,16 +45,16 @@ interface MemberMenuProps {
 
 export function MemberFaultMenu({ facts, rank, topic, at, returnFocus, onClose }: MemberMenuProps): ReactElement {
   const members = useHost((host) => host.members);
-  const hasLinkFault = useHost((host) => host.links.some((link) => link.from === facts.name || link.to === facts.name));
+  const hasFault = useHost((host) => host.faults.some((fault) => fault.members.includes(facts.name)));
   const actions = useActions();
   const member = memberOf(members, facts.name);
-  const groups = memberItems(facts, members, hasLinkFault, actions);
+  const groups = memberItems(facts, members, hasFault, actions);
   const pid = member?.pid ?? null;
   const part = rank === null || topic === null ? 'publishes only' : `rank ${rank} of ${topic}`;
   return (
     <PointMenu
       label={`Faults for ${facts.name}`}
-      width={228}
+      width={244}
       at={at}
       returnFocus={returnFocus}
       onClose={onClose}
@@ -71,7 +72,7 @@ export function MemberFaultMenu({ facts, rank, topic, at, returnFocus, onClose }
 function memberItems(
   facts: MemberFacts,
   members: readonly LabMember[],
-  hasLinkFault: boolean,
+  hasFault: boolean,
   actions: Actions,
 ): readonly (readonly MenuItem[])[] {
   const { name } = facts;
@@ -123,6 +124,7 @@ function memberItems(
         run: () => void actions.isolate(name),
       },
     ],
+    inboxItems(name, actions),
     [
       {
         name: isFrozen ? 'Thaw' : 'Start',
@@ -136,7 +138,7 @@ function memberItems(
         name: 'Heal this',
         icon: Undo2,
         key: 'h',
-        isOff: facts.badge === null && !hasLinkFault,
+        isOff: facts.badge === null && !hasFault,
         command: `kapacitor-lab fault heal ${name}`,
         run: () => void actions.healMember(name),
       },

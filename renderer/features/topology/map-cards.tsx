@@ -1,28 +1,14 @@
-import { Activity, Inbox, Plus, Send, type LucideIcon } from 'lucide-react';
+import { Activity, Plus, Send, type LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { HostState } from '../../../electron/contract/state.ts';
 import { useCanBreak, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { goTo } from '../../shared/app/session.ts';
 import type { Point } from '../../state/layout/map-geometry.ts';
 import { mapCard } from '../../state/layout/map-places.ts';
-import { nameOf } from '../../state/selectors/names.ts';
-import { shortEvent } from '../../state/selectors/topics.ts';
-import {
-  bytes,
-  coarseAge,
-  counted,
-  figure,
-  finePercent,
-  inWords,
-  listed,
-  numberOf,
-  timesWord,
-} from '../../state/selectors/words.ts';
+import { bytes, figure, finePercent, inWords } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
-import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
-import { useNow } from '../../ui/use-now.ts';
+import { LabInbox } from './inbox-card.tsx';
 import type { MapModel } from './use-map-model.ts';
 
 const card = 'absolute rounded-md bg-raised px-3 py-2.5 -translate-y-1/2';
@@ -102,79 +88,18 @@ function useDataLine({ members, places }: MapModel): string {
   if (data.state === 'failed' || data.state === 'starting') return data.state;
   if (data.kind === 'none') return 'no data';
   if (members.every((member) => member.process !== 'running')) return 'unread';
-  if (places.areas.length > 1)
-    return places.areas.length === 2 ? 'to both sides' : `to all ${inWords(places.areas.length)} sides`;
+  const sides = places.areas.filter(({ side }) => side.length > 0).length;
+  if (sides > 1) return sides === 2 ? 'to both sides' : `to all ${inWords(sides)} sides`;
   if (places.kind === 'circle' && members.length > 12) return `to all ${members.length}`;
   return `${figure(data.pointsPerSecond)} points/s`;
 }
 
 export function InboxCard(props: CardProps): ReactElement {
   return useIsLab() ? (
-    <LabInbox {...props} />
+    <LabInbox at={props.at} scene={props.model.scene} />
   ) : (
     <PlainCard at={props.at} icon={Send} title="Handlers" text="to their targets" />
   );
-}
-
-/**
- * The inbox card on the map. It summarises the deliveries, and points out an alert that was delivered after a takeover
- * or that arrived more than once.
- */
-function LabInbox({ at, model }: CardProps): ReactElement {
-  const deliveries = useHost((host) => host.lab.deliveries);
-  const last = useHost((host) => lastDelivery(host)?.at ?? 0);
-  const sender = useHost(lastSender);
-  const now = useNow(1000);
-  const { arrival, owners, doubled, mayDouble } = model.scene;
-  const taken = arrival !== null && owners.some((owner) => owner.tookOver !== null);
-  const from =
-    sender !== null && model.members.length > 3 ? `last from ${numberOf(sender)}` : `last ${coarseAge(now - last)} ago`;
-  const [first, second] =
-    doubled !== null
-      ? [
-          `${shortEvent(doubled.event)}, ${timesWord(doubled.from.length)}`,
-          listed(doubled.from.map((name) => `from ${numberOf(name)}`)),
-        ]
-      : taken
-        ? [`${shortEvent(arrival.event)} arrived`, `from ${arrival.takenOverBy.at(-1) ?? ''}`]
-        : [
-            counted(deliveries, 'delivery', 'deliveries'),
-            last > 0 ? from : deliveries === 0 ? 'nothing yet' : 'none recently',
-          ];
-  const outline =
-    doubled !== null || mayDouble
-      ? 'shadow-[inset_0_0_0_1.5px_var(--kl-suspect)]'
-      : taken
-        ? 'shadow-[inset_0_0_0_2px_var(--kl-ink-1)]'
-        : 'shadow-line';
-  return (
-    <button
-      type="button"
-      onClick={() => goTo('alerts', 'inbox')}
-      className={classes(card, outline, 'hover:bg-overlay')}
-      style={{ left: at.x, top: at.y, width: mapCard.width }}
-    >
-      <span className="flex items-center gap-[5px] font-semibold">
-        <Icon of={Inbox} />
-        Inbox
-      </span>
-      <span className="num mt-[3px] block overflow-hidden text-xs text-ellipsis text-ink-2">{first}</span>
-      <span className={`num ${quiet}`}>{second}</span>
-    </button>
-  );
-}
-
-function lastDelivery({ alerts }: HostState): { readonly at: number; readonly member: string | null } | undefined {
-  return alerts
-    .slice(0, 20)
-    .flatMap((alert) => alert.deliveries)
-    .toSorted((a, b) => b.at - a.at)[0];
-}
-
-/** The member that made the latest delivery. It may no longer be the topic's first owner. */
-function lastSender(host: HostState): string | null {
-  const member = lastDelivery(host)?.member ?? null;
-  return member === null ? null : nameOf(host.members, member);
 }
 
 /** Shown when the cluster has only one member. Says that no other member can take over, and offers to add one. */

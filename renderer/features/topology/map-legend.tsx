@@ -23,7 +23,9 @@ export function MapLegend({
     <div
       aria-hidden="true"
       className={classes(
-        'pointer-events-none absolute bottom-3 left-5 flex items-center gap-4 text-2xs text-ink-3',
+        // Entries that don't fit before the zoom buttons wrap into a second line, which is hidden.
+        'pointer-events-none absolute right-28 bottom-3 left-5 flex h-4 flex-wrap items-center gap-x-3.5 overflow-hidden',
+        'text-2xs leading-4 text-ink-3',
         '[&>span]:flex [&>span]:items-center [&>span]:gap-1.5 [&>span]:whitespace-nowrap',
       )}
     >
@@ -62,7 +64,7 @@ function LinkLines(): ReactElement {
         <svg width="22" height="10">
           <path d="M0 3H22M0 7H22" stroke="var(--kl-link)" strokeWidth="1.4" />
         </svg>
-        gossip, one line each way
+        gossip
       </span>
       <span>
         <svg width="24" height="10">

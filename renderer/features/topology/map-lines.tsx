@@ -4,11 +4,13 @@
  */
 import { Unlink } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { faultIcons } from '../../shared/icons/fault-icons.ts';
 import type { Area } from '../../state/layout/map-geometry.ts';
 import { mapCard } from '../../state/layout/map-places.ts';
+import { sideCaption } from '../../state/selectors/member-words.ts';
 import type { MemberFacts } from '../../state/selectors/members.ts';
-import { inWords, listed, numberOf } from '../../state/selectors/words.ts';
+import { inWords, listed } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
 import type { MapModel } from './use-map-model.ts';
 
@@ -164,27 +166,27 @@ export function RowFaults({ model: { places, links } }: { readonly model: MapMod
 export function Sides({ model }: { readonly model: MapModel }): ReactElement | null {
   const { areas } = model.places;
   if (areas.length === 0) return null;
+  const sides = areas.filter(({ side }) => side.length > 0);
   return (
     <>
       {areas.map((area) => (
-        <SideArea key={area.side.join()} area={area} others={areas.filter((other) => other !== area)} />
+        <SideArea key={area.side.join()} area={area} />
       ))}
-      {areas.slice(1).map((area, index) => (
-        <FaultLine key={area.side.join()} left={areas[index] ?? area} right={area} model={model} />
+      {sides.slice(1).map((area, index) => (
+        <FaultLine key={area.side.join()} left={sides[index] ?? area} right={area} model={model} />
       ))}
     </>
   );
 }
 
-function SideArea({ area, others }: { readonly area: Area; readonly others: readonly Area[] }): ReactElement {
+function SideArea({ area }: { readonly area: Area }): ReactElement {
   const { x, y, width, height, side, caption } = area;
   const middle = x + width / 2;
-  const [who, belief] = captionOf(
-    area,
-    others.flatMap((other) => other.side),
-  );
+  const host = useHost((state) => state);
+  const [who, belief] = sideCaption(host, side, Math.floor((width - 8) / 6));
+  const isDown = side.length === 0;
   return (
-    <g role="group" aria-label={`Side of ${listed(side)}`} className="appear-slowly">
+    <g role="group" aria-label={isDown ? 'Not running' : `Side of ${listed(side)}`} className="appear-slowly">
       <rect
         x={x}
         y={y}
@@ -192,7 +194,8 @@ function SideArea({ area, others }: { readonly area: Area; readonly others: read
         height={height}
         rx="26"
         fill="var(--kl-raised)"
-        fillOpacity=".72"
+        fillOpacity={isDown ? 0 : 0.72}
+        strokeDasharray={isDown ? '4 5' : undefined}
         stroke="var(--kl-line-3)"
         strokeWidth="1.5"
       />
@@ -209,17 +212,6 @@ function SideArea({ area, others }: { readonly area: Area; readonly others: read
       )}
     </g>
   );
-}
-
-/** The two-line caption for one side of a network split, such as "1 and 2 carry on" / "and think 3 is dead". */
-function captionOf({ side, isShort, width }: Area, others: readonly string[]): readonly [string, string] {
-  const isAlone = side.length === 1;
-  const names = listed(side.map(numberOf));
-  const carries = side.length * 12 + 70 > width - 16 ? `${side.length} members carry on` : `${names} carry on`;
-  if (isShort) return isAlone ? [`${names} is alone`, 'and carries on'] : [carries, 'without the rest'];
-  const lost = listed(others.map(numberOf));
-  const dead = others.length > 2 ? 'the rest are dead' : `${lost} ${others.length === 1 ? 'is' : 'are'} dead`;
-  return [isAlone ? `${names} carries on alone` : carries, `and ${isAlone ? 'thinks' : 'think'} ${dead}`];
 }
 
 function FaultLine({

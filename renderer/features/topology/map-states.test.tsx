@@ -50,7 +50,7 @@ describe('when kapacitor-2 is cut off from the other two', () => {
   test('the inspector explains why the alert came twice, and heals the cut', async () => {
     const { user, pass, host } = await renderLab('split-3');
     expect(inspector().textContent).toContain(
-      'kapacitor-3 has heard nothing from 2, so it delivers the alert as well.',
+      'kapacitor-3 does not hear that 2 sent it, so it takes over and delivers the alert as well.',
     );
     // Also cut a link between two members on the larger side of the split. Healing must restore that link too.
     const inside = { links: [{ from: 'kapacitor-1', to: 'kapacitor-3' }], fault: { ...healthyLink, cut: true } };
@@ -94,7 +94,7 @@ describe('when the first owner is silent', () => {
     expect(story()).toMatch(/^kapacitor-2 has taken over\. It delivered web-03 once, 2\.0\d s after the event\.$/);
     expect(within(map()).getByRole('button', { name: 'kapacitor-2, alive, has taken over web-03' })).toBeTruthy();
     expect(map().querySelector('[data-delivers-from]')?.getAttribute('data-delivers-from')).toBe('kapacitor-2');
-    expect(map().textContent).toContain('web-03 arrivedfrom kapacitor-2');
+    expect(map().textContent).toContain('web-03once, from 2');
   });
 });
 
@@ -107,7 +107,9 @@ test('with four or more members, the topic is in the middle and says who deliver
 
 test('the inbox names the member that made the last delivery, not the current first owner', async () => {
   await renderLab('many-4');
-  expect(within(map()).getByRole('button', { name: /^Inbox/ }).textContent).toBe('Inbox16 deliverieslast from 2');
+  expect(within(map()).getByRole('button', { name: /^Inbox/ }).textContent).toBe(
+    'Inbox16 deliveriesOKweb-03once, from 2',
+  );
 });
 
 test('the inspector sums up the links of a large cluster', async () => {

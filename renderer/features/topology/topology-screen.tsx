@@ -13,6 +13,7 @@ import { Button, SwitchButton } from '../../ui/button.tsx';
 import { useSize } from '../../ui/use-size.ts';
 import { ClusterMap } from './cluster-map.tsx';
 import { Inspector } from './inspector.tsx';
+import { StirCard } from './stir-card.tsx';
 import { TopicChoice } from './topic-choice.tsx';
 import { PlayerCard } from '../../shared/player/player-card.tsx';
 import { RunScenario } from '../../shared/player/run-scenario.tsx';
@@ -42,6 +43,7 @@ export function TopologyScreen(): ReactElement {
             {mapSize !== null && <ClusterMap size={mapSize} />}
           </div>
           {!isLow && <PlayerCard />}
+          {!isLow && <StirCard />}
         </div>
         {isInspectorShown && <Inspector />}
         {isNarrow && isInspectorShown && (

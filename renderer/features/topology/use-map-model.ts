@@ -3,7 +3,7 @@ import { useWorld } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { deliveryRoutes, signPlace, topicLines, type DeliveryRoute } from '../../state/layout/delivery-routes.ts';
 import type { Owner, TopicScene } from '../../state/selectors/deliveries.ts';
-import { allLinks, isCut, type LinkFacts } from '../../state/selectors/links.ts';
+import { allLinks, type LinkFacts } from '../../state/selectors/links.ts';
 import { midpoint, type Point, type Spot } from '../../state/layout/map-geometry.ts';
 import { placeMap, type MapPlaces } from '../../state/layout/map-places.ts';
 import { allMembers, type MemberFacts } from '../../state/selectors/members.ts';
@@ -57,15 +57,13 @@ export function useMapModel({ width, height }: Size): MapModel {
   const ranks = useMemo(() => (host === null ? {} : ranksOf(host, topic)), [host, topic]);
   const now = useTopicScene();
   const scene = useMemo(() => (isPast ? silenced(now) : now), [isPast, now]);
-  const hasCard = useSession((state) => !state.isPresenting) && host !== null && host.scenario !== null;
+  const hasCard =
+    useSession((state) => !state.isPresenting) && host !== null && (host.scenario ?? host.stir ?? null) !== null;
   const places = usePlaces(
-    useMemo(
-      () => (host === null ? [] : mapGroups(members, clusterSides(host).sides, ranks, (a, b) => isCut(host, a, b))),
-      [host, members, ranks],
-    ),
+    useMemo(() => (host === null ? [] : mapGroups(members, clusterSides(host).sides, ranks)), [host, members, ranks]),
     { width, height, leftInset: hasCard ? cardInset : 0 },
   );
-  const routes = useMemo(() => deliveryRoutes(places, scene.owners), [places, scene]);
+  const routes = useMemo(() => deliveryRoutes(places, scene.owners, scene.inlineSenders), [places, scene]);
   return useMemo(() => {
     const { spots, center } = places;
     const ownerOf = (name: string): Owner | undefined => scene.owners.find((owner) => owner.name === name);
@@ -105,7 +103,7 @@ function stilled(link: LinkFacts): LinkFacts {
 
 function silenced(scene: TopicScene): TopicScene {
   const owners = scene.owners.map((owner): Owner => ({ ...owner, role: 'silent', wait: null, tookOver: null }));
-  return { ...scene, owners, arrival: null };
+  return { ...scene, owners, arrival: null, inlineSenders: [] };
 }
 
 /** Returns the same object until a member joins, leaves or changes sides, to avoid unnecessary re-renders. */

@@ -51,6 +51,7 @@ import {
 import type { Replay } from '../../state/replay.ts';
 import type { ClusterTabs } from '../../shared/app/cluster-tabs.ts';
 import { linkCommand } from '../../../electron/contract/link-faults.ts';
+import { chooseFile } from '../../shared/files/open-file.ts';
 import { showNotes } from '../../shared/player/notes-button.tsx';
 import { actionsOf, cutFault, type Actions } from '../../shared/app/use-actions.tsx';
 import { presentHost, type LabHandle } from '../../shared/app/lab-context.tsx';
@@ -497,7 +498,7 @@ function alertEntries({ host }: Sources): readonly PaletteEntry[] {
 
 function scenarioEntries({ host, actions }: Sources): readonly PaletteEntry[] {
   if (host.scenario !== null) return playerEntries(host.scenario, actions);
-  return host.scenarios.map((each) => ({
+  const lessons = host.scenarios.map((each): PaletteEntry => ({
     id: `scenario.${each.name}`,
     group: 'Scenarios',
     icon: Clapperboard,
@@ -509,6 +510,8 @@ function scenarioEntries({ host, actions }: Sources): readonly PaletteEntry[] {
       void actions.startScenario(each.name);
     },
   }));
+  const stir = { id: 'stir', title: 'Stir', detail: 'random faults for a minute', command: 'kapacitor-lab stir' };
+  return [...lessons, { ...stir, group: 'Scenarios', icon: Clapperboard, run: () => void actions.stir() }];
 }
 
 /**
@@ -526,6 +529,7 @@ function playerEntries({ title, paused }: ScenarioRun, actions: Actions): readon
   });
   return [
     entry('next', 'Next step', () => void actions.scenarioStep('scenario.next')),
+    entry('back', 'Previous step', () => void actions.scenarioStep('scenario.back')),
     entry('repeat', 'Repeat step', () => void actions.scenarioStep('scenario.repeat')),
     entry('pause', paused ? 'Resume scenario' : 'Pause scenario', () => void actions.pauseScenario(!paused)),
     entry('notes', 'Open speaker notes', showNotes),
@@ -546,6 +550,13 @@ function tabEntries({ tabs }: Sources): readonly PaletteEntry[] {
     ...others.map(({ name, status }) =>
       entry({ id: `lab.${name}`, title: `Open ${name}`, detail: status, run: () => tabs.open(name) }),
     ),
+    entry({
+      id: 'labs.file',
+      title: 'Open…',
+      detail: 'a film, a lab profile or a scenario',
+      keys: 'Ctrl O',
+      run: () => chooseFile(tabs),
+    }),
     entry({ id: 'labs.connect', title: 'Connect to a cluster', run: () => connectTo('new') }),
     entry({ id: 'labs.new', title: 'New lab', run: () => void tabs.create() }),
     entry({ id: 'labs.all', title: 'All labs', run: () => session.setState({ isListShown: true }) }),

@@ -2,24 +2,24 @@
  * The command palette's entries for tasks. The host's state doesn't include tasks, so they are fetched from the members
  * when the palette opens.
  */
-import { FileCode2, Pause, Play, Plus, RotateCw, Trash2, type LucideIcon } from 'lucide-react';
+import { FileCode2, FolderOpen, Pause, Play, Plus, RotateCw, Trash2, type LucideIcon } from 'lucide-react';
 import { useMemo } from 'react';
 import { taskRows, type TaskRow } from '../../features/tasks/task-rows.ts';
 import { useTaskActions, type TaskActions } from '../../features/tasks/use-task-actions.ts';
-import { taskList, tasksPath } from '../../shared/api/tasks.ts';
-import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
+import { useCatalogs } from '../../shared/api/catalog.ts';
+import { useAnswering } from '../../shared/api/use-live.ts';
 import { presentHost, useCanChange, useIsPast, useLab } from '../../shared/app/lab-context.tsx';
 import { changeNewTask, openNewTask, useNewTask } from '../../shared/rules/new-task.ts';
 import { openTask, useSession } from '../../shared/app/session.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { counted } from '../../state/selectors/words.ts';
 import type { PaletteEntry } from './palette-entries.ts';
+import { chooseFolder } from '../../shared/project/use-project.ts';
 
 /**
  * The polling interval is deliberately long, so that tasks are effectively fetched once. Otherwise a refresh could move
  * the palette's rows just as the user is about to click one.
  */
-const everyMs = 3_600_000;
 
 const newTask: PaletteEntry = {
   id: 'tasks.new',
@@ -29,15 +29,20 @@ const newTask: PaletteEntry = {
   run: () => openNewTask(),
 };
 
+const openFolder: PaletteEntry = {
+  id: 'tasks.folder',
+  group: 'Tasks',
+  icon: FolderOpen,
+  title: 'Open folder',
+  run: () => chooseFolder('open'),
+};
+
 export function useTaskEntries(): readonly PaletteEntry[] {
   const host = presentHost(useLab().feed.store.getState());
   const [answering, canChange, isPast, actions] = [useAnswering(), useCanChange(), useIsPast(), useTaskActions()];
   const hasTasks = !useSession((state) => state.isListShown) && !isPast && host.lab.status === 'running';
-  const lives = useEachLive(hasTasks ? answering : [], tasksPath, taskList, { everyMs });
-  const rows = useMemo(
-    () => taskRows(new Map([...lives].map(([name, { value }]) => [name, value?.tasks ?? []]))),
-    [lives],
-  );
+  const lives = useCatalogs(hasTasks ? answering : []);
+  const rows = useMemo(() => taskRows(new Map([...lives].map(([name, { tasks }]) => [name, tasks]))), [lives]);
   const commandFor = ({ id, holders }: TaskRow): Command => {
     const member = host.members.find(({ name }) => name === holders[0]);
     return (...words) => kapacitorCommand(member, ...words, id);
@@ -60,7 +65,12 @@ export function useTaskEntries(): readonly PaletteEntry[] {
   if (!hasTasks || !canChange) return shown;
   // Offer no actions until all members have responded. Otherwise an action could skip a member that has the task.
   const known = lives.size < answering.length ? [] : rows;
-  return [newTask, ...shown, ...known.flatMap((row) => actionEntries(row, actions, commandFor(row)))];
+  return [
+    newTask,
+    ...(host.connection === null ? [openFolder] : []),
+    ...shown,
+    ...known.flatMap((row) => actionEntries(row, actions, commandFor(row))),
+  ];
 }
 
 /** Builds a `kapacitor` command that ends with the task's ID. */

@@ -2,7 +2,7 @@
  * Presenter mode: large text for an audience, and a single key press to advance. Shows the running scenario, or else
  * one sentence that says what is happening now.
  */
-import { Check, Pause, Play, Presentation, RotateCcw, X } from 'lucide-react';
+import { Check, Pause, Play, Presentation, RotateCcw, StepBack, X } from 'lucide-react';
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
 import { smallStageBelow } from '../../state/layout/map-places.ts';
@@ -20,7 +20,7 @@ import { Sentence } from '../../shared/text/sentence.tsx';
 import { useStory } from '../../shared/screen/story-line.tsx';
 import { LeaveDialog } from '../../shared/player/leave-dialog.tsx';
 import { NotesButton } from '../../shared/player/notes-button.tsx';
-import { usePlayer, WaitLine } from '../../shared/player/player-card.tsx';
+import { disturbedTitle, usePlayer, WaitLine } from '../../shared/player/player-card.tsx';
 import { RunScenario } from '../../shared/player/run-scenario.tsx';
 import { StageMap } from './stage-map.tsx';
 import { Overlays } from '../../ui/overlays.tsx';
@@ -30,9 +30,11 @@ export function Presenter(): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const run = useHost((host) => host.scenario);
   const size = useSize(box);
+  useFullScreen();
   // The text size depends on the display size, not on the settings. Small displays use smaller fonts.
   const zoom = size === null ? 1 : Math.max(1, Math.min(size.width / 1440, size.height / 900));
   const isSmall = size !== null && size.width < smallStageBelow;
+  const isTall = size === null || size.height >= 800;
   const isLow = size !== null && size.height < lowStageBelow;
   return (
     <div ref={box} className="unzoomed h-full">
@@ -42,7 +44,11 @@ export function Presenter(): ReactElement {
         className="relative flex h-full min-h-0 flex-col bg-backdrop [--halo:var(--kl-backdrop)]"
       >
         <LostBanner />
-        {run === null ? <StoryStage isSmall={isSmall} /> : <ScenarioStage run={run} isSmall={isSmall} isLow={isLow} />}
+        {run === null ? (
+          <StoryStage isSmall={isSmall} isTall={isTall} />
+        ) : (
+          <ScenarioStage run={run} isSmall={isSmall} isTall={isTall} isLow={isLow} />
+        )}
         <Notes edge="top" />
         <Overlays />
       </main>
@@ -50,11 +56,32 @@ export function Presenter(): ReactElement {
   );
 }
 
+/** Fills the screen while presenting. A window that the user had already put in full screen stays as it is. */
+function useFullScreen(): void {
+  useEffect(() => {
+    if (!document.fullscreenEnabled) return;
+    // A browser refuses this unless the user has just clicked or typed. The slides then fill the window instead.
+    const entered = document.documentElement.requestFullscreen().then(
+      () => true,
+      () => false,
+    );
+    return () => {
+      void entered.then(async (isEntered) => {
+        if (isEntered && document.fullscreenElement !== null && !session.getState().isPresenting)
+          await document.exitFullscreen();
+      });
+    };
+  }, []);
+}
+
 /** Below this window height the list of steps is hidden to make room for the text. */
 const lowStageBelow = 620;
 
-/** The CSS classes for presenter mode. The text, including its margins, takes up the left 43% of the screen. */
-function stageLook(isSmall: boolean): Readonly<Record<'page' | 'text' | 'title' | 'body' | 'story', string>> {
+/** The CSS classes for presenter mode. The text, including its margins, takes up about 40% of the screen. */
+function stageLook({
+  isSmall,
+  isTall,
+}: StageProps): Readonly<Record<'page' | 'text' | 'title' | 'body' | 'story', string>> {
   return isSmall
     ? {
         page: 'px-9 pt-6 pb-5',
@@ -64,8 +91,8 @@ function stageLook(isSmall: boolean): Readonly<Record<'page' | 'text' | 'title' 
         story: 'text-[22px] leading-[30px]',
       }
     : {
-        page: 'px-16 pt-10 pb-9',
-        text: 'w-[calc(43%-36px)] pt-14 pr-8',
+        page: isTall ? 'px-16 pt-10 pb-9' : 'px-12 pt-6 pb-5',
+        text: classes('w-[calc(43%-36px)] pr-8', isTall ? 'pt-14' : 'pt-7'),
         title: 'text-stage font-semibold tracking-[-.032em]',
         body: 'mt-5 text-[22px] leading-[33px]',
         story: 'text-[32px] leading-[42px]',
@@ -74,6 +101,8 @@ function stageLook(isSmall: boolean): Readonly<Record<'page' | 'text' | 'title' 
 
 interface StageProps {
   readonly isSmall: boolean;
+  /** False on a projector with 720 lines, where wide margins would take the room that the map needs. */
+  readonly isTall: boolean;
 }
 
 interface ScenarioStageProps extends StageProps {
@@ -81,8 +110,8 @@ interface ScenarioStageProps extends StageProps {
   readonly isLow: boolean;
 }
 
-function ScenarioStage({ run, isSmall, isLow }: ScenarioStageProps): ReactElement {
-  const look = stageLook(isSmall);
+function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): ReactElement {
+  const look = stageLook({ isSmall, isTall });
   const player = usePlayer(run);
   const step = run.steps[run.current];
   return (
@@ -100,24 +129,33 @@ function ScenarioStage({ run, isSmall, isLow }: ScenarioStageProps): ReactElemen
       <div className="flex min-h-0 flex-1">
         <div className={`shrink-0 overflow-y-auto ${look.text}`}>
           <h1 className={`text-balance ${look.title}`}>
-            <Unbroken text={step?.title ?? ''} />
+            <Unbroken text={run.isDisturbed === true ? disturbedTitle : (step?.title ?? '')} />
           </h1>
           <p className={`text-balance text-ink-2 ${look.body}`}>
-            <Unbroken text={step?.text ?? ''} />
+            {run.isDisturbed === true ? <LiveSentence /> : <Unbroken text={step?.text ?? ''} />}
           </p>
           {!isLow && (
             <ol aria-label="Steps" className={isSmall ? 'mt-[18px]' : 'mt-[30px]'}>
               {run.steps.map((each, index) => (
-                <StepRow key={each.title} step={each} isCurrent={index === run.current} isSmall={isSmall} />
+                <StepRow key={each.title} step={each} isCurrent={index === run.current} isSmall={isSmall || !isTall} />
               ))}
             </ol>
           )}
         </div>
         <StageMap isSmall={isSmall} />
       </div>
-      <div className="flex min-h-[70px] items-center gap-5 rounded-[14px] bg-raised py-3.5 pr-4 pl-[22px] shadow-line">
+      <div className="flex min-h-[70px] items-center gap-3 rounded-[14px] bg-raised py-3.5 pr-4 pl-[22px] shadow-line">
         <WaitLine run={run} isLarge />
         <span className="ml-auto" />
+        <Button
+          large
+          bare
+          icon={StepBack}
+          aria-label="Previous step"
+          title="Left"
+          isOff={run.current === 0}
+          onClick={player.back}
+        />
         <Button large icon={RotateCcw} spokenName="Repeat step" onClick={player.repeat}>
           Repeat
         </Button>
@@ -142,6 +180,10 @@ function ScenarioStage({ run, isSmall, isLow }: ScenarioStageProps): ReactElemen
       <LeaveDialog isOpen={player.isLeaving} onClose={player.stay} />
     </div>
   );
+}
+
+function LiveSentence(): ReactElement {
+  return <Sentence parts={useStory(false).parts} />;
 }
 
 /** Keeps a name such as kapacitor-1 on one line. Browsers would break it at the hyphen. */
@@ -183,7 +225,8 @@ function StepRow({
   step,
   isCurrent,
   isSmall,
-}: StageProps & {
+}: {
+  readonly isSmall: boolean;
   readonly step: ScenarioRun['steps'][number];
   readonly isCurrent: boolean;
 }): ReactElement {
@@ -220,9 +263,8 @@ function leave(): void {
   session.setState({ isPresenting: false });
 }
 
-function StoryStage({ isSmall }: StageProps): ReactElement {
-  const story = useStory(false);
-  const look = stageLook(isSmall);
+function StoryStage({ isSmall, isTall }: StageProps): ReactElement {
+  const look = stageLook({ isSmall, isTall });
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (
@@ -249,7 +291,7 @@ function StoryStage({ isSmall }: StageProps): ReactElement {
           aria-label="What is happening"
           className={`shrink-0 font-semibold tracking-[-.025em] text-balance ${look.text} ${look.story}`}
         >
-          <Sentence parts={story.parts} />
+          <LiveSentence />
         </div>
         <StageMap isSmall={isSmall} />
       </div>

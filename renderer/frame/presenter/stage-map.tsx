@@ -2,7 +2,6 @@
  * The map in presenter mode. It draws the members at a large size, and shows the inbox and which owners are waiting or
  * have taken over. It scales with the screen. The presenter can inject faults here just as on the regular map.
  */
-import { Inbox } from 'lucide-react';
 import { useMemo, useRef, useState, type ReactElement } from 'react';
 import { DragHint, DragMarks } from '../../features/topology/drag-marks.tsx';
 import { HealthyLinks } from '../../features/topology/map-lines.tsx';
@@ -12,15 +11,12 @@ import { toMap, useBreaking } from '../../features/topology/use-breaking.ts';
 import { deliveryRoutes } from '../../state/layout/delivery-routes.ts';
 import { allLinks, type LinkFacts } from '../../state/selectors/links.ts';
 import { midpoint, type Point } from '../../state/layout/map-geometry.ts';
-import { placeStage, type MapPlaces } from '../../state/layout/map-places.ts';
+import { placeStage } from '../../state/layout/map-places.ts';
 import { beliefAcross, ownerLabel } from '../../state/selectors/member-words.ts';
 import { allMembers, type MemberFacts } from '../../state/selectors/members.ts';
-import type { Owner, TopicScene } from '../../state/selectors/deliveries.ts';
-import { clusterSides } from '../../state/selectors/sides.ts';
-import { newestArrivals, ranksOf, shownTopic } from '../../state/selectors/topics.ts';
-import { classes } from '../../ui/class-names.ts';
+import type { Owner } from '../../state/selectors/deliveries.ts';
+import { ranksOf, shownTopic } from '../../state/selectors/topics.ts';
 import { PictureDefs } from '../../ui/glyphs.tsx';
-import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { useSize, type Size } from '../../ui/use-size.ts';
 import { DeliveryLines } from '../../shared/map/delivery-lines.tsx';
@@ -30,6 +26,7 @@ import { PulseLayer } from '../../shared/map/pulse-layer.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
+import { StageInbox } from './stage-inbox.tsx';
 
 export function StageMap({ isSmall }: { readonly isSmall: boolean }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
@@ -57,7 +54,7 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
       className="absolute inset-0 touch-none select-none"
       onPointerDown={(event) => {
         const isOnThing =
-          event.target instanceof Element && event.target.closest('[data-member], [data-grip]') !== null;
+          event.target instanceof Element && event.target.closest('[data-member], [data-grip], button') !== null;
         if (event.button === 0 && !isOnThing) drag.beginAcross(event.clientX, event.clientY);
       }}
     >
@@ -76,7 +73,11 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
           onChoose={(link, event) => openAt('link', link.key, event)}
           isLarge
         />
-        <DeliveryLines routes={deliveryRoutes(places, scene.owners)} patternId="stage" isLarge={isFew} />
+        <DeliveryLines
+          routes={deliveryRoutes(places, scene.owners, scene.inlineSenders)}
+          patternId="stage"
+          isLarge={isFew}
+        />
         {members.map((member) => (
           <StageRing
             key={member.name}
@@ -109,7 +110,7 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
             owner={owner}
             hasArc={owner !== undefined && (owner.role === 'waits' || owner.tookOver !== null)}
             scale={isSmall ? 'small-stage' : 'stage'}
-            belief={beliefAcross(model.sides, member.name)}
+            belief={beliefAcross(model.host, member.name)}
           />
         );
       })}
@@ -140,7 +141,7 @@ function useStageModel(size: Size, isSmall: boolean) {
     spots: places.spots,
     topic: topic?.topic ?? null,
     ranks: ranksOf(host, topic),
-    sides: clusterSides(host).sides,
+    host,
     middleOf: ({ a, b }: LinkFacts): Point =>
       midpoint(places.spots.get(a) ?? places.center, places.spots.get(b) ?? places.center),
   };
@@ -166,34 +167,5 @@ function StageRing({ facts, owner, ...ring }: StageRingProps): ReactElement {
       label={ownerLabel(facts, owner, null, now)}
       patternId="stage"
     />
-  );
-}
-
-interface StageInboxProps {
-  readonly places: MapPlaces;
-  readonly scene: TopicScene;
-  readonly isSmall: boolean;
-}
-
-function StageInbox({ places: { inbox, card }, scene, isSmall }: StageInboxProps): ReactElement {
-  const arrived = useHost((host) => newestArrivals(host.alerts));
-  const hasArrived = scene.owners.some((owner) => owner.tookOver !== null);
-  return (
-    <div
-      className={classes(
-        'absolute flex items-center rounded-[10px] bg-raised',
-        isSmall ? 'gap-2 pl-2.5' : 'gap-2.5 pl-3.5',
-        hasArrived ? 'shadow-[inset_0_0_0_3px_var(--kl-ink-1)]' : 'shadow-[inset_0_0_0_1px_var(--kl-line-3)]',
-      )}
-      style={{ left: inbox.x, top: inbox.y - card.height / 2, ...card }}
-    >
-      <Icon of={Inbox} size={isSmall ? 20 : 24} className="text-ink-2" />
-      <span>
-        <b className={classes('block font-semibold', isSmall ? 'text-[16px] leading-[22px]' : 'text-lg')}>Inbox</b>
-        <span className={classes('block whitespace-nowrap text-ink-2', isSmall ? 'text-[13px]' : 'text-[14px]')}>
-          {arrived}
-        </span>
-      </span>
-    </div>
   );
 }

@@ -5,7 +5,9 @@
 import { useMemo } from 'react';
 import type { z } from 'zod';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
-import type { ApiAnswer, HostError, RequestInput } from '../../../electron/contract/requests.ts';
+import { checkedAnswer, jsonOf } from '../../../electron/contract/api-answers.ts';
+import { needsConfirmation } from '../../../electron/contract/connections.ts';
+import type { HostError, RequestInput } from '../../../electron/contract/requests.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
@@ -44,7 +46,7 @@ export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => Host
       return answer.ok ? checkedAnswer(answer.value, path, schema) : err(answer.error);
     },
     async change(member, ...changes) {
-      const asked = changes.map(({ command }) => ({ member, command }));
+      const asked = changes.filter(needsConfirmation).map(({ command }) => ({ member, command }));
       const confirmed = await confirmation(hostOf(), asked, !session.getState().prefersUndo && isDestructive(changes));
       if (confirmed === null) return err(notConfirmed);
       let last: Result<unknown, HostError> = ok(null);
@@ -66,35 +68,9 @@ export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => Host
  */
 function isDestructive(changes: readonly ApiChange[]): boolean {
   const last = changes.at(-1);
-  if (last === undefined || last.path.startsWith('/recordings/')) return false;
+  if (last === undefined || /^\/(recordings|alerts\/silences|alerts\/topics\/[^/]+\/events)\//.test(last.path))
+    return false;
   return (
     last.method === 'DELETE' || (last.method === 'PATCH' && isObject(last.json) && last.json['status'] === 'disabled')
   );
-}
-
-export function checkedAnswer<T>(answer: ApiAnswer, path: string, schema: z.ZodType<T>): Result<T, HostError> {
-  const json = jsonOf(answer);
-  if (!json.ok) return json;
-  const parsed = schema.safeParse(json.value);
-  if (parsed.success) return ok(parsed.data);
-  const [issue] = parsed.error.issues;
-  const details = issue === undefined ? null : `${issue.path.map(String).join('.')}: ${issue.message}`;
-  return err({ code: 'unknown', message: `GET ${path} returned an unexpected response`, details });
-}
-
-/** If the member rejected the request, the error contains the member's own message. */
-function jsonOf({ status, body }: ApiAnswer): Result<unknown, HostError> {
-  const json = parsed(body);
-  if (status >= 200 && status < 300) return ok(json);
-  const stated = typeof json === 'object' && json !== null && 'error' in json ? json.error : null;
-  const message = typeof stated === 'string' ? stated : body.trim() || `HTTP status ${status}`;
-  return err({ code: status === 404 ? 'not-found' : 'refused', message, details: null });
-}
-
-function parsed(text: string): unknown {
-  try {
-    return text === '' ? null : JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

@@ -1,13 +1,18 @@
 import type { ChartSeries } from '../../ui/line-chart.tsx';
 
-/** A member with many tasks returns a lot of statistics, so they are not read more often than this. */
-export const everyMs = 5_000;
+const everyMs = 5_000;
+const bytesPerMs = 25;
+
+/** A member with thousands of tasks returns megabytes of statistics, so a large answer is read less often. */
+export const pauseAfter = (bytes: number): number => Math.max(everyMs, bytes / bytesPerMs);
 
 export interface Sample {
   readonly member: string;
   readonly at: number;
   /** The number of points that the member has received since it started. Null if the request failed. */
   readonly total: number | null;
+  /** The planned time until the next sample. */
+  readonly pauseMs: number;
 }
 
 /** Points per second for each member. A failed request, a restart or a long pause leaves a gap in the series. */
@@ -20,7 +25,7 @@ export function ratesOf(samples: readonly Sample[]): readonly ChartSeries[] {
         const before = own[index - 1];
         if (total === null || before === undefined || before.total === null) return { at, value: null };
         const ms = at - before.at;
-        const isKnown = total >= before.total && ms > everyMs / 2 && ms < 3 * everyMs;
+        const isKnown = total >= before.total && ms > everyMs / 2 && ms < 3 * before.pauseMs;
         return { at, value: isKnown ? ((total - before.total) * 1_000) / ms : null };
       }),
   }));

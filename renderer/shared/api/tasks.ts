@@ -12,8 +12,8 @@ const scriptVar = z.object({
 
 const scriptVars = z.record(z.string(), scriptVar).nullish();
 
-/** A task as it appears in the list. `useEachLive(members, tasksPath, taskList)` reads the whole list. */
-const listedTask = z.object({
+/** A task as it appears in the list. `useCatalogs` reads the whole list. */
+export const listedTask = z.object({
   id: z.string(),
   type: z.enum(['stream', 'batch']),
   dbrps: z.array(dbrp),
@@ -23,12 +23,11 @@ const listedTask = z.object({
   /** The error that stopped the task. Empty if there was none. */
   error: z.string(),
   vars: scriptVars,
+  modified: z.string().optional(),
+  'last-enabled': z.string().optional(),
+  /** The lists of Kapacitor 1.5.4 lack it. */
+  'template-id': z.string().optional(),
 });
-
-export const taskList = z.object({ tasks: z.array(listedTask) });
-
-/** This path requests the scripts as they were written, without reformatting. */
-export const tasksPath = listPath('tasks', ['type', 'dbrps', 'script', 'status', 'executing', 'error', 'vars']);
 
 const nodeStats = z.record(z.string(), z.record(z.string(), z.number()));
 
@@ -37,6 +36,8 @@ export const taskDetail = listedTask.extend({
   'template-id': z.string().default(''),
   /** Graphviz source. Each edge shows how many points have passed through it. */
   dot: z.string(),
+  /** The last error of each node. Kapacitor 1.5.4 doesn't report them. */
+  'last-errors': z.record(z.string(), z.object({ error: z.string() })).optional(),
   /** Empty while the task is not running. */
   stats: z
     .object({ 'task-stats': z.object({ throughput: z.number() }), 'node-stats': nodeStats })
@@ -48,7 +49,7 @@ export function taskPath(id: string): string {
   return `/tasks/${encodeURIComponent(id)}?script-format=raw`;
 }
 
-const listedTemplate = z.object({
+export const listedTemplate = z.object({
   id: z.string(),
   type: z.enum(['stream', 'batch']),
   script: z.string(),
@@ -60,19 +61,14 @@ const listedTemplate = z.object({
   vars: scriptVars,
 });
 
-export const templateList = z.object({ templates: z.array(listedTemplate) });
-
-export const templatesPath = listPath('templates', ['type', 'script', 'error', 'vars']);
-
-function listPath(kind: string, fields: readonly string[]): string {
-  return `/${kind}?limit=-1&script-format=raw${fields.map((field) => `&fields=${field}`).join('')}`;
-}
-
 export type Dbrp = z.infer<typeof dbrp>;
 export type ScriptVar = z.infer<typeof scriptVar>;
 export type ListedTask = z.infer<typeof listedTask>;
 export type TaskDetail = z.infer<typeof taskDetail>;
 export type ListedTemplate = z.infer<typeof listedTemplate>;
 
-export const taskNamesPath = '/tasks?limit=-1&fields=id';
+/** A limit that no list reaches. With `limit=-1`, Kapacitor 1.5.4 returns no templates. */
+export const noLimit = 'limit=1000000';
+
+export const taskNamesPath = `/tasks?${noLimit}&fields=id`;
 export const taskNames = z.object({ tasks: z.array(z.object({ id: z.string() })) });

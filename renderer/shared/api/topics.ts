@@ -32,13 +32,17 @@ export function handlersPath(topic: string, handler?: string): string {
 }
 
 /** Each topic's handlers. They are the same on all members of a cluster, so only one member is queried. */
-export function useHandlers(member: string | null, topics: readonly string[]): ReadonlyMap<string, TopicHandlers> {
+export function useHandlers(
+  member: string | null,
+  topics: readonly string[],
+  everyMs = 1_500,
+): ReadonlyMap<string, TopicHandlers> {
   const lives = useLivePaths(
     member,
     topics.map((topic) => handlersPath(topic)),
     handlerList,
     // Limits the rate to about 30 requests per second, however many topics there are.
-    { everyMs: Math.max(1_500, topics.length * 30) },
+    { everyMs: Math.max(everyMs, topics.length * 30) },
   );
   return useMemo(
     () => new Map(topics.map((topic) => [topic, handlersOf(topic, lives.get(handlersPath(topic)))])),

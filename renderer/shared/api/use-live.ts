@@ -4,24 +4,12 @@
  */
 import { useEffect, useMemo, useState } from 'react';
 import type { z } from 'zod';
-import type { Answer, LabBridge } from '../../../electron/contract/bridge.ts';
-import type { ApiAnswer, HostError } from '../../../electron/contract/requests.ts';
-import { wallNow } from '../../ui/clock.ts';
-import { useHost, useLab } from '../app/lab-context.tsx';
-import { checkedAnswer } from './member-api.ts';
-import { onChange } from './read-again.ts';
 import { useStable } from '../../ui/use-stable.ts';
+import { useHost, useLab } from '../app/lab-context.tsx';
+import { nothingYet, poll, type Live, type Source as PolledSource } from './poll.ts';
 
-export interface Live<T> {
-  /** The latest value. Null until the first response. The same object is reused until the response changes. */
-  readonly value: T | null;
-  /** When that value was read, in wall-clock milliseconds. */
-  readonly readAt: number | null;
-  /** Why the last attempt failed. Null if there was no error. */
-  readonly error: HostError | null;
-}
+export type { Live };
 
-const nothingYet: Live<never> = { value: null, readAt: null, error: null };
 const pollMs = 1_500;
 
 interface LiveOptions {
@@ -84,14 +72,16 @@ function useSources<T>(
   const [lives, setLives] = useState<ReadonlyMap<string, Live<T>>>(new Map());
   useEffect(() => {
     const keys = new Set(wanted.map((source) => source.join('\n')));
-    const stops = wanted.map(([name, path]) => {
-      const key = `${name}\n${path}`;
-      const show = (next: (before: Live<T>) => Live<T>): void =>
+    const lines = new Map(wanted.map(([member]) => [member, { last: Promise.resolve() }]));
+    const stops = wanted.map(([member, path]) => {
+      const key = `${member}\n${path}`;
+      const show = (live: Live<T>): void =>
         setLives((known) => {
           const kept = new Map([...known].filter(([one]) => keys.has(one)));
-          return kept.set(key, next(known.get(key) ?? nothingYet));
+          return kept.set(key, live.value === null ? { ...(known.get(key) ?? live), error: live.error } : live);
         });
-      return poll({ bridge, name, path, schema, everyMs, show });
+      const source: PolledSource<T> = { read: ({ get }) => get(path, schema), everyMs: () => everyMs };
+      return poll({ bridge, member, source, show, line: lines.get(member) });
     });
     return () => stops.forEach((stop) => stop());
   }, [bridge, wanted, schema, everyMs]);
@@ -103,55 +93,6 @@ function useSources<T>(
       }),
     [lives, wanted],
   );
-}
-
-interface Poll<T> {
-  readonly bridge: LabBridge;
-  readonly name: string;
-  readonly path: string;
-  readonly schema: z.ZodType<T>;
-  readonly everyMs: number;
-  readonly show: (next: (before: Live<T>) => Live<T>) => void;
-}
-
-/** Waits for each response before sending the next request. Polling pauses while the page is hidden. */
-function poll<T>({ bridge, name, path, schema, everyMs, show }: Poll<T>): () => void {
-  let isOver = false;
-  let isReading = false;
-  let isStale = false;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let lastBody: string | null = null;
-  const take = (answer: Answer<ApiAnswer>): void => {
-    const readAt = wallNow();
-    if (!answer.ok) return show((before) => ({ ...before, error: answer.error }));
-    if (answer.value.body === lastBody) return show((before) => ({ ...before, readAt, error: null }));
-    const checked = checkedAnswer(answer.value, path, schema);
-    lastBody = checked.ok ? answer.value.body : null;
-    show((before) =>
-      checked.ok ? { value: checked.value, readAt, error: null } : { ...before, error: checked.error },
-    );
-  };
-  const read = async (): Promise<void> => {
-    clearTimeout(timer);
-    // A request is already in flight, but its response may predate the latest change. Read again once it has finished.
-    if (isReading) return void (isStale = true);
-    if (!document.hidden) {
-      isReading = true;
-      const answer = await bridge.request('api.read', { member: name, path });
-      isReading = false;
-      if (isOver) return;
-      take(answer);
-    }
-    timer = setTimeout(() => void read(), isStale ? 0 : everyMs);
-    isStale = false;
-  };
-  const stop = onChange(() => void read());
-  void read();
-  return () => {
-    isOver = true;
-    clearTimeout(timer);
-    stop();
-  };
 }
 
 /** The names of the members that can respond, in the order they appear on the map. */

@@ -9,7 +9,15 @@ import { chooseUtc, clockParts } from '../../state/selectors/words.ts';
 import { setClockFace } from '../../ui/clock.ts';
 
 export type Screen =
-  'topology' | 'alerts' | 'tasks' | 'topics' | 'data' | 'configuration' | 'scenarios' | 'settings' | 'troubleshooting';
+  | 'topology'
+  | 'alerts'
+  | 'tasks'
+  | 'topics'
+  | 'data'
+  | 'configuration'
+  | 'scenarios'
+  | 'settings'
+  | 'troubleshooting';
 export type DockTab = 'timeline' | 'terminals' | 'logs' | 'commands';
 export type ThemeChoice = 'system' | 'dark' | 'light';
 export type MotionChoice = 'system' | 'on' | 'off';

@@ -20,6 +20,7 @@ import {
 } from 'lucide-react';
 import type { HostError, RequestInput, RequestName, RequestOutput } from '../../../electron/contract/requests.ts';
 import type { Shape } from '../../../electron/contract/sample-data.ts';
+import { inboxSentence, isInboxFault, type InboxFault } from '../../../electron/contract/inbox-faults.ts';
 import { linkFaultKind, type LinkFaultKind } from '../../../electron/contract/link-faults.ts';
 import { healthyLink, type LinkSettings } from '../../../member/api/link-settings.ts';
 import { linkFaultWords } from '../../state/selectors/link-faults.ts';
@@ -33,7 +34,7 @@ import { showNote, type Note } from '../../ui/toasts.tsx';
 import { presentHost, useLab, type LabHandle } from './lab-context.tsx';
 import { readAgain } from '../api/read-again.ts';
 import { download } from '../files/download.ts';
-import { session } from './session.ts';
+import { goTo, session } from './session.ts';
 import { keyText } from './keys.ts';
 
 export const cutFault: LinkSettings = { ...healthyLink, cut: true };
@@ -57,6 +58,11 @@ export interface Actions {
   readonly healLink: (a: string, b: string) => Promise<void>;
   /** Restores every link that is cut. Slow and lossy links stay as they are. */
   readonly healCuts: () => Promise<void>;
+  /** Makes the inbox fail for one member, or for all if `member` is null. A null `fault` heals it. */
+  readonly faultInbox: (member: string | null, fault: InboxFault | null) => Promise<void>;
+  /** Resolves when the stir is over. Without a seed, a random one is used. */
+  readonly stir: (seed?: number) => Promise<void>;
+  readonly stopStir: () => Promise<void>;
   readonly healMember: (name: string) => Promise<void>;
   readonly undo: () => Promise<void>;
   readonly healAll: () => Promise<void>;
@@ -72,7 +78,7 @@ export interface Actions {
   readonly catchAlerts: (isOn: boolean) => Promise<void>;
   readonly emptyInbox: () => Promise<void>;
   readonly startScenario: (name: string) => Promise<void>;
-  readonly scenarioStep: (step: 'scenario.next' | 'scenario.repeat') => Promise<void>;
+  readonly scenarioStep: (step: 'scenario.next' | 'scenario.back' | 'scenario.repeat') => Promise<void>;
   readonly pauseScenario: (paused: boolean) => Promise<void>;
   readonly leaveScenario: (heal: boolean) => Promise<void>;
 }
@@ -134,6 +140,8 @@ function makeActions(lab: LabHandle): Actions {
     ...memberActions(tools),
     ...linkActions(tools),
     ...scenarioActions(tools),
+    ...stirActions(tools),
+    faultInbox: (member, fault) => faultInbox(tools, member, fault),
     healMember: (name) => healMember(tools, name),
     saveProfile: () => saveProfile(tools),
     undo: tools.undo,
@@ -382,7 +390,26 @@ function bothWays(a: string, b: string): Directions {
   ];
 }
 
-/** Heals a member's links, then thaws or starts its process. */
+async function faultInbox({ ask, faultNote }: Tools, member: string | null, fault: InboxFault | null): Promise<void> {
+  if ((await ask('faults.inbox', { member, fault }, 'Could not change the inbox.')) === null) return;
+  const title = inboxSentence(fault, member);
+  if (fault === null) showNote({ title, icon: Undo2, durationMs: shortNoteMs });
+  else faultNote(title, faultIcons[fault.kind]);
+}
+
+function stirActions({ ask }: Tools): Pick<Actions, 'stir' | 'stopStir'> {
+  return {
+    stir: async (seed = 1 + Math.floor(Math.random() * 99_999)) => {
+      // With no topic chosen, the map shows that of the stir.
+      session.setState({ topic: null });
+      goTo('topology');
+      await ask('stir.run', { seed }, 'Could not stir the lab.');
+    },
+    stopStir: async () => void (await ask('stir.stop', null, 'Could not stop the stir.')),
+  };
+}
+
+/** Heals a member's links and the inbox's fault for it, then thaws or starts its process. */
 async function healMember({ host, ask }: Tools, name: string): Promise<void> {
   const links = host().links.filter(({ from, to }) => from === name || to === name);
   const failure = `Could not heal ${name}.`;
@@ -390,6 +417,8 @@ async function healMember({ host, ask }: Tools, name: string): Promise<void> {
     const input = { links: links.map(({ from, to }) => ({ from, to })), fault: null };
     if ((await ask('link.fault', input, failure)) === null) return;
   }
+  if (host().faults.some(({ kind, members }) => isInboxFault(kind) && members.includes(name)))
+    await ask('faults.inbox', { member: name, fault: null }, failure);
   const process = host().members.find((member) => member.name === name)?.process;
   if (process === 'frozen') await ask('member.thaw', { name }, `Could not thaw ${name}.`);
   else if (process === 'crashed' || process === 'stopped' || process === 'failed') {

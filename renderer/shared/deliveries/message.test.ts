@@ -69,3 +69,16 @@ test('new deliveries come first, and those from before the inbox was emptied go'
   // After the page has reconnected, everything is sent again.
   expect(seqs(withPage(first, { first: 1, deliveries: [one, two, three] }))).toEqual([3, 2, 1]);
 });
+
+test.each([
+  ['bigpanda', { description: 'hot', status: 'ok', host: 'web-1' }, true],
+  ['servicenow', { records: [{ description: 'hot', node: 'web-1', severity: '5' }] }, null],
+  ['servicenow', { records: [{ description: 'hot', node: 'web-1', severity: '1' }] }, false],
+  ['zenoss', { data: [{ summary: 'hot', device: 'web-1', severity: 'Clear' }] }, true],
+  ['zenoss', { data: [{ summary: 'hot', device: 'web-1', severity: 0 }] }, true],
+  ['zenoss', { data: [{ summary: 'hot', device: 'web-1', severity: 'Info' }] }, false],
+])('shows an incident in %s as resolved only if the request says so: %j', (kind, body, isOver) => {
+  const message = messageOf(of(kind, { level: 'OK', body: JSON.stringify(body) }));
+  expect(message).toMatchObject({ kind: 'incident', title: 'hot', isOver });
+  expect(message.fields[0]).toContain('web-1');
+});

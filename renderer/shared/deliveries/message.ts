@@ -16,7 +16,8 @@ export type Message =
   | {
       readonly kind: 'incident';
       readonly title: string;
-      readonly isOver: boolean;
+      /** Null if the request neither raises nor clears the incident. */
+      readonly isOver: boolean | null;
       readonly fields: readonly (readonly [string, string])[];
     }
   | { readonly kind: 'event' };
@@ -50,6 +51,36 @@ export function messageOf(delivery: InboxDelivery): Message {
       return chat('', '', message);
     case 'telegram':
       return chat(json['chat_id'], '', json['text']);
+    default:
+      return incidentOf(delivery, json);
+  }
+}
+
+function incidentOf({ kind }: InboxDelivery, json: Json): Message {
+  switch (kind) {
+    case 'bigpanda':
+      return incident(json['description'], json['status'] === 'ok', [
+        ['Source', json['host']],
+        ['Same incident', json['check']],
+      ]);
+    case 'servicenow': {
+      const record = first(json['records']);
+      // OK and INFO are both sent as severity 5, so ServiceNow can't tell a recovery from a notice.
+      return incident(record['description'], record['severity'] === '5' ? null : false, [
+        ['Node', record['node']],
+        ['Severity', record['severity']],
+        ['Same incident', record['message_key']],
+      ]);
+    }
+    case 'zenoss': {
+      const data = first(json['data']);
+      // The configuration may map a level to any severity, by name or by number.
+      const severity = String(data['severity']);
+      return incident(data['summary'], /^(clear|0)$/i.test(severity), [
+        ['Device', data['device']],
+        ['Severity', severity],
+      ]);
+    }
     case 'pagerduty2': {
       const payload = recordOf(json['payload']);
       return incident(payload['summary'], json['event_action'] === 'resolve', [
@@ -78,7 +109,7 @@ export function messageOf(delivery: InboxDelivery): Message {
   }
 }
 
-function incident(title: unknown, isOver: boolean, fields: readonly (readonly [string, unknown])[]): Message {
+function incident(title: unknown, isOver: boolean | null, fields: readonly (readonly [string, unknown])[]): Message {
   const known = fields.flatMap(([name, value]): (readonly [string, string])[] =>
     typeof value === 'string' && value !== '' ? [[name, value]] : [],
   );

@@ -1,4 +1,16 @@
-import { CircleDotDashed, Snowflake, Square, Timer, Unlink, Zap, type LucideIcon } from 'lucide-react';
+import {
+  CircleDotDashed,
+  Hand,
+  Hourglass,
+  MailWarning,
+  MailX,
+  Snowflake,
+  Square,
+  Timer,
+  Unlink,
+  Zap,
+  type LucideIcon,
+} from 'lucide-react';
 import type { ActiveFault } from '../../../electron/contract/state.ts';
 
 export const faultIcons: Readonly<Record<ActiveFault['kind'], LucideIcon>> = {
@@ -8,4 +20,8 @@ export const faultIcons: Readonly<Record<ActiveFault['kind'], LucideIcon>> = {
   cut: Unlink,
   delay: Timer,
   loss: CircleDotDashed,
+  'inbox-down': MailX,
+  'inbox-503': MailWarning,
+  'inbox-429': Hand,
+  'inbox-slow': Hourglass,
 };

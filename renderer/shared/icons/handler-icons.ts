@@ -14,6 +14,7 @@ import {
 
 const icons: Readonly<Record<string, LucideIcon>> = {
   aggregate: Layers,
+  bigpanda: Siren,
   discord: MessageSquare,
   exec: SquareTerminal,
   hipchat: MessageSquare,
@@ -25,12 +26,14 @@ const icons: Readonly<Record<string, LucideIcon>> = {
   post: Webhook,
   publish: Split,
   pushover: MessageSquare,
+  servicenow: Siren,
   slack: Hash,
   smtp: Mail,
   talk: MessageSquare,
   teams: MessageSquare,
   telegram: MessageSquare,
   victorops: Siren,
+  zenoss: Siren,
 };
 
 /** The icon for a handler kind. Kinds that aren't listed in `icons` get a generic one. */

@@ -27,6 +27,8 @@ interface LineLook {
 
 const looks: Readonly<Record<DeliveryRoute['role'], LineLook>> = {
   delivers: { stroke: 'var(--kl-ink-1)', width: 2.4 },
+  inline: { stroke: 'var(--kl-focus)', width: 1.8 },
+  refused: { stroke: 'var(--kl-fault)', width: 1.8, dash: '9 6' },
   waits: { stroke: 'var(--kl-ink-2)', width: 1.8, dash: '5 5' },
   standby: { stroke: 'var(--kl-ink-3)', width: 1.4, dash: '5 5' },
   silent: { stroke: 'var(--kl-line-3)', width: 1.5, dash: '1.5 6' },
@@ -43,7 +45,7 @@ function DeliveryLine({
   const head = route.isTakeover ? 'head' : 'arrow';
   return (
     <>
-      {route.clearsWay && <path d={route.d} fill="none" stroke="var(--kl-canvas)" strokeWidth="9" />}
+      {route.clearsWay && <path d={route.d} fill="none" stroke="var(--halo, var(--kl-canvas))" strokeWidth="9" />}
       <path
         d={route.d}
         data-delivers-from={route.role === 'delivers' ? route.key : undefined}

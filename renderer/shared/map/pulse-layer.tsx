@@ -14,6 +14,8 @@ import { presentHost, useLab } from '../app/lab-context.tsx';
 
 const flightMs = 600;
 const glowMs = 400;
+/** With reduced motion, a glow fades in steps of this length, and no frames are drawn in between. */
+const stillStepMs = 200;
 const tailPx = 22;
 const dotRadius = 3.4;
 const holeSize = { width: 52, height: 22 };
@@ -107,7 +109,7 @@ class PulseDrawer {
   private ink = '';
   private pulses: Pulse[] = [];
   private recent: number[] = [];
-  private frame: number | null = null;
+  private cancelFrame: (() => void) | null = null;
 
   constructor(context: CanvasRenderingContext2D, props: PulseLayerProps) {
     this.context = context;
@@ -124,12 +126,21 @@ class PulseDrawer {
       this.recent.push(now);
     }
     this.recent = this.recent.filter((at) => now - at < 1000);
-    if (this.pulses.length > 0) this.frame ??= requestAnimationFrame(() => this.draw());
+    if (this.pulses.length > 0) this.cancelFrame ??= this.requestFrame();
   }
 
   stop(): void {
-    if (this.frame !== null) cancelAnimationFrame(this.frame);
+    this.cancelFrame?.();
     this.context.clearRect(0, 0, this.props.width, this.props.height);
+  }
+
+  private requestFrame(): () => void {
+    if (isMotionReduced()) {
+      const timer = setTimeout(() => this.draw(), stillStepMs);
+      return () => clearTimeout(timer);
+    }
+    const frame = requestAnimationFrame(() => this.draw());
+    return () => cancelAnimationFrame(frame);
   }
 
   private draw(): void {
@@ -148,7 +159,7 @@ class PulseDrawer {
         holeSize.height,
       );
     }
-    this.frame = this.pulses.length > 0 ? requestAnimationFrame(() => this.draw()) : null;
+    this.cancelFrame = this.pulses.length > 0 ? this.requestFrame() : null;
   }
 
   /** Hides pulses where they pass behind a member, which happens when the members are laid out in a row. */

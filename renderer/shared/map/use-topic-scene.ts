@@ -6,7 +6,7 @@ import { useWorld } from '../app/lab-context.tsx';
 import { useSession } from '../app/session.ts';
 import { useStable } from '../../ui/use-stable.ts';
 
-const noScene: TopicScene = { owners: [], arrival: null, mayDouble: false, doubled: null };
+const noScene: TopicScene = { owners: [], arrival: null, mayDouble: false, doubled: null, inlineSenders: [] };
 
 /** Determines what each of the selected topic's owners is doing: delivering, waiting or standing by. */
 export function useTopicScene(): TopicScene {

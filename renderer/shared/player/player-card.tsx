@@ -27,21 +27,27 @@ export function PlayerCard(): ReactElement | null {
   return <Card run={run} />;
 }
 
+/** The classes that place a card on the map, or as a strip below it. */
+export function useCardPlace(): string {
+  return useFrame().isSlim
+    ? 'appear shrink-0 border-t border-line-2 bg-overlay'
+    : 'appear absolute bottom-11 left-5 z-10 w-100 max-w-[calc(100%-40px)] rounded-lg bg-overlay shadow-menu';
+}
+
+/** Replaces a step's text once the user has changed the lab by hand, because that text may no longer be true. */
+export const disturbedTitle = 'You changed the lab';
+
 function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
   const player = usePlayer(run);
   const { isSlim } = useFrame();
+  const place = useCardPlace();
   const step = run.steps[run.current];
   return (
     <div
       role="application"
       aria-label="Scenario player"
       data-region="player"
-      className={classes(
-        'appear bg-overlay',
-        isSlim
-          ? 'grid min-h-36 shrink-0 grid-cols-[minmax(0,1fr)_300px] grid-rows-[auto_1fr_auto] border-t border-line-2'
-          : 'absolute bottom-11 left-5 z-10 w-100 max-w-[calc(100%-40px)] rounded-lg shadow-menu',
-      )}
+      className={classes(place, isSlim && 'grid min-h-36 grid-cols-[minmax(0,1fr)_300px] grid-rows-[auto_1fr_auto]')}
     >
       <div className="flex items-center gap-2 px-4 pt-3 text-xs">
         <span className="font-semibold">{run.title}</span>
@@ -70,8 +76,12 @@ function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
       </div>
       <StepDots run={run} />
       <div className={classes('px-4 pb-3', isSlim ? 'col-1 row-[1/4] border-r border-line-2 pt-3' : 'pt-1')}>
-        <h2 className="text-lg font-semibold tracking-[-.016em]">{step?.title}</h2>
-        <p className="mt-1 text-ink-2">{step?.text}</p>
+        <h2 className="text-lg font-semibold tracking-[-.016em]">
+          {run.isDisturbed === true ? disturbedTitle : step?.title}
+        </h2>
+        <p className="mt-1 text-ink-2">
+          {run.isDisturbed === true ? 'The sentence above the map says what is happening now.' : step?.text}
+        </p>
         <WaitLine run={run} />
       </div>
       <div className="flex items-center gap-1.5 border-t border-line-2 px-3 py-2.5">
@@ -165,11 +175,7 @@ export function WaitLine({
     return (
       <p className={`flex items-center gap-2 ${isLarge ? 'text-[17px] font-[550]' : 'mt-2 text-xs'} text-ink-2`}>
         <Icon of={Check} size={isLarge ? 19 : 14} className="text-alive" />
-        {run.finished
-          ? 'The scenario has ended.'
-          : run.paused
-            ? 'Paused. The lab keeps running.'
-            : "Done. Continue when you're ready."}
+        {restingText(run)}
       </p>
     );
   }
@@ -196,10 +202,17 @@ export function WaitLine({
   );
 }
 
+function restingText({ finished, paused, isDisturbed }: ScenarioRun): string {
+  if (finished) return 'The scenario has ended.';
+  if (isDisturbed === true) return 'Next undoes your changes, then continues.';
+  return paused ? 'Paused. The lab keeps running.' : "Done. Continue when you're ready.";
+}
+
 export interface Player {
   readonly canGoOn: boolean;
   readonly isLeaving: boolean;
   readonly next: () => Promise<void>;
+  readonly back: () => Promise<void>;
   readonly repeat: () => Promise<void>;
   readonly pause: () => Promise<void>;
   readonly leave: () => void;
@@ -210,11 +223,11 @@ export interface Player {
  * The keys that presentation remotes send. They apply only in presenter mode, because the regular map uses the arrow
  * keys to move between members.
  */
-const remoteKeys: Readonly<Record<string, 'next' | 'repeat'>> = {
+const remoteKeys: Readonly<Record<string, 'next' | 'back'>> = {
   ArrowRight: 'next',
   PageDown: 'next',
-  ArrowLeft: 'repeat',
-  PageUp: 'repeat',
+  ArrowLeft: 'back',
+  PageUp: 'back',
 };
 
 /**
@@ -236,6 +249,7 @@ export function usePlayer(run: ScenarioRun): Player {
       else if (hasFaults) setLeaving(true);
       else await actions.leaveScenario(true);
     },
+    back: () => actions.scenarioStep('scenario.back'),
     repeat: () => actions.scenarioStep('scenario.repeat'),
     pause: () => actions.pauseScenario(!run.paused),
     leave: () => setLeaving(true),
@@ -262,7 +276,7 @@ export function usePlayer(run: ScenarioRun): Player {
         // must still advance the scenario.
         event.target.closest('[data-stage]') === null;
       const remote = session.getState().isPresenting ? remoteKeys[event.key] : undefined;
-      if (remote === 'repeat') void player.repeat();
+      if (remote === 'back') void player.back();
       else if ((remote === 'next' || (event.key === ' ' && !isOnControl)) && canGoOn) void player.next();
       else if (event.key.toLowerCase() === 'p' && !isOnMap(event.target)) void player.pause();
       else if (event.key.toLowerCase() === 'r' && !isOnMap(event.target)) void player.repeat();

@@ -9,7 +9,7 @@ import { useActions } from '../app/use-actions.tsx';
 /** If there is only one scenario, starts it immediately. Otherwise the user chooses one. */
 export function RunScenario({ isLarge = false }: { readonly isLarge?: boolean }): ReactElement | null {
   const scenarios = useHost((host) => host.scenarios);
-  const running = useHost((host) => host.scenario !== null);
+  const running = useHost((host) => host.scenario !== null || (host.stir?.phase ?? 'over') !== 'over');
   const actions = useActions();
   if (scenarios.length === 0 || running) return null;
   const [first] = scenarios;
@@ -30,7 +30,10 @@ export function RunScenario({ isLarge = false }: { readonly isLarge?: boolean })
           detail: `${each.steps} steps`,
           run: () => void actions.startScenario(each.name),
         })),
-        [{ name: 'All scenarios', run: openScenarios }],
+        [
+          { name: 'Stir', detail: 'random faults', run: () => void actions.stir() },
+          { name: 'All scenarios', run: openScenarios },
+        ],
       ]}
       trigger={
         <Button look="primary" large={isLarge} icon={Play}>

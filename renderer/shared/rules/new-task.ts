@@ -10,6 +10,8 @@ import { goTo, session, useSession } from '../app/session.ts';
 import { freshRule, type Rule } from './rule.ts';
 import { ruleOf } from './rule-script.ts';
 import { textOf } from './template-vars.ts';
+import { isObject } from '../../../member/base/shape.ts';
+import type { DraftStore } from '../app/persist-drafts.ts';
 
 export interface NewTask {
   /** Whether the draft is on screen. *Back to Tasks* sets this to false but keeps the draft. */
@@ -32,6 +34,8 @@ export interface NewTask {
   readonly replaced: string | null;
   /** The script for a task written from scratch, without a rule or template. */
   readonly own: string;
+  /** True if `own` is a template instead of a task. */
+  readonly isTemplate: boolean;
   readonly template: string;
   /** The values that the user has typed for the template's variables. The remaining variables use their defaults. */
   readonly values: Readonly<Record<string, string>>;
@@ -50,9 +54,20 @@ const freshTask: NewTask = {
   script: null,
   replaced: null,
   own: '',
+  isTemplate: false,
   template: '',
   values: {},
   dbrps: null,
+};
+
+export const newTaskDrafts: DraftStore<NewTask> = {
+  prefix: 'new task\n',
+  store: drafts,
+  read: (stored) =>
+    isObject(stored) && isObject(stored['rule'])
+      ? { ...freshTask, ...stored, rule: { ...freshRule, ...stored['rule'] } }
+      : undefined,
+  isKept: () => true,
 };
 
 /** Null if the user is not creating a task. */

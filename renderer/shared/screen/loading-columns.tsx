@@ -1,4 +1,4 @@
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import { classes } from '../../ui/class-names.ts';
 import { LoadingPanel } from '../../ui/panels.tsx';
 import { useFrame } from '../app/frame-context.tsx';
@@ -10,13 +10,22 @@ interface LoadingColumnsProps {
   readonly list: string;
   /** The width classes for the inspector on the right, if the screen has one. */
   readonly inspector?: string;
+  /** How far the work has got. */
+  readonly note?: string;
+  readonly children?: ReactNode;
 }
 
 /** A placeholder shown while a screen's data loads. Its columns line up with the screen's. */
-export function LoadingColumns({ what, list, inspector }: LoadingColumnsProps): ReactElement {
+export function LoadingColumns({ what, list, inspector, note = '', children }: LoadingColumnsProps): ReactElement {
   const { isNarrow, isSlim } = useFrame();
   const isInspectorOpen = useInspectorOpen();
-  if (isSlim) return <LoadingPanel what={what} />;
+  const panel = (
+    <div className="min-w-0 flex-1">
+      <LoadingPanel what={what} note={note} />
+      {children}
+    </div>
+  );
+  if (isSlim) return panel;
   return (
     <div data-region="canvas" className="flex min-h-0 flex-1 overflow-hidden">
       <div aria-hidden="true" className={classes('shrink-0 border-r border-line-1 py-4 pr-4 pl-5', list)}>
@@ -27,9 +36,7 @@ export function LoadingColumns({ what, list, inspector }: LoadingColumnsProps): 
           </div>
         ))}
       </div>
-      <div className="min-w-0 flex-1">
-        <LoadingPanel what={what} />
-      </div>
+      {panel}
       {inspector !== undefined && isInspectorOpen && !isNarrow && (
         <div aria-hidden="true" className={classes('shrink-0 border-l border-line-1', inspector)} />
       )}

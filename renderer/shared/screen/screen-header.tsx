@@ -3,16 +3,7 @@
  * fault is active, it also has an Undo button and a menu that lists the faults.
  */
 import { Undo2, Zap } from 'lucide-react';
-import {
-  createContext,
-  useContext,
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  type ReactElement,
-  type ReactNode,
-  type RefObject,
-} from 'react';
+import { createContext, useContext, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
 import type { ActiveFault } from '../../../electron/contract/state.ts';
 import { shortLink } from '../../state/selectors/links.ts';
 import { nameOf } from '../../state/selectors/names.ts';
@@ -27,10 +18,12 @@ import { keyText } from '../app/keys.ts';
 import { useHost, useIsPast } from '../app/lab-context.tsx';
 import { PastActions } from '../history/past-actions.tsx';
 import { goTo, select, useSession } from '../app/session.ts';
+import { isInboxFault } from '../../../electron/contract/inbox-faults.ts';
 import { faultIcons } from '../icons/fault-icons.ts';
 import { faultWord } from '../../state/selectors/link-faults.ts';
 import { useActions } from '../app/use-actions.tsx';
 import { classes } from '../../ui/class-names.ts';
+import { useKeptFocus } from './use-kept-focus.ts';
 
 /** The current screen's views. Empty if it has only one. */
 export const ViewsContext = createContext<readonly { readonly id: string; readonly name: string }[]>([]);
@@ -54,6 +47,7 @@ export function ScreenHeader({
   readonly actions?: ReactNode;
 }): ReactElement {
   const isPast = useIsPast();
+  const header = useKeptFocus();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     // The button that opened this screen may have disappeared with the previous screen. If so, focus the heading so
@@ -62,6 +56,7 @@ export function ScreenHeader({
   }, []);
   return (
     <header
+      ref={header}
       data-region="header"
       className="flex h-(--kl-h-header) shrink-0 items-center gap-2.5 border-b border-line-1 pr-4 pl-5"
     >
@@ -99,55 +94,33 @@ export function ScreenHeader({
   );
 }
 
-let didViewsHaveFocus = false;
-
-/**
- * Keeps the focus on the view tabs when they are remounted, so that the arrow keys keep working. Each view renders its
- * own header, so the tabs are remounted whenever the view changes or finishes loading.
- */
-function useFocusAcrossViews(): RefObject<HTMLSpanElement | null> {
-  const box = useRef<HTMLSpanElement>(null);
-  useLayoutEffect(() => {
-    const tabs = box.current;
-    if (didViewsHaveFocus) tabs?.querySelector<HTMLElement>('[aria-selected=true]')?.focus({ preventScroll: true });
-    didViewsHaveFocus = false;
-    return () => {
-      didViewsHaveFocus = tabs?.contains(document.activeElement) ?? false;
-    };
-  }, []);
-  return box;
-}
-
 /** The views of one screen, as tabs after its title. */
 function Views({ counts }: { readonly counts: Readonly<Record<string, number | null>> }): ReactElement | null {
   const views = useContext(ViewsContext);
   const { isNarrow } = useFrame();
   const screen = useSession((state) => state.screen);
   const chosen = useSession((state) => state.views[state.screen]);
-  const box = useFocusAcrossViews();
   if (views.length === 0) return null;
   const shown = views.find(({ id }) => id === chosen) ?? views[0];
   return (
-    <span ref={box} className="contents">
-      <Segmented
-        label="Views"
-        areTabs
-        isTight={isNarrow}
-        value={shown?.id ?? ''}
-        onChange={(view) => goTo(screen, view)}
-        segments={views.map(({ id, name }) => {
-          const count = counts[id];
-          if (count === undefined) return { value: id, label: name };
-          const label = (
-            <>
-              {name}{' '}
-              <span className={classes('num text-ink-3', count === null && 'invisible')}>{figure(count ?? 0)}</span>
-            </>
-          );
-          return { value: id, name: count === null ? name : `${name} ${count}`, label };
-        })}
-      />
-    </span>
+    <Segmented
+      label="Views"
+      areTabs
+      isTight={isNarrow}
+      value={shown?.id ?? ''}
+      onChange={(view) => goTo(screen, view)}
+      segments={views.map(({ id, name }) => {
+        const count = counts[id];
+        if (count === undefined) return { value: id, label: name };
+        const label = (
+          <>
+            {name}{' '}
+            <span className={classes('num text-ink-3', count === null && 'invisible')}>{figure(count ?? 0)}</span>
+          </>
+        );
+        return { value: id, name: count === null ? name : `${name} ${count}`, label };
+      })}
+    />
   );
 }
 
@@ -169,6 +142,7 @@ export function Fact({ children }: { readonly children: ReactNode }): ReactEleme
 /** Returns text such as `crash kapacitor-2` or `cut 1–3`. */
 function faultTitle(kind: ActiveFault['kind'], members: readonly string[]): string {
   const [a = '', b] = members;
+  if (isInboxFault(kind)) return a === '' ? faultWord(kind) : `${faultWord(kind)} for ${a}`;
   return b === undefined ? `${faultWord(kind)} ${a}` : `${faultWord(kind)} ${shortLink(a, b)}`;
 }
 
@@ -188,7 +162,7 @@ function FaultButtons(): ReactElement | null {
       isFault: true,
       run: () => {
         goTo('topology');
-        select(b === undefined ? { kind: 'member', name: a } : { kind: 'link', a, b });
+        if (a !== '') select(b === undefined ? { kind: 'member', name: a } : { kind: 'link', a, b });
       },
     };
   });

@@ -2,9 +2,10 @@
  * One sentence that says what is happening now. Screen readers announce changes to it, but not every tick of a
  * countdown.
  */
-import { History, Timer, Unlink, type LucideIcon } from 'lucide-react';
+import { History, MailWarning, Timer, Unlink, type LucideIcon } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
-import { storyLine, type Story } from '../../state/selectors/story.ts';
+import { storyLine } from '../../state/selectors/story.ts';
+import type { Story } from '../../state/selectors/story-parts.ts';
 import { clock, span } from '../../state/selectors/words.ts';
 import type { World } from '../../state/world.ts';
 import { classes } from '../../ui/class-names.ts';
@@ -68,15 +69,16 @@ function PastMoment(): ReactElement {
   );
 }
 
-const storyIcons: Readonly<Record<'split' | 'cut' | 'slow', readonly [LucideIcon, string]>> = {
+const storyIcons: Readonly<Record<'split' | 'cut' | 'slow' | 'undelivered', readonly [LucideIcon, string]>> = {
   split: [Unlink, 'text-suspect'],
   cut: [Unlink, 'text-fault'],
+  undelivered: [MailWarning, 'text-suspect'],
   slow: [Timer, 'text-fault'],
 };
 
 function StoryGlyph({ of: glyph }: { readonly of: Story['glyph'] }): ReactElement {
   if (glyph === 'took-over') return <TakeoverGlyph />;
-  if (glyph === 'split' || glyph === 'cut' || glyph === 'slow') {
+  if (glyph === 'split' || glyph === 'cut' || glyph === 'slow' || glyph === 'undelivered') {
     const [icon, ink] = storyIcons[glyph];
     return <Icon of={icon} size={16} className={ink} />;
   }

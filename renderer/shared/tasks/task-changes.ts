@@ -9,7 +9,7 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { useMemberApi, type ApiChange, type MemberApi } from '../api/member-api.ts';
-import { taskDetail, taskPath, type Dbrp, type ListedTask, type TaskDetail } from '../api/tasks.ts';
+import { noLimit, taskDetail, taskPath, type Dbrp, type ListedTask, type TaskDetail } from '../api/tasks.ts';
 import { presentHost, useLab, type LabHandle } from '../app/lab-context.tsx';
 
 export interface TaskContent {
@@ -140,7 +140,7 @@ async function planTask(
 
 async function planTemplate(api: MemberApi, member: string, content: TaskContent, command: Command): Promise<Plan> {
   const { id, script } = content;
-  const known = await api.read(member, '/templates?limit=-1&fields=id', templateNames);
+  const known = await api.read(member, `/templates?${noLimit}&fields=id`, templateNames);
   if (!known.ok) return known;
   const isKnown = known.value.templates.some((template) => template.id === id);
   const change: ApiChange = {

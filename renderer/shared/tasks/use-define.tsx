@@ -16,16 +16,19 @@ import { CheckField } from '../../ui/fields.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { showNote } from '../../ui/toasts.tsx';
-import { isCancelled } from '../api/member-api.ts';
+import { isCancelled, useMemberApi } from '../api/member-api.ts';
 import type { ListedTask } from '../api/tasks.ts';
 import { useHost, useIsLab } from '../app/lab-context.tsx';
 import { useActions } from '../app/use-actions.tsx';
+import { otherScripts, OverwriteDialog } from './overwrite-dialog.tsx';
 import { definedAndEnabled, defineWords, useTaskChanges, type TaskContent } from './task-changes.ts';
 
 interface Order {
   readonly content: TaskContent;
   /** The initial status of a new task. An existing task keeps its current status. */
   readonly status: ListedTask['status'];
+  /** The script that the edit began with. If a member has another one, the user sees that before it is overwritten. */
+  readonly base?: string | undefined;
   /** Called after each attempt. `members` lists those that accepted the task. */
   readonly onDefined?: (members: readonly string[]) => void;
 }
@@ -56,7 +59,19 @@ export interface Define {
 export function useDefine(): Define {
   const changes = useTaskChanges();
   const [shown, setShown] = useState<Shown | null>(null);
+  const api = useMemberApi();
+  const [question, setQuestion] = useState<ReactElement | null>(null);
   const run = async (order: Order, members: readonly string[], before: Outcomes = new Map()): Promise<void> => {
+    const { content, base } = order;
+    const others = base === undefined ? new Map() : await otherScripts(api, content, members, [base, content.script]);
+    if (base === undefined || others.size === 0) return send(order, members, before);
+    const close = (): void => setQuestion(null);
+    const overwrite = (): Promise<void> => (close(), send({ ...order, base: undefined }, members, before));
+    setQuestion(
+      <OverwriteDialog id={content.id} base={base} others={others} onOverwrite={overwrite} onClose={close} />,
+    );
+  };
+  const send = async (order: Order, members: readonly string[], before: Outcomes): Promise<void> => {
     const { content, status, onDefined } = order;
     const from = wallNow();
     const results = await Promise.all(
@@ -87,14 +102,16 @@ export function useDefine(): Define {
   return {
     run,
     choose: (order, members) => setShown({ order, chosen: new Set(members), outcomes: new Map() }),
-    dialog: shown && (
-      <DefineDialog
-        shown={shown}
-        onChoose={(chosen) => setShown({ ...shown, chosen })}
-        onRun={(members) => run(shown.order, members, shown.outcomes)}
-        onClose={() => setShown(null)}
-      />
-    ),
+    dialog:
+      question ??
+      (shown && (
+        <DefineDialog
+          shown={shown}
+          onChoose={(chosen) => setShown({ ...shown, chosen })}
+          onRun={(members) => run(shown.order, members, shown.outcomes)}
+          onClose={() => setShown(null)}
+        />
+      )),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import type { StoryPart } from '../../state/selectors/story.ts';
+import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { classes } from '../../ui/class-names.ts';
 
 /** Text with bold parts. All digits have the same width, so the text doesn't shift when numbers change. */

@@ -32,7 +32,7 @@ test('underlines an error within 300 ms, and says what is wrong under its line',
 
   rerender(editor(right.replace('measurement', 'measurment')));
   await act(() => vi.advanceTimersByTimeAsync(300));
-  const text = 'invalid TICKscript: line 3 char 10: no method or property "measurment" on *pipeline.FromNode';
+  const text = 'from() has no property or node named measurment.';
   expect(container.querySelector('.cm-lintRange-error')?.textContent).toBe('measurment');
   expect(container.querySelector('.cm-problem')?.textContent).toBe(text);
   expect(screen.getByRole('alert').textContent).toBe(text);

@@ -3,10 +3,11 @@ import { CodeEditor } from '../../ui/editor/code-editor.tsx';
 import type { Problem } from '../../ui/editor/problems.ts';
 import type { ListedTask } from '../api/tasks.ts';
 import { useCursorWords } from '../app/editing.ts';
-import { useDataNames } from './data-names.ts';
+import { useDataNames } from './use-data-names.ts';
 import { varsOf } from './script-vars.ts';
 import { tickscript } from './tickscript.ts';
 import { useStable } from '../../ui/use-stable.ts';
+import { useHost, useLacks } from '../app/lab-context.tsx';
 
 interface TickEditorProps extends Omit<ComponentProps<typeof CodeEditor>, 'extensions'> {
   /** The values of the script's variables. */
@@ -23,16 +24,23 @@ export function TickEditor({ vars, isTemplate = false, ...props }: TickEditorPro
   const onCursor = useCursorWords('TICKscript');
   const [found, setFound] = useState<readonly Problem[]>([]);
   const sameVars = useStable(vars ?? {});
+  const isCluster = useHost((host) => host.members.length > 1);
+  // Kapacitor 1.5.4 doesn't report its topics, and no member does while it is down.
+  const topics = useHost((host) => host.topics);
+  const knowsTopics = !useLacks('alerts') && topics.length > 0;
+  const handled = useStable(
+    knowsTopics ? { handledTopics: topics.filter(({ handlers }) => handlers > 0).map(({ topic }) => topic) } : {},
+  );
   const extensions = useMemo(
-    () => tickscript({ names, isTemplate, vars: varsOf(sameVars), onProblems: setFound }),
-    [names, isTemplate, sameVars],
+    () => tickscript({ names, isTemplate, isCluster, ...handled, vars: varsOf(sameVars), onProblems: setFound }),
+    [names, isTemplate, isCluster, handled, sameVars],
   );
   return (
     <>
       <CodeEditor onCursor={onCursor} {...props} extensions={extensions} />
       {/* Screen readers don't announce errors shown inside the editor, so the first one is repeated here. */}
       <span role="alert" className="sr-only">
-        {found[0]?.message}
+        {found.find(({ severity }) => severity !== 'warning')?.message}
       </span>
     </>
   );

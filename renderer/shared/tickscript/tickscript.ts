@@ -1,16 +1,17 @@
-/** TICKscript support for the editor: highlighting, completion, help and errors. */
+/** TICKscript support for the editor: highlighting, completion, help, errors and warnings. */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip } from '@codemirror/view';
-import { formatProgram } from '../../../member/tick/syntax/printer.ts';
-import { parseScript } from '../../../member/tick/syntax/parser.ts';
+import { findProblems } from '../../../member/pipeline/check/check-script.ts';
+import type { CheckOptions } from '../../../member/pipeline/check/finding.ts';
+import { formatScript as formatted } from '../../../member/pipeline/editing/format-script.ts';
+import { showNote } from '../../ui/toasts.tsx';
 import { problems, type Problem } from '../../ui/editor/problems.ts';
-import type { DataNames } from './data-names.ts';
+import type { DataNames } from '../../../member/pipeline/editing/data-names.ts';
 import { tickLanguage } from './tick-language.ts';
-import { scriptProblems, type ScriptKind } from './tick-problems.ts';
-import { wordAt, wordsAtEnd, type Word } from './tick-words.ts';
+import { wordAt, wordsAtEnd, type Word } from '../../../member/pipeline/editing/tick-words.ts';
 
-interface TickscriptOptions extends ScriptKind {
+interface TickscriptOptions extends CheckOptions {
   readonly names: DataNames;
   /** Called after each check. */
   readonly onProblems?: (problems: readonly Problem[]) => void;
@@ -28,17 +29,18 @@ export function tickscript({ names, onProblems, ...kind }: TickscriptOptions): E
       return dom === null ? null : { pos: word.from, end: word.to, create: () => ({ dom }) };
     }),
     problems((script) => {
-      const found = scriptProblems(script, kind);
+      const found = findProblems(script, { ...kind, names });
       onProblems?.(found);
       return found;
     }),
   ];
 }
 
-/** Formats a script the same way as Kapacitor 1.5.4. A script with an error is returned unchanged. */
+/** Formats a script the same way as Kapacitor 1.5.4. If that fails, a toast says why, and the script stays unchanged. */
 export function formatScript(script: string): string {
-  const program = parseScript(script);
-  return program.ok ? formatProgram(program.value) : script;
+  const result = formatted(script);
+  if (!result.ok) showNote({ title: 'The script was not formatted.', original: result.error, durationMs: 6_000 });
+  return result.ok ? result.value : script;
 }
 
 function complete(context: CompletionContext, names: DataNames): CompletionResult | null {

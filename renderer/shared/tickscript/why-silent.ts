@@ -8,7 +8,7 @@ import type { Var } from '../../../member/tick/evaluate/vars.ts';
 import type { LambdaNode, Node } from '../../../member/tick/syntax/node.ts';
 import { formatExpression } from '../../../member/tick/syntax/printer.ts';
 import type { Dbrp } from '../api/tasks.ts';
-import { namesIn, type DataNames } from './data-names.ts';
+import { namesIn, type DataNames } from '../../../member/pipeline/editing/data-names.ts';
 import { ScriptNodes } from './script-nodes.ts';
 
 export interface SilentTask {

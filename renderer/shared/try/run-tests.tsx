@@ -3,10 +3,10 @@
  */
 import { Check, CircleX, ListChecks } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import type { Answer } from '../../../electron/contract/bridge.ts';
+import type { Answer, LabBridge } from '../../../electron/contract/bridge.ts';
 import type { RequestOutput, TestResult } from '../../../electron/contract/requests.ts';
 import { shellWord } from '../../../electron/contract/shell-word.ts';
-import { clock } from '../../state/selectors/words.ts';
+import { clock, counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { CommandFoot } from '../../ui/command-foot.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -15,17 +15,85 @@ import { Icon } from '../../ui/icon.tsx';
 import { ErrorPanel } from '../../ui/panels.tsx';
 import { useFrame } from '../app/frame-context.tsx';
 import { useHost, useLab } from '../app/lab-context.tsx';
+import { create } from 'zustand';
+import type { CurrentScripts } from '../../../electron/contract/project.ts';
+import { err, ok } from '../../../member/base/result.ts';
+import { useMemberApi } from '../api/member-api.ts';
+import { listedTask, noLimit } from '../api/tasks.ts';
+import { z } from 'zod';
+import { useAnswering } from '../api/use-live.ts';
+import { useDrafts } from '../app/drafts.ts';
+import { fileDraftName, useProject } from '../project/use-project.ts';
+
+type TestsAnswer = Answer<RequestOutput<'tests.run'>>;
+
+/** The newest result of each test, for each lab. */
+const useResults = create<ReadonlyMap<LabBridge, readonly TestResult[]>>(() => new Map());
+const newestRuns = new Map<LabBridge, object>();
+const noResults: readonly TestResult[] = [];
+
+export function useTestResults(): readonly TestResult[] {
+  const { bridge } = useLab();
+  return useResults((all) => all.get(bridge) ?? noResults);
+}
+
+/** Runs tests and remembers their results. Null if a later run has begun meanwhile. */
+export async function runTests(bridge: LabBridge, current: CurrentScripts): Promise<TestsAnswer | null> {
+  newestRuns.set(bridge, current);
+  const answer = await bridge.request('tests.run', current);
+  if (newestRuns.get(bridge) !== current) return null;
+  const tests = answer.ok ? answer.value.tests : [];
+  const others = (useResults.getState().get(bridge) ?? []).filter(
+    ({ name }) => current.only !== undefined && !tests.some((test) => test.name === name),
+  );
+  useResults.setState((all) => new Map(all).set(bridge, [...others, ...tests]), true);
+  return answer;
+}
+
+const scriptList = z.object({ tasks: z.array(listedTask.pick({ id: true, script: true, vars: true })) });
+
+/** What the user has written: the drafts of a project's files, or else the lab's tasks with their drafts. */
+function useCurrentScripts(): () => Promise<Answer<CurrentScripts>> {
+  const [project, drafts, api, [member]] = [useProject(), useDrafts(), useMemberApi(), useAnswering()];
+  return async () => {
+    if (project) {
+      const unsaved = project.files.map(({ path }) => [path, drafts.get(fileDraftName(project, path))?.text] as const);
+      return ok({
+        drafts: Object.fromEntries(unsaved.flatMap(([path, text]) => (text === undefined ? [] : [[path, text]]))),
+      });
+    }
+    if (member === undefined)
+      return err({
+        code: 'unreachable',
+        message: 'No member is running, so the current scripts are unknown.',
+        details: null,
+      });
+    const listed = await api.read(member, `/tasks?${noLimit}&script-format=raw&fields=script&fields=vars`, scriptList);
+    if (!listed.ok) return listed;
+    const tasks = listed.value.tasks.map(
+      ({ id, script, vars }) => [id, { script: drafts.get(id)?.text ?? script, vars: vars ?? {} }] as const,
+    );
+    return ok({ tasks: Object.fromEntries(tasks) });
+  };
+}
 
 /**
- * A button that runs all tests and shows the results in a dialog. Hidden for remote clusters, which have no test
- * folder.
+ * A button that runs all tests on the current scripts, and shows the results in a dialog. Hidden for remote clusters,
+ * which have no test folder.
  */
 export function RunTests(): ReactElement | null {
   const { bridge } = useLab();
-  const folder = useHost(({ lab, connection }) => (connection === null ? lab.plan.dir : null));
-  const [answer, setAnswer] = useState<Answer<RequestOutput<'tests.run'>> | null>(null);
+  const project = useProject();
+  const folder = useHost(({ lab, connection }) => (connection === null ? (project?.dir ?? lab.plan.dir) : null));
+  const [answer, setAnswer] = useState<TestsAnswer | null>(null);
   const { isNarrow } = useFrame();
-  const run = async (): Promise<void> => setAnswer(await bridge.request('tests.run', null));
+  const readCurrent = useCurrentScripts();
+  const run = async (): Promise<void> => {
+    const current = await readCurrent();
+    if (!current.ok) return setAnswer(current);
+    // The tests of the open file may start meanwhile. This dialog still needs all results.
+    setAnswer((await runTests(bridge, current.value)) ?? (await bridge.request('tests.run', current.value)));
+  };
   if (folder === null) return null;
   return (
     <>
@@ -50,29 +118,37 @@ function Results({ of: tests }: { readonly of: readonly TestResult[] }): ReactEl
   return (
     <>
       <p role="status" className="mb-3 text-ink-2">
-        {failed === 0 ? `All ${tests.length} tests passed.` : `${failed} of ${tests.length} tests failed.`}
+        {tests.length === 0
+          ? 'There are no tests yet.'
+          : failed === 0
+            ? `All ${tests.length} tests passed.`
+            : `${failed} of ${tests.length} tests failed.`}
       </p>
       <ul className="grid gap-2.5">
         {tests
           .toSorted((a, b) => Number(a.passed) - Number(b.passed))
           .map((test) => (
             <li key={test.name}>
-              <span className="flex items-center gap-2">
-                <Icon
-                  of={test.passed ? Check : CircleX}
-                  size={14}
-                  className={test.passed ? 'text-alive' : 'text-dead'}
-                />
-                <span className="font-medium">{test.name}</span>
-                <span className="text-xs text-ink-3">{test.passed ? `${test.fired} alerts` : 'failed'}</span>
-              </span>
-              {test.error !== null && <p className="mono mt-1 ml-[22px] text-xs text-ink-2">{test.error}</p>}
-              <Alerts sign="−" what="expected, did not fire" of={test.missing} />
-              <Alerts sign="+" what="fired, not expected" of={test.unexpected} />
+              <TestOutcome of={test} />
             </li>
           ))}
       </ul>
     </>
+  );
+}
+
+export function TestOutcome({ of: test }: { readonly of: TestResult }): ReactElement {
+  return (
+    <div className="@container">
+      <span className="flex items-center gap-2">
+        <Icon of={test.passed ? Check : CircleX} size={14} className={test.passed ? 'text-alive' : 'text-dead'} />
+        <span className="font-medium">{test.name}</span>
+        <span className="text-xs text-ink-3">{test.passed ? counted(test.fired, 'alert') : 'failed'}</span>
+      </span>
+      {test.error !== null && <p className="mono mt-1 ml-[22px] text-xs break-words text-ink-2">{test.error}</p>}
+      <Alerts sign="−" what="expected, did not fire" of={test.missing} />
+      <Alerts sign="+" what="fired, not expected" of={test.unexpected} />
+    </div>
   );
 }
 
@@ -89,13 +165,15 @@ function Alerts({
   return (
     <ul className="num mt-1 ml-[22px] grid gap-1 text-xs">
       {alerts.map(({ time, level, id, message }) => (
-        <li key={`${time} ${level} ${id}`} className="flex items-center gap-2">
+        <li key={`${time} ${level} ${id}`} className="flex items-center gap-x-2 @max-[400px]:flex-wrap">
           <span className="w-2 text-ink-2">{sign}</span>
           <span className="text-ink-2">{clock(Date.parse(time))}</span>
           <SeverityGlyph of={level as SeverityShape} />
           <span className="font-medium">{id}</span>
-          <span className="min-w-0 overflow-hidden text-ellipsis whitespace-nowrap text-ink-2">{message}</span>
-          <span className="ml-auto text-ink-3">{what}</span>
+          <span className="min-w-0 overflow-hidden text-ellipsis whitespace-nowrap text-ink-2 @max-[400px]:hidden">
+            {message}
+          </span>
+          <span className="ml-auto text-ink-3 @max-[400px]:ml-4 @max-[400px]:w-full">{what}</span>
         </li>
       ))}
     </ul>

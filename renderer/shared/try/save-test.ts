@@ -1,4 +1,4 @@
-/** *Save as test*: saves some data, and the alerts that a script raises for it, as files in the lab's folder. */
+/** *Save as test*: saves some data, and the alerts that a script raises for it, as files beside the script or in the lab's folder. */
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { newTestFiles, type NewTest } from '../../../member/tasks/script-tests/new-test.ts';
@@ -21,6 +21,7 @@ export interface SavedTest {
 export async function saveTest(
   bridge: Pick<LabBridge, 'request'>,
   test: Omit<NewTest, 'alerts'>,
+  beside?: string,
 ): Promise<Result<SavedTest, string>> {
   const { script, dbrps, vars, task, data } = test;
   const { outcome } = await tryScript({
@@ -43,6 +44,10 @@ export async function saveTest(
     return err(
       `too much data for a test: ${length} characters, but the limit is ${longestTest}; make a shorter recording`,
     );
-  const saved = await bridge.request('tests.save', { files: [...files] });
+  const saved = await bridge.request('tests.save', {
+    files: [...files],
+    replaces: false,
+    ...(beside === undefined ? {} : { beside }),
+  });
   return saved.ok ? ok({ folder: saved.value.folder, alerts: alerts.value.length }) : err(saved.error.message);
 }

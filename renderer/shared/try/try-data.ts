@@ -10,12 +10,20 @@ import type { Dbrp } from '../api/tasks.ts';
 import { memberApi } from '../api/member-api.ts';
 import { onChange } from '../api/read-again.ts';
 import { useLab } from '../app/lab-context.tsx';
+import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import { csvToLines, isCsv } from '../../../member/tasks/script-tests/csv-data.ts';
+import { wallNow } from '../../ui/clock.ts';
+import type { TryInput } from './run-try.ts';
 
 export type TrySource =
   | { readonly kind: 'recent'; readonly seconds: number }
-  /** Points in line protocol. The task receives them regardless of which database it normally reads. */
-  | { readonly kind: 'lines'; readonly text: string }
-  | { readonly kind: 'recording'; readonly member: string; readonly id: string };
+  /** The answers that a batch script would have got from InfluxDB in the last `seconds`. */
+  | { readonly kind: 'queries'; readonly seconds: number; readonly influx: string; readonly draft: ScriptVersion }
+  /** Points in line protocol or CSV. The task receives them regardless of which database it normally reads. */
+  | { readonly kind: 'lines'; readonly text: string; readonly measurement?: string }
+  | { readonly kind: 'recording'; readonly member: string; readonly id: string }
+  /** The data of a script test of the project. */
+  | { readonly kind: 'test'; readonly path: string };
 
 export interface TryData {
   readonly writes: readonly PreviewWrite[];
@@ -23,6 +31,8 @@ export interface TryData {
   readonly recorded?: readonly string[];
   /** True if this is only the beginning of a longer recording. */
   readonly isCut?: boolean;
+  /** For a test: how it runs the script, so that the same alerts are raised. */
+  readonly settings?: Pick<TryInput, 'vars' | 'restNs' | 'ending'>;
 }
 
 /** The app runs scripts on at most this many points from a recording. */
@@ -31,6 +41,7 @@ export const cutNotice = `Only the first ${figure(mostPoints)} points of this re
 
 /** How often the last few minutes of data are refetched. */
 const refreshMs = 10_000;
+const typingPauseMs = 400;
 
 const placedWrites = z.array(z.object({ db: z.string(), rp: z.string(), lines: z.string() }));
 const recordedData = z.object({ points: z.number(), writes: placedWrites, queries: z.array(z.string()) });
@@ -39,7 +50,35 @@ export async function readTryData(
   bridge: Pick<LabBridge, 'request'>,
   source: TrySource,
 ): Promise<Result<TryData, HostError>> {
-  if (source.kind === 'lines') return ok({ writes: [{ points: source.text }] });
+  if (source.kind === 'lines') {
+    const lines = isCsv(source.text) ? csvToLines(source.text, source.measurement ?? '') : ok(source.text);
+    return lines.ok
+      ? ok({ writes: [{ points: lines.value }] })
+      : err({ code: 'invalid-input', message: lines.error, details: null });
+  }
+  if (source.kind === 'queries') {
+    const [{ influx, draft, seconds }, toMs] = [source, Math.floor(wallNow())];
+    const answer = await bridge.request('backtest.sample', {
+      influx,
+      draft,
+      deployed: null,
+      fromMs: toMs - seconds * 1_000,
+      toMs,
+      tags: {},
+      skipVerify: false,
+    });
+    return answer.ok ? ok({ writes: [], recorded: answer.value.queries }) : answer;
+  }
+  if (source.kind === 'test') {
+    const answer = await bridge.request('tests.data', { path: source.path });
+    if (!answer.ok) return answer;
+    const { writes, queries, vars, restMs } = answer.value;
+    return ok({
+      writes: writes.map(({ place, lines }) => ({ ...(place === null ? {} : { place }), points: lines })),
+      ...(queries.length === 0 ? {} : { recorded: queries }),
+      settings: { vars, restNs: BigInt(restMs) * 1_000_000n, ending: 'closed' },
+    });
+  }
   if (source.kind === 'recent') {
     const answer = await bridge.request('data.recent', { seconds: source.seconds });
     return answer.ok ? ok({ writes: placed(answer.value.writes) }) : err(answer.error);
@@ -101,12 +140,14 @@ export function useTryData(source: TrySource | null): TryDataState {
           return { key, read: answer.ok ? { data: answer.value, error: null } : { data: last, error: answer.error } };
         });
       }
-      if (of.kind === 'recent') timer = setTimeout(() => void read(), refreshMs);
+      if ('seconds' in of) timer = setTimeout(() => void read(), refreshMs);
     };
     // When the user changes something on a member, refetch only if the last read failed, because this data can be
     // large.
     const stop = onChange(() => void (hasFailed && read()));
-    void read();
+    // A query changes with every key that the user presses.
+    if (of.kind === 'queries') timer = setTimeout(() => void read(), typingPauseMs);
+    else void read();
     return () => {
       stop();
       isOver = true;

@@ -126,9 +126,9 @@ test("tries a member's recording, and shows no earlier result for one that can't
   expect(screen.getByText(/^The data could not be read/)).toBeTruthy();
 });
 
-test('a batch script needs a recording of its queries', async () => {
-  await show({ script: `batch|query('SELECT mean(v) FROM "a"."b"."m"').period(1m).every(1m)|log()`, type: 'batch' });
-  expect(screen.getByText(/^This script queries InfluxDB\./)).toBeTruthy();
+test('a new batch script needs InfluxDB, and is not said to fire no event', async () => {
+  await show({ script: `batch|query('SELECT mean(v) FROM "a"."b"."m"').period(1m).every(1m)|log()`, type: null });
+  expect(screen.getByRole('button', { name: 'Start InfluxDB' })).toBeTruthy();
 });
 
 test('warns if the events would go to a topic without handlers', async () => {

@@ -14,6 +14,7 @@ import { Segmented } from '../../ui/segmented.tsx';
 import type { Dbrp, ListedTask } from '../api/tasks.ts';
 import { useFrame } from '../app/frame-context.tsx';
 import { useHost, useLacks } from '../app/lab-context.tsx';
+import { fileName } from '../project/use-project.ts';
 import { varsOf } from '../tickscript/script-vars.ts';
 import { whySilent } from '../tickscript/why-silent.ts';
 import { OutcomeLine } from './outcome-line.tsx';
@@ -25,6 +26,9 @@ import { TryPoints } from './try-points.tsx';
 import { PastedLines, RecordingChoice } from './try-sources.tsx';
 import { trySentence } from './try-words.ts';
 import { useTry } from './use-try.ts';
+import { ResizeHandle } from '../../ui/resize-handle.tsx';
+import { useScriptFacts, type ScriptFacts } from './script-facts.ts';
+import { StartInflux } from './start-influx.tsx';
 
 export interface TryPanelProps {
   readonly script: string;
@@ -43,10 +47,14 @@ export interface TryPanelProps {
 type View = 'chart' | 'points' | 'events';
 
 interface TryChoice {
-  readonly kind: 'recent' | 'lines' | 'recording';
+  readonly kind: 'recent' | 'lines' | 'recording' | 'test';
   readonly text: string;
   readonly recording: { readonly member: string; readonly id: string } | null;
+  /** The test that the user has asked to see, and the task that it tests. */
+  readonly test: { readonly task: string; readonly path: string } | null;
   readonly view: View;
+  /** The height of the chart or list. Null until the user has changed it. */
+  readonly height: number | null;
 }
 
 const recentSeconds = 300;
@@ -55,56 +63,103 @@ const recentSeconds = 300;
  * The input data and view that the user has chosen. All scripts share this choice, so another script can be tried on
  * the same pasted lines.
  */
-export const useTryChoice = create<TryChoice>(() => ({ kind: 'recent', text: '', recording: null, view: 'chart' }));
+export const useTryChoice = create<TryChoice>(() => ({
+  kind: 'recent',
+  text: '',
+  recording: null,
+  test: null,
+  view: 'chart',
+  height: null,
+}));
 
-function sourceOf({ kind, text, recording }: TryChoice): TrySource | null {
+function sourceOf(
+  { kind, text, recording, test }: TryChoice,
+  facts: ScriptFacts,
+  influx: string | null,
+): TrySource | null {
+  if (kind === 'recent' && facts.type === 'batch') {
+    // A query that runs rarely gets enough time to run at all.
+    const seconds = Math.max(recentSeconds, Math.ceil((3 * facts.everyMs) / 1_000));
+    return influx === null ? null : { kind: 'queries', seconds, influx, draft: facts.version };
+  }
   if (kind === 'recent') return { kind, seconds: recentSeconds };
-  if (kind === 'lines') return text.trim() === '' ? null : { kind, text };
+  if (kind === 'lines') return text.trim() === '' ? null : { kind, text, measurement: facts.measurement };
+  if (kind === 'test') return test === null ? null : { kind, path: test.path };
   return recording === null ? null : { kind, ...recording };
+}
+
+/** The choice is shared, but not every script is offered all kinds of data. */
+function offered(choice: TryChoice, task: string, isLab: boolean): TryChoice {
+  const test = isLab && choice.test?.task === task ? choice.test : null;
+  const kind = choice.kind === 'test' && test === null ? 'recent' : choice.kind;
+  return { ...choice, test, kind: kind === 'recent' && !isLab ? 'lines' : kind };
 }
 
 export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactElement {
   const { script, type, task, dbrps, vars, node = null } = props;
-  const { kind: wanted, ...rest } = useTryChoice();
   // Recent data is offered only for a lab, because a remote cluster does not record what its members receive.
   const isLab = useHost(({ connection }) => connection === null);
-  const choice: TryChoice = { ...rest, kind: wanted === 'recent' && !isLab ? 'lines' : wanted };
-  const source = sourceOf(choice);
+  const choice = offered(useTryChoice(), task, isLab);
+  const influx = useHost(({ data }) => data.url);
+  const facts = useScriptFacts({ task, script, dbrps: [...dbrps], vars: vars ?? {} }, vars);
+  const source = sourceOf(choice, facts, influx);
   const read = useTryData(source);
-  // A batch script queries InfluxDB itself, so it can only be tried on a recording.
-  const isUnfit = type === 'batch' && choice.kind !== 'recording';
+  // A batch script gets no points. It needs InfluxDB, or a recording of its queries.
+  const isUnfit =
+    (facts.type ?? type) === 'batch' && ['recent', 'lines'].includes(choice.kind) && source?.kind !== 'queries';
+  const height = choice.height ?? (choice.view === 'chart' ? 112 : 260);
   const isBlank = script.trim() === '';
-  const isEmpty = read.data !== null && read.data.writes.length === 0 && read.data.recorded === undefined;
+  const isEmpty =
+    read.data !== null &&
+    read.data.writes.length === 0 &&
+    (read.data.recorded ?? []).every((batches) => batches === '');
   const { tried, isRunning } = useTry(
     read.data === null || isEmpty || isUnfit || isBlank
       ? null
-      : { script, type, taskId: task, dbrps, vars: vars ?? {}, ending: 'open', limits: { alerts: 500 }, ...read.data },
+      : {
+          script,
+          type,
+          taskId: task,
+          dbrps,
+          vars: vars ?? {},
+          ending: 'open',
+          limits: { alerts: 500 },
+          ...read.data,
+          ...read.data.settings,
+        },
   );
   const isUnreadable = read.data === null && read.error !== null;
   const shown = source === null || isUnreadable || isEmpty || isUnfit || isBlank ? null : tried;
   return (
     <section
       aria-label="Try before define"
-      className={classes(
-        '@container flex shrink-0 flex-col border-t border-line-2',
-        choice.view !== 'chart' && 'h-[min(50%,340px)]',
-      )}
+      className="@container relative flex max-h-[70%] shrink-0 flex-col border-t border-line-2"
     >
+      <ResizeHandle
+        label="Height of Try"
+        value={height}
+        min={112}
+        max={640}
+        onChange={(next) => useTryChoice.setState({ height: next })}
+      />
       <div className="flex min-h-[38px] shrink-0 items-center gap-2.5 pr-3.5 pl-5">
         <span className="font-semibold">Try</span>
         <Segmented
           label="Test data"
           value={choice.kind}
           segments={[
-            ...(isLab ? [{ value: 'recent', label: 'Last 5 min' } as const] : []),
+            ...(isLab
+              ? [{ value: 'recent', label: source?.kind === 'queries' ? 'InfluxDB' : 'Last 5 min' } as const]
+              : []),
             { value: 'lines', label: 'Pasted lines' },
             { value: 'recording', label: 'Recording' },
+            ...(choice.test === null ? [] : [{ value: 'test', label: 'Test' } as const]),
           ]}
           onChange={(kind) => useTryChoice.setState({ kind })}
         />
         {shown !== null && <Outcome tried={shown} isOld={isRunning} />}
       </div>
-      <div className="flex min-h-[112px] flex-1">
+      <div className="flex min-h-[112px] overflow-hidden" style={{ height }}>
         {choice.kind === 'lines' && (
           <PastedLines text={choice.text} onChange={(text) => useTryChoice.setState({ text })} />
         )}
@@ -112,7 +167,7 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
           {isBlank ? (
             <Note>Write a script above to see what it does with this data.</Note>
           ) : shown?.outcome.kind === 'shown' ? (
-            <Result of={shown.outcome} view={choice.view} node={node} isOld={isRunning} />
+            <Result of={shown.outcome} view={choice.view} node={node} isOld={isRunning} height={height} />
           ) : (
             <Missing choice={choice} read={read} isEmpty={isEmpty} isUnfit={isUnfit} isRefused={shown !== null} />
           )}
@@ -121,6 +176,9 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
       <div className="flex min-h-8 shrink-0 flex-wrap items-center gap-x-2.5 py-1 pr-3.5 pl-5 text-xs text-ink-3">
         {choice.kind === 'recording' && (
           <RecordingChoice chosen={choice.recording} onChoose={(recording) => useTryChoice.setState({ recording })} />
+        )}
+        {choice.kind === 'test' && (
+          <span className="mono truncate text-ink-2">{fileName(choice.test?.path ?? '')}</span>
         )}
         <Remark of={props} outcome={shown?.outcome ?? null} data={read.data} />
         <Segmented
@@ -157,7 +215,9 @@ function Result({
   view,
   node,
   isOld,
+  height,
 }: {
+  readonly height: number;
   readonly of: PreviewShown;
   readonly view: View;
   readonly node: string | null;
@@ -174,7 +234,7 @@ function Result({
     );
   return (
     <div className={classes('pr-2 pl-3', isOld && 'opacity-60')}>
-      <LineChart height={112} {...chart} />
+      <LineChart height={height} {...chart} />
     </div>
   );
 }
@@ -240,11 +300,15 @@ function Missing({
   readonly isRefused: boolean;
 }): ReactElement {
   if (read.error !== null) return <Note>{`The data could not be read: ${read.error.message}`}</Note>;
+  if (isUnfit && choice.kind === 'recent')
+    return <StartInflux why="This script queries InfluxDB, and the lab has none." />;
+  if (isUnfit) return <Note>This script queries InfluxDB. Record its queries, then try it on the recording.</Note>;
   if (choice.kind === 'lines' && choice.text.trim() === '')
-    return <Note>Paste line protocol to see what this script does with it.</Note>;
+    return <Note>Paste line protocol or CSV to see what this script does with it.</Note>;
   if (choice.kind === 'recording' && choice.recording === null)
     return <Note>Choose a recording. You can create one under Recordings.</Note>;
-  if (isUnfit) return <Note>This script queries InfluxDB. Record its queries, then try it on the recording.</Note>;
+  if (isEmpty && choice.kind === 'test') return <Note>This test has no data.</Note>;
+  if (isEmpty && read.data?.recorded !== undefined) return <Note>The script’s queries return no rows.</Note>;
   if (isEmpty) return <Note>No data has arrived in the last 5 minutes. Paste line protocol or use a recording.</Note>;
   if (isRefused) return <Note>The script can't run yet.</Note>;
   return <Note>{read.data === null ? 'Reading the data' : 'Running the script'}</Note>;

@@ -2,6 +2,7 @@
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
 import type { PreviewNode, PreviewOutcome, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
 import { figure } from '../../state/selectors/words.ts';
+import { plainError } from '../../../member/pipeline/check/plain-error.ts';
 
 export interface TrySentence {
   readonly tone: 'fine' | 'warning' | 'error';
@@ -17,7 +18,10 @@ const listedLevels = 4;
  */
 export function trySentence(outcome: PreviewOutcome, { hasLevels = true } = {}): TrySentence {
   if (outcome.kind === 'refused') {
-    const rest = outcome.of === 'data' ? `The data can't be read: ${outcome.message}` : outcome.message;
+    const rest =
+      outcome.of === 'data'
+        ? `The data can't be read: ${outcome.message}`
+        : plainError(outcome.message.replace(/^invalid TICKscript: /, ''));
     return { tone: 'error', strong: '', rest };
   }
   if (outcome.taskError !== null)

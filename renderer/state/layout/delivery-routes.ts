@@ -10,7 +10,8 @@ import { numberOf } from '../selectors/words.ts';
 export interface DeliveryRoute {
   readonly key: string;
   readonly d: string;
-  readonly role: OwnerRole;
+  /** `inline`: the member has sent an alert by itself, without a topic. `refused`: the inbox fails for this owner. */
+  readonly role: OwnerRole | 'inline' | 'refused';
   readonly isTakeover: boolean;
   /**
    * Whether the line has an arrowhead. Lines that end at the inbox have one. Lines from an owner to the topic in the
@@ -36,7 +37,45 @@ function outside(owner: Owner, radius: number): number {
 
 const bend = 12;
 
-export function deliveryRoutes(places: MapPlaces, owners: readonly Owner[]): readonly DeliveryRoute[] {
+/** `inlineSenders` are the members whose inline handlers have sent the latest alert. */
+export function deliveryRoutes(
+  places: MapPlaces,
+  owners: readonly Owner[],
+  inlineSenders: readonly string[] = [],
+): readonly DeliveryRoute[] {
+  return [...inlineSenders.flatMap((name) => inlineRoute(places, name)), ...ownerRoutes(places, owners)];
+}
+
+/** The distance between a member's inline line and its line as an owner. */
+const inlineGap = 16;
+
+/** An inline handler's line runs beside the line that the member would have as an owner. */
+function inlineRoute(places: MapPlaces, name: string): readonly DeliveryRoute[] {
+  const { kind, spots, radius, inbox, center } = places;
+  const at = spots.get(name);
+  if (at === undefined || kind === 'rows' || kind === 'blocks') return [];
+  const out = radius + 14;
+  const paths = {
+    triangle: () => pathToInbox(places, at, out, inlineGap).d,
+    column: () => pathToInbox(places, at, out, inlineGap).d,
+    circle: () =>
+      `M${at.x - at.out.x * out} ${at.y - at.out.y * out}L${center.x + inlineGap} ${center.y + inlineGap}H${inbox.x - 5}`,
+    row: () => overRow(places, { x: at.x + inlineGap / 2, y: at.y - out + 6 }, inlineGap),
+  };
+  return [
+    {
+      key: `inline ${name}`,
+      d: paths[kind](),
+      role: 'inline',
+      isTakeover: false,
+      hasHead: true,
+      clearsWay: false,
+      word: null,
+    },
+  ];
+}
+
+function ownerRoutes(places: MapPlaces, owners: readonly Owner[]): readonly DeliveryRoute[] {
   switch (places.kind) {
     case 'triangle':
       return owners.flatMap((owner) =>
@@ -56,46 +95,54 @@ export function deliveryRoutes(places: MapPlaces, owners: readonly Owner[]): rea
 }
 
 function route(owner: Owner, d: string, word: DeliveryRoute['word'] = null): DeliveryRoute {
-  const { name, role, tookOver } = owner;
+  const { name, tookOver, isRefused } = owner;
+  const role = isRefused && isUp(owner) && owner.role !== 'idle' ? 'refused' : owner.role;
   const hasHead = role === 'delivers' || role === 'waits';
   return { key: name, d, role, isTakeover: tookOver !== null, hasHead, clearsWay: false, word };
 }
 
-function restingWord({ role }: Owner): string | null {
+function restingWord({ role, isRefused }: Owner): string | null {
   if (role === 'idle') return 'no handlers';
+  if (isRefused && role !== 'silent') return 'refused';
   return role === 'standby' || role === 'silent' ? role : null;
 }
 
 /**
  * The line is straight if the member is level with the inbox. Otherwise it goes sideways, then up or down into the
- * inbox card.
+ * inbox card. It starts `out` pixels from the ring's centre, and runs `aside` pixels beside the usual way.
  */
-function fromRing(
-  { spots, radius, inbox, card, areas }: MapPlaces,
-  owner: Owner,
-  text: string | null,
-): readonly DeliveryRoute[] {
-  const at = spots.get(owner.name);
-  if (at === undefined) return [];
-  const out = outside(owner, radius);
-  const isStraight = Math.abs(at.y - inbox.y) < card.height / 2 - 8;
-  if (isStraight) {
-    const area = areas.find(({ side }) => side.includes(owner.name));
-    const from = area === undefined ? at.x + out : area.x + area.width;
-    const word = text === null || text === 'standby' ? null : { text, at: { x: (from + inbox.x) / 2, y: at.y - 10 } };
-    return [route(owner, `M${at.x + out} ${at.y}H${inbox.x - 5}`, word)];
-  }
-  const isBelow = at.y > inbox.y;
+function pathToInbox(
+  { radius, inbox, card, labelPx }: MapPlaces,
+  at: Point,
+  out: number,
+  aside = 0,
+): { readonly d: string; readonly from: Point; readonly isStraight: boolean } {
+  const isStraight = Math.abs(at.y - inbox.y) < 29;
+  const side = at.y > inbox.y && !isStraight ? 1 : -1;
   // If the member is only slightly below the inbox, start the line lower on the member's ring, so that it passes below
   // the neighbouring member's label.
-  const dip = isBelow ? Math.max(0, Math.min(30, 112 - (at.y - inbox.y))) : 0;
-  const from = { x: at.x + Math.sqrt(out * out - dip * dip), y: at.y + dip };
-  const x = inbox.x + card.width / 2;
-  const side = isBelow ? 1 : -1;
+  const dip = side === 1 ? Math.max(0, Math.min(0.6 * out, radius + labelPx - (at.y - inbox.y))) : 0;
+  const down = dip + side * aside;
+  const from = { x: at.x + Math.sqrt(Math.max(0, out * out - down * down)), y: at.y + down };
+  if (isStraight) return { d: `M${from.x} ${from.y}H${inbox.x - 5}`, from, isStraight };
+  const x = inbox.x + card.width / 2 + aside * 1.5;
   const end = inbox.y + side * (card.height / 2 + 9);
-  const d = `M${from.x} ${from.y}H${x - bend}Q${x} ${from.y} ${x} ${from.y - side * bend}V${end}`;
-  const word = text === null ? null : { text, at: { x: (from.x + inbox.x) / 2 + 20, y: from.y + (isBelow ? 19 : -9) } };
-  return [route(owner, d, word)];
+  // There may be no room to turn towards a tall card.
+  if (side * (from.y - end) < bend) return { d: `M${from.x} ${from.y}H${inbox.x - 5}`, from, isStraight };
+  return { d: `M${from.x} ${from.y}H${x - bend}Q${x} ${from.y} ${x} ${from.y - side * bend}V${end}`, from, isStraight };
+}
+
+function fromRing(places: MapPlaces, owner: Owner, text: string | null): readonly DeliveryRoute[] {
+  const { spots, radius, inbox, areas } = places;
+  const at = spots.get(owner.name);
+  if (at === undefined) return [];
+  const { d, from, isStraight } = pathToInbox(places, at, outside(owner, radius));
+  if (text === null || (isStraight && text === 'standby')) return [route(owner, d)];
+  const area = areas.find(({ side }) => side.includes(owner.name));
+  const word = isStraight
+    ? { x: ((area === undefined ? from.x : area.x + area.width) + inbox.x) / 2, y: at.y - 10 }
+    : { x: (from.x + inbox.x) / 2 + 20, y: from.y + (at.y > inbox.y ? 19 : -9) };
+  return [route(owner, d, { text, at: word })];
 }
 
 /**
@@ -140,13 +187,16 @@ function overhead(from: Point, rail: number, to: Point): string {
   );
 }
 
-function overHeads({ spots, radius, inbox, card }: MapPlaces, owners: readonly Owner[]): readonly DeliveryRoute[] {
+function overRow({ radius, inbox, card, center }: MapPlaces, from: Point, aside = 0): string {
+  const rail = Math.max(4, Math.min(center.y - radius - 28, inbox.y - card.height / 2 - 24) - aside / 2);
+  return overhead(from, rail, { x: inbox.x + card.width / 2 + aside, y: inbox.y - card.height / 2 - 4 });
+}
+
+function overHeads(places: MapPlaces, owners: readonly Owner[]): readonly DeliveryRoute[] {
   const sender = owners.find(sends);
-  const at = sender === undefined ? undefined : spots.get(sender.name);
+  const at = sender === undefined ? undefined : places.spots.get(sender.name);
   if (sender === undefined || at === undefined) return [];
-  const rail = Math.max(4, Math.min(at.y - radius - 28, inbox.y - card.height / 2 - 24));
-  const into = { x: inbox.x + card.width / 2, y: inbox.y - card.height / 2 - 4 };
-  return [route(sender, overhead({ x: at.x, y: at.y - outside(sender, radius) + 4 }, rail, into))];
+  return [route(sender, overRow(places, { x: at.x, y: at.y - outside(sender, places.radius) + 4 }))];
 }
 
 function fromAreas({ areas, inbox, card }: MapPlaces, owners: readonly Owner[]): readonly DeliveryRoute[] {

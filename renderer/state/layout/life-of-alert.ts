@@ -7,6 +7,7 @@ import type { AlertRecord, AlertStep, HostState, LevelName } from '../../../elec
 import { hasFailed, rankOf, silentOwnersOf, waitText } from '../selectors/alerts.ts';
 import { placeLabels, type Box, type Label } from './life-labels.ts';
 import { isProcessFault, type History, type ProcessFaultSpan } from '../history.ts';
+import { plannedWaitMs } from '../selectors/topics.ts';
 import { nameOf } from '../selectors/names.ts';
 import { ticksOf, timeScale, type LifeTimes, type Tick, type TimeScale } from './time-scale.ts';
 import { shortEvent } from '../selectors/topics.ts';
@@ -236,7 +237,7 @@ function layRows(host: HostState, history: History, alert: AlertRecord, scale: T
   return [
     row('data', 'Data', null, rowHeight.data),
     ...order.map(member),
-    row('inbox', 'Inbox', null, rowHeight.inbox),
+    ...(alert.isRemote === true ? [] : [row('inbox', 'Inbox', null, rowHeight.inbox)]),
   ];
 }
 
@@ -482,11 +483,11 @@ function waitBar(layout: Layout, step: AlertStep): readonly LifeMark[] {
   );
   const [x1, x2] = [scale.x(step.at), scale.x(ended?.at ?? now)];
   const rank = step.rank ?? 1;
-  const delay = host.lab.plan.delayPerMemberMs;
-  const limit = duration(rank * delay);
-  const hasEndedEarly = ended !== undefined && ended.did !== 'took-over' && ended.at - step.at < rank * delay;
+  const waitMs = plannedWaitMs(step, host.lab.plan.delayPerMemberMs);
+  const limit = duration(waitMs);
+  const hasEndedEarly = ended !== undefined && ended.did !== 'took-over' && ended.at - step.at < waitMs;
   const short = hasEndedEarly ? `up to ${limit}` : `waits ${limit}`;
-  const labels = [hasEndedEarly ? `waits ${short}` : waitText('waits', rank, delay), short];
+  const labels = [hasEndedEarly ? `waits ${short}` : waitText('waits', rank, waitMs), short];
   return [
     {
       kind: 'bar',

@@ -39,11 +39,10 @@ export interface LabelLook {
 export interface Area extends Point {
   readonly width: number;
   readonly height: number;
+  /** Empty for the area of the members that are not running. */
   readonly side: readonly string[];
   /** Height of the area's two-line caption. 0 if there is no room for a caption. */
   readonly caption: number;
-  /** True if the caption only has room for short lines of text. */
-  readonly isShort: boolean;
 }
 
 /** How the members are arranged. `column` and `blocks` are used when a cluster of three or more members is split. */

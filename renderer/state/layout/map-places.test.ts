@@ -253,32 +253,26 @@ describe.each(splits)('a split into %s', (_, groups) => {
   });
 });
 
-test('a member that does not answer is drawn with the largest side if no link is cut', () => {
-  const members = [1, 2, 3].map((number) => ({ name: memberName(number) }));
-  expect(mapGroups(members, [[memberName(3)], [memberName(1)]], {})).toEqual([
-    { side: [memberName(3)], members: [memberName(2), memberName(3)] },
-    { side: [memberName(1)], members: [memberName(1)] },
-  ]);
-});
-
 describe('kapacitor-1 has crashed, and the other two have lost each other', () => {
   const [one, two, three] = [memberName(1), memberName(2), memberName(3)];
-  const groupsWithout = (isolated: string): readonly Group[] =>
-    mapGroups(
-      [one, two, three].map((name) => ({ name })),
-      [[three], [two]],
-      { [one]: 0, [three]: 1 },
-      (a, b) => [a, b].includes(isolated),
-    );
+  const groups = mapGroups(
+    [one, two, three].map((name) => ({ name })),
+    [[three], [two]],
+    { [one]: 0, [three]: 1 },
+  );
 
-  test('it is not drawn with the isolated member', () => {
-    expect(groupsWithout(three).map(({ members }) => members)).toEqual([[one, two], [three]]);
+  test('it is drawn on neither side', () => {
+    expect(groups).toEqual([
+      { side: [three], members: [three] },
+      { side: [two], members: [two] },
+      { side: [], members: [one] },
+    ]);
   });
 
-  test.each([two, three])('the remaining owner has a line to the inbox when %s is isolated', (isolated) => {
+  test('the remaining owner has a line to the inbox', () => {
     const owner = { name: three, rank: 1, role: 'delivers', wait: null, tookOver: null } as const;
-    const places = placeMap(groupsWithout(isolated), { width: 887, height: 525 });
-    expect(deliveryRoutes(places, [owner]).map(({ key, word }) => [key, word?.text])).toEqual([[three, 'at once']]);
+    const places = placeMap(groups, { width: 887, height: 525 });
+    expect(deliveryRoutes(places, [owner]).map(({ key }) => key)).toEqual([three]);
   });
 });
 
@@ -290,6 +284,7 @@ test("members stay clear of a scenario's card", () => {
 describe('presenter mode', () => {
   test.each([
     [1440, 900, false, 820, 650],
+    [1280, 720, false, 710, 578],
     [1024, 700, true, 555, 530],
     [960, 620, true, 520, 450],
   ])('%i × %i: nothing overlaps', (_width, _height, isSmall, width, height) => {

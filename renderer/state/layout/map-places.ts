@@ -11,6 +11,8 @@ export interface MapPlaces extends Layout {
   readonly data: Point;
   readonly inbox: Point;
   readonly card: { readonly width: number; readonly height: number };
+  /** How far a member's label can reach below its ring. */
+  readonly labelPx: number;
 }
 
 export interface MapRoom {
@@ -56,6 +58,7 @@ export function placeMap(groups: readonly Group[], room: MapRoom): MapPlaces {
     data: { x: edge.left, y: shift > 0 ? Math.min(y, 84) : y },
     inbox: { x: frame.right + shift, y },
     card: mapCard,
+    labelPx: 68,
   };
 }
 
@@ -67,21 +70,34 @@ export const smallStageBelow = 1224;
  * large. Larger clusters are arranged in a circle. The inbox is on the right.
  */
 export function placeStage(names: readonly string[], { width, height }: MapRoom, isSmall: boolean): MapPlaces {
-  const card = isSmall ? { width: 136, height: 66 } : { width: 152, height: 74 };
+  const card = isSmall ? { width: 180, height: 150 } : { width: 216, height: 180 };
   const inbox = { x: width - card.width, y: height / 2 };
   const frame: Frame = { left: 0, right: inbox.x - 24, width, height };
-  const layout = names.length > 3 ? placeTogether(names, frame) : placeStageTriangle(names, frame, isSmall);
-  return { ...layout, data: layout.center, inbox: { ...inbox, y: layout.center.y }, card };
+  const layout = names.length > 3 ? placeStageCircle(names, frame) : placeStageTriangle(names, frame, isSmall);
+  return { ...layout, data: layout.center, inbox: { ...inbox, y: layout.center.y }, card, labelPx: isSmall ? 88 : 104 };
+}
+
+/** With up to five members, names fit above and below the rings, so the circle can use the room that they would take. */
+function placeStageCircle(names: readonly string[], frame: Frame): Layout {
+  const spare = nameRoom[15] - 24;
+  const wide =
+    names.length > 5 || frame.height < 500
+      ? null
+      : placeCircle(names, { ...frame, left: frame.left - spare, right: frame.right + spare });
+  if (wide === null) return placeTogether(names, frame);
+  const spots = [...wide.spots.values()].map((at) => ({ ...at, text: at.out.y < -0.1 ? above : below }));
+  return { ...wide, spots: named(names, spots) };
 }
 
 function placeStageTriangle(names: readonly string[], { right, height }: Frame, isSmall: boolean): Layout {
-  const radius = height < 430 ? 40 : isSmall ? 52 : 68;
+  const radius = height < 430 ? 40 : isSmall || height < 620 ? 52 : 68;
   // Space above the upper member and below the lower one, for each member's name and current activity.
   const words = isSmall ? 82 : 92;
   const [top, bottom] = [words + radius, height - words - radius];
   const center = { x: right / 2, y: (top + bottom) / 2 };
-  const x1 = radius + (isSmall ? 38 : 70);
-  const x2 = x1 + (right + 24 - x1) * 0.56;
+  const x1 = radius + (isSmall ? 30 : 60);
+  // The widest label, such as "delivers web-03 in 1.2 s", must fit between the lowest ring and the inbox.
+  const x2 = right - (isSmall ? 84 : 112);
   const spots: readonly Spot[] =
     names.length === 1
       ? [spot((x1 + x2) / 2, center.y, below)]

@@ -7,36 +7,28 @@ import { present } from '../../../member/base/assert.ts';
 import type { Area, Frame, Layout, Point, Spot } from './map-geometry.ts';
 
 export interface Group {
-  /** The members on this side of the split. They are responding and can see each other. */
+  /** The members on this side of the split, which can see each other. Empty for the members that are not running. */
   readonly side: readonly string[];
-  /** The members drawn in this area: those in `side`, plus any unresponsive members that `mapGroups` assigns to it. */
+  /** The members drawn in this area, in order. */
   readonly members: readonly string[];
 }
 
 /**
- * Returns the groups of members to draw together, one per side of the split, largest first. An unresponsive member is
- * on no side. It is drawn with the first side to which it still has an uncut link, or else with the largest side.
+ * Returns the groups of members to draw together, one per side of the split, largest first. Members that are not running
+ * are on no side, so they form a last group.
  */
 export function mapGroups(
   members: readonly { readonly name: string }[],
   sides: readonly (readonly string[])[],
   ranks: Readonly<Record<string, number>>,
-  isCut: (a: string, b: string) => boolean = () => false,
 ): readonly Group[] {
   const names = members.map((member) => member.name);
   if (sides.length < 2) return [{ side: names, members: names }];
-  const rest = names.filter((name) => !sides.some((side) => side.includes(name)));
-  const homeOf = (name: string) => sides.find((side) => side.some((other) => !isCut(name, other))) ?? sides[0];
-  const rankOf = (name: string): number => -(ranks[name] ?? names.length);
-  return sides
-    .map((side) => {
-      const down = rest.filter((name) => homeOf(name) === side);
-      if (names.length > 3) return { side, members: [...side, ...down] };
-      // With three members, each side's first-ranked owner is drawn at the bottom, where nothing blocks its line to the
-      // inbox.
-      return { side, members: [...down, ...side.toSorted((a, b) => rankOf(a) - rankOf(b))] };
-    })
-    .toSorted((a, b) => b.members.length - a.members.length);
+  const down = names.filter((name) => !sides.some((side) => side.includes(name)));
+  // With three members, each side's first-ranked owner is drawn at the bottom, where nothing blocks its line to the inbox.
+  const rankOf = (name: string): number => (names.length > 3 ? 0 : -(ranks[name] ?? names.length));
+  const groups = sides.map((side) => ({ side, members: side.toSorted((a, b) => rankOf(a) - rankOf(b)) }));
+  return down.length === 0 ? groups : [...groups, { side: [], members: down }];
 }
 
 const above: Point = { x: 0, y: -1 };
@@ -69,7 +61,6 @@ function placePair(pair: Group, alone: Group, { width, height }: Frame): Layout 
     height: bottom - top,
     side,
     caption,
-    isShort: false,
   });
   const overhead = radius + 106;
   const [top = '', bottom = ''] = pair.members;
@@ -174,7 +165,7 @@ function placeBlocks(groups: readonly Group[], frame: Frame): Layout {
   let x = center.x - widthOf(boxes, fit.gap) / 2;
   for (const box of boxes) {
     const area = { x, y: center.y - box.height / 2, width: box.width, height: box.height };
-    areas.push({ ...area, side: box.group.side, caption: fit.caption, isShort: fit.least < roomy.least });
+    areas.push({ ...area, side: box.group.side, caption: fit.caption });
     fillBox(box, area, fit, spots);
     x += box.width + fit.gap;
   }

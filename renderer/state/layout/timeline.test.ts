@@ -240,7 +240,7 @@ test('draws a backlog of a thousand alerts with a few marks', () => {
     const at = anchor - index / 10;
     return anAlert({ key: String(index), at, steps: [aStep('waiting', memberName(3), at, { rank: 1 })] });
   });
-  const { past, ahead } = timelineScene(aHost({ alerts }), history, 'cpu-alerts', frame, anchor);
+  const { past, ahead } = timelineScene(aHost({ alerts }), history, 'cpu-alerts', frame, anchor + 500);
   expect(past.length).toBeLessThan(20);
   expect(ahead).toMatchObject([{ kind: 'takeover-ahead', x: expect.closeTo(190.01) }]);
 });

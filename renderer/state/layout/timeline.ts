@@ -10,8 +10,16 @@ import type { History, StatusSpan } from '../history.ts';
 import { allMembers } from '../selectors/members.ts';
 import { statusWord } from '../selectors/member-words.ts';
 import { nameOf } from '../selectors/names.ts';
-import { clusterSides, splitSince } from '../selectors/sides.ts';
-import { allWaits, isActive, isTakeover, ranksOf, shortEvent, type Waiting } from '../selectors/topics.ts';
+import { notableWaits, quietWaitMs } from '../selectors/deliveries.ts';
+import {
+  isActive,
+  isTakeover,
+  plannedWaitMs,
+  ranksOf,
+  shortEvent,
+  waitEnds,
+  type Waiting,
+} from '../selectors/topics.ts';
 import type { LevelName } from '../../../electron/contract/state.ts';
 import { countdown, duration, listed, numberOf } from '../selectors/words.ts';
 
@@ -98,7 +106,8 @@ export function timelineScene(
     host.members.map((member) => member.name),
   );
   const rows = inRows(groups.filter((fault) => (fault.to ?? Infinity) >= from));
-  const shown = membersWithNews(host, history, topic, from);
+  const waits = waitSpans(host, from, now);
+  const shown = membersWithNews(host, history, topic, { from, waits });
   const named = (host.marks ?? []).filter(({ at }) => isSeen(at, at));
   const lanes = layLanes(host, shown, topic, { rows: Math.max(1, rows.length), hasMarks: named.length > 0 });
   const laneY = (key: string): number => {
@@ -111,7 +120,7 @@ export function timelineScene(
     ...rows.flatMap((row, index) => faultMarks(draw, row, index, rows.length)),
     ...memberMarks(draw),
     ...sideMarks(draw),
-    ...waitMarks(draw),
+    ...waits.map((wait) => waitMark(draw, wait)),
     ...withoutCovered([...takeoverMarks(draw), ...alertMarks(draw, topic)]),
   ];
   const marks = withoutCrowdedLabels([...past, ...aheadMarks(draw)]);
@@ -145,7 +154,12 @@ interface Draw {
 const fewMembers = 4;
 
 /** The members that get their own lane: first the topic's owners, then any members with faults or other activity. */
-function membersWithNews(host: HostState, history: History, topic: string | null, from: number): readonly string[] {
+function membersWithNews(
+  host: HostState,
+  history: History,
+  topic: string | null,
+  { from, waits }: { readonly from: number; readonly waits: readonly WaitSpan[] },
+): readonly string[] {
   const names = host.members.map((member) => member.name);
   if (names.length <= fewMembers) return names;
   const ranks = ranksOf(host, host.topics.find((each) => each.topic === topic) ?? null);
@@ -158,6 +172,8 @@ function membersWithNews(host: HostState, history: History, topic: string | null
   );
   const hasNews = (name: string): boolean =>
     acted.has(name) ||
+    waits.some(({ member }) => member === name) ||
+    history.apart.some(({ member, to }) => member === name && (to ?? Infinity) >= from) ||
     (history.statuses[name] ?? []).some((span) => span.status !== 'alive' && (span.to === null || span.to >= from));
   const shown = names
     .filter((name) => ranks[name] !== undefined || hasNews(name))
@@ -245,24 +261,16 @@ function faultMarks(
   });
 }
 
-/**
- * While the cluster is split, labels each member's lane with who is on its side, such as `with 2` (for kapacitor-2) or
- * `alone`. If one side is larger than all the others, its members get no label.
- */
-function sideMarks({ host, shown, x, frame, now, laneY }: Draw): readonly TimelineMark[] {
-  const since = splitSince(host);
-  if (since === null) return [];
-  const { sides } = clusterSides(host);
-  return sides.slice(sides[0]?.length === sides[1]?.length ? 0 : 1).flatMap((side) =>
-    side
-      .filter((name) => shown.includes(name))
-      .map((name): TimelineMark => {
-        const others = side.filter((other) => other !== name);
-        const label = others.length === 0 ? 'alone' : `with ${listed(others.map(numberOf))}`;
-        const [x1, x2, seenTo] = [x(since), x(frame.anchor + farMs), x(now)];
-        return { kind: 'span', look: 'apart', x1, x2, y: laneY(`member:${name}`), label, seenTo };
-      }),
-  );
+/** Labels a member's lane with who was on its side of a split, such as `with 2` (for kapacitor-2) or `alone`. */
+function sideMarks({ history, shown, x, isSeen, frame, now, laneY }: Draw): readonly TimelineMark[] {
+  return history.apart
+    .filter(({ member, from, to }) => shown.includes(member) && isSeen(from, to ?? Infinity))
+    .map(({ member, others, from, to }): TimelineMark => {
+      const words = others.length === 0 ? 'alone' : `with ${listed(others.map(numberOf))}`;
+      const mark = { kind: 'span', look: 'apart', x1: x(from), y: laneY(`member:${member}`) } as const;
+      if (to === null) return { ...mark, x2: x(frame.anchor + farMs), label: words, seenTo: x(now) };
+      return { ...mark, x2: x(to), label: x(to) - x(from) > words.length * 6.3 + 26 ? words : null };
+    });
 }
 
 /** Whether the status means that the member has not run yet. */
@@ -305,9 +313,9 @@ function memberMarks({ host, history, shown, x, isSeen, frame, laneY, from, now 
  * A member may be waiting for its turn to handle several events. For each member, this returns only the wait that ends
  * first, because the bars would otherwise overlap.
  */
-function firstWaits(host: HostState): readonly Waiting[] {
+function firstWaits(host: HostState, now: number): readonly Waiting[] {
   const first = new Map<string, Waiting>();
-  for (const wait of allWaits(host))
+  for (const wait of notableWaits(host, now))
     if (wait.until < (first.get(wait.member)?.until ?? Infinity)) first.set(wait.member, wait);
   return [...first.values()];
 }
@@ -323,15 +331,43 @@ function withoutCovered(marks: readonly TimelineMark[]): readonly TimelineMark[]
   return [...new Map(marks.map((mark) => [placeOf(mark), mark])).values()];
 }
 
-function waitMarks({ host, x, laneY, frame }: Draw): readonly TimelineMark[] {
-  return firstWaits(host).map((wait) => ({
-    kind: 'span',
-    look: 'waiting',
-    x1: x(wait.from),
-    x2: x(frame.anchor + farMs),
-    y: laneY(`member:${wait.member}`),
-    label: null,
-  }));
+interface WaitSpan {
+  readonly member: string;
+  readonly from: number;
+  to: number;
+}
+
+/** Takes each wait from the owner's own steps, so that it stays when it is over. Brief waits are normal, and left out. */
+function waitSpans(host: HostState, from: number, now: number): readonly WaitSpan[] {
+  const waits = host.alerts
+    .filter((alert) => isActive(alert, from))
+    .flatMap(({ steps }) =>
+      steps
+        .filter((step) => step.did === 'waiting')
+        .map((step) => {
+          const end = steps.find(({ did, member, at }) => waitEnds.has(did) && member === step.member && at >= step.at);
+          const planned = step.at + plannedWaitMs(step, host.lab.plan.delayPerMemberMs);
+          return {
+            member: nameOf(host.members, step.member),
+            from: step.at,
+            to: Math.min(planned, end?.at ?? planned),
+          };
+        }),
+    )
+    .filter((wait) => Math.min(wait.to, now) - wait.from >= quietWaitMs)
+    .toSorted((a, b) => a.member.localeCompare(b.member) || a.from - b.from);
+  // During a backlog, a member waits for many events at once. One bar stands for all that overlap.
+  const bars: WaitSpan[] = [];
+  for (const wait of waits) {
+    const last = bars.at(-1);
+    if (last?.member === wait.member && wait.from <= last.to) last.to = Math.max(last.to, wait.to);
+    else bars.push(wait);
+  }
+  return bars;
+}
+
+function waitMark({ x, laneY }: Draw, { member, from, to }: WaitSpan): TimelineMark {
+  return { kind: 'span', look: 'waiting', x1: x(from), x2: x(to), y: laneY(`member:${member}`), label: null };
 }
 
 /** The first takeover step for each member that took over. */
@@ -386,7 +422,7 @@ function aheadMarks({ host, x, laneY, now, frame }: Draw): readonly TimelineMark
       { kind: 'dead-ahead', x: x(member.deadAt), y, label: `dead, in ${countdown(member.deadAt - now)}` },
     ];
   });
-  const waiting = firstWaits(host).map((wait): TimelineMark => ({
+  const waiting = firstWaits(host, now).map((wait): TimelineMark => ({
     kind: 'takeover-ahead',
     x: x(wait.until),
     y: laneY(`member:${wait.member}`),

@@ -3,7 +3,8 @@ import { startOf } from '../../../electron/contract/alert-times.ts';
 import type { AlertRecord, AlertStep, HostState, LevelName } from '../../../electron/contract/state.ts';
 import { processFaultAt, statusAt, type ProcessFaultSpan, type History } from '../history.ts';
 import { nameOf } from './names.ts';
-import type { StoryPart } from './story.ts';
+import type { StoryPart } from './story-parts.ts';
+import { plannedWaitMs } from './topics.ts';
 import { counted, dayAndTime, duration, inWords, listed, measured, offset, timesWord } from './words.ts';
 import { handlerResults, isRetried } from '../../../electron/contract/handler-results.ts';
 import { failureText, gaveUpText, lateHandler, retrySentences } from './retries.ts';
@@ -109,6 +110,7 @@ function handlerOf(alert: AlertRecord): string | null {
 function unhandledText(host: HostState, alert: AlertRecord): string {
   if (alert.outcome === 'lost') return 'no owner handled it';
   if (alert.outcome === 'unchanged') return 'the level had not changed';
+  if (alert.outcome === 'unknown') return 'not observed';
   if (alert.outcome !== 'pending') return 'handled earlier';
   const holder = alert.steps.findLast((step) => step.did === 'waiting');
   return holder === undefined ? 'waiting for its owner' : `${nameOf(host.members, holder.member)} holds it`;
@@ -148,9 +150,13 @@ export function outcomeText(alert: AlertRecord): string {
       return 'lost';
     case 'unchanged':
       return 'not sent again';
+    case 'unknown':
+      return 'delivery unknown';
     case 'once':
-      return 'delivered once';
+      return alert.isRemote === true ? 'delivered' : 'delivered once';
     default:
+      if (times === 0) return 'delivery unknown';
+      if (alert.isRemote === true) return times === 1 ? 'delivered' : `delivered ${times}+ times`;
       return times === 1 ? 'delivered once' : `delivered ${times} times`;
   }
 }
@@ -186,6 +192,8 @@ function outcomeSentence(host: HostState, history: History, alert: AlertRecord):
     }
     case 'failed':
       return ['Not delivered.'];
+    case 'unknown':
+      return ['It is unknown whether this event was delivered. The app has not seen all that the members did with it.'];
     case 'inline':
       return inlineSentence(host, alert);
     default:
@@ -195,6 +203,13 @@ function outcomeSentence(host: HostState, history: History, alert: AlertRecord):
 
 function inlineSentence(host: HostState, alert: AlertRecord): readonly StoryPart[] {
   const senders = alert.deliveries.map(({ member }) => (member === null ? 'a member' : nameOf(host.members, member)));
+  if (alert.isRemote === true) {
+    const seen = [...new Set(handlerResults(alert).flatMap(({ acceptedBy }) => acceptedBy))];
+    const each = 'The script sends it directly, so each member running the task sends its own.';
+    return seen.length === 0
+      ? [`No delivery has been seen. ${each}`]
+      : ['Delivered by ', { strong: listed(seen) }, `. ${each}`];
+  }
   if (senders.length === 0) return ['Not delivered to the inbox. The script sends it directly to another destination.'];
   return [
     `Delivered ${timesWord(senders.length)}, by `,
@@ -217,7 +232,12 @@ function deliveredSentence(host: HostState, history: History, alert: AlertRecord
   const delay = lateHandler(alert) === undefined ? alert.latencyMs : null;
   const after = delay === null ? '' : `, ${measured(delay)} after ${since}`;
   const old = start === alert.at ? '' : `The data that raised it is from ${dayAndTime(alert.at, start)}. `;
-  const head: readonly StoryPart[] = [`Delivered ${timesWord(timesDelivered(alert))}`, ...by, `${after}. ${old}`];
+  const times = timesWord(timesDelivered(alert));
+  const head: readonly StoryPart[] = [
+    `Delivered ${alert.isRemote === true ? `at least ${times}` : times}`,
+    ...by,
+    `${after}. ${old}`,
+  ];
   if (alert.outcome === 'duplicate')
     return [
       ...head,
@@ -354,7 +374,10 @@ function stepRow(host: HostState, alert: AlertRecord, step: AlertStep, waits: bo
   const first = alert.steps.find((other) => other.did === 'published');
   const words = stepWords(step, waits, {
     rank,
-    delayMs: host.lab.plan.delayPerMemberMs,
+    waitMs: plannedWaitMs(
+      { ...alert.steps.find((own) => own.did === 'waiting' && own.member === step.member), rank },
+      host.lab.plan.delayPerMemberMs,
+    ),
     isRepeat: first !== undefined && first !== step,
     isGivenUp: hasFailed(alert),
     hasFailures: hasFailures(alert.steps, step.member),
@@ -375,8 +398,8 @@ export function rankOf(alert: AlertRecord, member: string): number | null {
 }
 
 /** Text such as `waits 2 s for the first owner`: how long an owner with this rank waits, and for whom. */
-export function waitText(verb: 'waits' | 'Waited', rank: number, delayPerMemberMs: number): string {
-  return `${verb} ${duration(rank * delayPerMemberMs)} for ${rank === 1 ? 'the first owner' : 'the owners before it'}`;
+export function waitText(verb: 'waits' | 'Waited', rank: number, waitMs: number): string {
+  return `${verb} ${duration(waitMs)} for ${rank === 1 ? 'the first owner' : 'the owners before it'}`;
 }
 
 function afterText(ms: number): string {
@@ -385,7 +408,7 @@ function afterText(ms: number): string {
 
 interface StepContext {
   readonly rank: number | null;
-  readonly delayMs: number;
+  readonly waitMs: number;
   readonly isRepeat: boolean;
   readonly isGivenUp: boolean;
   /** Whether any attempt of this step's member has failed. */
@@ -395,13 +418,13 @@ interface StepContext {
 function stepWords(
   step: AlertStep,
   waits: boolean,
-  { rank, delayMs, isRepeat, isGivenUp, hasFailures }: StepContext,
+  { rank, waitMs, isRepeat, isGivenUp, hasFailures }: StepContext,
 ): Pick<AlertRow, 'did' | 'outcome' | 'tone'> {
   const note = step.note === '' ? '' : `: ${step.note}`;
   const aside = step.note === '' ? '' : `, ${step.note}`;
   // Some notes, such as `from kapacitor-2` or `after 2 s`, are appended directly to the step's description.
   const phrase = step.note === '' ? '' : ` ${step.note}`;
-  const wait = `began a ${duration((rank ?? 1) * delayMs)} wait`;
+  const wait = `began a ${duration(waitMs)} wait`;
   switch (step.did) {
     case 'published':
       if (waits) return { did: `Published the event and ${wait}`, outcome: 'held', tone: 'plain' };
@@ -416,7 +439,7 @@ function stepWords(
       };
     case 'waiting':
       return {
-        did: waitText('Waited', rank ?? 1, delayMs),
+        did: waitText('Waited', rank ?? 1, waitMs),
         outcome: 'held',
         tone: 'plain',
       };
@@ -498,7 +521,9 @@ export function alertAsText(host: HostState, history: History, alert: AlertRecor
   return [
     head,
     sentence,
-    `${counted(alert.deliveries.length, 'delivery', 'deliveries')}${deliveryList(host, alert)}`,
+    alert.isRemote === true
+      ? 'deliveries unknown'
+      : `${counted(alert.deliveries.length, 'delivery', 'deliveries')}${deliveryList(host, alert)}`,
     '',
     ...lines,
     '',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { memberName } from '../../../electron/contract/testing/states.ts';
 import { faultGroups } from './fault-groups.ts';
-import type { FaultSpan } from '../history.ts';
+import type { FaultSpan } from '../../../electron/contract/fault-spans.ts';
 
 const members = [1, 2, 3, 4].map(memberName);
 
@@ -14,9 +14,13 @@ const words = (...faults: readonly FaultSpan[]): readonly string[] =>
 
 describe('faults that were set together share one bar', () => {
   test('processes', () => {
-    expect(words(fault('crash', [1]), fault('crash', [3], 3_000))).toEqual(['crash 1 and 3']);
+    expect(words(fault('crash', [1]), fault('crash', [3], 2_000))).toEqual(['crash 1 and 3']);
     expect(words(...[1, 2, 3, 4].map((number) => fault('crash', [number])))).toEqual(['crash all four']);
     expect(words(fault('freeze', [2]))).toEqual(['freeze kapacitor-2']);
+  });
+
+  test('the inbox', () => {
+    expect(words(fault('inbox-down', []), fault('inbox-503', [2]))).toEqual(['inbox down', 'inbox 503 for 2']);
   });
 
   test('links, where each direction may have its own fault', () => {
@@ -30,6 +34,6 @@ describe('faults that were set together share one bar', () => {
 
 test('faults of different kinds or times, or healed separately, stay separate', () => {
   expect(words(fault('crash', [1]), fault('freeze', [2]))).toHaveLength(2);
-  expect(words(fault('crash', [1]), fault('crash', [2], 20_000))).toHaveLength(2);
+  expect(words(fault('crash', [1]), fault('crash', [2], 4_000))).toHaveLength(2);
   expect(words(fault('crash', [1]), fault('crash', [2], 1_000, 5_000))).toHaveLength(2);
 });

@@ -1,5 +1,6 @@
 /** Groups faults that were injected together, such as "crash all three" or "cut off kapacitor-2". */
-import type { FaultSpan } from '../history.ts';
+import type { FaultSpan } from '../../../electron/contract/fault-spans.ts';
+import { isInboxFault } from '../../../electron/contract/inbox-faults.ts';
 import { faultWord } from './link-faults.ts';
 import { inWords, listed, numberOf } from './words.ts';
 
@@ -11,8 +12,11 @@ export interface FaultGroup {
   readonly words: string;
 }
 
-/** Faults are grouped only if their start times, and also their end times, differ by less than this. */
-const togetherMs = 10_000;
+/**
+ * Faults are grouped only if their start times, and also their end times, differ by less than this. Otherwise their
+ * common bar would show a fault at a time when it did not exist.
+ */
+const togetherMs = 1_500;
 
 /** `members` contains the names of all members in the lab. */
 export function faultGroups(faults: readonly FaultSpan[], members: readonly string[]): readonly FaultGroup[] {
@@ -31,7 +35,7 @@ export function faultGroups(faults: readonly FaultSpan[], members: readonly stri
       kind: first.kind,
       from: first.from,
       to: isOpen ? null : Math.max(...group.map((fault) => fault.to ?? 0)),
-      words: `${faultWord(first.kind)} ${whatOf(group, members)}`,
+      words: `${faultWord(first.kind)} ${whatOf(group, members)}`.trimEnd(),
     };
   });
 }
@@ -66,7 +70,7 @@ export function inRows(faults: readonly FaultGroup[]): readonly (readonly FaultG
  * crash after a restart.
  */
 function areTogether(a: FaultSpan, b: FaultSpan): boolean {
-  if (a.members.join() === b.members.join()) return false;
+  if (a.members.join() === b.members.join() || a.members.length !== b.members.length) return false;
   const isEndNear = a.to === null || b.to === null ? a.to === b.to : Math.abs(a.to - b.to) < togetherMs;
   return a.kind === b.kind && isEndNear && Math.abs(a.from - b.from) < togetherMs;
 }
@@ -75,6 +79,8 @@ function whatOf(group: readonly FaultSpan[], members: readonly string[]): string
   const pairs = group.flatMap(({ members: [a, b] }) => (a === undefined || b === undefined ? [] : [[a, b] as const]));
   if (pairs.length > 0) return linksInWords(pairs, members.length);
   const names = [...new Set(group.flatMap((fault) => fault.members))];
+  if (group.some(({ kind }) => isInboxFault(kind)))
+    return names.length === 0 ? '' : `for ${listed(names.map(numberOf))}`;
   if (names.length === 1) return names[0] ?? '';
   return names.length === members.length ? `all ${inWords(names.length)}` : listed(names.map(numberOf));
 }

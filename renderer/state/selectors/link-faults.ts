@@ -27,9 +27,9 @@ export const linkFaultWords: Readonly<Record<LinkFaultKind, LinkFaultWords>> = {
   },
 };
 
-/** A short word for a fault, as in `crash kapacitor-2` or `slow 1–3`. */
+/** A short word for a fault, as in `crash kapacitor-2`, `slow 1–3` or `inbox down`. */
 export function faultWord(kind: ActiveFault['kind']): string {
-  return isLinkFault(kind) ? linkFaultWords[kind].adjective : kind;
+  return isLinkFault(kind) ? linkFaultWords[kind].adjective : kind.replace('-', ' ');
 }
 
 export function isLinkFault(kind: string): kind is LinkFaultKind {

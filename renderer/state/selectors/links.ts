@@ -51,11 +51,6 @@ export function allLinks(host: HostState, facts: GossipFacts): readonly LinkFact
   return links;
 }
 
-/** Whether the link between two members is cut in at least one direction. */
-export function isCut({ links, members }: HostState, a: string, b: string): boolean {
-  return links.some(({ cut, from, to }) => cut && [from, to].every((end) => [a, b].includes(nameOf(members, end))));
-}
-
 function linkFacts(host: HostState, facts: GossipFacts, a: LabMember, b: LabMember): LinkFacts {
   const there = laneOf(host, facts, a, b);
   const back = laneOf(host, facts, b, a);

@@ -1,8 +1,10 @@
 /** Builds a member's caption on the map and its label for screen readers. The caller passes in the current time. */
+import type { HostState } from '../../../electron/contract/state.ts';
 import type { Owner } from './deliveries.ts';
 import type { MemberFacts } from './members.ts';
+import { clusterSides, thoughtDead } from './sides.ts';
 import { shortEvent } from './topics.ts';
-import { age, countdown, listed, numberOf } from './words.ts';
+import { age, capital, countdown, inWords, listed, numberOf } from './words.ts';
 
 /** The status in one or two words: `alive`, `suspect`, `not running`, `joining`. */
 export function statusWord({ status, process }: Pick<MemberFacts, 'status' | 'process'>): string {
@@ -73,10 +75,34 @@ export function staleness(
   return last > 0 && now - last > staleAfterMs ? now - last : null;
 }
 
-/** Describes a member's view of the other side of a split, such as `thinks 2 is dead`. Null if there is no split. */
-export function beliefAcross(sides: readonly (readonly string[])[], name: string): string | null {
-  const own = sides.find((side) => side.includes(name));
-  const lost = sides.filter((side) => side !== own).flatMap((side) => side.map(numberOf));
-  if (own === undefined || lost.length === 0) return null;
-  return `thinks ${listed(lost)} ${lost.length === 1 ? 'is' : 'are'} dead`;
+/**
+ * Describes a member's view during a split, such as `thinks 2 is dead`. Null if there is no split, or if the member has
+ * not noticed it.
+ */
+export function beliefAcross(host: HostState, name: string): string | null {
+  const { sides } = clusterSides(host);
+  const lost = sides.length > 1 && sides.flat().includes(name) ? thoughtDead(host, [name]).map(numberOf) : [];
+  return lost.length === 0 ? null : `thinks ${listed(lost)} ${lost.length === 1 ? 'is' : 'are'} dead`;
+}
+
+/**
+ * The two-line caption for one side of a split, such as "1 and 2 carry on" / "and think 3 is dead". An empty side stands
+ * for the members that are not running. `room` is the number of characters that fit in a line.
+ */
+export function sideCaption(host: HostState, side: readonly string[], room: number): readonly [string, string] {
+  const fitting = (...texts: readonly string[]): string =>
+    texts.find((text) => text.length <= room) ?? texts.at(-1) ?? '';
+  if (side.length === 0) return ['Not running', 'on no side'];
+  const names = listed(side.map(numberOf));
+  const isAlone = side.length === 1;
+  const who = isAlone
+    ? fitting(`${names} carries on alone`, `${names} is alone`)
+    : fitting(`${names} carry on`, `${capital(inWords(side.length))} carry on`);
+  const lost = thoughtDead(host, side).map(numberOf);
+  const thinks = isAlone ? 'and thinks' : 'and think';
+  const beliefs = [
+    ...(lost.length === 0 ? [] : [`${thinks} ${listed(lost)} ${lost.length === 1 ? 'is' : 'are'} dead`]),
+    ...(lost.length + side.length === host.members.length ? [`${thinks} the rest are dead`] : []),
+  ];
+  return [who, fitting(...beliefs, 'without the rest')];
 }

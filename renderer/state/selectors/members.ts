@@ -119,7 +119,9 @@ function badgeOf(process: ProcessState): Badge | null {
 function sinceOf(member: LabMember, status: MapStatus, believers: readonly ViewOf[]): number {
   const times = believers.map(({ view }) => view.since);
   if (times.length === 0) return member.processSince;
-  return status === 'alive' ? Math.max(...times) : Math.min(...times);
+  if (status === 'alive') return Math.max(...times);
+  // Members across a split may have believed it dead long before its process went down. Until then, it was shown alive.
+  return Math.max(Math.min(...times), badgeOf(member.process) === null ? 0 : member.processSince);
 }
 
 /** True for an unreachable remote member whose status no other member reports. The member may still be running. */
@@ -128,7 +130,7 @@ export function isOutOfReach({ status, process }: MemberFacts): boolean {
 }
 
 export function carriesOn(facts: MemberFacts): boolean {
-  return facts.status === 'alive';
+  return facts.status === 'alive' && facts.badge === null;
 }
 
 export type Cell =
@@ -168,7 +170,7 @@ export interface Matrix {
 export function beliefMatrix(host: HostState): Matrix {
   const { sides } = clusterSides(host);
   const disputed = host.members
-    .filter((member) => isDisputed(viewsAbout(host, member.name)))
+    .filter((member) => isDisputed(viewsAbout(host, member.name).filter(({ observer }) => hasAnswered(observer))))
     .map((member) => member.name);
   const isSplit = sides.length > 1;
   const grouped = isSplit ? sides.flat() : host.members.map((member) => member.name);
@@ -202,8 +204,11 @@ function matrixSince(host: HostState, disputed: readonly string[], stamps: reado
  */
 function disputeSince(views: readonly ViewOf[]): number {
   const oldest = views.toSorted((a, b) => a.view.since - b.view.since)[0];
-  const others = views.filter(({ view }) => view.status !== oldest?.view.status).map(({ view }) => view.since);
-  return Math.min(...others);
+  const others = views.filter(({ view }) => view.status !== oldest?.view.status);
+  const began = Math.min(...others.map(({ view }) => view.since));
+  // Nobody disagreed with a member while it was down or frozen.
+  const back = (side: readonly ViewOf[]): number => Math.min(...side.map(({ observer }) => observer.processSince));
+  return Math.max(began, back(others), back(views.filter((one) => !others.includes(one))));
 }
 
 function isDisputed(views: readonly ViewOf[]): boolean {

@@ -52,3 +52,16 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
 export function isDisconnected({ connection, host }: World): boolean {
   return connection === 'lost' || (host !== null && host.connection !== null && !host.members.some(answers));
 }
+
+/** Data older than this is shown with its age. */
+export const staleMs = 15_000;
+
+/**
+ * The age of what is shown about a remote cluster's responding members, or null while it is fresh. It is judged by the
+ * data itself, so it also notices a page that has fallen behind its host.
+ */
+export function staleFor({ connection, members }: HostState, now: number): number | null {
+  const times = members.flatMap(({ process, seenAt }) => (process === 'running' && seenAt !== null ? [seenAt] : []));
+  const ms = now - Math.min(now, ...times);
+  return connection !== null && ms > staleMs ? ms : null;
+}

@@ -4,7 +4,6 @@ import type { HostState, LabMember, MemberStatusName } from '../../../electron/c
 import { agreeingMembers, aHost, aView, memberName } from '../../../electron/contract/testing/states.ts';
 import { allMembers, beliefMatrix } from './members.ts';
 import { clusterSides, sidesAndRings, splitSince, type Beliefs } from './sides.ts';
-import { beliefAcross } from './member-words.ts';
 
 type Said = Readonly<Record<string, Readonly<Record<string, MemberStatusName>>>>;
 
@@ -131,13 +130,4 @@ describe('a member that is cut off', () => {
     expect(clusterSides(after).sides).toHaveLength(1);
     expect(allMembers(after).map((member) => member.status)).toEqual(['alive', 'starting', 'alive']);
   });
-});
-
-test('each side of a split says whom it believes dead', () => {
-  const split = [['kapacitor-1', 'kapacitor-3'], ['kapacitor-2']];
-  expect(['kapacitor-1', 'kapacitor-2'].map((name) => beliefAcross(split, name))).toEqual([
-    'thinks 2 is dead',
-    'thinks 1 and 3 are dead',
-  ]);
-  expect(beliefAcross([['kapacitor-1', 'kapacitor-2']], 'kapacitor-1')).toBeNull();
 });

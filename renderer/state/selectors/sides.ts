@@ -127,12 +127,20 @@ export function viewOf(host: HostState, observer: string, member: string): Membe
   return viewsIn(host.members).get(observer)?.get(member);
 }
 
-/** What a member currently believes about the others, by name. */
+/** The members that all of these observers list as dead. */
+export function thoughtDead(host: HostState, observers: readonly string[]): readonly string[] {
+  return host.members
+    .map(({ name }) => name)
+    .filter((name) => observers.every((observer) => viewOf(host, observer, name)?.status === 'dead'));
+}
+
+/** What a member currently believes about the others, by name. Views from before a restart or a freeze don't count. */
 function beliefsOf(host: HostState, observer: LabMember): ReadonlyMap<string, MemberStatusName> {
   return new Map(
     host.members.flatMap((target) => {
       const view = viewOf(host, observer.name, target.name);
-      return view === undefined || isOutdated(view, target) ? [] : [[target.name, view.status] as const];
+      const isStale = view !== undefined && !hasAnswered(observer) && view.since < observer.processSince;
+      return view === undefined || isStale || isOutdated(view, target) ? [] : [[target.name, view.status] as const];
     }),
   );
 }

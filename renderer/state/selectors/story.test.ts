@@ -154,15 +154,15 @@ describe('rule 3: an owner waits for a silent one', () => {
     );
   });
 
-  test('already dead', () => {
+  test('nobody waits for an owner that is already dead', () => {
     expect(told({ members: believing('dead', crashed), alerts: [held] })).toBe(
-      `${two} is dead. ${three} holds the alert and takes over in 0.6 s.`,
+      `${two} has been dead for 1 s. The other two carry on.`,
     );
   });
 
   test('ignores the normal wait of a few milliseconds', () => {
     const fresh = anAlert({ at: now - 30, steps: [aStep('waiting', three, now - 10, { rank: 1 })] });
-    expect(told({ alerts: [fresh] })).toBe('All three members agree. No alerts yet.');
+    expect(told({ alerts: [fresh] })).toBe('All three members agree.');
   });
 });
 

@@ -2,42 +2,19 @@
  * The status sentence ("story line") says what is happening now, worded so that it can be read aloud to an audience.
  * The first rule that applies wins. The caller passes in the current time.
  */
-import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
+import type { HostState } from '../../../electron/contract/state.ts';
 import { linkFaultKind } from '../../../electron/contract/link-faults.ts';
 import { linkFaultWords } from './link-faults.ts';
-import { hasFailed, isUndelivered, timesDelivered } from './alerts.ts';
+import { alertOutcome, receiverFails, takenOver } from './alert-story.ts';
 import { justMs, notableWaits, sidesWithOwner } from './deliveries.ts';
 import { allMembers, beliefMatrix, carriesOn, type Badge, type MapStatus, type MemberFacts } from './members.ts';
 import { allLinks, type LinkFacts } from './links.ts';
-import { nameOf } from './names.ts';
 import { remoteStory } from './remote-story.ts';
 import { answers, clusterSides, hasAnswered } from './sides.ts';
-import { isActive, isTakeover, shortEvent, shownTopic, type Waiting } from './topics.ts';
+import { strong, wrong, type Story, type StoryPart } from './story-parts.ts';
+import { isActive, shownTopic, type Waiting } from './topics.ts';
 import { hasEnded, type World } from '../world.ts';
-import {
-  age,
-  capital,
-  countdown,
-  counted,
-  duration,
-  inWords,
-  listed,
-  measured,
-  numberOf,
-  span,
-  timesWord,
-} from './words.ts';
-import { isRetried } from '../../../electron/contract/handler-results.ts';
-import { lateHandler } from './retries.ts';
-
-/** Plain text, or a bold part. */
-export type StoryPart = string | { readonly strong: string };
-
-export interface Story {
-  readonly tone: 'calm' | 'wrong';
-  readonly glyph: MapStatus | 'frozen' | 'stopped' | 'split' | 'took-over' | 'slow' | 'cut';
-  readonly parts: readonly StoryPart[];
-}
+import { age, capital, countdown, counted, duration, inWords, listed, numberOf, span, timesWord } from './words.ts';
 
 export interface StoryRoom {
   /** The topic selected in the header, or null for the first one. */
@@ -60,8 +37,6 @@ interface Scene {
 
 const joinedMs = 15_000;
 
-const strong = (text: string): StoryPart => ({ strong: text });
-
 const rules: readonly ((scene: Scene) => Story | null)[] = [
   elsewhere,
   labNotUp,
@@ -75,6 +50,7 @@ const rules: readonly ((scene: Scene) => Story | null)[] = [
   comesBack,
   gone,
   disagreement,
+  receiverFails,
   linkFaults,
   justJoined,
 ];
@@ -172,8 +148,7 @@ function shownAlert(scene: Scene): Story | null {
   const { host, alertKey, now } = scene;
   const alert = host.alerts.find(({ key }) => key === alertKey);
   if (alert === undefined || alert.outcome === 'pending' || !isActive(alert, now - justMs)) return null;
-  const parts = ['This alert, ', strong(`${alert.level} ${alert.event}`), ...lastAlert(host, alert)];
-  return takenOver(scene) ?? { tone: 'calm', glyph: 'alive', parts };
+  return takenOver(scene) ?? alertOutcome(host, alert, 'This alert, ');
 }
 
 /** Returns text such as `members 1 and 3`. Without the word "member", the numbers could be mistaken for counts. */
@@ -276,43 +251,14 @@ function glyphOfSilent(members: readonly MemberFacts[], wait: Waiting): MapStatu
 }
 
 function silence(members: readonly MemberFacts[], wait: Waiting): readonly StoryPart[] {
-  const silent = silentOwners(members, wait);
-  const first = silent[0];
-  if (first === undefined) return ['The first owner has not delivered the alert yet. '];
-  if (silent.length > 1) return [strong(listed(silent.map((member) => member.name))), ' have stopped responding. '];
-  if (first.status === 'dead') return [strong(first.name), ' is dead. '];
-  const hasStopped = first.status === 'suspect' || first.badge !== null;
-  return [strong(first.name), hasStopped ? ' has stopped responding. ' : ' has not delivered the alert yet. '];
-}
-
-/** A takeover stays in the status sentence for ten seconds, even if the owner it replaced is still suspect or dead. */
-function takenOver({ host, now }: Scene): Story | null {
-  const since = now - justMs;
-  const taken = host.alerts.find(
-    (alert) => isActive(alert, since) && alert.steps.some((step) => isTakeover(step) && step.at > since),
-  );
-  const by = taken?.steps.find(isTakeover);
-  if (taken === undefined || by === undefined) return null;
-  const head = strong(`${nameOf(host.members, by.member)} has taken over.`);
-  const event = shortEvent(taken.event);
-  if (isRetried(taken)) return wrong('took-over', [head, ` ${event} has not got through yet, and is being retried.`]);
-  if (hasFailed(taken)) return wrong('took-over', [head, ` A handler gave up on ${event}.`]);
-  if (taken.outcome === 'once' && lateHandler(taken) !== undefined)
-    return { tone: 'calm', glyph: 'took-over', parts: [head, ` ${event} got through after failed attempts.`] };
-  if (taken.outcome === 'pending')
-    return { tone: 'calm', glyph: 'took-over', parts: [head, ` It is delivering ${event}.`] };
-  if (taken.outcome === 'duplicate')
-    return wrong('took-over', [head, ` ${event} was delivered ${timesWord(Math.max(2, taken.deliveries.length))}.`]);
-  return {
-    tone: 'calm',
-    glyph: 'took-over',
-    parts: [
-      head,
-      ` It delivered ${event} once`,
-      ...(taken.latencyMs === null ? [] : [', ', strong(measured(taken.latencyMs)), ' after the event']),
-      '.',
-    ],
-  };
+  const owners = silentOwners(members, wait);
+  const silent = owners.filter((owner) => owner.status !== 'alive' || owner.badge !== null);
+  const named = silent.length > 0 ? silent : owners;
+  const names = strong(listed(named.map((member) => member.name)));
+  const [has, is] = named.length === 1 ? ['has', 'is'] : ['have', 'are'];
+  if (named.length === 0) return ['The first owner has not delivered the alert yet. '];
+  if (silent.length === 0) return [names, ` ${has} not delivered the alert yet. `];
+  return [names, silent.every(({ status }) => status === 'dead') ? ` ${is} dead. ` : ` ${has} stopped responding. `];
 }
 
 function suspicion({ members, now }: Scene): Story | null {
@@ -349,7 +295,13 @@ function befallen(members: readonly MemberFacts[], badge: Badge): readonly Story
  * These story rules mention only members that have one particular status, such as suspect. Other members may be down
  * too, so `withOthersGone` adds those.
  */
-const namesOnlySome: ReadonlySet<(scene: Scene) => Story | null> = new Set([suspicion, unnoticed, gone]);
+const namesOnlySome: ReadonlySet<(scene: Scene) => Story | null> = new Set([
+  split,
+  suspicion,
+  unnoticed,
+  comesBack,
+  gone,
+]);
 
 /** Extends the status sentence to mention any members that are down but not yet named in it. */
 function withOthersGone(story: Story, { members }: Scene): Story {
@@ -405,6 +357,12 @@ function gone({ members, now }: Scene): Story | null {
   const first = out[0];
   if (first === undefined) return null;
   const glyph = dead.length > 0 ? 'dead' : 'left';
+  const running = dead.find((member) => member.process === 'running');
+  if (running !== undefined)
+    return wrong(glyph, [
+      strong(running.name),
+      ` is running, but has been declared dead by ${listed(running.believedBy)}.`,
+    ]);
   const rest = ` ${othersCarryOn(members, out.length)}`;
   if (out.length > 1)
     return wrong(glyph, [
@@ -513,35 +471,8 @@ function allWell({ host, members }: Scene): Story {
     return { tone: 'calm', glyph: 'starting', parts: ['Waiting for ', strong(listed(awaited)), ' to respond.'] };
   const head = members.length === 1 ? 'Only one member is running.' : allAgree(members.length);
   if (host.connection?.lacks.includes('alerts') === true) return { tone: 'calm', glyph: 'alive', parts: [head] };
-  const retried = host.alerts.find(isRetried);
-  if (retried !== undefined)
-    return wrong('alive', [
-      `${head} `,
-      strong(`${retried.level} ${retried.event}`),
-      ' has not got through, and is being retried.',
-    ]);
-  const last = host.alerts.find((alert) => alert.outcome !== 'pending');
-  if (last === undefined) return { tone: 'calm', glyph: 'alive', parts: [`${head} No alerts yet.`] };
-  return {
-    tone: 'calm',
-    glyph: 'alive',
-    parts: [`${head} The last alert, `, strong(`${last.level} ${last.event}`), ...lastAlert(host, last)],
-  };
-}
-
-function lastAlert(host: HostState, alert: AlertRecord): readonly StoryPart[] {
-  if (isUndelivered(alert)) return [', was not delivered.'];
-  if (hasFailed(alert)) return [', was given up by a handler.'];
-  if (alert.outcome === 'inline')
-    return [`, was sent ${inWords(alert.deliveries.length)} times, inline, once per member.`];
-  if (alert.outcome === 'duplicate')
-    return [`, was delivered ${timesWord(timesDelivered(alert))}${alert.cause === null ? '' : `: ${alert.cause}`}.`];
-  if (lateHandler(alert) !== undefined) return [', got through after failed attempts.'];
-  const by = alert.deliveries[0]?.member;
-  const who: readonly StoryPart[] = by === undefined || by === null ? [] : [', by ', strong(nameOf(host.members, by))];
-  return [', was handled once', ...who, alert.latencyMs === null ? '.' : `, in ${measured(alert.latencyMs)}.`];
-}
-
-function wrong(glyph: Story['glyph'], parts: readonly StoryPart[]): Story {
-  return { tone: 'wrong', glyph, parts };
+  // Members may raise one alert with different times (rule D16). The copies that changed nothing are no news.
+  const last = host.alerts.find(({ outcome }) => outcome !== 'pending' && outcome !== 'unchanged');
+  if (last !== undefined) return alertOutcome(host, last, `${head} The last alert, `);
+  return { tone: 'calm', glyph: 'alive', parts: [host.alerts.length === 0 ? `${head} No alerts yet.` : head] };
 }

@@ -64,3 +64,23 @@ export function takeoverSteps(
   }
   return steps.map((step) => ({ ...step, text: capital(step.text) }));
 }
+
+/** Explains an alert that several sides of a split have delivered: one step for each sender, earliest first. */
+export function doubledSteps(
+  host: HostState,
+  alert: AlertRecord,
+): readonly { at: number; member: string; text: string }[] {
+  const sent = [...alert.deliveries, ...alert.steps.filter(({ did }) => did === 'attempted')]
+    .flatMap(({ at, member }) => (member === null ? [] : { at, member: nameOf(host.members, member) }))
+    .toSorted((a, b) => a.at - b.at)
+    .filter(({ member }, index, all) => all.findIndex((other) => other.member === member) === index);
+  return sent.map(({ at, member }, index) => {
+    const before = alert.owners.slice(0, Math.max(0, alert.owners.indexOf(member))).map(numberOf);
+    const delivers = `delivers the alert${index === 0 ? '' : ' as well'}.`;
+    const why =
+      before.length === 0
+        ? 'is the first owner, so it'
+        : `does not hear that ${listed(before)} sent it, so it takes over and`;
+    return { at, member, text: `${why} ${delivers}` };
+  });
+}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { aHost, anAlert, aStep, aTopic, idOf, memberName } from '../../../electron/contract/testing/states.ts';
-import { allWaits, newestArrivals, ranksOf, shortEvent, shownTopic } from './topics.ts';
+import { allWaits, ranksOf, shortEvent, shownTopic } from './topics.ts';
 
 const [two, three] = [memberName(2), memberName(3)];
 const waiting = aStep('waiting', three, 1_000, { rank: 1 });
@@ -46,16 +46,4 @@ test('ranks are stored by name, in the order of the owners', () => {
 
 test('shortens an event to the part that distinguishes it', () => {
   expect(['cpu_high:web-03', 'deploy', 'a:'].map(shortEvent)).toEqual(['web-03', 'deploy', 'a:']);
-});
-
-test('says how often the newest alert has arrived, also if an inline handler sent it as well', () => {
-  const sent = (...numbers: readonly number[]) => numbers.map((number) => ({ member: idOf(number), at: 1, path: '/' }));
-  const shared = anAlert({ deliveries: sent(2) });
-  const inline = anAlert({ key: 'inline', event: 'cpu_inline:web-03', deliveries: sent(1, 2, 3) });
-  expect([[], [anAlert({})], [shared], [shared, inline]].map(newestArrivals)).toEqual([
-    'nothing yet',
-    'nothing yet',
-    'web-03, once',
-    'web-03, 4×',
-  ]);
 });

@@ -1,6 +1,7 @@
+import { isRetried } from '../../../electron/contract/handler-results.ts';
 import type { AlertRecord, AlertStep, HostState, TopicOwners } from '../../../electron/contract/state.ts';
-import { nameOf } from './names.ts';
-import { timesWord } from './words.ts';
+import { stirTopic } from '../../../electron/contract/stir.ts';
+import { memberOf, nameOf } from './names.ts';
 
 /** Member name → rank, for one topic. */
 export type Ranks = Readonly<Record<string, number>>;
@@ -10,12 +11,19 @@ export function ranksOf(host: HostState, topic: TopicOwners | null): Ranks {
   return Object.fromEntries(topic.owners.map((owner, rank) => [nameOf(host.members, owner), rank]));
 }
 
-/** The requested topic. Falls back to the first topic with handlers, then to the first topic with owners. */
+/** The requested topic. Falls back to that of a stir, then to the first with handlers, then to the first with owners. */
 export function shownTopic(host: HostState, wanted: string | null): TopicOwners | null {
   const byName = (name: string | null | undefined): TopicOwners | undefined =>
     host.topics.find((topic) => topic.topic === name);
   const owned = host.topics.filter((topic) => topic.owners.length > 0);
-  return byName(wanted) ?? owned.find((topic) => topic.handlers > 0) ?? owned[0] ?? host.topics[0] ?? null;
+  return (
+    byName(wanted) ??
+    byName(stirTopic) ??
+    owned.find((topic) => topic.handlers > 0) ??
+    owned[0] ??
+    host.topics[0] ??
+    null
+  );
 }
 
 /** An owner that is holding an event to give the owners ahead of it time to handle the event. */
@@ -34,14 +42,16 @@ export interface Waiting {
 
 /**
  * All owners that are currently waiting for their turn to handle an event. An owner's wait ends when it reports one of
- * the steps in `ends`, or when any owner handles the event.
+ * the steps in `waitEnds`, or when any owner handles the event.
  */
 export function allWaits(host: HostState): readonly Waiting[] {
   const known = knownWaits.get(host);
   if (known !== undefined) return known;
   const ranks = new Map(host.topics.map((topic) => [topic.topic, ranksOf(host, topic)]));
+  // While a receiver fails, events queue up behind the retries, so the delay does not say when they will be sent.
+  const stuck = new Set(host.alerts.filter(isRetried).map(({ topic }) => topic));
   const waits = host.alerts
-    .filter((alert) => alert.outcome === 'pending')
+    .filter((alert) => alert.outcome === 'pending' && !stuck.has(alert.topic))
     .flatMap((alert) => waitsOf(host, alert, ranks.get(alert.topic) ?? {}));
   knownWaits.set(host, waits);
   return waits;
@@ -57,7 +67,7 @@ const knownWaits = new WeakMap<HostState, readonly Waiting[]>();
  * The steps that end an owner's wait. `dropped` is not one of them: the owner may have dropped only a duplicate from
  * another publisher, and still be waiting with the original.
  */
-const ends = new Set(['took-over', 'handled', 'attempted', 'told']);
+export const waitEnds: ReadonlySet<AlertStep['did']> = new Set(['took-over', 'handled', 'attempted', 'told']);
 
 function waitsOf(host: HostState, alert: AlertRecord, ranks: Ranks): readonly Waiting[] {
   // Once an attempt has failed, the delay no longer says when the next owner will deliver.
@@ -65,13 +75,19 @@ function waitsOf(host: HostState, alert: AlertRecord, ranks: Ranks): readonly Wa
   const waits = new Map<string, Waiting>();
   for (const step of alert.steps) {
     const member = nameOf(host.members, step.member);
-    if (ends.has(step.did)) waits.delete(member);
+    if (waitEnds.has(step.did)) waits.delete(member);
     if (step.did !== 'waiting') continue;
+    // An owner that is down takes nothing over. After a restart or a thaw, it asks the others first.
+    const { process, processSince = 0 } = memberOf(host.members, member) ?? {};
+    if (process !== 'running' || (host.connection === null && processSince > step.at)) continue;
     const rank = step.rank ?? ranks[member] ?? 1;
     const before = Object.entries(ranks)
       .filter(([, other]) => other < rank)
       .map(([name]) => name);
-    const until = step.at + rank * host.lab.plan.delayPerMemberMs;
+    if (before.some((name) => waitsForInbox(host, name))) continue;
+    const until =
+      step.at +
+      Math.min(plannedWaitMs(step, host.lab.plan.delayPerMemberMs), turnAfterMs(host, member, before) ?? Infinity);
     waits.set(member, {
       key: alert.key,
       member,
@@ -85,6 +101,31 @@ function waitsOf(host: HostState, alert: AlertRecord, ranks: Ranks): readonly Wa
     });
   }
   return [...waits.values()];
+}
+
+/** An owner keeps its turn for as long as a slow inbox takes to answer it (rule D18). */
+function waitsForInbox({ faults, members }: HostState, name: string): boolean {
+  const isSlow = faults.some((fault) => fault.kind === 'inbox-slow' && (fault.members[0] ?? name) === name);
+  return isSlow && memberOf(members, name)?.process === 'running';
+}
+
+/** How long an owner waits for the owners `before` it: one delay for each that it does not list as gone (rule D18). */
+export function turnAfterMs(
+  { members, lab, connection }: HostState,
+  owner: string,
+  before: readonly string[],
+): number | null {
+  const gone = (memberOf(members, owner)?.views ?? [])
+    .filter(({ status }) => status === 'dead' || status === 'left')
+    .map(({ member }) => nameOf(members, member));
+  const delays = before.filter((name) => !gone.includes(name)).length;
+  // The app doesn't know a remote cluster's delay.
+  return connection !== null && delays > 0 ? null : delays * lab.plan.delayPerMemberMs;
+}
+
+/** How long the wait that this step began was meant to last. */
+export function plannedWaitMs({ waitMs, rank }: Pick<AlertStep, 'waitMs' | 'rank'>, delayPerMemberMs: number): number {
+  return waitMs ?? (rank ?? 1) * delayPerMemberMs;
 }
 
 /**
@@ -105,20 +146,4 @@ export function isActive(alert: AlertRecord, since: number): boolean {
 export function shortEvent(event: string): string {
   const tail = event.split(':').at(-1);
   return tail === undefined || tail === '' ? event : tail;
-}
-
-/**
- * Says how many times the latest alert has been delivered, counting all tasks and handlers: `web-03, twice`. The text
- * is meant for the audience of a presentation.
- */
-export function newestArrivals(alerts: readonly AlertRecord[]): string {
-  const [newest] = alerts;
-  if (newest === undefined) return 'nothing yet';
-  const name = shortEvent(newest.event);
-  const same = alerts.filter(
-    (alert) => alert.at === newest.at && alert.level === newest.level && shortEvent(alert.event) === name,
-  );
-  const count = same.reduce((sum, { deliveries }) => sum + deliveries.length, 0);
-  if (count === 0) return 'nothing yet';
-  return `${name}, ${count > 2 ? `${count}×` : timesWord(count)}`;
 }

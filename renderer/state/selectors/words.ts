@@ -121,6 +121,22 @@ function dateText(at: number, now: number): string {
   return date.getUTCFullYear() === year ? day : `${day} ${date.getUTCFullYear()}`;
 }
 
+/** When the week began, on Monday in the chosen time zone. */
+export function weekStart(at: number): number {
+  const date = shownDate(at);
+  return at - (date.getTime() % 86_400_000) - ((date.getUTCDay() + 6) % 7) * 86_400_000;
+}
+
+/** The value of a `datetime-local` field, in the chosen time zone. */
+export function fieldTime(at: number): string {
+  return shownDate(at).toISOString().slice(0, 16);
+}
+
+/** The reverse of `fieldTime`. NaN if the field is incomplete. */
+export function readFieldTime(text: string): number {
+  return Date.parse(isUtc() ? `${text}Z` : text);
+}
+
 /** Formats a relative time, such as `12 s ago` or `in 3 s`. Anything within a second is `now`. */
 export function relativeTime(at: number, now: number): string {
   const ago = now - at;

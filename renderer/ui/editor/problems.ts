@@ -1,13 +1,17 @@
-/** Underlines errors in the text, and shows each message below its line. */
-import { linter, setDiagnosticsEffect, type Diagnostic } from '@codemirror/lint';
-import { StateField, type EditorState, type Extension } from '@codemirror/state';
-import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
+/** Underlines errors and warnings in the text, and shows each message below its line. */
+import { isolateHistory } from '@codemirror/commands';
+import { forEachDiagnostic, linter, setDiagnosticsEffect, type Action, type Diagnostic } from '@codemirror/lint';
+import { StateField, type EditorState, type Extension, type Text } from '@codemirror/state';
+import { Decoration, type DecorationSet, EditorView, keymap, WidgetType } from '@codemirror/view';
 
 export interface Problem {
   /** Offsets in the text. An empty range marks the next character. */
   readonly from: number;
   readonly to: number;
   readonly message: string;
+  /** An error, unless it says otherwise. */
+  readonly severity?: 'error' | 'warning';
+  readonly fix?: { readonly title: string; readonly edits: readonly { from: number; to: number; insert: string }[] };
 }
 
 /** The text is checked this long after the last key press. */
@@ -17,15 +21,78 @@ export function problems(find: (text: string) => readonly Problem[]): Extension 
   return [
     linter(
       ({ state: { doc } }) =>
-        find(doc.toString()).map(({ from, to, message }): Diagnostic => {
+        find(doc.toString()).map(({ from, to, message, severity = 'error', fix }): Diagnostic => {
           const start = Math.min(from, doc.length);
-          return { from: start, to: Math.min(Math.max(to, start), doc.length), severity: 'error', message };
+          return {
+            from: start,
+            to: Math.min(Math.max(to, start), doc.length),
+            severity,
+            message,
+            actions: fix === undefined ? [] : [actionOf(fix, doc)],
+          };
         }),
       // The message is already visible, so a tooltip would be redundant.
       { delay: delayMs, tooltipFilter: () => [] },
     ),
     messages,
+    keymap.of([{ key: 'Mod-.', run: fixNearest }]),
   ];
+}
+
+function actionOf({ title, edits }: NonNullable<Problem['fix']>, checked: Text): Action {
+  // The offsets are only valid for the text that was checked. The next check comes in a moment.
+  const apply = (view: EditorView): void => {
+    if (view.state.readOnly || !view.state.doc.eq(checked)) return;
+    view.dispatch({ changes: edits, annotations: isolateHistory.of('full') });
+    view.focus();
+  };
+  return { name: title, apply };
+}
+
+function fixNearest(view: EditorView): boolean {
+  const { head } = view.state.selection.main;
+  const found: { readonly action: Action; readonly distance: number }[] = [];
+  forEachDiagnostic(view.state, ({ actions = [] }, from) =>
+    found.push(...actions.map((action) => ({ action, distance: Math.abs(from - head) }))),
+  );
+  found.sort((a, b) => a.distance - b.distance)[0]?.action.apply(view, head, head);
+  return found.length > 0;
+}
+
+class WarningWidget extends WidgetType {
+  private readonly warning: Diagnostic;
+
+  constructor(warning: Diagnostic) {
+    super();
+    this.warning = warning;
+  }
+
+  override toDOM(view: EditorView): HTMLElement {
+    const { message, actions = [], from, to } = this.warning;
+    const [element, box, text, lead] = [
+      document.createElement('div'),
+      document.createElement('div'),
+      document.createElement('span'),
+      document.createElement('b'),
+    ];
+    const [first = '', ...rest] = message.split(/(?<=\.) (?=[A-Z])/);
+    lead.textContent = first;
+    text.append(lead, ` ${rest.join(' ')}`);
+    box.append(text);
+    for (const { name, apply } of view.state.readOnly ? [] : actions) {
+      const button = Object.assign(document.createElement('button'), {
+        type: 'button',
+        textContent: name,
+        title: 'Ctrl .',
+      });
+      button.addEventListener('click', () => apply(view, from, to));
+      box.append(button);
+    }
+    // The editor can't measure margins, so the outer element has the space around the box as padding.
+    element.className = 'cm-warning';
+    element.append(box);
+    return element;
+  }
 }
 
 class MessageWidget extends WidgetType {
@@ -65,9 +132,13 @@ const messages = StateField.define<DecorationSet>({
 
 function messagesOf(diagnostics: readonly Diagnostic[], { doc }: EditorState): DecorationSet {
   return Decoration.set(
-    diagnostics.map(({ from, message }) => {
+    diagnostics.map((diagnostic) => {
+      const { from, message, severity, actions = [] } = diagnostic;
       const line = doc.lineAt(from);
-      const widget = new MessageWidget(message, from - line.from);
+      const widget =
+        severity === 'warning' || actions.length > 0
+          ? new WarningWidget(diagnostic)
+          : new MessageWidget(message, from - line.from);
       return Decoration.widget({ widget, block: true, side: 1 }).range(line.to);
     }),
     true,

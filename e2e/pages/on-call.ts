@@ -1,0 +1,56 @@
+/** The screens that somebody on call uses: Firing, Silences and the health of the tasks. */
+import type { Locator, Page } from '@playwright/test';
+import type { Estate } from '../fixtures/estate.ts';
+import { connect } from './connect-wizard.ts';
+
+export class OnCall {
+  readonly sidebar: Locator;
+  readonly header: Locator;
+  readonly firing: Locator;
+  readonly search: Locator;
+  readonly inspector: Locator;
+  readonly silences: Locator;
+  readonly health: Locator;
+  private readonly page: Page;
+
+  constructor(page: Page) {
+    this.page = page;
+    this.sidebar = page.getByRole('navigation', { name: 'Main' });
+    this.header = page.locator('[data-region=header]');
+    this.firing = page.getByRole('treegrid', { name: 'Firing alerts' });
+    this.search = page.getByLabel('Search ID, message or tag=value');
+    this.inspector = page.getByRole('complementary', { name: 'Firing alert' });
+    this.silences = page.getByRole('grid', { name: 'Silences' });
+    this.health = page.getByRole('grid', { name: 'Task health' });
+  }
+
+  /** Gives every address, because the addresses that the members list lead past the relays. */
+  connect({ members }: Estate): Promise<void> {
+    const addresses = members.map(({ api }) => api);
+    return connect(this.page, { name: 'prod', addresses, members: members.length });
+  }
+
+  async allowChanges(): Promise<void> {
+    await this.page.getByRole('tab', { name: 'All labs and connections' }).click();
+    await this.page.getByRole('switch', { name: 'Read-only' }).click();
+    await this.page.getByRole('button', { name: 'Open prod' }).click();
+  }
+
+  async open(screen: string, view: string): Promise<void> {
+    await this.link(screen).click();
+    await this.view(view).click();
+  }
+
+  link(screen: string): Locator {
+    return this.sidebar.getByRole('link', { name: screen });
+  }
+
+  view(name: string): Locator {
+    return this.page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name });
+  }
+
+  /** A segment of a filter. Its name ends with its count. */
+  segment(name: string, count: number): Locator {
+    return this.page.getByRole('radio', { name: `${name} ${count}`, exact: true });
+  }
+}

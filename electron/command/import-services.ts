@@ -1,0 +1,44 @@
+/** The part of `kapacitor-lab import` that copies the configuration of alert services. */
+import { z } from 'zod';
+import type { Result } from '../../member/base/result.ts';
+import type { CopyResult } from '../contract/connections.ts';
+import { failed, type Target } from '../definitions/copy.ts';
+import { copyService, leftBehind, usedIn, type Services } from '../remote/alert-services.ts';
+
+export interface ImportedServices {
+  readonly items: CopyResult['items'];
+  /** The options that now hold a placeholder, such as `config slack/ops: url`. */
+  readonly secrets: readonly string[];
+  readonly leftBehind: readonly string[];
+}
+
+/**
+ * A service that can't be copied is named, but is no failure: the target may have its own configuration on purpose, and
+ * the source may not show any.
+ */
+export async function importServices(
+  services: Result<Services, string>,
+  targets: readonly [Target, ...Target[]],
+  isLab: boolean,
+): Promise<ImportedServices> {
+  const [items, secrets, refused]: [CopyResult['items'], string[], string[]] = [[], [], []];
+  for (const service of usedIn(services)) {
+    const { id, options } = service;
+    const copied =
+      !isLab && options['global'] === true && (await mayRunTasks(targets[0]))
+        ? failed('it is global, so the tasks that already run on the target would send their alerts there')
+        : await copyService(service, targets);
+    if (copied.outcome === 'failed') refused.push(`[${id}]: ${copied.reason ?? ''}`);
+    else items.push({ kind: 'config', id, topic: null, ...copied });
+    if (copied.outcome === 'copied') secrets.push(...service.secrets.map((name) => `config ${id}: ${name}`));
+  }
+  return { items, secrets, leftBehind: [...refused, ...leftBehind(services)] };
+}
+
+const statusList = z.object({ tasks: z.array(z.looseObject({ status: z.string().optional() })) });
+
+async function mayRunTasks({ api }: Target): Promise<boolean> {
+  const answer = await api.call('GET', '/tasks', { query: { fields: 'status', limit: '1000000' } });
+  const { data } = statusList.safeParse(answer.ok && answer.value.body.ok ? answer.value.body.value : null);
+  return data?.tasks.some(({ status }) => status !== 'disabled') ?? true;
+}

@@ -1,0 +1,81 @@
+/** `kapacitor-lab project` and `kapacitor-lab export`. */
+import { err, ok, type Result } from '../../member/base/result.ts';
+import type { Answer, LabBridge } from '../contract/bridge.ts';
+import type { ExportResult, ProjectState } from '../contract/project.ts';
+import { connectControl } from '../host/control/control-client.ts';
+import { exportProject } from '../lab/project/export-project.ts';
+import { labDir, type ClientSurroundings } from './clients.ts';
+import { definitionsOfConnection } from './connection-commands.ts';
+import { refuse, type Output } from './output.ts';
+import { projectText } from './project-text.ts';
+import type { ProjectCommand } from './script-arguments.ts';
+
+/** Returns the exit code. */
+export async function runProject(command: ProjectCommand, surroundings: ClientSurroundings): Promise<number> {
+  const { output, home } = surroundings;
+  const { connection, folder } = command;
+  if (connection !== null) {
+    const definitions = await definitionsOfConnection(connection, home);
+    return tellExport(
+      definitions.ok ? await exportProject(definitions.value, folder ?? '', null) : definitions,
+      output,
+    );
+  }
+  const dir = await labDir(command, surroundings);
+  const client = dir === null ? null : await connectControl(dir);
+  if (client === null) return refuse('no lab is running; start it with kapacitor-lab up', output);
+  try {
+    if (command.kind === 'export')
+      return tellExport(
+        plain(await client.bridge.request('project.export', { dir: folder ?? '', withTests: !command.isForOriginal })),
+        output,
+      );
+    const state = await changed(command, client.bridge);
+    if (!state.ok) return refuse(state.error, output);
+    output.event({
+      event: 'project',
+      project: state.value && { ...state.value, files: state.value.files.map(fileFacts) },
+    });
+    output.text(state.value === null ? 'The lab has no folder open.' : projectText(state.value));
+    return state.value?.files.some(({ error, refusal }) => (error ?? refusal) !== null) === true ? 1 : 0;
+  } finally {
+    client.close();
+  }
+}
+
+function plain<T>(answer: Answer<T>): Result<T, string> {
+  return answer.ok ? answer : err(answer.error.message);
+}
+
+async function changed(
+  { folder, isTrusted, closes }: ProjectCommand,
+  bridge: LabBridge,
+): Promise<Result<ProjectState | null, string>> {
+  if (closes) return plain(await bridge.request('project.close', null));
+  const now = folder === null ? plain(await bridge.request('project.refresh', { isAll: false })) : ok(null);
+  const dir = folder ?? (now.ok && isTrusted ? now.value?.dir : undefined);
+  return dir === undefined ? now : plain(await bridge.request('project.open', { dir, isTrusted }));
+}
+
+function fileFacts({
+  text: _text,
+  definition: _definition,
+  uses: _uses,
+  ...facts
+}: ProjectState['files'][number]): typeof facts {
+  return facts;
+}
+
+function tellExport(exported: Result<ExportResult, string>, output: Output): number {
+  if (!exported.ok) return refuse(exported.error, output);
+  const { dir, files, secrets, notes } = exported.value;
+  output.event({ event: 'exported', ...exported.value });
+  output.text(
+    [
+      `Wrote ${files.length} files to ${dir}.`,
+      ...notes,
+      ...secrets.map((place) => `A secret was removed from ${place}.`),
+    ].join('\n'),
+  );
+  return 0;
+}

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { chosenChanges } from './rollout-review.ts';
+
+const change = (id, risk = null, needs = []) => ({
+  kind: 'task',
+  id,
+  topic: null,
+  risk,
+  needs: needs.map((other) => ({ kind: 'task', id: other, topic: null })),
+});
+const changes = [change('edited'), change('gone', 'deletes'), change('off', 'disables'), change('tied', null, ['off'])];
+const all = changes.map(({ id }) => id);
+
+async function chosen(command, answer) {
+  const questions = [];
+  const person = answer === null ? null : async (question) => (questions.push(question), answer);
+  const result = await chosenChanges(changes, { risky: null, isDryRun: false, isJson: false, ...command }, person);
+  return { ids: result.ok ? result.value.map(({ id }) => id) : result.error, questions };
+}
+
+test.each([
+  ['apply', all],
+  ['skip', ['edited']],
+  ['', 'the answer was neither apply nor skip, so nothing was changed'],
+])('a person is asked about deletions and disables, and answers "%s"', async (answer, ids) => {
+  expect(await chosen({}, answer)).toEqual({
+    ids,
+    questions: [expect.stringContaining('task gone will be deleted\n  task off will be disabled\n')],
+  });
+});
+
+test.each([
+  [{}, null, all],
+  [{ isJson: true }, 'skip', all],
+  [{ isDryRun: true }, 'skip', all],
+  [{ risky: 'apply' }, 'skip', all],
+  [{ risky: 'skip' }, 'apply', ['edited']],
+  [{ risky: 'skip' }, null, ['edited']],
+])('nobody is asked with %j and the person %j', async (command, answer, ids) => {
+  expect(await chosen(command, answer)).toEqual({ ids, questions: [] });
+});

@@ -1,0 +1,134 @@
+/** Parses the commands of `kapacitor-lab` that work on script files and project folders. Has no side effects. */
+import { resolve } from 'node:path';
+import { err, ok, type Result } from '../../member/base/result.ts';
+
+/** A command that one of the member's helper programs carries out on its own. */
+export interface HelperCommand {
+  readonly kind: 'helper';
+  readonly program: 'scriptTests' | 'scriptFiles';
+  readonly words: readonly string[];
+}
+
+export interface BacktestCommand {
+  readonly kind: 'backtest';
+  readonly script: string;
+  readonly influx: string;
+  readonly lastMs: number;
+  /** Null for now. */
+  readonly untilMs: number | null;
+  /** A file, the URL of a Kapacitor, or the name of a connection. */
+  readonly against: string | null;
+  readonly dbrps: { readonly db: string; readonly rp: string }[];
+  readonly skipVerify: boolean;
+  readonly isJson: boolean;
+}
+
+export interface ProjectCommand {
+  readonly kind: 'project' | 'export';
+  /** The lab's folder. */
+  readonly dir: string | null;
+  readonly folder: string | null;
+  readonly isTrusted: boolean;
+  readonly closes: boolean;
+  /** For `export`: the connection to read instead of a lab. */
+  readonly connection: string | null;
+  readonly isForOriginal: boolean;
+  readonly isJson: boolean;
+}
+
+export type ScriptCommand = HelperCommand | BacktestCommand | ProjectCommand;
+
+interface Flags {
+  readonly values: ReadonlyMap<string, readonly string[]>;
+  readonly words: readonly string[];
+}
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+const names = ['test', 'check', 'fmt', 'lsp', 'backtest', 'project', 'export'] as const;
+type Name = (typeof names)[number];
+
+export const isScriptCommand = (name: string): name is Name => names.some((known) => known === name);
+
+export function scriptCommand(name: Name, flags: Flags, environment: Environment): Result<ScriptCommand, string> {
+  const { values, words } = flags;
+  const original = values.get('for')?.at(-1);
+  if (original !== undefined && original !== '1.5' && original !== '1.8')
+    return err(`--for must be 1.5 or 1.8, not ${JSON.stringify(original)}`);
+  const most = name === 'lsp' ? 0 : name === 'check' || name === 'fmt' ? Infinity : 1;
+  const surplus = JSON.stringify(words[most]);
+  if (words.length > most)
+    return err(
+      name === 'test'
+        ? `test takes only one folder; remove ${surplus}`
+        : `${name} does not take ${surplus}; see kapacitor-lab help ${name}`,
+    );
+  if (name === 'backtest') return backtestCommand(flags, environment);
+  if (name === 'project' || name === 'export') return projectCommand(name, flags);
+  const options = [...values].map(([option, given]) =>
+    ['for', 'junit'].includes(option) ? `--${option}=${given.at(-1)}` : `--${option}`,
+  );
+  const paths = ['--', ...(words.length === 0 ? ['.'] : words)];
+  return ok(
+    name === 'test'
+      ? { kind: 'helper', program: 'scriptTests', words: [...options, ...paths] }
+      : { kind: 'helper', program: 'scriptFiles', words: [name, ...options, ...paths] },
+  );
+}
+
+function projectCommand(
+  kind: ProjectCommand['kind'],
+  { values, words: [folder] }: Flags,
+): Result<ScriptCommand, string> {
+  if (kind === 'export' && folder === undefined)
+    return err('export needs a folder, as in kapacitor-lab export alert-rules');
+  if (values.has('close') && (folder !== undefined || values.has('trust')))
+    return err('project --close takes no folder and no --trust');
+  return ok({
+    kind,
+    dir: values.get('dir')?.at(-1) ?? null,
+    folder: folder === undefined ? null : resolve(folder),
+    isTrusted: values.has('trust'),
+    closes: values.has('close'),
+    connection: values.get('connection')?.at(-1) ?? null,
+    isForOriginal: values.has('for'),
+    isJson: values.has('json'),
+  });
+}
+
+const unitMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
+
+function backtestCommand({ values, words: [script] }: Flags, environment: Environment): Result<ScriptCommand, string> {
+  const text = (name: string): string | undefined => values.get(name)?.at(-1);
+  const address = text('influx');
+  if (script === undefined || address === undefined)
+    return err(
+      'backtest needs a script and InfluxDB, as in kapacitor-lab backtest cpu.tick --influx http://localhost:8086 --last 30d',
+    );
+  if (!URL.canParse(address) || !/^https?:/.test(address))
+    return err('--influx must be an http or https URL, as in http://localhost:8086');
+  const [, count, unit = ''] = /^([1-9]\d{0,6})([smhdw])$/.exec(text('last') ?? '7d') ?? [];
+  if (count === undefined) return err(`--last must be a time such as 12h or 30d, not ${JSON.stringify(text('last'))}`);
+  const until = text('until');
+  if (until !== undefined && !(/^\d{4}-\d\d-\d\d/.test(until) && Number.isFinite(Date.parse(until))))
+    return err(`--until must be a time such as 2026-03-02T10:00:00Z, not ${JSON.stringify(until)}`);
+  const places = (values.get('dbrp') ?? []).map((place) => /^(?:"(.+)"|([^.]+))\.(?:"(.+)"|(.+))$/.exec(place));
+  if (places.includes(null)) return err('--dbrp must be a database and a retention policy, as in telegraf.autogen');
+  const influx = new URL(address);
+  const password = environment['INFLUX_TOKEN'] ?? environment['INFLUX_PASSWORD'];
+  if (influx.password === '' && password !== undefined) {
+    influx.username ||= encodeURIComponent(environment['INFLUX_USERNAME'] ?? '');
+    influx.password = encodeURIComponent(password);
+  }
+  return ok({
+    kind: 'backtest',
+    script,
+    influx: influx.href,
+    lastMs: Number(count) * (unitMs[unit] ?? 0),
+    untilMs: until === undefined ? null : Date.parse(until),
+    against: text('against') ?? null,
+    dbrps: places.map((parts) => ({ db: parts?.[1] ?? parts?.[2] ?? '', rp: parts?.[3] ?? parts?.[4] ?? '' })),
+    skipVerify: values.has('skipVerify'),
+    isJson: values.has('json'),
+  });
+}

@@ -1,0 +1,42 @@
+/** `kapacitor-lab stir`: prints each fault as the lab applies it, then the verdict. */
+import { randomInt } from 'node:crypto';
+import { verdictText, type StirRun } from '../contract/stir.ts';
+import type { ControlClient } from '../host/control/control-client.ts';
+import { refuse, type Output } from './output.ts';
+
+/** Returns the exit code, which is 0 only for a good verdict. */
+export async function runStir(
+  client: ControlClient,
+  wanted: number | null,
+  { output, interrupted }: { readonly output: Output; readonly interrupted: Promise<void> },
+): Promise<number> {
+  const seed = wanted ?? randomInt(1, 100_000);
+  let told = 0;
+  let isOurs = false;
+  const tell = ({ steps }: StirRun): void => {
+    if (!isOurs) output.text(`Stirring for a minute with seed ${seed}. Ctrl C stops and heals the lab.`);
+    isOurs = true;
+    for (const step of steps.slice(told)) {
+      output.event({ event: 'stirred', ...step });
+      output.text(`${(step.afterMs / 1_000).toFixed(1).padStart(5)} s  ${step.text}`);
+    }
+    told = steps.length;
+  };
+  const undo = client.bridge.subscribe('state', null, (notice) => {
+    for (const change of notice.kind === 'changes' ? notice.changes : [])
+      if (change.part === 'stir' && change.value?.seed === seed) tell(change.value);
+  });
+  void interrupted.then(() => client.bridge.request('stir.stop', null));
+  const answer = await client.bridge.request('stir.run', { seed });
+  undo();
+  if (!answer.ok) return refuse(answer.error.message, output);
+  tell(answer.value);
+  const { verdict, error } = answer.value;
+  if (verdict === null) return refuse(`the stir has no verdict: ${error ?? ''}`, output);
+  const isGood = verdict.violations.length === 0;
+  output.event({ event: 'verdict', seed, isGood, ...verdict });
+  output.text(`${isGood ? 'Good' : 'Bad'}: ${verdictText(verdict)}`);
+  for (const { invariant, text } of verdict.violations) output.text(`  invariant ${invariant}: ${text}`);
+  if (error !== null) return refuse(error, output);
+  return isGood ? 0 : 1;
+}

@@ -1,0 +1,41 @@
+/** The calls that begin or end one fault, and a sentence that says what each has done. */
+import { inboxSentence } from './inbox-faults.ts';
+import { linkFaultKind } from './link-faults.ts';
+import type { RequestInput } from './requests.ts';
+
+type Name = `member.${'crash' | 'freeze' | 'thaw' | 'stop' | 'start'}` | 'link.fault' | 'faults.inbox';
+
+export type FaultChange = { readonly [R in Name]: { readonly name: R; readonly input: RequestInput<R> } }[Name];
+
+const processWords = {
+  'member.crash': 'has crashed',
+  'member.freeze': 'is frozen',
+  'member.thaw': 'has been thawed',
+  'member.stop': 'has stopped',
+  'member.start': 'is running',
+} as const;
+
+export function changeSentence(change: FaultChange): string {
+  if (change.name === 'faults.inbox') return inboxSentence(change.input.fault, change.input.member);
+  if (change.name === 'link.fault') return linkSentence(change.input);
+  return `${change.input.name} ${processWords[change.name]}.`;
+}
+
+function linkSentence({ links, fault }: RequestInput<'link.fault'>): string {
+  const { from = '' } = links[0] ?? {};
+  const peers = [...new Set(links.flatMap((link) => [link.from, link.to]))].filter((name) => name !== from);
+  const pairs = new Set(links.map((link) => [link.from, link.to].toSorted().join())).size;
+  const isOneWay = links.every((link) => link.from === from);
+  const isStar = links.every((link) => link.from === from || link.to === from);
+  const [noun, is, drops] = pairs === 1 ? ['link', 'is', 'drops'] : ['links', 'are', 'drop'];
+  const ends = isOneWay ? `from ${from} to ${peers.join(', ')}` : `between ${from} and ${peers.join(', ')}`;
+  const subject = isStar ? `The ${noun} ${ends}` : `${pairs} links`;
+  const kind = linkFaultKind(fault);
+  if (fault === null || kind === null) return `${subject} ${is} restored.`;
+  const state = {
+    cut: `${is} cut`,
+    loss: `${drops} ${Number((fault.loss * 100).toFixed(2))}% of packets`,
+    delay: `${is} delayed by ${fault.delayMs}${fault.jitterMs > 0 ? ` to ${fault.delayMs + fault.jitterMs}` : ''} ms`,
+  };
+  return `${subject} ${state[kind]}.`;
+}

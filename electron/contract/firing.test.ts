@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { checkedAnswer } from './api-answers.ts';
+import { readFiring } from './firing.ts';
+
+/** An original with one alert in each topic. `counts` has each topic's number of events. */
+function original(counts: Record<string, number>, broken = '') {
+  const asked: string[] = [];
+  const state = { level: 'WARNING', message: 'hot', time: '2026-01-01T10:00:00Z', duration: '1h0m0s' };
+  const get = async (path: string, schema) => {
+    asked.push(path);
+    const topics = Object.entries(counts).map(([id, collected]) => ({ id, level: 'WARNING', collected }));
+    const body = path.includes('/events') ? { events: [{ id: 'web-1', state }] } : { topics };
+    const status = path === '/alerts/firing' ? 404 : path.includes(`/${broken}/`) ? 500 : 200;
+    return checkedAnswer({ status, body: JSON.stringify(body) }, path, schema);
+  };
+  return { asked, reading: { get, now: 5, onProgress: () => undefined } };
+}
+
+it('lists every alert of an original, and says which topic it could not read', async () => {
+  const { asked, reading } = original({ cpu: 1, 'main:disk:alert2': 1, mem: 1 }, 'mem');
+  const { value } = await readFiring(reading, null);
+  expect(value.alerts).toMatchObject([
+    { topic: 'cpu', id: 'web-1', since: '2026-01-01T09:00:00.000Z', task: undefined, delivery: 'unknown' },
+    { topic: 'main:disk:alert2', task: 'disk' },
+  ]);
+  expect(value.topics.get('mem').alerts).toBeNull();
+  expect(asked.join()).not.toContain('min-level');
+});
+
+it('reads only the topics that have changed, and a few busy ones at a time', async () => {
+  const counts = Object.fromEntries(Array.from({ length: 12 }, (_, index) => [`t${index}`, 1]));
+  const { asked, reading } = original(counts);
+  const first = (await readFiring(reading, null)).value;
+  asked.length = 0;
+  expect((await readFiring(reading, first)).value).toBe(first);
+  expect(asked).toHaveLength(1);
+  for (const id of Object.keys(counts)) counts[id] = 2;
+  const second = (await readFiring(reading, first)).value;
+  expect([...second.topics.values()].filter(({ outdatedAt }) => outdatedAt === 5)).toHaveLength(4);
+  const third = (await readFiring(reading, second)).value;
+  expect([...third.topics.values()].every(({ outdatedAt }) => outdatedAt === null)).toBe(true);
+  expect(third.alerts).toHaveLength(12);
+});

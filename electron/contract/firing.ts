@@ -1,0 +1,108 @@
+/**
+ * Reads what is firing from a member's state, never from the events that the app happened to see. Our members list it in
+ * one response. Others are asked topic by topic, and again only for the topics that have changed.
+ */
+import { z } from 'zod';
+import { firingList, type FiringAlert } from '../../member/api/firing.ts';
+import { firingPath } from '../../member/api/paths.ts';
+import { parseGoDuration } from '../../member/base/duration.ts';
+import { ok, type Result } from '../../member/base/result.ts';
+import type { Get } from './api-answers.ts';
+import type { HostError } from './requests.ts';
+import { level } from './state.ts';
+
+export interface MemberFiring {
+  readonly alerts: readonly FiringAlert[];
+  /** What was read of each topic. Null if the member lists its alerts itself, and so knows deliveries and silences. */
+  readonly topics: ReadonlyMap<string, TopicRead> | null;
+}
+
+interface TopicRead {
+  readonly level: string;
+  readonly collected: number;
+  /** Null if the topic could not be read. */
+  readonly alerts: readonly FiringAlert[] | null;
+  /** When the topic was first seen to have changed since it was read. Null while it is up to date. */
+  readonly outdatedAt: number | null;
+}
+
+const topicList = z.object({ topics: z.array(z.object({ id: z.string(), level: z.string(), collected: z.number() })) });
+const eventList = z.object({
+  events: z
+    .array(
+      z.object({
+        id: z.string(),
+        state: z.object({ level, message: z.string(), time: z.string(), duration: z.string() }),
+      }),
+    )
+    .nullable(),
+});
+
+/** A busy topic changes all the time. Only this many are read in one round, so that a new level is never far behind. */
+const busyTopicsPerRound = 8;
+const concurrency = 4;
+
+export interface Reading {
+  readonly get: Get;
+  readonly now: number;
+  readonly onProgress: (text: string) => void;
+}
+
+export async function readFiring(
+  reading: Reading,
+  before: MemberFiring | null,
+): Promise<Result<MemberFiring, HostError>> {
+  if (before === null || before.topics === null) {
+    const own = await reading.get(firingPath, firingList);
+    if (own.ok) return ok(own.value.alerts === before?.alerts ? before : { alerts: own.value.alerts, topics: null });
+    if (own.error.code !== 'not-found') return own;
+  }
+  return readTopics(reading, before);
+}
+
+async function readTopics({ get, now, onProgress }: Reading, before: MemberFiring | null) {
+  // Kapacitor 1.5.4 sorts a topic's events wrongly. So `min-level` can leave out open alerts, and a topic that has some
+  // can be listed as OK.
+  const list = await get('/alerts/topics', topicList);
+  if (!list.ok) return list;
+  const topics = new Map<string, TopicRead>();
+  const urgent: typeof list.value.topics = [];
+  const busy: typeof urgent = [];
+  for (const topic of list.value.topics) {
+    const known = before?.topics?.get(topic.id);
+    if (known === undefined || known.alerts === null || known.level !== topic.level) urgent.push(topic);
+    else if (known.collected === topic.collected) topics.set(topic.id, known);
+    else {
+      topics.set(topic.id, { ...known, outdatedAt: known.outdatedAt ?? now });
+      busy.push(topic);
+    }
+  }
+  busy.sort((a, b) => (topics.get(a.id)?.outdatedAt ?? 0) - (topics.get(b.id)?.outdatedAt ?? 0));
+  const due = [...urgent, ...busy.slice(0, busyTopicsPerRound)];
+  if (due.length === 0 && before?.topics?.size === topics.size) return ok(before);
+  for (let at = 0; at < due.length; at += concurrency) {
+    onProgress(`Read ${at} of ${due.length} topics`);
+    const reads = due.slice(at, at + concurrency).map(async ({ id, level, collected }) => {
+      const events = await get(`/alerts/topics/${encodeURIComponent(id)}/events`, eventList);
+      topics.set(id, { level, collected, alerts: events.ok ? alertsOf(id, events.value) : null, outdatedAt: null });
+    });
+    await Promise.all(reads);
+  }
+  return ok({ alerts: [...topics.values()].flatMap(({ alerts }) => alerts ?? []), topics });
+}
+
+function alertsOf(topic: string, { events }: z.infer<typeof eventList>): readonly FiringAlert[] {
+  // Only the topic of an inline handler gives its task away.
+  const task = /^main:(.+):alert\d+$/.exec(topic)?.[1];
+  return (events ?? []).flatMap(({ id, state: { level, message, time, duration } }) => {
+    const sinceMs = (Date.parse(time) || 0) - Number((parseGoDuration(duration) ?? 0n) / 1_000_000n);
+    const since = new Date(sinceMs).toISOString();
+    return level === 'OK' ? [] : [{ topic, id, level, message, since, task, delivery: 'unknown' as const }];
+  });
+}
+
+export function firingKey({ topic, id }: Pick<FiringAlert, 'topic' | 'id'>): string {
+  return `${topic}\n${id}`;
+}
+
+export const severity = { INFO: 1, WARNING: 2, CRITICAL: 3 } as const;

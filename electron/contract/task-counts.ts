@@ -1,0 +1,32 @@
+/** Sums up the statistics of a task's nodes. Kapacitor 1.5.4 reports the same ones. */
+import { z } from 'zod';
+
+/** Null or empty while the task is not running. */
+export const taskStats = z
+  .object({ 'node-stats': z.record(z.string(), z.record(z.string(), z.number())).optional() })
+  .nullish();
+
+/** Each counts from the task's last start. */
+export interface TaskCounts {
+  /** The points that its `from` nodes have selected, or the batches that its queries have returned. */
+  readonly input: number;
+  readonly errors: number;
+  readonly alerts: number;
+  /** The node with the most errors. Null if there are none. */
+  readonly worstNode: string | null;
+}
+
+/** Null if the task is not running. */
+export function taskCounts(stats: z.infer<typeof taskStats>): TaskCounts | null {
+  const nodes = Object.entries(stats?.['node-stats'] ?? {});
+  if (nodes.length === 0) return null;
+  let [input, errors, alerts, most] = [0, 0, 0, 0];
+  let worstNode: string | null = null;
+  for (const [name, { emitted = 0, errors: own = 0, alerts_triggered: raised = 0 }] of nodes) {
+    if (/^(from|query)\d+$/.test(name)) input += emitted;
+    errors += own;
+    alerts += raised;
+    if (own > most) [worstNode, most] = [name, own];
+  }
+  return { input, errors, alerts, worstNode };
+}

@@ -1,0 +1,62 @@
+/** Runs backtests in a child process, for labs, connections and the command line. Ending the process cancels one. */
+import { spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import type { z } from 'zod';
+import {
+  backtestEstimate,
+  backtestNotice,
+  historySample,
+  type BacktestJob,
+  type BacktestNotice,
+} from '../../member/api/backtest.ts';
+import { parseJson } from '../../member/base/text-checks.ts';
+import { childEnvironment } from '../lab/processes/child-environment.ts';
+import { outputOf } from '../lab/processes/run-program.ts';
+import type { CallGroup } from './calls/call-group.ts';
+import { HostFailure } from './host-failure.ts';
+
+/** The last notice is `done` or `failed`. Returns a function that cancels the backtest, after which no notice comes. */
+export function followBacktest(
+  program: string,
+  job: BacktestJob,
+  listener: (notice: BacktestNotice) => void,
+): () => void {
+  const child = spawn(process.execPath, [program], { env: childEnvironment(), windowsHide: true });
+  let [isOver, complaint] = [false, ''];
+  const tell = (notice: BacktestNotice): void => {
+    if (isOver) return;
+    isOver = notice.kind === 'done' || notice.kind === 'failed';
+    listener(notice);
+  };
+  createInterface({ input: child.stdout }).on('line', (line) => {
+    // A process that is killed may leave half a line. `close` then reports the failure.
+    const notice = parseJson(line);
+    if (notice.ok) tell(notice.value as BacktestNotice);
+  });
+  child.stderr.on('data', (chunk: Buffer) => (complaint = (complaint + chunk.toString()).slice(0, 500)));
+  child.on('error', ({ message }) => tell({ kind: 'failed', message }));
+  child.on('close', () => tell({ kind: 'failed', message: `the backtest ended early. ${complaint}`.trim() }));
+  // If the program exits before it has read the job, `close` reports that.
+  child.stdin.on('error', () => undefined);
+  child.stdin.end(JSON.stringify(job));
+  return () => {
+    isOver = true;
+    child.kill();
+  };
+}
+
+export function backtestCalls(program: string): CallGroup<'backtest'> {
+  return {
+    'backtest.sample': (job) => answerOf([program], job, historySample),
+    'backtest.estimate': (job) => answerOf([program, '--estimate'], job, backtestEstimate),
+  };
+}
+
+async function answerOf<T>(words: readonly string[], job: BacktestJob, schema: z.ZodType<T>): Promise<T> {
+  const printed = await outputOf(words, job);
+  if (!printed.ok) throw new HostFailure('unknown', printed.error);
+  const answer: unknown = JSON.parse(printed.value);
+  const notice = backtestNotice.safeParse(answer).data;
+  if (notice?.kind === 'failed') throw new HostFailure('refused', notice.message);
+  return schema.parse(answer);
+}

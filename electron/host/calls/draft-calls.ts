@@ -1,0 +1,37 @@
+/** Keeps the window's unsaved scripts in one file, so that they survive a reload and a restart. */
+import { mkdir } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { formatVersions } from '../../../member/base/format-version.ts';
+import { isObject } from '../../../member/base/shape.ts';
+import { writeWhole } from '../../lab/folder/lab-files.ts';
+import { savedJson } from '../../lab/folder/saved-file.ts';
+import { HostFailure } from '../host-failure.ts';
+import type { CallGroup } from './call-group.ts';
+
+export function draftCalls(file: string): CallGroup<'drafts'> {
+  let writing: Promise<unknown> = Promise.resolve();
+  return {
+    'drafts.read': () => writing.then(() => savedDrafts(file)),
+    // Each write reads the file again and changes one draft, because another window may have drafts of its own.
+    'drafts.write': ({ key, draft }) => {
+      const written = writing.then(async () => {
+        const { [key]: _old, ...others } = savedDrafts(file);
+        const drafts = draft === null ? others : { ...others, [key]: draft };
+        await mkdir(dirname(file), { recursive: true, mode: 0o700 });
+        await writeWhole(file, JSON.stringify({ version: formatVersions.drafts, drafts }));
+        return null;
+      });
+      // The caller gets the error. Later writes must run all the same.
+      writing = written.catch(() => undefined);
+      return written;
+    },
+  };
+}
+
+/** @throws HostFailure if the file can't be read. It holds somebody's work, so it is never replaced then. */
+function savedDrafts(file: string): Record<string, unknown> {
+  const json = savedJson(file, 'drafts', Infinity);
+  if (!json.ok) throw new HostFailure('refused', json.error.message);
+  const drafts = isObject(json.value) ? json.value['drafts'] : undefined;
+  return isObject(drafts) ? { ...drafts } : {};
+}

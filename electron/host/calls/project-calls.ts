@@ -1,0 +1,78 @@
+/** The folder that a lab follows, and exports into such a folder (projects.md). */
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { errorText } from '../../../member/base/error-text.ts';
+import { loadFolders } from '../../../member/base/project-files.ts';
+import type { Result } from '../../../member/base/result.ts';
+import type { ExportResult, ProjectState } from '../../contract/project.ts';
+import { readDefinitions } from '../../definitions/definitions.ts';
+import { KapacitorApi } from '../../definitions/kapacitor-api.ts';
+import { ownerUrl, runningMembers } from '../../lab/lab-context.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { exportProject, type ExportedTests } from '../../lab/project/export-project.ts';
+import { listFolder, writeProjectFile } from '../../lab/project/project-folder.ts';
+import { HostFailure, valueOf } from '../host-failure.ts';
+import type { CallGroup } from './call-group.ts';
+import { readProjectOnce } from '../../lab/project/project-reader.ts';
+
+export function projectCalls(lab: Lab): CallGroup<'project'> {
+  const { project } = lab;
+  const opened = (): ProjectState => {
+    if (project.state === null) throw new HostFailure('wrong-state', 'this lab has no folder open');
+    return project.state;
+  };
+  return {
+    'project.browse': browse,
+    'project.open': async ({ dir, isTrusted }) => {
+      valueOf(await project.open(dir, isTrusted));
+      return opened();
+    },
+    'project.close': async () => valueOf(await project.close()) ?? null,
+    'project.follow': async ({ isOn }) => (await project.setFollowed(isOn)) ?? null,
+    'project.refresh': async ({ isAll }) => {
+      await project.refresh(isAll);
+      return project.state;
+    },
+    'project.write': async ({ path, text, base }) => {
+      const onDisk = await writeProjectFile(opened().dir, path, text, base).catch(refuse);
+      await project.refresh();
+      return { onDisk };
+    },
+    'project.createFolders': async () => {
+      for (const folder of loadFolders) await mkdir(join(opened().dir, folder), { recursive: true }).catch(refuse);
+      return null;
+    },
+    'project.export': async ({ dir, withTests }) => {
+      const [member] = runningMembers(lab);
+      const api = member === undefined ? null : KapacitorApi.at(ownerUrl(lab.plan, member.api));
+      return exportFrom(api?.ok === true ? api.value : undefined, dir, withTests ? await testsOf(lab) : null);
+    },
+  };
+}
+
+export const browse: CallGroup<'project'>['project.browse'] = ({ dir }) => listFolder(dir).catch(refuse);
+
+/** Exports the definitions of one member. */
+export async function exportFrom(
+  api: KapacitorApi | undefined,
+  dir: string,
+  tests: ExportedTests | null,
+): Promise<ExportResult> {
+  if (api === undefined) throw new HostFailure('unreachable', 'no member is responding, so nothing was exported');
+  return accepted(await exportProject(accepted(await readDefinitions(api, AbortSignal.timeout(120_000))), dir, tests));
+}
+
+/** A lab without a project keeps its tests in the folder `tests`, which is read like a project. */
+async function testsOf(lab: Lab): Promise<ExportedTests> {
+  const { dir } = lab.plan;
+  return lab.project.state ?? { dir, files: accepted(await readProjectOnce(lab.programs.scriptFiles, dir)) };
+}
+
+function accepted<T>(result: Result<T, string>): T {
+  if (result.ok) return result.value;
+  throw new HostFailure('refused', result.error);
+}
+
+function refuse(error: unknown): never {
+  throw new HostFailure('refused', errorText(error));
+}

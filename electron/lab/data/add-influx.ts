@@ -1,0 +1,54 @@
+/** Gives a running lab an InfluxDB of its own, so that batch scripts have something to query. */
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { ok, type Result } from '../../../member/base/result.ts';
+import { httpCall } from '../../clusters/http-call.ts';
+import { writeWhole } from '../folder/lab-files.ts';
+import { failure, type LabError } from '../lab-error.ts';
+import { firstInfluxPort, portsOf, type Plan } from '../plan/plan.ts';
+import { portOffset } from '../plan/port-offset.ts';
+import { isPortFree } from '../plan/port-probe.ts';
+import type { RunningLab } from '../running-lab.ts';
+import { createDatabase, findInfluxd, influxConfigText, influxSpec, type InfluxPorts } from './influx-process.ts';
+
+/** The members restart one by one, because each must be told about the database. */
+export async function addInflux(running: RunningLab): Promise<Result<void, LabError>> {
+  const { plan, supervisor } = running.context;
+  if (plan.data.kind === 'spawn' || plan.data.kind === 'url')
+    return failure('wrong-state', 'this lab has an InfluxDB already');
+  const program = findInfluxd();
+  if (!program.ok) return failure('not-found', program.error);
+  const influx = await freePorts(plan);
+  await mkdir(join(plan.dir, 'influxd'), { recursive: true, mode: 0o700 });
+  await writeWhole(join(plan.dir, 'influxd', 'influxdb.conf'), influxConfigText(plan.dir, influx));
+  const started = await supervisor.start(influxSpec(plan.dir, influx, program.value));
+  const created = started.ok ? await createDatabase(influx) : started;
+  const filled = created.ok ? await fill(running, influx) : created;
+  if (!filled.ok) {
+    await supervisor.stop('influxd', false);
+    return failure('member-failed', `influxd did not start: ${filled.error}`);
+  }
+  const restarted = await running.restartWith({ ...running.context.plan, data: { kind: 'spawn' }, influx });
+  running.data.sourceChanged();
+  return restarted;
+}
+
+/** Writes the lab's recent sample data. No member has subscribed yet, so none gets it twice. */
+async function fill(running: RunningLab, { http }: InfluxPorts): Promise<Result<void, string>> {
+  const writes = running.data.recent.since(0).filter(({ db }) => db === 'telegraf');
+  const body = writes.map(({ lines }) => lines).join('\n');
+  const answer =
+    body === ''
+      ? ok(null)
+      : await httpCall(`http://127.0.0.1:${http}/write?db=telegraf`, { method: 'POST', body, timeoutMs: 30_000 });
+  return answer.ok ? ok(undefined) : answer;
+}
+
+async function freePorts(plan: Plan): Promise<InfluxPorts> {
+  const own = portsOf(plan).map(({ port }) => port);
+  const found: number[] = [];
+  for (let port = firstInfluxPort + portOffset(); found.length < 2; port++)
+    if (!own.includes(port) && (await isPortFree(port, false))) found.push(port);
+  const [http = 0, rpc = 0] = found;
+  return { http, rpc };
+}

@@ -1,0 +1,209 @@
+/** Stirs a lab: applies the faults that a seed has drawn, heals them, waits for the members to settle, and judges. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import type { InboxDelivery } from '../../clusters/alert-log.ts';
+import type { Noticed } from '../../clusters/cluster-watch.ts';
+import { nameOf } from '../../clusters/member-state.ts';
+import { changeSentence, type FaultChange } from '../../contract/fault-changes.ts';
+import { stirMs, stirTopic, type StirRun, type StirVerdict } from '../../contract/stir.ts';
+import { membersAgree, type LabContext } from '../lab-context.ts';
+import { failure, type LabError } from '../lab-error.ts';
+import type { Lab } from '../lab.ts';
+import { drawFaults, drawLevels } from './draw.ts';
+import { judgeStir } from './verdict.ts';
+import { StirWorkload } from './workload.ts';
+
+const pointEveryMs = 500;
+const agreeLimitMs = 30_000;
+const lookEveryMs = 1_000;
+/** A good verdict must hold for this many looks in a row, because a sync can still lead to a correction (rule D31). */
+const goodLooks = 3;
+/** Long enough for two of the longest waits between retries (rule D18), and for the members to find each other. */
+const settleLimitMs = 90_000;
+
+export class LabStir {
+  private readonly lab: Lab;
+  private current: { readonly stop: AbortController; readonly over: Promise<unknown> } | null = null;
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+  }
+
+  run(seed: number): Promise<Result<StirRun, LabError>> {
+    const verdictFault = ({ error, verdict }: StirRun): string | null => error ?? verdict?.violations[0]?.text ?? null;
+    return this.lab.act(
+      `kapacitor-lab stir --seed ${seed}`,
+      async ({ context }) => {
+        const refusal = this.refusal();
+        if (refusal !== null) return failure('wrong-state', refusal);
+        const stop = new AbortController();
+        const unwatch = this.lab.store.watch(() => (this.lab.isUp ? undefined : stop.abort()));
+        const over = new Stirring(this.lab, context, seed, stop.signal).run().finally(() => {
+          unwatch();
+          this.current = null;
+        });
+        this.current = { stop, over };
+        return ok(await over);
+      },
+      verdictFault,
+    );
+  }
+
+  /** Cuts a running stir short, and waits until the lab is healed. Otherwise removes the last one from the state. */
+  async stop(): Promise<void> {
+    if (this.current === null) return this.lab.store.change({ part: 'stir', value: null });
+    this.current.stop.abort();
+    await this.current.over;
+  }
+
+  private refusal(): string | null {
+    const { members, faults, scenario } = this.lab.store.state;
+    if (this.current !== null) return 'the lab is already being stirred';
+    if (scenario !== null) return `the scenario ${scenario.title} is running; leave it first`;
+    if (this.lab.plan.engine.kind === 'path')
+      return 'a stir needs link faults, which work only with the bundled member';
+    if (members.length < 2) return 'a stir needs at least two members; add one first';
+    if (faults.length > 0 || members.some(({ process }) => process !== 'running'))
+      return 'the lab has faults; heal them first with kapacitor-lab fault heal';
+    return null;
+  }
+}
+
+/** One stir, from its first point to its verdict. */
+class Stirring {
+  private readonly lab: Lab;
+  private readonly context: LabContext;
+  private readonly stopped: AbortSignal;
+  private readonly workload: StirWorkload;
+  private readonly noticed: Noticed[] = [];
+  private readonly deliveries: InboxDelivery[] = [];
+  private shown: StirRun;
+
+  constructor(lab: Lab, context: LabContext, seed: number, stopped: AbortSignal) {
+    this.lab = lab;
+    this.context = context;
+    this.stopped = stopped;
+    this.workload = new StirWorkload(context);
+    this.shown = { seed, startedAt: Date.now(), phase: 'stirring', steps: [], verdict: null, error: null };
+  }
+
+  async run(): Promise<StirRun> {
+    this.show({});
+    const defined = (await this.untilAgreed())
+      ? await this.workload.define()
+      : err('the members do not agree on who is alive');
+    const judged = defined.ok ? await this.stirAndJudge() : defined;
+    const left = this.lab.isUp ? await this.putBack() : ok(undefined);
+    const errors = [judged, left].flatMap((result) => (result.ok ? [] : result.error));
+    return this.show({ phase: 'over', verdict: judged.ok ? judged.value : null, error: errors.join('; ') || null });
+  }
+
+  private async stirAndJudge(): Promise<Result<StirVerdict, string>> {
+    const { seed, startedAt } = this.show({ startedAt: Date.now() });
+    const levels = drawLevels(seed);
+    const timer = setInterval(() => this.workload.write(levels, startedAt, Date.now()), pointEveryMs);
+    const undos = [
+      () => clearInterval(timer),
+      this.lab.history.followObservations((noticed) => this.noticed.push(...noticed.filter(isJudged))),
+      this.lab.history.followDeliveries((delivery) => {
+        const member = delivery.member === null ? null : nameOf(this.context)(delivery.member);
+        if (delivery.topic === stirTopic) this.deliveries.push({ ...delivery, member });
+      }),
+    ];
+    try {
+      const stirred = await this.stir();
+      if (!stirred.ok) return stirred;
+      const { noticed, deliveries, context } = this;
+      return await this.settle(() =>
+        judgeStir({
+          startedAt,
+          levels,
+          noticed,
+          deliveries,
+          faults: context.faults.spans,
+          alerts: context.store.state.alerts,
+        }),
+      );
+    } finally {
+      for (const undo of undos) undo();
+    }
+  }
+
+  private async stir(): Promise<Result<void, string>> {
+    const { seed, startedAt } = this.shown;
+    const members = this.context.plan.members.map(({ name }) => name);
+    for (const { afterMs, change } of drawFaults(seed, members)) {
+      const waited = await this.wait(startedAt + afterMs - Date.now());
+      if (!waited.ok) return waited;
+      const done = await this.apply(change);
+      if (!done.ok) return err(done.error.message);
+      this.show({ steps: [...this.shown.steps, { afterMs, text: changeSentence(change) }] });
+    }
+    const waited = await this.wait(startedAt + stirMs - Date.now());
+    return waited.ok ? this.heal() : waited;
+  }
+
+  private apply(change: FaultChange): Promise<Result<void, LabError>> {
+    const { faults } = this.lab;
+    switch (change.name) {
+      case 'link.fault':
+        return faults.linkFault(change.input.links, change.input.fault);
+      case 'faults.inbox':
+        return faults.inboxFault(change.input.member, change.input.fault);
+      case 'member.crash':
+        return faults.crash(change.input.name);
+      case 'member.freeze':
+        return faults.freeze(change.input.name);
+      case 'member.thaw':
+        return faults.thaw(change.input.name);
+      case 'member.stop':
+        return faults.stopMember(change.input.name);
+      case 'member.start':
+        return faults.startMember(change.input.name);
+    }
+  }
+
+  private async settle(judge: () => StirVerdict): Promise<Result<StirVerdict, string>> {
+    this.show({ phase: 'settling' });
+    const limit = Date.now() + settleLimitMs;
+    for (let good = 0; ;) {
+      const waited = await this.wait(lookEveryMs);
+      if (!waited.ok) return waited;
+      const unsettled = await this.workload.unsettled();
+      const verdict = judge();
+      const violations = [...unsettled, ...verdict.violations];
+      good = violations.length === 0 ? good + 1 : 0;
+      if (good === goodLooks || Date.now() > limit) return ok({ ...verdict, violations });
+    }
+  }
+
+  private async putBack(): Promise<Result<void, string>> {
+    const healed = await this.heal();
+    // The handler can be deleted only while its topic's owners see each other (rule D24).
+    if (healed.ok) await this.untilAgreed();
+    return healed.ok ? this.workload.remove() : healed;
+  }
+
+  private async heal(): Promise<Result<void, string>> {
+    const healed = this.lab.store.state.faults.length === 0 ? ok(0) : await this.lab.faults.heal();
+    return healed.ok ? ok(undefined) : err(healed.error.message);
+  }
+
+  private untilAgreed(): Promise<boolean> {
+    return this.lab.store.until(() => membersAgree(this.context), agreeLimitMs);
+  }
+
+  private wait(ms: number): Promise<Result<void, string>> {
+    return delay(Math.max(0, ms), ok(undefined), { signal: this.stopped }).catch(() => err('it was stopped'));
+  }
+
+  private show(part: Partial<StirRun>): StirRun {
+    this.shown = { ...this.shown, ...part };
+    this.lab.store.change({ part: 'stir', value: this.shown });
+    return this.shown;
+  }
+}
+
+function isJudged({ observation }: Noticed): boolean {
+  return observation.kind === 'cluster-state' || ('eventTime' in observation && observation.topic === stirTopic);
+}

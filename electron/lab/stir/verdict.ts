@@ -1,0 +1,156 @@
+/**
+ * Judges a stir by the invariants in resources/docs/reference/cluster.md. The receiver's judge is the simulator's. It
+ * gets what the members have reported and what the inbox has accepted. Has no side effects.
+ */
+import { ReceiverJudge, unsavedMs } from '../../../member/base/invariants/check-receiver.ts';
+import { disturbs, type Changes, type Delivery, type Fault } from '../../../member/base/invariants/judged-run.ts';
+import type { InboxDelivery } from '../../clusters/alert-log.ts';
+import type { Noticed } from '../../clusters/cluster-watch.ts';
+import { instantNs } from '../../clusters/instant.ts';
+import type { FaultSpan } from '../../contract/fault-spans.ts';
+import { isInboxFault } from '../../contract/inbox-faults.ts';
+import type { AlertRecord } from '../../contract/state.ts';
+import { stirTopic, type StirVerdict } from '../../contract/stir.ts';
+import type { HostLevels } from './draw.ts';
+
+export const stirHandler = 'inbox';
+const handler = `${stirTopic}/${stirHandler}`;
+
+export type Violation = StirVerdict['violations'][number];
+
+/** Everything that happened during a stir. Members are given by name. */
+export interface StirRecord {
+  readonly startedAt: number;
+  readonly levels: readonly HostLevels[];
+  readonly faults: readonly FaultSpan[];
+  readonly noticed: readonly Pick<Noticed, 'member' | 'observation'>[];
+  readonly deliveries: readonly InboxDelivery[];
+  readonly alerts: readonly AlertRecord[];
+}
+
+export function alertId(host: string): string {
+  return `stir:${host}`;
+}
+
+export function judgeStir(record: StirRecord): StirVerdict {
+  const changes = changesOf(record);
+  const faults = [...faultsOf(record), ...overloadsOf(record)];
+  const violations: Violation[] = [...unexplainedDuplicates(record)];
+  const judge = new ReceiverJudge(
+    {
+      faults,
+      departures: [],
+      wasDisturbed: (fromMs, toMs = Infinity, isIgnored) =>
+        faults.some((fault) => disturbs(fault, fromMs, toMs) && isIgnored?.(fault) !== true),
+      violate: (invariant, text) => violations.push({ invariant, text }),
+    },
+    changes,
+    () => [handler],
+  );
+  const accepted = record.deliveries
+    .filter(({ topic }) => topic === stirTopic)
+    .map(({ member, at, ...event }) => requestOf(changes, member ?? '', at - record.startedAt, event));
+  const happenings = [
+    ...accepted.map((delivery) => ({ atMs: delivery.atMs, tell: () => judge.onDelivery(delivery) })),
+    ...record.noticed.map((noticed) => {
+      const { observation } = noticed;
+      // An attempt is reported when it ends. What counts is what the member knew when it began.
+      const atMs =
+        observation.at - (observation.kind === 'handler-attempt' ? observation.durationMs : 0) - record.startedAt;
+      return { atMs, tell: () => observe(judge, { changes, faults }, noticed, atMs) };
+    }),
+  ];
+  for (const { tell } of happenings.toSorted((a, b) => a.atMs - b.atMs)) tell();
+  judge.check();
+  if (accepted.length === 0) violations.push({ invariant: 8, text: 'the inbox got no alert at all' });
+  return {
+    changes: changes.alerts.reduce((sum, { episodes }) => sum + episodes.length, 0),
+    deliveries: accepted.length,
+    repeats: accepted.length - new Set(accepted.map(({ event }) => `${event.id} ${event.message}`)).size,
+    violations,
+  };
+}
+
+/** Times count from the start of the stir. */
+function changesOf({ levels, startedAt }: StirRecord): Changes {
+  const alerts = levels.map(({ host, changes }) => ({
+    topic: stirTopic,
+    id: alertId(host),
+    episodes: changes.map(({ afterMs, level }, number) => ({
+      number,
+      level,
+      fromMs: afterMs,
+      durableAt: new Set<string>(),
+    })),
+  }));
+  return {
+    alerts,
+    episodeOf: (topic, id, timeNs) =>
+      alerts
+        .find((alert) => alert.topic === topic && alert.id === id)
+        ?.episodes.findLast(({ fromMs }) => startedAt + fromMs <= Number(timeNs / 1_000_000n)),
+  };
+}
+
+function faultsOf({ faults, startedAt }: StirRecord): readonly Fault[] {
+  return faults
+    .filter(({ to }) => to === null || to > startedAt)
+    .map(({ kind, members, from, to }) => ({
+      kind: isInboxFault(kind) ? 'receiver' : kind,
+      member: members[0] ?? null,
+      fromMs: from - startedAt,
+      toMs: (to ?? Infinity) - startedAt,
+    }));
+}
+
+/** A busy computer is a fault that nobody drew. Rule D25 allows a duplicate if an owner is too slow to answer in time. */
+function overloadsOf({ noticed, startedAt }: StirRecord): readonly Fault[] {
+  return noticed.flatMap(({ observation }) => {
+    if (observation.kind !== 'owner-took-over' || observation.silent.length === 0) return [];
+    const toMs = observation.at - startedAt;
+    return [{ kind: 'delay', member: null, fromMs: toMs - observation.waitedMs, toMs }];
+  });
+}
+
+function requestOf(
+  changes: Changes,
+  member: string,
+  atMs: number,
+  { topic, event: id, time, level }: { topic: string; event: string; time: string; level: string },
+): Delivery {
+  const timeNs = instantNs(time) ?? 0n;
+  const message = String(changes.episodeOf(topic, id, timeNs)?.number ?? -1);
+  return { atMs, member, handler, event: { topic, id, timeNs, level, message } };
+}
+
+function observe(
+  judge: ReceiverJudge,
+  { changes, faults }: { readonly changes: Changes; readonly faults: readonly Fault[] },
+  { member, observation }: StirRecord['noticed'][number],
+  atMs: number,
+): void {
+  judge.onObservation({ name: member }, observation, atMs);
+  if (!('eventTime' in observation)) return;
+  const request = requestOf(changes, member, atMs, { ...observation, time: observation.eventTime });
+  if (observation.kind === 'handler-attempt') judge.onAttempt(request);
+  // The lab can't see a member's disk. An event counts as stored unless the member crashed right after it got it.
+  const isUnsaved = faults.some(
+    (fault) => fault.kind === 'crash' && fault.member === member && Math.abs(fault.fromMs - atMs) < unsavedMs,
+  );
+  if ((observation.kind === 'published' || observation.kind === 'publication-received') && !isUnsaved)
+    judge.onStored(member, { topic: observation.topic, event: observation.event, timeNs: request.event.timeNs });
+}
+
+/** Invariant 7: every duplicate delivery is recorded with its cause. */
+function unexplainedDuplicates({ alerts, startedAt }: StirRecord): readonly Violation[] {
+  const own = alerts.filter(({ topic, at }) => topic === stirTopic && at >= startedAt);
+  // A correction (rule D31) is a cause on record. The inbox can't tell its delivery from that of the event it repeats.
+  const isCorrected = (one: AlertRecord): boolean =>
+    own.some((other) => other !== one && other.event === one.event && other.at === one.at);
+  return own
+    .filter((alert) => alert.deliveries.length > 1 && alert.cause === null && !isCorrected(alert))
+    .map(({ event, level, at }) => ({
+      invariant: 7,
+      text: `${level} ${event} at ${at - startedAt} was delivered again without a cause on record`,
+    }));
+}

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { noPast, pastOf, verdict } from './judge.ts';
+
+const reading = (input: number, errors: number, alerts: number, at = 600_000) => ({
+  at,
+  error: '',
+  enabledAt: 0,
+  counts: { input, errors, alerts, worstNode: errors > 0 ? 'alert2' : null },
+  lastError: null,
+});
+const minute = { ms: 60_000, isOver: true };
+
+it.each([
+  ['fails on every point', reading(600, 0, 0), reading(4, 4, 0), /more errors .*4 for 4 points, in alert2/],
+  ['fails on every point instead of on most', reading(600, 360, 0), reading(60, 60, 0), /more errors/],
+  ['gets no points any more', reading(600, 0, 0), reading(0, 0, 0), /no points .* about 60/],
+  ['raises far more alerts', reading(600, 0, 10), reading(60, 0, 60), /raised 60 alerts .* about 1 a minute/],
+])('objects to a task that %s', (_, before, now, words) => {
+  expect(verdict('cpu', pastOf(undefined, before), now, minute)).toMatch(words);
+});
+
+it.each([
+  ['has always been noisy', reading(6_000, 0, 6_000), reading(600, 0, 600)],
+  ['has always failed on some points', reading(6_000, 600, 0), reading(600, 70, 0)],
+  ['rarely gets a point', reading(2, 0, 0), reading(0, 0, 0)],
+])('accepts a task that %s', (_, before, now) => {
+  expect(verdict('cpu', pastOf(undefined, before), now, minute)).toBeNull();
+});
+
+it('prefers the recent rate, because a restart of the member resets the counts', () => {
+  const past = pastOf(reading(0, 0, 0, 86_400_000), reading(600, 0, 600, 86_460_000));
+  expect(verdict('cpu', past, reading(600, 0, 600), minute)).toBeNull();
+  expect(verdict('cpu', noPast, reading(600, 0, 600), minute)).toMatch(/raised 600 alerts/);
+});

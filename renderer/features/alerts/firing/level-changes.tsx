@@ -1,0 +1,87 @@
+/** A firing alert's levels: the last hour as a bar, and the latest changes as a list. */
+import type { ReactElement } from 'react';
+import type { AlertRecord } from '../../../../electron/contract/state.ts';
+import type { Firing } from '../../../shared/alerts/firing.ts';
+import { firingLists } from '../../../shared/alerts/use-firing.ts';
+import { useLives } from '../../../shared/api/use-source.ts';
+import { useHost } from '../../../shared/app/lab-context.tsx';
+import { openAlert } from '../../../shared/app/session.ts';
+import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { dayAndTime, figure, hourMinute } from '../../../state/selectors/words.ts';
+import { classes } from '../../../ui/class-names.ts';
+import { SeverityGlyph } from '../../../ui/glyphs.tsx';
+import { useNow } from '../../../ui/use-now.ts';
+import { levelSpans, type LevelSpan } from './level-history.ts';
+import { longAge } from './state-words.ts';
+
+const hourMs = 3_600_000;
+const looks = { OK: 'h-0.5 bg-ok', INFO: 'h-1.5 bg-info', WARNING: 'h-2 bg-suspect', CRITICAL: 'h-3 bg-critical' };
+
+export function LevelChanges({
+  alert,
+  events,
+}: {
+  readonly alert: Firing;
+  readonly events: readonly AlertRecord[];
+}): ReactElement {
+  const oneIn = useHost((host) => host.connection?.eventsOneIn ?? 1);
+  const now = useNow(1000);
+  // The current level is known only up to the member's last answer.
+  const readAt = useLives(firingLists, [alert.member]).get(alert.member)?.readAt ?? 0;
+  const newest = events.at(-1);
+  if (newest === undefined || oneIn > 1)
+    return (
+      <Section title="Level changes" note="unknown" className="text-ink-2">
+        {oneIn > 1 ? `The app follows only one in ${figure(oneIn)} events.` : 'The app has no events for this alert.'}
+      </Section>
+    );
+  const spans = levelSpans(events, alert, readAt);
+  return (
+    <Section title="Level changes" note="as seen by the app">
+      <LevelBar spans={spans} now={now} />
+      <ul aria-label="Level changes" className="mt-1.5 grid gap-1">
+        {spans
+          .slice(-8)
+          .reverse()
+          .map(({ level, from, to, end }, index) => (
+            <li key={index} className="flex items-center gap-2">
+              <span className="num text-ink-2">{dayAndTime(from, now)}</span>
+              <SeverityGlyph of={level} size={12} /> {level}{' '}
+              <span className="num ml-auto text-ink-2">
+                {end === 'unknown' ? 'end unknown' : `for ${longAge(to - from)}${end === 'ongoing' ? ' so far' : ''}`}
+              </span>
+            </li>
+          ))}
+      </ul>
+      <button type="button" className="mt-1.5 h-6 font-[550] hover:underline" onClick={() => openAlert(newest.key)}>
+        Show in Events
+      </button>
+    </Section>
+  );
+}
+
+function LevelBar({ spans, now }: { readonly spans: readonly LevelSpan[]; readonly now: number }): ReactElement {
+  const start = now - hourMs;
+  const share = (at: number): number => Math.min(100, Math.max(0, ((at - start) / hourMs) * 100));
+  return (
+    <div role="img" aria-label="Levels in the last hour">
+      <div className="relative mr-1 flex h-3 items-center">
+        <span className="w-full border-t border-dotted border-ink-3" />
+        {spans
+          .filter(({ to }) => to >= start)
+          .map(({ level, from, to }, index) => (
+            <span
+              key={index}
+              style={{ left: `${share(from)}%`, width: `${share(to) - share(from)}%` }}
+              className={classes('absolute min-w-1 rounded-[2px]', looks[level])}
+            />
+          ))}
+      </div>
+      <div className="num mt-0.5 flex justify-between text-2xs text-ink-3">
+        <span>{hourMinute(start)}</span>
+        <span>dotted means unknown</span>
+        <span>now</span>
+      </div>
+    </div>
+  );
+}

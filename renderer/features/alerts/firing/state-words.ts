@@ -1,0 +1,61 @@
+/** How the state of a firing alert is shown. */
+import {
+  BellOff,
+  Check,
+  CircleHelp,
+  ClockAlert,
+  Hourglass,
+  RefreshCw,
+  UserCheck,
+  UserX,
+  type LucideIcon,
+} from 'lucide-react';
+import type { AlertState, Firing } from '../../../shared/alerts/firing.ts';
+import { age, coarseAge, dayAndTime, figure } from '../../../state/selectors/words.ts';
+import { stateFilters } from './firing-rows.ts';
+
+export const stateLooks: Readonly<Record<AlertState, readonly [icon: LucideIcon, ink: string]>> = {
+  failing: [RefreshCw, 'font-[550] text-dead'],
+  stale: [ClockAlert, 'text-suspect'],
+  silenced: [BellOff, 'text-ink-2'],
+  acknowledged: [UserCheck, 'text-ink-2'],
+  'no-handler': [UserX, 'text-suspect'],
+  waiting: [Hourglass, 'text-ink-2'],
+  unknown: [CircleHelp, 'text-ink-2'],
+  delivered: [Check, 'text-ink-2'],
+};
+
+/** A time without its seconds. */
+export const minuteOf = (time: string, now: number): string => dayAndTime(Date.parse(time), now).slice(0, -3);
+
+export function stateText({ state, failure, silence, acknowledgement }: Firing, now: number): string {
+  if (state === 'failing' && failure !== undefined)
+    return `${failure.handler}: retrying for ${coarseAge(now - Date.parse(failure.since))}`;
+  if (state === 'silenced' && silence !== undefined) return `Silenced until ${minuteOf(silence.until, now)}`;
+  if (state === 'acknowledged' && acknowledgement !== undefined)
+    return `Acknowledged by ${acknowledgement.author} at ${minuteOf(acknowledgement.time, now)}`;
+  const words: Partial<Record<AlertState, string>> = {
+    stale: 'Stale: nothing can end it',
+    'no-handler': 'No handler',
+    waiting: 'Being sent',
+    delivered: 'Delivered',
+  };
+  return words[state] ?? 'Delivery unknown';
+}
+
+/** Such as `13 acknowledged, 1 silenced`. */
+export function groupText(alerts: readonly Firing[]): string {
+  return Object.entries(stateFilters)
+    .flatMap(([state, has]) => {
+      const count = alerts.filter(has).length;
+      return count === 0 ? [] : [`${figure(count)} ${state}`];
+    })
+    .join(', ');
+}
+
+/** Like `age`, with days. */
+export function longAge(ms: number): string {
+  const hours = Math.floor(ms / 3_600_000);
+  if (hours < 48) return age(ms);
+  return hours % 24 === 0 ? `${hours / 24} d` : `${Math.floor(hours / 24)} d ${hours % 24} h`;
+}

@@ -1,0 +1,173 @@
+/** Acknowledges, silences and clears alerts. */
+import { CircleX, Eraser, UserCheck } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
+import { acknowledgementsPath } from '../../../../member/api/paths.ts';
+import { acknowledgementList } from '../../../../member/api/silences.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import type { Firing } from '../../../shared/alerts/firing.ts';
+import { isCancelled, useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
+import { useHandlers } from '../../../shared/api/topics.ts';
+import { useHost } from '../../../shared/app/lab-context.tsx';
+import { kapacitorCommand, withoutSecret } from '../../../state/selectors/commands.ts';
+import { counted, listed } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { showNote } from '../../../ui/toasts.tsx';
+import { matchFor, openSilence, useAuthor } from '../silences/silence-draft.ts';
+
+export interface AlertActions {
+  /** Takes the acknowledgement back if all of these alerts have one. */
+  readonly acknowledge: (alerts: readonly Firing[]) => Promise<void>;
+  readonly silence: (alerts: readonly Firing[]) => void;
+  readonly clear: (alerts: readonly Firing[]) => void;
+  /** The caller must render this. */
+  readonly dialog: ReactElement | null;
+}
+
+type Answer = Awaited<ReturnType<MemberApi['change']>>;
+
+const nameOf = (alerts: readonly Firing[]): string =>
+  alerts.length === 1 ? (alerts[0]?.id ?? '') : counted(alerts.length, 'alert');
+
+/** Reports the first failure. Returns true if there was none. */
+function succeeded(answers: readonly Answer[], title: string): boolean {
+  const failed = answers.find((answer) => !answer.ok);
+  if (failed?.ok === false && !isCancelled(failed))
+    showNote({ title, original: failed.error.message, icon: CircleX, tone: 'bad' });
+  return failed === undefined;
+}
+
+/** `capable` are the members that have these operations. On any other, a request to clear would wipe the topic. */
+export function useAlertActions(capable: readonly string[]): AlertActions {
+  const [api, author] = [useMemberApi(), useAuthor()];
+  const members = useHost((host) => host.members);
+  const [clearing, setClearing] = useState<readonly Firing[] | null>(null);
+  const addressOf = (name: string) => members.find((member) => member.name === name);
+  const holdersOf = ({ levels }: Firing): readonly string[] => capable.filter((member) => member in levels);
+  const takeBack = async (member: string, ids: readonly string[]): Promise<void> => {
+    const changes = ids.map((id) => ({
+      method: 'DELETE' as const,
+      path: `${acknowledgementsPath}/${id}`,
+      command: kapacitorCommand(addressOf(member), 'silence', 'end', id),
+    }));
+    succeeded([await api.change(member, ...changes)], 'Could not take the acknowledgement back.');
+  };
+  const acknowledge = async (alerts: readonly Firing[]): Promise<void> => {
+    const open = alerts.filter(({ acknowledgement }) => acknowledgement === undefined);
+    const byMember = grouped(open.length > 0 ? open : alerts, (alert) => holdersOf(alert)[0] ?? capable[0] ?? '');
+    const undo: (() => Promise<void>)[] = [];
+    for (const [member, own] of byMember) {
+      if (open.length === 0)
+        await takeBack(
+          member,
+          own.flatMap(({ acknowledgement }) => acknowledgement?.id ?? []),
+        );
+      if (open.length === 0) continue;
+      const json = { alerts: own.map(({ topic, id }) => ({ topic, id })), author };
+      const command = kapacitorCommand(addressOf(member), 'silence', 'ack', own[0]?.topic ?? '', own[0]?.id ?? '');
+      const more = own.length > 1 ? ` # and ${own.length - 1} more` : '';
+      const answer = await api.change(member, {
+        method: 'POST',
+        path: acknowledgementsPath,
+        json,
+        command: command + more,
+      });
+      if (!succeeded([answer], `Could not acknowledge ${nameOf(own)}.`)) return;
+      const made = acknowledgementList.safeParse(answer.ok && answer.value).data?.acknowledgements ?? [];
+      undo.push(() =>
+        takeBack(
+          member,
+          made.map(({ id }) => id),
+        ),
+      );
+    }
+    if (undo.length === 0) return;
+    const actions = [{ label: 'Undo', run: () => undo.forEach((run) => void run()) }];
+    showNote({
+      title: `Acknowledged ${nameOf(open)}.`,
+      text: 'Repeats stop until the level changes.',
+      icon: UserCheck,
+      actions,
+    });
+  };
+  const clear = async (alerts: readonly Firing[]): Promise<void> => {
+    setClearing(null);
+    const targets = alerts.flatMap((alert) =>
+      holdersOf(alert)
+        .slice(0, alert.local === true ? undefined : 1)
+        .map((member) => ({ member, alert })),
+    );
+    if (targets.length === 0)
+      return showNote({ title: 'No member that lists this alert can clear it.', icon: CircleX, tone: 'bad' });
+    const sent = Array.from(
+      grouped(targets, ({ member }) => member),
+      ([member, own]) => {
+        const changes = own.map(({ alert: { topic, id } }) => {
+          const path = `/alerts/topics/${encodeURIComponent(topic)}/events/${encodeURIComponent(id)}`;
+          const url = `${withoutSecret(addressOf(member)?.api ?? '')}/kapacitor/v1${path}`;
+          return { method: 'DELETE' as const, path, command: commandLine(curl, '-X', 'DELETE', url) };
+        });
+        return api.change(member, ...changes);
+      },
+    );
+    if (succeeded(await Promise.all(sent), `Could not clear ${nameOf(alerts)}.`))
+      showNote({ title: `Cleared ${nameOf(alerts)}.`, icon: Eraser });
+  };
+  return {
+    acknowledge,
+    silence: (alerts) => openSilence({ match: matchFor(alerts) }),
+    clear: setClearing,
+    dialog: clearing && (
+      <ClearDialog
+        alerts={clearing}
+        member={capable[0] ?? null}
+        onClear={() => clear(clearing)}
+        onClose={() => setClearing(null)}
+      />
+    ),
+  };
+}
+
+interface ClearDialogProps {
+  readonly alerts: readonly Firing[];
+  readonly member: string | null;
+  readonly onClear: () => Promise<void>;
+  readonly onClose: () => void;
+}
+
+function ClearDialog({ alerts, member, onClear, onClose }: ClearDialogProps): ReactElement {
+  const topics = [...new Set(alerts.map(({ topic }) => topic))];
+  const read = [...useHandlers(member, topics).values()];
+  const names = [
+    ...new Set(read.flatMap(({ handlers }) => handlers?.map(({ id }) => id) ?? [])),
+    ...(topics.some((topic) => topic.startsWith('main:')) ? ['the handlers in the script'] : []),
+  ];
+  const told = read.some(({ handlers }) => handlers === null)
+    ? 'It is not known yet which handlers are told.'
+    : names.length === 0
+      ? 'No handler is told.'
+      : `If the alert was sent, OK goes to ${listed(names)}.`;
+  return (
+    <Dialog
+      label={`Clear ${nameOf(alerts)}?`}
+      role="alertdialog"
+      isOpen
+      onClose={onClose}
+      foot={
+        <span className="ml-auto flex gap-2">
+          <Button look="ghost" onClick={onClose}>
+            Cancel
+          </Button>
+          <Button look="primary" onClick={onClear}>
+            Set to OK
+          </Button>
+        </span>
+      }
+    >
+      <p className="px-[22px] pb-[18px] text-ink-2">
+        {told} If the fault goes on, a running task raises the alert again.
+      </p>
+    </Dialog>
+  );
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { matchFor } from './silence-draft.ts';
+import { commandWords, formOf, requestOf } from './silence-request.ts';
+
+const empty = formOf({}, 'Europe/Berlin');
+
+test('needs a matcher and a reason', () => {
+  expect(Object.keys(requestOf(empty, 'ops').error)).toEqual(['match', 'reason']);
+  expect(requestOf({ ...empty, tags: 'fra1', reason: 'x' }, 'ops').error).toHaveProperty('tags');
+});
+
+test('shows the command that makes the same silence', () => {
+  const form = { ...empty, id: 'disk:db-*', tags: 'dc = fra1, role=db', reason: 'Moving' };
+  const words = (part: object) => commandWords(requestOf({ ...form, ...part }, 'ops').value).join(' ');
+  expect(words({})).toBe('silence add -id disk:db-* -tag dc=fra1 -tag role=db -for 2h -reason Moving');
+  expect(words({ isWeekly: true, tags: '' })).toBe(
+    'silence add -id disk:db-* -weekly sun 02:00-06:00 -zone Europe/Berlin -reason Moving',
+  );
+});
+
+test('fills in what several alerts have in common', () => {
+  const alert = (id: string) => ({ topic: 'disks', id, task: 'disk' });
+  expect(matchFor([alert('disk:db-01')])).toEqual({ topic: 'disks', id: 'disk:db-01', task: '', tags: {} });
+  expect(matchFor([alert('disk:db-01'), alert('disk:db-12')])).toEqual({
+    topic: 'disks',
+    id: 'disk:db-*',
+    task: 'disk',
+    tags: {},
+  });
+});

@@ -1,0 +1,108 @@
+/** Turns the form of a silence into a request and a command line. This module has no side effects. */
+import type { Match } from '../../../../member/alerts/silences/matching.ts';
+import { isZone } from '../../../../member/alerts/silences/schedule.ts';
+import type { SilenceRequest, SilenceView } from '../../../../member/api/silences.ts';
+import { parseGoDuration } from '../../../../member/base/duration.ts';
+import { err, ok, type Result } from '../../../../member/base/result.ts';
+
+export interface SilenceForm {
+  readonly topic: string;
+  readonly task: string;
+  readonly id: string;
+  /** Such as `dc=fra1, role=db`. */
+  readonly tags: string;
+  readonly isWeekly: boolean;
+  /** An instant as in RFC 3339, or empty for now. */
+  readonly start: string;
+  /** A duration such as `2h`, or empty if `end` has an instant. */
+  readonly length: string;
+  readonly end: string;
+  readonly weekly: NonNullable<SilenceView['weekly']>;
+  readonly reason: string;
+}
+
+export type FormErrors = Partial<Record<'match' | 'tags' | 'end' | 'days' | 'zone' | 'reason', string>>;
+
+/** A silence that has ended starts anew, for the default time. */
+export function formOf(
+  { match, status = 'ended', start = '', end, weekly, reason = '' }: Partial<SilenceView>,
+  zone: string,
+): SilenceForm {
+  const keepsTimes = status !== 'ended';
+  return {
+    topic: match?.topic ?? '',
+    task: match?.task ?? '',
+    id: match?.id ?? '',
+    tags: Object.entries(match?.tags ?? {})
+      .map((pair) => pair.join('='))
+      .join(', '),
+    isWeekly: weekly !== undefined && weekly !== null,
+    start: status === 'upcoming' ? start : '',
+    length: keepsTimes && typeof end === 'string' ? '' : '2h',
+    end: keepsTimes ? (end ?? '') : '',
+    weekly: weekly ?? { days: ['sun'], from: '02:00', to: '06:00', zone },
+    reason,
+  };
+}
+
+export function matchOf({ topic, task, id, tags }: SilenceForm): Result<Match, FormErrors> {
+  const pairs = tags
+    .split(',')
+    .filter((pair) => pair.trim() !== '')
+    .map((pair) => /^\s*([^=]*[^=\s])\s*=\s*(.*?)\s*$/.exec(pair));
+  if (pairs.includes(null)) return err({ tags: 'Write tags as name=value, separated by commas.' });
+  if (pairs.length === 0 && `${topic}${task}${id}`.trim() === '')
+    return err({ match: 'Fill in at least one of these fields.' });
+  const named = Object.fromEntries(pairs.map((pair) => [pair?.[1] ?? '', pair?.[2] ?? '']));
+  return ok({ topic: topic.trim(), task: task.trim(), id: id.trim(), tags: named });
+}
+
+export function requestOf(form: SilenceForm, author: string): Result<SilenceRequest, FormErrors> {
+  const { isWeekly, weekly, start, length, end, reason } = form;
+  const match = matchOf(form);
+  const errors: FormErrors = {
+    ...(match.ok ? {} : match.error),
+    ...(!isWeekly && length === '' && end === '' ? { end: 'Choose when the silence ends.' } : {}),
+    ...(isWeekly && weekly.days.length === 0 ? { days: 'Choose at least one day.' } : {}),
+    ...(isWeekly && !isZone(weekly.zone) ? { zone: 'Use a name such as Europe/Berlin.' } : {}),
+    ...(reason.trim() === '' ? { reason: 'Say why, for the next person on call.' } : {}),
+  };
+  if (!match.ok || Object.keys(errors).length > 0) return err(errors);
+  const until = length === '' && end !== '' ? { end } : {};
+  const when = isWeekly ? { weekly, ...until } : length === '' ? until : { for: length };
+  return ok({ match: match.value, ...(start === '' ? {} : { start }), ...when, reason: reason.trim(), author });
+}
+
+/** When a silence that is not weekly would end. NaN if that has not been chosen. */
+export function endOf({ start, length, end }: SilenceForm, now: number): number {
+  const ns = parseGoDuration(length);
+  return length === '' || ns === undefined
+    ? Date.parse(end)
+    : (start === '' ? now : Date.parse(start)) + Number(ns / 1_000_000n);
+}
+
+/** The arguments of the `kapacitor` command that makes the same silence. */
+export function commandWords({
+  match,
+  start,
+  end,
+  for: length,
+  weekly,
+  reason,
+  replaces,
+}: SilenceRequest): readonly string[] {
+  const flags = [
+    ['topic', match.topic],
+    ['id', match.id],
+    ['task', match.task],
+    ...Object.entries(match.tags ?? {}).map((pair) => ['tag', pair.join('=')]),
+    ['start', start],
+    ['end', end],
+    ['for', length],
+    ['weekly', weekly && `${weekly.days.join(',')} ${weekly.from}-${weekly.to}`],
+    ['zone', weekly?.zone],
+    ['reason', reason],
+    ['replaces', replaces],
+  ];
+  return ['silence', 'add', ...flags.flatMap(([name, value]) => (value ? [`-${name}`, value] : []))];
+}

@@ -1,0 +1,30 @@
+/** How a silence's times are shown. */
+import { minutesOf, weekDays, type Schedule } from '../../../../member/alerts/silences/schedule.ts';
+import type { SilenceView } from '../../../../member/api/silences.ts';
+import { capital } from '../../../state/selectors/words.ts';
+import { longAge, minuteOf } from '../firing/state-words.ts';
+
+export function statusText({ status, window, ended }: SilenceView, now: number): string {
+  if (window === null) return ended === null ? 'Expired' : 'Ended early';
+  const left = (time: string): string => longAge(Math.ceil((Date.parse(time) - now) / 60_000) * 60_000);
+  return status === 'active' ? `Ends in ${left(window.end)}` : `Starts in ${left(window.start)}`;
+}
+
+export function timesText({ start, end, ended, weekly }: SilenceView, now: number): string {
+  if (weekly !== null) return `${weekly.days.map(capital).join(', ')} ${weekly.from}–${weekly.to}, ${weekly.zone}`;
+  return `${minuteOf(start, now)} – ${minuteOf(ended ?? end ?? start, now)}`;
+}
+
+export function scheduleOf({ start, end, ended, weekly }: SilenceView): Schedule {
+  const last = ended ?? end;
+  return {
+    startMs: Date.parse(start),
+    endMs: last === null ? null : Date.parse(last),
+    weekly: weekly && {
+      days: weekly.days.map((day) => weekDays.indexOf(day)),
+      from: minutesOf(weekly.from),
+      to: minutesOf(weekly.to),
+      zone: weekly.zone,
+    },
+  };
+}

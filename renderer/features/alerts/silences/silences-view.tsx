@@ -1,0 +1,129 @@
+/** The cluster's silences. All members share them, so they are read from one. */
+import { BellOff, Plus } from 'lucide-react';
+import { useMemo, useRef, useState, type ReactElement } from 'react';
+import type { SilenceView } from '../../../../member/api/silences.ts';
+import type { Firing } from '../../../shared/alerts/firing.ts';
+import { silenceLists, useAlertViewCounts, useFiring } from '../../../shared/alerts/use-firing.ts';
+import { nothingYet } from '../../../shared/api/poll.ts';
+import { readAgain } from '../../../shared/api/read-again.ts';
+import { useLives } from '../../../shared/api/use-source.ts';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { useCanChange } from '../../../shared/app/lab-context.tsx';
+import { greyWhenStale, NoMatches, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { counted, figure, zone } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { wallNow } from '../../../ui/clock.ts';
+import { CommandFoot } from '../../../ui/command-foot.tsx';
+import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../../ui/panels.tsx';
+import { SearchField } from '../../../ui/search-field.tsx';
+import { closeSilence, openSilence, useOpenSilence } from './silence-draft.ts';
+import { SilenceList } from './silence-list.tsx';
+import { SilencePane } from './silence-pane.tsx';
+
+const none: readonly Firing[] = [];
+
+export default function SilencesView(): ReactElement {
+  const firing = useFiring();
+  const { isNarrow } = useFrame();
+  const member = firing.capable[0] ?? firing.members[0] ?? '';
+  const { value, error, readAt } = useLives(silenceLists, member === '' ? [] : [member]).get(member) ?? nothingYet;
+  const [text, setText] = useState('');
+  const open = useOpenSilence();
+  const canChange = useCanChange() && value !== null;
+  const alerts = firing.alerts ?? none;
+  const box = useRef<HTMLDivElement>(null);
+  const shown = useMemo(
+    () => value?.silences.filter((silence) => textOf(silence).includes(text.trim().toLowerCase())) ?? [],
+    [value, text],
+  );
+  const count = (status: SilenceView['status']): string =>
+    figure(value?.silences.filter((one) => one.status === status).length ?? 0);
+  const create = canChange && (
+    <Button icon={Plus} bare={isNarrow} aria-label="New silence" onClick={() => openSilence({})}>
+      {!isNarrow && 'New silence'}
+    </Button>
+  );
+  const close = (): void => {
+    closeSilence();
+    requestAnimationFrame(() => box.current?.querySelector<HTMLElement>('[role=grid]')?.focus());
+  };
+  return (
+    <div ref={box} className={classes('flex min-h-0 flex-1 flex-col', greyWhenStale)}>
+      <ScreenHeader
+        title="Alerts"
+        counts={useAlertViewCounts()}
+        facts={
+          readAt !== null && (
+            <>
+              <Fact>
+                <b className="num">{count('active')}</b> active
+              </Fact>
+              <Fact>
+                <b className="num">{count('upcoming')}</b> upcoming
+              </Fact>
+              <Fact>{counted(alerts.filter(({ silence }) => silence !== undefined).length, 'alert')} silenced</Fact>
+              <Fact>
+                <ReadAge at={readAt} />
+              </Fact>
+            </>
+          )
+        }
+        actions={
+          <>
+            <SearchField label="Search silences" value={text} onChange={setText} className="w-48 min-w-20" />
+            {create}
+          </>
+        }
+      />
+      {value?.warnings.map((warning) => (
+        <TroubleLine key={warning} isBad={false}>
+          {warning}
+        </TroubleLine>
+      ))}
+      <div data-region="canvas" className="flex min-h-0 flex-1">
+        <div className={isNarrow && open !== undefined ? 'hidden' : 'flex min-h-0 min-w-0 flex-1 flex-col'}>
+          {value === null ? (
+            <Unread error={error} />
+          ) : value.silences.length === 0 ? (
+            <EmptyPanel
+              icon={BellOff}
+              title="No silences"
+              action={
+                canChange && (
+                  <Button icon={Plus} onClick={() => openSilence({})}>
+                    New silence
+                  </Button>
+                )
+              }
+            >
+              A silence holds back the messages of some alerts for a while.
+            </EmptyPanel>
+          ) : shown.length === 0 ? (
+            <NoMatches what="silences" onClear={() => setText('')} />
+          ) : (
+            <SilenceList silences={shown} alerts={alerts} canChange={canChange} />
+          )}
+          {value !== null && <CommandFoot line="kapacitor silence list">Times are in {zone(wallNow())}</CommandFoot>}
+        </div>
+        {open !== undefined && (
+          <SilencePane key={open.serial} silence={open.silence} alerts={alerts} member={member} onClose={close} />
+        )}
+      </div>
+    </div>
+  );
+}
+
+function textOf({ reason, author, match: { topic, id, task, tags } }: SilenceView): string {
+  return [reason, author, topic, id, task, ...Object.entries(tags).map((pair) => pair.join('='))]
+    .join(' ')
+    .toLowerCase();
+}
+
+function Unread({ error }: Pick<typeof nothingYet, 'error'>): ReactElement {
+  if (error === null) return <LoadingPanel what="Reading the silences" />;
+  if (error.code === 'not-found')
+    return <EmptyPanel icon={BellOff} title="These members are too old to have silences" />;
+  return <ErrorPanel title="The silences could not be read." original={error.message} onRetry={readAgain} />;
+}

@@ -1,0 +1,69 @@
+import { useEffect, useState, type ReactElement } from 'react';
+import type { Answer } from '../../../electron/contract/bridge.ts';
+import type { BacktestEstimate, BacktestJob } from '../../../member/api/backtest.ts';
+import { useLab } from '../../shared/app/lab-context.tsx';
+import { figure } from '../../state/selectors/words.ts';
+import { wallNow } from '../../ui/clock.ts';
+import { useStable } from '../../ui/use-stable.ts';
+
+/** A backtest whose range has not been fixed yet. */
+export type PlannedJob = Omit<BacktestJob, 'fromMs' | 'toMs'> & { readonly hours: number };
+
+export function jobUntilNow({ hours, ...job }: PlannedJob): BacktestJob {
+  const toMs = Math.floor(wallNow() / 1_000) * 1_000;
+  return { ...job, fromMs: Math.floor((toMs - hours * 3_600_000) / 60_000) * 60_000, toMs };
+}
+
+export function isRunOf(job: BacktestJob, { draft, deployed, influx, hours }: PlannedJob): boolean {
+  return (
+    job.draft.script === draft.script &&
+    job.deployed?.script === deployed?.script &&
+    job.influx === influx &&
+    Math.round((job.toMs - job.fromMs) / 3_600_000) === hours
+  );
+}
+
+/** Says what a backtest would read, before it runs. */
+export function Estimate({ of }: { readonly of: PlannedJob }): ReactElement {
+  const { bridge } = useLab();
+  const job = useStable(of);
+  const [read, setRead] = useState<{ readonly job: PlannedJob; readonly answer: Answer<BacktestEstimate> } | null>(
+    null,
+  );
+  useEffect(() => {
+    let isWanted = true;
+    void bridge.request('backtest.estimate', jobUntilNow(job)).then((answer) => isWanted && setRead({ job, answer }));
+    return () => void (isWanted = false);
+  }, [bridge, job]);
+  const answer = read?.job === job ? read.answer : null;
+  return (
+    <div
+      role="status"
+      aria-label="Estimate"
+      className="grid min-h-20 max-w-[560px] content-center gap-2 text-xs wrap-anywhere text-ink-2"
+    >
+      {answer === null ? (
+        'Estimating its size'
+      ) : answer.ok ? (
+        <>
+          <code className="mono rounded-sm bg-sunken p-2 text-start text-2xs shadow-line">
+            {answer.value.queries.join('; ')}
+          </code>
+          <b className="font-semibold text-ink-1">{sizeText(answer.value)}</b>
+        </>
+      ) : (
+        <span className="text-suspect">Its size is unknown: {answer.error.message}</span>
+      )}
+    </div>
+  );
+}
+
+function sizeText({ points, batchQueries }: BacktestEstimate): string {
+  const about = (count: number): string => figure(Number(count.toPrecision(2)));
+  return [
+    ...(points === null
+      ? []
+      : [points === 0 ? 'A few samples of this time have no points.' : `About ${about(points)} points.`]),
+    ...(batchQueries === 0 && points !== null ? [] : [`About ${about(batchQueries)} queries.`]),
+  ].join(' ');
+}

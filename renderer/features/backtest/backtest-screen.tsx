@@ -1,0 +1,126 @@
+/** How often a script would have paged somebody, alone or beside the deployed version (backtest.md). */
+import { History } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { commandLine } from '../../../electron/contract/shell-word.ts';
+import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import { useHost, useIsLab, useLab } from '../../shared/app/lab-context.tsx';
+import { useSession } from '../../shared/app/session.ts';
+import { startBacktest, useBacktest, type BacktestChoice } from '../../shared/backtest/backtest-run.ts';
+import { idOfFile } from '../../shared/project/use-project.ts';
+import { TroubleLine } from '../../shared/screen/list-parts.tsx';
+import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { StartInflux } from '../../shared/try/start-influx.tsx';
+import { Button } from '../../ui/button.tsx';
+import { CommandFoot } from '../../ui/command-foot.tsx';
+import { EmptyPanel, LoadingPanel } from '../../ui/panels.tsx';
+import { Estimate, isRunOf, jobUntilNow, type PlannedJob } from './backtest-estimate.tsx';
+import { BacktestResults } from './backtest-results.tsx';
+import { BacktestToolbar, rangeName } from './backtest-toolbar.tsx';
+import { useDeployed } from './use-deployed.ts';
+import { useClusterInflux, useSubjects } from './use-subjects.ts';
+
+export default function BacktestScreen(): ReactElement {
+  const { bridge } = useLab();
+  const { run, ...choice } = useBacktest();
+  const subjects = useSubjects();
+  const shownTask = useSession((state) => state.task);
+  const subject =
+    subjects?.find(({ draft }) => draft.task === (choice.subject ?? idOfFile(shownTask ?? ''))) ?? subjects?.[0];
+  const clusterInflux = useClusterInflux();
+  const influx = choice.influx ?? clusterInflux;
+  const isLab = useIsLab();
+  const connection = useHost((host) => host.connection?.settings.name);
+  const deployed = useDeployed(subject);
+  const planned =
+    subject !== undefined && URL.canParse(influx) && deployed?.ok === true
+      ? planOf(subject.draft, deployed.value, influx, choice)
+      : null;
+  const start = (): void => void (planned !== null && startBacktest(bridge, jobUntilNow(planned)));
+  const against = deployed?.ok && deployed.value ? ['--against', choice.against ?? connection ?? 'deployed.tick'] : [];
+  const last = choice.hours % 24 === 0 ? `${choice.hours / 24}d` : `${choice.hours}h`;
+  const foot = (
+    <CommandFoot
+      line={commandLine(
+        'kapacitor-lab',
+        'backtest',
+        subject?.path ?? 'SCRIPT',
+        '--influx',
+        influx.replace(/\/\/[^/]*@/, '//') || 'URL',
+        ...against,
+        '--last',
+        last,
+      )}
+    >
+      Only reads history. No alert is sent.
+    </CommandFoot>
+  );
+  return (
+    <div
+      className="flex min-h-0 flex-1 flex-col"
+      onKeyDown={(event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && start()}
+    >
+      <ScreenHeader title="Tasks" />
+      <BacktestToolbar
+        subjects={subjects ?? []}
+        subject={subject}
+        influx={influx}
+        onRun={planned === null ? null : start}
+      />
+      {deployed?.ok === false && <TroubleLine isBad>{deployed.error}</TroubleLine>}
+      {run !== null && run.job.draft.task === subject?.draft.task ? (
+        <BacktestResults
+          key={`${run.job.toMs} ${run.job.fromMs}`}
+          run={run}
+          isOutdated={planned === null ? deployed !== null : !isRunOf(run.job, planned)}
+          foot={foot}
+        />
+      ) : (
+        <>
+          <div data-region="canvas" className="min-h-0 flex-1 overflow-y-auto">
+            {subjects === null ? (
+              <LoadingPanel what="Reading the tasks" />
+            ) : (
+              <EmptyPanel
+                icon={History}
+                title="How often would this have woken somebody?"
+                action={
+                  planned !== null ? (
+                    <div className="grid justify-items-center gap-3">
+                      <Estimate of={planned} />
+                      <Button look="primary" onClick={start}>
+                        Run backtest
+                      </Button>
+                    </div>
+                  ) : (
+                    isLab &&
+                    subject !== undefined &&
+                    !URL.canParse(influx) && <StartInflux why="This lab has no InfluxDB of its own." />
+                  )
+                }
+              >
+                {subject === undefined
+                  ? 'There is no task to backtest yet.'
+                  : URL.canParse(influx)
+                    ? `Runs ${subject.draft.task} on the history in ${new URL(influx).host}, ${rangeName(choice.hours).toLowerCase()}.`
+                    : 'Choose the InfluxDB that has the history, above.'}
+              </EmptyPanel>
+            )}
+          </div>
+          {foot}
+        </>
+      )}
+    </div>
+  );
+}
+
+function planOf(
+  own: ScriptVersion,
+  deployed: ScriptVersion | null,
+  address: string,
+  { user, password, skipVerify, hours }: BacktestChoice,
+): PlannedJob {
+  const url = new URL(address);
+  if (password !== '') [url.username, url.password] = [encodeURIComponent(user), encodeURIComponent(password)];
+  const draft = own.dbrps.length === 0 ? { ...own, dbrps: deployed?.dbrps ?? [] } : own;
+  return { influx: url.href, skipVerify, hours, draft, deployed };
+}

@@ -1,0 +1,79 @@
+/** What can be backtested, and where its history is. */
+import { z } from 'zod';
+import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import { useCatalog } from '../../shared/api/catalog.ts';
+import type { ListedTask } from '../../shared/api/tasks.ts';
+import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { useDrafts } from '../../shared/app/drafts.ts';
+import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { useBacktest } from '../../shared/backtest/backtest-run.ts';
+import { fileDraftName, idOfFile, taskOfFile, useProject } from '../../shared/project/use-project.ts';
+
+export interface Subject {
+  readonly draft: ScriptVersion;
+  /** Null if the members have the same as the draft, or nothing. */
+  readonly deployed: ScriptVersion | null;
+  /** Its file, or the file that it would have. */
+  readonly path: string;
+}
+
+const versionOf = ({
+  id,
+  script,
+  dbrps,
+  vars,
+}: Pick<ListedTask, 'id' | 'script' | 'dbrps' | 'vars'>): ScriptVersion => ({
+  task: id,
+  script,
+  dbrps,
+  vars: vars ?? {},
+});
+
+/** Null until the tasks have been read. */
+export function useSubjects(): readonly Subject[] | null {
+  const [member = null] = useAnswering();
+  const tasks = useCatalog(member)?.tasks;
+  const [project, drafts, { given }] = [useProject(), useDrafts(), useBacktest()];
+  const subjects = new Map<string, Subject>();
+  const add = (saved: ScriptVersion, text: string | undefined, path: string): void => {
+    const running = tasks?.find(({ id }) => id === saved.task);
+    const draft = { ...saved, script: text ?? saved.script };
+    subjects.set(saved.task, {
+      draft,
+      deployed: running === undefined || running.script === draft.script ? null : versionOf(running),
+      path,
+    });
+  };
+  for (const task of tasks ?? []) add(versionOf(task), drafts.get(task.id)?.text, `${task.id}.tick`);
+  for (const file of project?.files.filter(({ kind }) => kind === 'task') ?? []) {
+    const [id, isScript] = [idOfFile(file.path), file.path.endsWith('.tick')];
+    const task = taskOfFile(file) ??
+      tasks?.find((one) => one.id === id) ?? { id, script: file.text, dbrps: [], vars: {} };
+    if (isScript || !subjects.get(id)?.path.includes('/'))
+      add(
+        versionOf(task),
+        isScript && project ? (drafts.get(fileDraftName(project, file.path))?.text ?? file.text) : undefined,
+        file.path,
+      );
+  }
+  if (given !== null) subjects.set(given.draft.task, { ...given, path: `${given.draft.task}.tick` });
+  return tasks === undefined && subjects.size === 0 ? null : [...subjects.values()];
+}
+
+const influxSection = z.object({
+  elements: z.array(z.object({ options: z.object({ enabled: z.boolean(), urls: z.array(z.string()).nullish() }) })),
+});
+
+/** The InfluxDB that the cluster uses. Empty if it has none, or doesn't say. */
+export function useClusterInflux(): string {
+  const isLab = useIsLab();
+  const own = useHost((host) => host.data.url);
+  const first = useHost((host) => host.members.find(({ process }) => process === 'running'));
+  const section = useLive(isLab ? null : (first?.name ?? null), '/config/influxdb', influxSection, {
+    everyMs: 60_000,
+  }).value;
+  const found = own ?? section?.elements.find(({ options }) => options.enabled)?.options.urls?.[0] ?? '';
+  if (isLab || !URL.canParse(found) || !URL.canParse(first?.api ?? '')) return found;
+  // In a member's configuration, `localhost` is the member's machine.
+  return found.replace(/(?<=\/\/)(localhost|127\.[\d.]+|\[::1\])/, new URL(first?.api ?? '').hostname);
+}

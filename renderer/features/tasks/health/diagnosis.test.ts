@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { nextFigures } from '../../../shared/api/task-figures.ts';
+import { aTask } from '../../../testing/fake-tasks.ts';
+import { diagnose } from './diagnosis.ts';
+
+const hour = 3_600_000;
+const counts = (input: number, errors = 0) => ({ input, errors, alerts: 0, worstNode: errors > 0 ? 'alert2' : null });
+/** Readings of the counts, eleven minutes apart. */
+const readings = (...all: object[]) =>
+  all.reduce((before, one, at) => nextFigures(one, hour + at * 660_000, before), undefined);
+
+function said(figures: object[], task = {}, more = {}) {
+  const members = ['a', 'b'];
+  const model = aTask('cpu', { 'last-enabled': new Date(hour).toISOString(), ...task });
+  return diagnose({
+    row: { id: 'cpu', model, holders: members, differing: [], enabledOn: model.status === 'enabled' ? members : [] },
+    facts: { name: 'cpu', topics: [], measurements: ['cpu'], everyMs: hour },
+    members,
+    stops: new Map(),
+    figures: new Map(figures.map((one, at) => [members[at], one])),
+    lastError: null,
+    failingHandler: null,
+    deafTopics: [],
+    isEditedSinceLoad: false,
+    now: hour,
+    ...more,
+  }).map(({ kind, text }) => `${kind}: ${text}`);
+}
+const well = readings(counts(5), counts(9));
+
+test('tells a task that fails on every point from one that has recovered', () => {
+  const failing = readings(counts(5, 5));
+  expect(said([failing, failing], {}, { lastError: 'no field "idel"' })).toEqual(['failing: no field "idel"']);
+  expect(said([readings(counts(5, 5), counts(9, 5))])).toEqual(['well: No problem found.']);
+});
+
+test('names the member that has had no input for ten minutes', () => {
+  expect(said([well, readings(counts(5), counts(5))])).toEqual([
+    'silent: on b, nothing has arrived for cpu for 11 min.',
+  ]);
+});
+
+test('does not call a task well before it has had input, or without figures', () => {
+  expect(said([readings(counts(0))])[0]).toMatch(/^unknown: .*first point/);
+  expect(said([readings(counts(0), counts(0))], { type: 'batch' })[0]).toMatch(/^unknown: .*first query/);
+  expect(said([])[0]).toMatch(/^unknown: /);
+  expect(said([], { status: 'disabled' })).toEqual(['disabled: Disabled.']);
+});
+
+test('lists all problems, worst first', () => {
+  const more = { isEditedSinceLoad: true, deafTopics: ['certs'], stops: new Map([['b', 'UDF exited']]) };
+  const kinds = said([well], { modified: new Date(2 * hour).toISOString() }, more).map((line) => line.split(':')[0]);
+  expect(kinds).toEqual(['stopped', 'untold', 'outdated', 'loaded']);
+});

@@ -1,0 +1,143 @@
+/** Says in one sentence what is wrong with a task. This module has no side effects. */
+import type { TaskFigures } from '../../../shared/api/task-figures.ts';
+import type { TaskFacts } from '../../../shared/tasks/task-facts.ts';
+import { age, counted, dayAndTime, listed } from '../../../state/selectors/words.ts';
+import type { TaskRow } from '../task-rows.ts';
+
+/** Worst first. Those before `differs` keep alerts from being raised or delivered. */
+export const problems = {
+  failing: 'Fails on every point',
+  stopped: 'Stopped by an error',
+  silent: 'No input',
+  undelivered: 'Handler failing',
+  untold: 'Nobody is told',
+  differs: 'Differs between members',
+  outdated: 'May run an older script',
+  loaded: 'From the [load] folder',
+  errors: 'Fails on some points',
+} as const;
+
+export type Problem = keyof typeof problems;
+
+export interface Diagnosis {
+  readonly kind: Problem | 'unknown' | 'well' | 'disabled';
+  readonly text: string;
+}
+
+const order: readonly Diagnosis['kind'][] = [...(Object.keys(problems) as Problem[]), 'unknown', 'well', 'disabled'];
+
+export const rankOf = ({ kind }: Pick<Diagnosis, 'kind'>): number => order.indexOf(kind);
+export const isProblem = (kind: Diagnosis['kind']): kind is Problem => kind in problems;
+export const isSevere = (diagnosis: Diagnosis): boolean => rankOf(diagnosis) < rankOf({ kind: 'differs' });
+
+export interface Evidence {
+  readonly row: TaskRow;
+  readonly facts: TaskFacts;
+  /** The members whose tasks have been read. */
+  readonly members: readonly string[];
+  /** The errors that have stopped the task, by member. */
+  readonly stops: ReadonlyMap<string, string>;
+  /** By member. One that does not run the task, or has not said, is missing. */
+  readonly figures: ReadonlyMap<string, TaskFigures>;
+  /** The last error of the task's worst node. */
+  readonly lastError: string | null;
+  readonly failingHandler: { readonly handler: string; readonly error: string } | null;
+  /** The task's topics, if none of them has a handler and the script has none either. */
+  readonly deafTopics: readonly string[];
+  readonly isEditedSinceLoad: boolean;
+  readonly now: number;
+}
+
+const quietMs = 600_000;
+
+/** Everything that applies, worst first. There is always at least one. */
+export function diagnose(evidence: Evidence): readonly [Diagnosis, ...Diagnosis[]] {
+  const isEnabled = evidence.row.enabledOn.length > 0;
+  const found = [...(isEnabled ? [...ofRunning(evidence), ...ofDelivery(evidence)] : []), ...ofDefinition(evidence)];
+  const [worst, ...others] = found.sort((a, b) => rankOf(a) - rankOf(b));
+  if (worst !== undefined) return [worst, ...others];
+  return [isEnabled ? { kind: 'well', text: 'No problem found.' } : { kind: 'disabled', text: 'Disabled.' }];
+}
+
+function* ofRunning(evidence: Evidence): Iterable<Diagnosis> {
+  const { row, stops, figures, lastError } = evidence;
+  const where = (names: readonly string[]): string =>
+    names.length < row.enabledOn.length ? `on ${listed(names)}, ` : '';
+  const [stop] = stops.values();
+  if (stop !== undefined) yield { kind: 'stopped', text: `${where([...stops.keys()])}${stop}` };
+  const all = [...figures];
+  // The latest interval counts if it had points, so that a task that has recovered is well again.
+  const judged = all.map(([member, one]) => ({
+    member,
+    ...one,
+    ...(one.recent !== null && one.recent.input > 0 ? one.recent : {}),
+  }));
+  const failing = judged.filter(({ input, errors }) => errors > 0 && errors >= input);
+  const [erring] = failing.length > 0 ? failing : judged.filter(({ errors }) => errors > 0);
+  if (erring !== undefined) {
+    const cause = lastError ?? `${erring.worstNode} reports errors; the member’s log has their text.`;
+    yield failing.length > 0
+      ? { kind: 'failing', text: `${where(failing.map(({ member }) => member))}${cause}` }
+      : { kind: 'errors', text: cause };
+  }
+  const quiet = all.filter(([, one]) => isQuiet(one, evidence));
+  const [first] = quiet;
+  if (first !== undefined) {
+    const [, { input, at, quietSince }] = first;
+    const { measurements } = evidence.facts;
+    const what =
+      row.model.type === 'batch'
+        ? 'its queries have returned nothing'
+        : `nothing has arrived${measurements.length > 0 ? ` for ${listed(measurements)}` : ''}`;
+    yield {
+      kind: 'silent',
+      text: `${where(quiet.map(([member]) => member))}${what} ${input === 0 ? 'since it started' : `for ${age(at - quietSince)}`}.`,
+    };
+  } else if (all.length === 0 && stop === undefined)
+    yield { kind: 'unknown', text: 'Health is unknown, because no member has reported its figures.' };
+  else if (all.length > 0 && all.every(([, { input }]) => input === 0))
+    yield {
+      kind: 'unknown',
+      text: `Health is unknown until its first ${row.model.type === 'batch' ? 'query returns data' : 'point arrives'}.`,
+    };
+}
+
+function isQuiet({ input, at, quietSince }: TaskFigures, { row: { model }, facts }: Evidence): boolean {
+  // A batch task on a cron schedule may rest for any time.
+  const limitMs = model.type === 'batch' ? 3 * (facts.everyMs ?? Infinity) : quietMs;
+  const enabledAt = Date.parse(model['last-enabled'] ?? '') || at;
+  return at - (input === 0 ? Math.min(enabledAt, quietSince) : quietSince) >= limitMs;
+}
+
+function* ofDelivery({ failingHandler, deafTopics }: Evidence): Iterable<Diagnosis> {
+  if (failingHandler !== null)
+    yield { kind: 'undelivered', text: `${failingHandler.handler}: ${failingHandler.error}` };
+  if (deafTopics.length > 0)
+    yield {
+      kind: 'untold',
+      text: `the ${deafTopics.length === 1 ? `topic ${deafTopics[0]} has` : `topics ${listed(deafTopics)} have`} no handler.`,
+    };
+}
+
+function* ofDefinition({
+  row: { model, holders, differing },
+  members,
+  isEditedSinceLoad,
+  now,
+}: Evidence): Iterable<Diagnosis> {
+  const missing = members.filter((member) => !holders.includes(member));
+  if (differing.length > 0)
+    yield { kind: 'differs', text: `${listed(differing)} ${differing.length === 1 ? 'has' : 'have'} another version.` };
+  if (missing.length > 0)
+    yield {
+      kind: 'differs',
+      text: `it is missing on ${missing.length > 3 ? counted(missing.length, 'member') : listed(missing)}.`,
+    };
+  const [modifiedAt, enabledAt] = [Date.parse(model.modified ?? ''), Date.parse(model['last-enabled'] ?? '')];
+  if (model.executing && modifiedAt > enabledAt + 1_000)
+    yield {
+      kind: 'outdated',
+      text: `it was redefined at ${dayAndTime(modifiedAt, now)}. That takes a reload or a restart.`,
+    };
+  if (isEditedSinceLoad) yield { kind: 'loaded', text: 'the next reload will undo its last edit.' };
+}

@@ -1,0 +1,111 @@
+/** Says in a few words where each file of a project stands. */
+import {
+  Check,
+  CircleDot,
+  CircleX,
+  GitCompare,
+  LoaderCircle,
+  Minus,
+  TriangleAlert,
+  X,
+  type LucideIcon,
+} from 'lucide-react';
+import type { FollowedFile, ProjectState } from '../../../../electron/contract/project.ts';
+import type { TestResult } from '../../../../electron/contract/requests.ts';
+import type { Draft } from '../../../shared/app/drafts.ts';
+import { fileDraftName, taskOfFile } from '../../../shared/project/use-project.ts';
+import { counted } from '../../../state/selectors/words.ts';
+import type { TaskRow } from '../task-rows.ts';
+
+export interface FileState {
+  readonly kind: 'conflict' | 'unsaved' | 'error' | 'partial' | 'fine';
+  readonly text: string;
+  readonly icon: LucideIcon;
+  readonly ink: string;
+}
+
+export interface ShownFile extends FollowedFile {
+  /** False for a file that exists only as a draft, because it is new or was deleted. */
+  readonly isOnDisk: boolean;
+  readonly draft: Draft | undefined;
+  readonly state: FileState;
+}
+
+interface Surroundings {
+  /** All drafts of this lab, by name. */
+  readonly drafts: ReadonlyMap<string, Draft>;
+  readonly members: number;
+  readonly rows: readonly TaskRow[];
+  readonly tests: readonly TestResult[];
+}
+
+export const resultOf = (path: string, tests: readonly TestResult[]): TestResult | undefined =>
+  tests.find(({ name }) => name.replaceAll('\\', '/') === path.replace(/\.test\.ya?ml$/i, ''));
+
+export function shownFiles(project: ProjectState, around: Surroundings): readonly ShownFile[] {
+  const prefix = fileDraftName(project, '');
+  const drafted = [...around.drafts.keys()].flatMap((name) =>
+    name.startsWith(prefix) ? [name.slice(prefix.length)] : [],
+  );
+  const unsaved = drafted.filter((path) => !project.files.some((file) => file.path === path)).map(unsavedFile);
+  return [...project.files, ...unsaved].map((file) => {
+    const found = around.drafts.get(prefix + file.path);
+    const draft = found === undefined || found.text === found.base || found.text === file.text ? undefined : found;
+    return { ...file, draft, isOnDisk: !unsaved.includes(file), state: stateOf(file, draft, project, around) };
+  });
+}
+
+function unsavedFile(path: string): FollowedFile {
+  const kind = /\.test\.ya?ml$/.test(path)
+    ? 'test'
+    : path.startsWith('templates/')
+      ? 'template'
+      : path.startsWith('handlers/')
+        ? 'handler'
+        : 'task';
+  return {
+    path,
+    kind,
+    text: '',
+    definition: null,
+    error: null,
+    uses: [],
+    definedOn: [],
+    refusal: null,
+    keepsEarlier: false,
+  };
+}
+
+const fine = (text: string, icon = Check): FileState => ({ kind: 'fine', text, icon, ink: 'text-ink-2' });
+const partial = (text: string): FileState => ({ kind: 'partial', text, icon: TriangleAlert, ink: 'text-suspect' });
+
+function stateOf(
+  file: FollowedFile,
+  draft: Draft | undefined,
+  { isBusy, isFollowed }: ProjectState,
+  { members, rows, tests }: Surroundings,
+): FileState {
+  if (draft !== undefined && draft.base !== file.text)
+    return { kind: 'conflict', text: 'changed on disk', icon: GitCompare, ink: 'text-suspect' };
+  if (draft !== undefined) return { kind: 'unsaved', text: 'unsaved', icon: CircleDot, ink: 'text-focus' };
+  if (file.error !== null || (file.refusal !== null && file.definedOn.length === 0))
+    return { kind: 'error', text: 'has an error', icon: CircleX, ink: 'text-dead' };
+  if (file.kind === 'test') {
+    const result = resultOf(file.path, tests);
+    return result === undefined
+      ? fine('not run', Minus)
+      : result.passed
+        ? fine('passes')
+        : { ...fine('fails', X), ink: 'text-dead' };
+  }
+  if (file.definedOn.length < members && (isBusy || !isFollowed))
+    return isBusy ? fine('sending', LoaderCircle) : fine('not sent', Minus);
+  if (file.definedOn.length < members) return partial(`on ${file.definedOn.length} of ${counted(members, 'member')}`);
+  // Somebody may have changed the task on a member since the file was sent.
+  const task = taskOfFile(file);
+  const row = rows.find(({ id }) => id === task?.id);
+  if (row !== undefined && (row.differing.length > 0 || row.model.script.trim() !== task?.script.trim()))
+    return partial('differs on a member');
+  if (row?.model.status === 'disabled') return partial('disabled');
+  return fine(members === 1 ? 'on the member' : `same on ${members} members`);
+}

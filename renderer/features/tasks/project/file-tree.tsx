@@ -1,0 +1,186 @@
+import {
+  Ellipsis,
+  FileCode2,
+  FileText,
+  FolderOpen,
+  FolderOutput,
+  FolderSync,
+  FolderX,
+  ListChecks,
+  ShieldCheck,
+} from 'lucide-react';
+import type { KeyboardEvent, ReactElement } from 'react';
+import type { ProjectState } from '../../../../electron/contract/project.ts';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { chooseFolder, fileName } from '../../../shared/project/use-project.ts';
+import { Button, SwitchButton } from '../../../ui/button.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { ButtonMenu } from '../../../ui/menu.tsx';
+import type { ShownFile } from './file-state.ts';
+import { useProjectActions } from './use-project-actions.ts';
+import { Spoken } from '../../../ui/spoken.tsx';
+
+export interface TreeRow {
+  /** A file's path, or the ID of a task that has no file. */
+  readonly key: string;
+  readonly group: string;
+  readonly file: ShownFile | null;
+}
+
+const groupOf = (path: string): string => (path.includes('/') ? path.slice(0, path.indexOf('/')) : 'scripts');
+
+/** Files by folder, each followed by its tests. The lab's other tasks come last. */
+export function treeRows(files: readonly ShownFile[], otherTasks: readonly string[]): readonly TreeRow[] {
+  const order = ['scripts', 'tasks', 'templates', 'handlers', 'tests'];
+  const isOwned = (test: ShownFile): boolean => test.kind === 'test' && files.some(({ path }) => path === test.uses[0]);
+  const top = files
+    .filter((file) => !isOwned(file))
+    .toSorted(
+      (a, b) => order.indexOf(groupOf(a.path)) - order.indexOf(groupOf(b.path)) || a.path.localeCompare(b.path),
+    );
+  return [
+    ...top.flatMap((file) =>
+      [file, ...files.filter(({ uses }) => uses[0] === file.path)].map((one) => ({
+        key: one.path,
+        group: groupOf(file.path),
+        file: one,
+      })),
+    ),
+    ...otherTasks.map((key) => ({ key, group: 'only on the members', file: null })),
+  ];
+}
+
+interface FileTreeProps {
+  readonly project: ProjectState;
+  readonly rows: readonly TreeRow[];
+  readonly chosen: string | undefined;
+  readonly onChoose: (key: string) => void;
+}
+
+export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): ReactElement {
+  const { isNarrow, isStacked } = useFrame();
+  const actions = useProjectActions(project);
+  const at = rows.findIndex(({ key }) => key === chosen);
+  const move = (event: KeyboardEvent): void => {
+    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 }[event.key] ?? -1;
+    const next = rows[to];
+    if (next === undefined) return;
+    event.preventDefault();
+    onChoose(next.key);
+    event.currentTarget.querySelector(`#file-${to}`)?.scrollIntoView({ block: 'nearest' });
+  };
+  const menu = [
+    [
+      { name: 'Open another folder', icon: FolderOpen, run: () => chooseFolder('open') },
+      { name: 'Export the lab as a folder', icon: FolderOutput, run: () => chooseFolder('export') },
+      ...(project.isTrusted ? [] : [{ name: 'Trust this folder', icon: ShieldCheck, run: () => void actions.trust() }]),
+    ],
+    [
+      {
+        name: 'Close folder',
+        icon: FolderX,
+        command: 'kapacitor-lab project --close',
+        run: () => void actions.close(),
+      },
+    ],
+  ];
+  return (
+    <div
+      className={classes(
+        'flex min-h-0 shrink-0 flex-col border-line-1',
+        isStacked ? 'h-1/3 border-b' : isNarrow ? 'w-[210px] border-r' : 'w-[300px] border-r',
+      )}
+    >
+      <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-2 pl-5">
+        <Icon of={FolderOpen} size={15} className="text-ink-2" />
+        <h2 title={project.dir} className="flex-1 truncate font-semibold">
+          {project.name}
+        </h2>
+        <ButtonMenu
+          label="Folder"
+          groups={menu}
+          width={280}
+          trigger={<Button look="ghost" bare icon={Ellipsis} aria-label="Folder" />}
+        />
+      </div>
+      <div
+        role="listbox"
+        aria-label="Files"
+        tabIndex={0}
+        aria-activedescendant={at === -1 ? undefined : `file-${at}`}
+        onKeyDown={move}
+        className="min-h-0 flex-1 overflow-y-auto pb-2 -outline-offset-2"
+      >
+        {rows.map((row, index) => (
+          <div key={row.key} role="presentation">
+            {row.group !== rows[index - 1]?.group && (
+              <div role="presentation" className="px-5 pt-3 pb-1 font-[550]">
+                {row.group}
+              </div>
+            )}
+            <FileRow
+              id={`file-${index}`}
+              row={row}
+              isChosen={index === at}
+              hasWords={!isNarrow || isStacked}
+              onChoose={() => onChoose(row.key)}
+            />
+          </div>
+        ))}
+      </div>
+      <div className="flex h-11 shrink-0 items-center gap-2 border-t border-line-1 pr-3 pl-5 text-xs text-ink-2">
+        <Icon of={FolderSync} size={14} />
+        <span className="flex-1">
+          {project.isFollowed ? 'The lab follows this folder' : 'Saved files are not sent'}
+        </span>
+        <SwitchButton
+          label="The lab follows this folder"
+          on={project.isFollowed}
+          onChange={(isOn) => void actions.follow(isOn)}
+        />
+      </div>
+    </div>
+  );
+}
+
+interface FileRowProps {
+  readonly id: string;
+  readonly row: TreeRow;
+  readonly isChosen: boolean;
+  readonly hasWords: boolean;
+  readonly onChoose: () => void;
+}
+
+function FileRow({ id, row: { key, file }, isChosen, hasWords, onChoose }: FileRowProps): ReactElement {
+  const isTest = file?.kind === 'test';
+  return (
+    <div
+      id={id}
+      role="option"
+      aria-selected={isChosen}
+      title={`${key}, ${file?.state.text ?? 'has no file'}`}
+      onClick={onChoose}
+      className={classes(
+        'flex h-7 items-center gap-1.5 pr-3.5',
+        isTest ? 'pl-9 text-ink-2' : 'pl-5',
+        isChosen ? 'bg-focus-soft font-[550] shadow-[inset_2px_0_0_var(--kl-focus)]' : 'hover:bg-hover',
+      )}
+    >
+      <Spoken layout="through" name={`${key}, ${file?.state.text ?? 'has no file'}`}>
+        <Icon
+          of={isTest ? ListChecks : file === null || key.endsWith('.tick') ? FileCode2 : FileText}
+          size={14}
+          className="text-ink-3"
+        />
+        <span className="min-w-0 flex-1 truncate">{fileName(key)}</span>
+        {file !== null && (
+          <span className={classes('flex shrink-0 items-center gap-1 text-2xs', file.state.ink)}>
+            <Icon of={file.state.icon} size={12} />
+            {hasWords && file.state.text}
+          </span>
+        )}
+      </Spoken>
+    </div>
+  );
+}

@@ -1,0 +1,202 @@
+/** One file of a project: its editor, *Try*, and its tests or its pipeline. */
+import { History, Undo2, WandSparkles } from 'lucide-react';
+import { useDeferredValue, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
+import type { ProjectState } from '../../../../electron/contract/project.ts';
+import { useDraft } from '../../../shared/app/drafts.ts';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { keyText } from '../../../shared/app/keys.ts';
+import { useInspectorOpen } from '../../../shared/app/use-inspector.ts';
+import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
+import { fileDraftName, fileName, idOfFile, taskOfFile } from '../../../shared/project/use-project.ts';
+import { hasOwnDbrps } from '../../../shared/tasks/task-changes.ts';
+import { ScriptNodes } from '../../../shared/tickscript/script-nodes.ts';
+import { varsOf } from '../../../shared/tickscript/script-vars.ts';
+import { TickEditor } from '../../../shared/tickscript/tick-editor.tsx';
+import { formatScript } from '../../../shared/tickscript/tickscript.ts';
+import { TryPanel } from '../../../shared/try/try-panel.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { Chip, Kbd } from '../../../ui/chip.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { CodeEditor } from '../../../ui/editor/code-editor.tsx';
+import { yamlLanguage } from '../../../ui/editor/yaml-language.ts';
+import { Segmented } from '../../../ui/segmented.tsx';
+import { useStable } from '../../../ui/use-stable.ts';
+import { lineFigures } from '../line-figures.ts';
+import { PipelinePane } from '../pipeline-pane.tsx';
+import type { TaskRow } from '../task-rows.ts';
+import { usePipeline } from '../use-pipeline.ts';
+import type { ShownFile } from './file-state.ts';
+import { TestsPane } from './tests-pane.tsx';
+import { useProjectActions } from './use-project-actions.ts';
+import { useSaveFile } from './use-save-file.tsx';
+
+interface FileViewProps {
+  readonly project: ProjectState;
+  readonly files: readonly ShownFile[];
+  readonly file: ShownFile;
+  /** The task as the members have it, if the file defines one. */
+  readonly row: TaskRow | undefined;
+}
+
+export function FileView({ project, files, file, row }: FileViewProps): ReactElement {
+  const { path, kind } = file;
+  const { text, edit } = useDraft(fileDraftName(project, path), file.text, true);
+  const { save, dialog } = useSaveFile(project, file);
+  const [id, isScript] = [idOfFile(path), path.endsWith('.tick')];
+  const task = taskOfFile(file) ?? row?.model;
+  const script = useDeferredValue(isScript ? text : (task?.script ?? ''));
+  const vars = useStable(task?.vars ?? {});
+  const dbrps = useStable(hasOwnDbrps(script) ? [] : (task?.dbrps ?? []));
+  const [shown, show] = useState<{ readonly tab: 'tests' | 'pipeline'; readonly member?: string | null }>({
+    tab: 'tests',
+  });
+  const [node, setNode] = useState<string | null>(null);
+  const holders = row?.holders ?? [];
+  const member = shown.member === undefined ? (holders[0] ?? null) : shown.member;
+  const live = usePipeline(id, member === null ? holders : [member]);
+  const nodes = useMemo(() => new ScriptNodes(script, varsOf(vars)), [script, vars]);
+  const notes = useMemo(
+    () => (live?.isRunning === true ? lineFigures(live.pipeline, nodes, script) : new Map()),
+    [live, nodes, script],
+  );
+  const marked = useMemo(() => (node === null ? [] : nodes.linesOf(node)), [nodes, node]);
+  const isInspectorOpen = useInspectorOpen();
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const key = event.ctrlKey || event.metaKey ? event.key.toLowerCase() : '';
+    if (key !== 's' && !(key === 'f' && event.shiftKey && isScript)) return;
+    event.preventDefault();
+    if (key === 's') void save();
+    else edit(formatScript(text));
+  };
+  const tabs = row !== undefined && (
+    <Segmented
+      label="Inspector"
+      value={shown.tab}
+      onChange={(tab) => show({ ...shown, tab })}
+      segments={[
+        { value: 'tests', label: 'Tests' },
+        { value: 'pipeline', label: 'Pipeline' },
+      ]}
+    />
+  );
+  const editor = { label: `Text of ${path}`, value: text, onChange: edit, className: 'flex-1 bg-sunken' };
+  return (
+    <div className="relative flex min-h-0 min-w-0 flex-1 overflow-hidden" onKeyDown={onKeyDown}>
+      <section aria-label={path} className="@container flex min-h-0 min-w-0 flex-1 flex-col">
+        <FileHead file={file} onSave={save} onEdit={edit} text={text} />
+        <FileTrouble project={project} file={file} />
+        {isScript ? (
+          <TickEditor {...editor} vars={vars} isTemplate={kind === 'template'} notes={notes} marked={marked} />
+        ) : (
+          <CodeEditor {...editor} extensions={yamlLanguage} />
+        )}
+        {kind === 'task' && script !== '' && (
+          <TryPanel script={script} type={null} task={id} dbrps={dbrps} vars={vars} node={node} />
+        )}
+      </section>
+      {isInspectorOpen &&
+        (shown.tab === 'pipeline' && row !== undefined ? (
+          <PipelinePane
+            head={tabs}
+            row={row}
+            live={live}
+            script={nodes}
+            isEdited={script !== row.model.script}
+            member={member}
+            onMember={(name) => show({ ...shown, member: name })}
+            node={node}
+            onNode={setNode}
+          />
+        ) : (
+          <TestsPane head={tabs} project={project} files={files} file={file} />
+        ))}
+      {dialog}
+    </div>
+  );
+}
+
+interface FileHeadProps {
+  readonly file: ShownFile;
+  readonly text: string;
+  readonly onEdit: (text: string | null) => void;
+  readonly onSave: () => Promise<void>;
+}
+
+function FileHead({ file: { path, kind, draft, state }, text, onEdit, onSave }: FileHeadProps): ReactElement {
+  const { isSlim } = useFrame();
+  return (
+    <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-3.5 pl-5">
+      <h2 title={path} className="truncate text-md">
+        <span className="text-ink-3 @max-[560px]:hidden">{path.slice(0, -fileName(path).length)}</span>
+        <b className="font-semibold">{fileName(path)}</b>
+      </h2>
+      {draft !== undefined && (
+        <>
+          {!isSlim && <Chip tone={state.kind === 'conflict' ? 'suspect' : 'focus'}>{state.text}</Chip>}
+          <Button
+            look="ghost"
+            bare
+            icon={Undo2}
+            aria-label="Discard changes"
+            title="Discard changes"
+            onClick={() => onEdit(null)}
+          />
+        </>
+      )}
+      <span className="ml-auto flex items-center gap-1.5">
+        {path.endsWith('.tick') && (
+          <Button
+            look="ghost"
+            bare
+            icon={WandSparkles}
+            aria-label="Format"
+            title={`Format (${keyText('Ctrl Shift F')})`}
+            onClick={() => onEdit(formatScript(text))}
+          />
+        )}
+        {kind === 'task' && (
+          <Button icon={History} spokenName="Backtest" onClick={() => openBacktest({ subject: idOfFile(path) })}>
+            <span className="@max-[520px]:hidden">Backtest</span>
+          </Button>
+        )}
+        <Button look="primary" spokenName="Save" onClick={onSave}>
+          Save
+          <span className="inline-flex @max-[520px]:hidden">
+            <Kbd isHint>{keyText('Ctrl S')}</Kbd>
+          </span>
+        </Button>
+      </span>
+    </div>
+  );
+}
+
+/** What is wrong with the saved file, and what the members run instead. */
+function FileTrouble({ project, file }: Pick<FileViewProps, 'project' | 'file'>): ReactElement | null {
+  const actions = useProjectActions(project);
+  const { error, refusal, keepsEarlier, state, kind } = file;
+  const problem = error ?? refusal;
+  if (problem === null && state.kind !== 'partial') return null;
+  const outcome =
+    kind === 'test'
+      ? 'This test can’t run.'
+      : keepsEarlier
+        ? 'The members keep the last good version.'
+        : file.definedOn.length === 0
+          ? 'The saved file does not run.'
+          : 'Not every member has the saved file.';
+  return (
+    <div
+      role="alert"
+      className={classes(
+        'flex max-h-28 shrink-0 items-center gap-2.5 overflow-y-auto border-b border-line-1 py-1.5 pr-3.5 pl-5 text-xs',
+        problem === null ? 'bg-suspect-soft' : 'bg-dead-soft',
+      )}
+    >
+      <p className="min-w-0 flex-1 break-words">
+        <b className="font-semibold">{problem === null ? `The file is saved, but: ${state.text}.` : outcome}</b>{' '}
+        {problem}
+      </p>
+      {error === null && <Button onClick={actions.sendAgain}>Try again</Button>}
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+import { useState, type ReactElement } from 'react';
+import type { ProjectState } from '../../../../electron/contract/project.ts';
+import { changeDraft } from '../../../shared/app/drafts.ts';
+import { session } from '../../../shared/app/session.ts';
+import { fileDraftName } from '../../../shared/project/use-project.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { TextField } from '../../../ui/fields.tsx';
+import { Segmented } from '../../../ui/segmented.tsx';
+
+const script = (declaration: string): string => `dbrp "telegraf"."autogen"
+
+${declaration}
+
+stream
+    |from()
+        .measurement('cpu')
+        .groupBy('host')
+    |alert()
+        .crit(lambda: "usage_idle" < crit)
+        .stateChangesOnly()
+        .topic('cpu-alerts')
+`;
+
+const kinds = {
+  task: { folder: 'tasks/', ending: '.tick', text: () => script('var crit = 10.0') },
+  template: { folder: 'templates/', ending: '.tick', text: () => script('// Each task sets this\nvar crit float') },
+  handler: {
+    folder: 'handlers/',
+    ending: '.yaml',
+    text: (id: string) => `topic: cpu-alerts\nid: ${id}\nkind: post\noptions:\n  url: https://example.com/alerts\n`,
+  },
+} as const;
+
+/** Starts a file as a draft. Nothing is written until it is saved. */
+export function NewFileDialog({
+  project,
+  onClose,
+}: {
+  readonly project: ProjectState;
+  readonly onClose: () => void;
+}): ReactElement {
+  const [kind, setKind] = useState<keyof typeof kinds>('task');
+  const [name, setName] = useState('');
+  const { folder, ending, text } = kinds[kind];
+  const isPlain = project.files.some((file) => file.kind === 'task' && !file.path.includes('/'));
+  const path = `${kind === 'task' && isPlain ? '' : folder}${name}${ending}`;
+  const isTaken = project.files.some((file) => file.path.toLowerCase() === path.toLowerCase());
+  const problem = !/^(\w[\w.-]*)?$/.test(name)
+    ? 'Use only letters, digits, hyphens, dots and underscores.'
+    : isTaken
+      ? `${path} exists already.`
+      : null;
+  const isOff = name === '' || problem !== null;
+  const create = (): void => {
+    changeDraft(fileDraftName(project, path), '', (begun) => begun || text(name), true);
+    session.setState({ task: path });
+    onClose();
+  };
+  const foot = (
+    <Button look="primary" className="ml-auto" isOff={isOff} onClick={create}>
+      Create
+    </Button>
+  );
+  return (
+    <Dialog label="New file" isOpen onClose={onClose} width={440} foot={foot}>
+      <div className="grid gap-3 px-[22px] pb-4">
+        <Segmented
+          label="Kind"
+          className="justify-self-start"
+          value={kind}
+          onChange={setKind}
+          segments={[
+            { value: 'task', label: 'Task' },
+            { value: 'template', label: 'Template' },
+            { value: 'handler', label: 'Handler' },
+          ]}
+        />
+        <TextField
+          label="Name"
+          isMono
+          value={name}
+          error={problem}
+          hint={name === '' ? undefined : path}
+          onChange={setName}
+          onKeyDown={({ key }) => key === 'Enter' && !isOff && create()}
+        />
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,192 @@
+/** The Scripts view of a lab that follows a folder (projects.md). */
+import { FolderOpen, FolderX, PanelRightOpen, Plus, ShieldAlert } from 'lucide-react';
+import { useMemo, useState, type ReactElement } from 'react';
+import type { ProjectState } from '../../../../electron/contract/project.ts';
+import { useCatalogs } from '../../../shared/api/catalog.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useDrafts } from '../../../shared/app/drafts.ts';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { useHost } from '../../../shared/app/lab-context.tsx';
+import { session, templateKey, useSession } from '../../../shared/app/session.ts';
+import { setInspector, useInspectorOpen } from '../../../shared/app/use-inspector.ts';
+import { chooseFolder, idOfFile } from '../../../shared/project/use-project.ts';
+import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { RunTests, useTestResults } from '../../../shared/try/run-tests.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { EmptyPanel } from '../../../ui/panels.tsx';
+import { SearchField } from '../../../ui/search-field.tsx';
+import { taskRows } from '../task-rows.ts';
+import { TaskView } from '../task-view.tsx';
+import { shownFiles, type ShownFile } from './file-state.ts';
+import { FileTree, treeRows } from './file-tree.tsx';
+import { FileView } from './file-view.tsx';
+import { NewFileDialog } from './new-file-dialog.tsx';
+import { useProjectActions } from './use-project-actions.ts';
+
+export default function ProjectScreen({ project }: { readonly project: ProjectState }): ReactElement {
+  const catalogs = useCatalogs(useAnswering());
+  const tasks = useMemo(
+    () => taskRows(new Map(Array.from(catalogs, ([name, catalog]) => [name, catalog.tasks]))),
+    [catalogs],
+  );
+  const members = useHost((host) => host.members.length);
+  const files = shownFiles(project, { drafts: useDrafts(), members, rows: tasks, tests: useTestResults() });
+  const wanted = useSession((state) => state.task);
+  const [filter, setFilter] = useState('');
+  const [isCreating, setCreating] = useState(false);
+  const { isNarrow, isSlim, isStacked } = useFrame();
+  const isInspectorOpen = useInspectorOpen();
+  const others = tasks.filter(({ id }) => !files.some(({ kind, path }) => kind === 'task' && idOfFile(path) === id));
+  const rows = treeRows(
+    files,
+    others.map(({ id }) => id),
+  ).filter(({ key }) => key.toLowerCase().includes(filter.trim().toLowerCase()));
+  // Other screens ask for a task or a template by its ID.
+  const keyOf = ({ kind, path }: ShownFile): string =>
+    kind === 'template' ? templateKey(idOfFile(path)) : kind === 'task' ? idOfFile(path) : path;
+  const chosen =
+    rows.find(({ key }) => key === wanted) ??
+    rows.find(({ file }) => file !== null && keyOf(file) === wanted) ??
+    rows.find(({ file }) => file !== null);
+  const task = tasks.find(({ id }) => id === (chosen?.file?.kind === 'task' ? idOfFile(chosen.key) : chosen?.key));
+  return (
+    <>
+      <ScreenHeader
+        title="Tasks"
+        facts={!isSlim && <FileFacts files={files} />}
+        actions={
+          <>
+            <SearchField label="Find a file" value={filter} onChange={setFilter} className="w-36 min-w-16" />
+            <RunTests />
+            <Button icon={Plus} bare={isSlim} aria-label="New file" onClick={() => setCreating(true)}>
+              {isSlim ? null : 'New file'}
+            </Button>
+            {!isInspectorOpen && (
+              <Button
+                bare
+                icon={PanelRightOpen}
+                aria-label="Open inspector"
+                onClick={() => setInspector(true, isNarrow)}
+              />
+            )}
+          </>
+        }
+      />
+      <FolderNotice project={project} />
+      <div data-region="canvas" className={classes('flex min-h-0 flex-1', isStacked && 'flex-col')}>
+        <FileTree
+          project={project}
+          rows={rows}
+          chosen={chosen?.key}
+          onChoose={(key) => session.setState({ task: key })}
+        />
+        {chosen === undefined ? (
+          <NoFiles project={project} onClearFilter={filter === '' ? null : () => setFilter('')} />
+        ) : chosen.file === null ? (
+          task !== undefined && <TaskView key={task.id} row={task} />
+        ) : (
+          <FileView
+            key={`${project.dir} ${chosen.key}`}
+            project={project}
+            files={files}
+            file={chosen.file}
+            row={task}
+          />
+        )}
+      </div>
+      {isCreating && <NewFileDialog project={project} onClose={() => setCreating(false)} />}
+    </>
+  );
+}
+
+function FileFacts({ files }: { readonly files: readonly ShownFile[] }): ReactElement {
+  const facts = (['unsaved', 'error', 'conflict'] as const).map((kind) =>
+    files.filter(({ state }) => state.kind === kind),
+  );
+  return (
+    <>
+      {facts.map(([first, ...rest]) =>
+        first === undefined ? null : (
+          <Fact key={first.state.kind}>
+            <button
+              type="button"
+              className={classes('underline-offset-2 hover:underline', first.state.ink)}
+              onClick={() => session.setState({ task: first.path })}
+            >
+              {rest.length + 1} {rest.length > 0 && first.state.kind === 'error' ? 'have errors' : first.state.text}
+            </button>
+          </Fact>
+        ),
+      )}
+    </>
+  );
+}
+
+function FolderNotice({ project }: { readonly project: ProjectState }): ReactElement | null {
+  const actions = useProjectActions(project);
+  const { problem, isTrusted } = project;
+  if (problem === null && isTrusted) return null;
+  return (
+    <div
+      role="status"
+      className={classes(
+        'flex shrink-0 items-center gap-2.5 border-b border-line-1 py-1.5 pr-3.5 pl-5',
+        problem === null ? 'bg-suspect-soft' : 'bg-dead-soft',
+      )}
+    >
+      <Icon
+        of={problem === null ? ShieldAlert : FolderX}
+        size={15}
+        className={problem === null ? 'text-suspect' : 'text-dead'}
+      />
+      <p className="min-w-0 flex-1 break-words">
+        <b className="font-semibold">
+          {problem === null
+            ? 'This folder is not trusted yet.'
+            : problem.startsWith('there is no')
+              ? 'The folder is gone.'
+              : 'The folder can’t be read.'}
+        </b>{' '}
+        {problem === null
+          ? 'All alerts go to the inbox, and no handler runs a program.'
+          : `The members keep what they have, and your drafts stay: ${problem}.`}
+      </p>
+      <Button onClick={problem === null ? actions.trust : () => chooseFolder('open')}>
+        {problem === null ? 'Trust this folder' : 'Locate it'}
+      </Button>
+    </div>
+  );
+}
+
+function NoFiles({
+  project,
+  onClearFilter,
+}: {
+  readonly project: ProjectState;
+  readonly onClearFilter: (() => void) | null;
+}): ReactElement {
+  const actions = useProjectActions(project);
+  const [isCreated, setCreated] = useState(false);
+  const create = (
+    <Button onClick={() => actions.createFolders().then(() => setCreated(true))}>
+      Create tasks, templates and handlers folders
+    </Button>
+  );
+  return (
+    <div className="min-w-0 flex-1">
+      {onClearFilter === null ? (
+        <EmptyPanel icon={FolderOpen} title="No scripts in this folder yet" action={!isCreated && create}>
+          Press New file, or save a .tick file here with any editor.
+        </EmptyPanel>
+      ) : (
+        <EmptyPanel
+          icon={FolderOpen}
+          title="No matching files"
+          action={<Button onClick={onClearFilter}>Clear filter</Button>}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,213 @@
+/** The tests of the open file. They run with the drafts whenever the user pauses. */
+import { CircleCheck, CircleX, FilePen, FlaskConical, PanelRightClose } from 'lucide-react';
+import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
+import type { ProjectState } from '../../../../electron/contract/project.ts';
+import type { TestResult } from '../../../../electron/contract/requests.ts';
+import { commandLine } from '../../../../electron/contract/shell-word.ts';
+import { withExpectedAlerts } from '../../../../member/tasks/script-tests/script-test.ts';
+import { changeDraft } from '../../../shared/app/drafts.ts';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
+import { session } from '../../../shared/app/session.ts';
+import { setInspector } from '../../../shared/app/use-inspector.ts';
+import { fileDraftName, idOfFile } from '../../../shared/project/use-project.ts';
+import { runTests, TestOutcome, useTestResults } from '../../../shared/try/run-tests.tsx';
+import { useTryChoice } from '../../../shared/try/try-panel.tsx';
+import { counted } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { CommandFoot } from '../../../ui/command-foot.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { textDiff, TextDiffView } from '../../../ui/text-diff.tsx';
+import { useStable } from '../../../ui/use-stable.ts';
+import { resultOf, type ShownFile } from './file-state.ts';
+
+interface TestsPaneProps {
+  readonly head: ReactNode;
+  readonly project: ProjectState;
+  readonly files: readonly ShownFile[];
+  readonly file: ShownFile;
+}
+
+const pauseMs = 600;
+
+export function TestsPane({ head, project, files, file }: TestsPaneProps): ReactElement {
+  const { isNarrow } = useFrame();
+  // A template is also tested by the tests of its tasks.
+  const users = files.filter(
+    ({ definition }) => file.kind === 'template' && definition?.body['template-id'] === idOfFile(file.path),
+  );
+  const tests = files.filter(
+    (one) => one.kind === 'test' && (one === file || [file, ...users].some(({ path }) => path === one.uses[0])),
+  );
+  const { isRunning, error } = useRun(files, tests);
+  const all = useTestResults();
+  const results = tests.flatMap((test) => {
+    const result = resultOf(test.path, all);
+    return result === undefined ? [] : [{ test, result }];
+  });
+  const update = (test: ShownFile, result: TestResult): void => {
+    changeDraft(fileDraftName(project, test.path), test.text, (text) => withExpectedAlerts(text, result), true);
+    session.setState({ task: test.path });
+  };
+  return (
+    <aside
+      aria-label="Tests"
+      data-region="inspector"
+      className={classes(
+        'flex min-h-0 flex-col border-l border-line-1 bg-canvas',
+        isNarrow ? 'appear absolute inset-y-0 right-0 z-20 w-[340px] max-w-full shadow-menu' : 'w-[320px] shrink-0',
+      )}
+    >
+      <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 px-3.5">
+        {head || <h2 className="font-semibold">Tests</h2>}
+        <span className="ml-auto text-xs text-ink-3">{isRunning && 'running'}</span>
+        <Button
+          look="ghost"
+          bare
+          icon={PanelRightClose}
+          aria-label="Close inspector"
+          onClick={() => setInspector(false, isNarrow)}
+        />
+      </div>
+      <div
+        role="group"
+        aria-label="Results"
+        tabIndex={0}
+        className="min-h-0 flex-1 overflow-y-auto [&>*]:border-b [&>*]:border-line-1"
+      >
+        <Verdict
+          results={results.map(({ result }) => result)}
+          count={tests.length}
+          error={error}
+          isDraft={file.draft !== undefined}
+        />
+        {results
+          .toSorted((a, b) => Number(a.result.passed) - Number(b.result.passed))
+          .map(({ test, result }) => (
+            <div key={test.path} className={classes('px-4 py-2.5', isRunning && 'opacity-60')}>
+              <TestOutcome of={{ ...result, name: idOfFile(test.path) }} />
+              {!result.passed && result.error === null && (
+                <div className="mt-2 ml-[22px] flex flex-wrap gap-1.5">
+                  <ShowInTry test={test} files={files} />
+                  <Button onClick={() => update(test, result)}>Update the test</Button>
+                </div>
+              )}
+            </div>
+          ))}
+        {file.draft !== undefined && <Unsaved project={project} file={file} text={file.draft.text} />}
+      </div>
+      <CommandFoot
+        line={commandLine('kapacitor-lab', 'test', project.name)}
+        copied={commandLine('kapacitor-lab', 'test', project.dir)}
+      />
+    </aside>
+  );
+}
+
+/** Opens the tested task, and runs it on the test's data. Only tasks have *Try*. */
+function ShowInTry({ test, files }: Pick<TestsPaneProps, 'files'> & { readonly test: ShownFile }): ReactElement | null {
+  const { isNarrow } = useFrame();
+  const tested = files.find(({ kind, path }) => kind === 'task' && path === test.uses[0]);
+  if (tested === undefined) return null;
+  const show = (): void => {
+    useTryChoice.setState({ kind: 'test', test: { task: idOfFile(tested.path), path: test.path } });
+    session.setState({ task: tested.path });
+    // In a narrow window, this pane covers Try.
+    if (isNarrow) setInspector(false, isNarrow);
+  };
+  return <Button onClick={show}>Show in Try</Button>;
+}
+
+function useRun(
+  files: readonly ShownFile[],
+  tests: readonly ShownFile[],
+): { readonly isRunning: boolean; readonly error: string | null } {
+  const { bridge } = useLab();
+  const wanted = useStable({
+    only: tests.filter(({ isOnDisk }) => isOnDisk).map(({ path }) => path),
+    drafts: Object.fromEntries(files.flatMap(({ path, draft }) => (draft === undefined ? [] : [[path, draft.text]]))),
+    saved: files.map(({ text }) => text),
+  });
+  const [done, setDone] = useState<{ readonly of: unknown; readonly error: string | null }>({ of: null, error: null });
+  useEffect(() => {
+    const { only, drafts } = wanted;
+    if (only.length === 0) return undefined;
+    const run = async (): Promise<void> => {
+      const answer = await runTests(bridge, { only, drafts });
+      if (answer !== null) setDone({ of: wanted, error: answer.ok ? null : answer.error.message });
+    };
+    const timer = setTimeout(() => void run(), pauseMs);
+    return () => clearTimeout(timer);
+  }, [bridge, wanted]);
+  return { isRunning: wanted.only.length > 0 && done.of !== wanted, error: done.error };
+}
+
+interface VerdictProps {
+  readonly results: readonly TestResult[];
+  readonly count: number;
+  readonly error: string | null;
+  readonly isDraft: boolean;
+}
+
+function Verdict({ results, count, error, isDraft }: VerdictProps): ReactElement {
+  if (count === 0)
+    return (
+      <p className="px-4 py-3.5 text-xs text-ink-2">
+        This file has no tests yet. Press Save as test on an incident in Backtest, or on a recording.
+      </p>
+    );
+  if (results.length === 0 && error === null)
+    return <p className="px-4 py-3.5 text-xs text-ink-2">Running {counted(count, 'test')}</p>;
+  const failed = results.filter(({ passed }) => !passed).length;
+  const isFine = failed === 0 && error === null;
+  const verdict =
+    failed === 0
+      ? results.length === 1
+        ? 'The test passes'
+        : `All ${results.length} tests pass`
+      : `${failed} of ${counted(results.length, 'test')} ${failed === 1 ? 'fails' : 'fail'}`;
+  return (
+    <p role="status" className="flex gap-2 px-4 py-3.5 font-semibold">
+      <Icon
+        of={isFine ? CircleCheck : CircleX}
+        size={15}
+        className={classes('mt-0.5', isFine ? 'text-alive' : 'text-dead')}
+      />
+      {error === null ? `${verdict}${isDraft ? ' with this draft' : ''}` : `The tests could not run: ${error}`}
+    </p>
+  );
+}
+
+function Unsaved({
+  project,
+  file,
+  text,
+}: Pick<TestsPaneProps, 'project' | 'file'> & { readonly text: string }): ReactElement {
+  const members = useHost((host) => host.members.length);
+  const { added, removed } = textDiff(file.text, text);
+  return (
+    <>
+      <section className="py-3">
+        <h3 className="flex gap-1 px-4 pb-2 text-xs font-[550] text-ink-2">
+          Unsaved changes <span className="num ml-auto text-alive">+{added}</span>{' '}
+          <span className="num text-dead">−{removed}</span>
+        </h3>
+        <TextDiffView before={file.text} after={text} />
+      </section>
+      <section className="grid gap-1.5 border-none px-4 py-3 text-xs">
+        <h3 className="font-[550] text-ink-2">When you save</h3>
+        <p className="flex gap-2">
+          <Icon of={FilePen} size={14} />
+          The app writes {file.path}.
+        </p>
+        {file.kind !== 'test' && project.isFollowed && (
+          <p className="flex gap-2">
+            <Icon of={FlaskConical} size={14} />
+            The lab defines it on {counted(members, 'member')}.
+          </p>
+        )}
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,74 @@
+/** The card on the map while the lab is stirred: the last fault, the time that is left, and then the verdict. */
+import { Check, RotateCcw, Square, X } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { stirMs, verdictText, type StirRun } from '../../../electron/contract/stir.ts';
+import { useHost } from '../../shared/app/lab-context.tsx';
+import { useActions } from '../../shared/app/use-actions.tsx';
+import { useCardPlace } from '../../shared/player/player-card.tsx';
+import { age } from '../../state/selectors/words.ts';
+import { Bar } from '../../ui/bar.tsx';
+import { Button } from '../../ui/button.tsx';
+import { classes } from '../../ui/class-names.ts';
+import { Icon } from '../../ui/icon.tsx';
+import { useNow } from '../../ui/use-now.ts';
+
+export function StirCard(): ReactElement | null {
+  const stir = useHost((host) => (host.scenario === null ? (host.stir ?? null) : null));
+  const actions = useActions();
+  const place = useCardPlace();
+  if (stir === null) return null;
+  const isOver = stir.phase === 'over';
+  return (
+    <section aria-label="Stir" className={classes(place, 'px-4 py-3')}>
+      <div className="flex items-center gap-2 text-xs">
+        <h2 className="font-semibold">Stir</h2>
+        <span className="num mr-auto text-ink-3">seed {stir.seed}</span>
+        {isOver && (
+          <Button icon={RotateCcw} onClick={() => void actions.stir(stir.seed)}>
+            Stir again
+          </Button>
+        )}
+        <Button icon={isOver ? X : Square} onClick={actions.stopStir}>
+          {isOver ? 'Close' : 'Stop and heal'}
+        </Button>
+      </div>
+      {isOver ? <Verdict stir={stir} /> : <Progress stir={stir} />}
+    </section>
+  );
+}
+
+function Progress({ stir: { phase, steps, startedAt } }: { readonly stir: StirRun }): ReactElement {
+  const doneMs = Math.min(stirMs, useNow(250) - startedAt);
+  const last = steps.at(-1);
+  const text =
+    phase === 'settling'
+      ? 'All faults are healed. Waiting for the members to send what they hold.'
+      : last === undefined
+        ? 'Three alerts change their levels while members, links and the inbox fail.'
+        : `At ${age(last.afterMs)}: ${last.text}`;
+  return (
+    <>
+      <p className="mt-1.5 min-h-10 text-ink-2">{text}</p>
+      <Bar label="Time stirred" fraction={doneMs / stirMs} className="mt-1.5" valueText={age(doneMs)} />
+    </>
+  );
+}
+
+function Verdict({ stir: { verdict, error } }: { readonly stir: StirRun }): ReactElement {
+  const isGood = verdict?.violations.length === 0;
+  return (
+    <div role="status" className="mt-1.5 max-h-36 overflow-y-auto text-ink-2">
+      <p className="flex items-center gap-1.5 text-lg font-semibold text-ink-1">
+        {verdict !== null && <Icon of={isGood ? Check : X} size={18} className={isGood ? 'text-alive' : 'text-dead'} />}
+        {verdict === null ? 'No verdict' : isGood ? 'Good verdict' : 'Bad verdict'}
+      </p>
+      {verdict !== null && <p>{verdictText(verdict)}</p>}
+      {verdict?.violations.map(({ invariant, text }) => (
+        <p key={text} className="mt-1 text-xs text-dead">
+          Invariant {invariant}: {text}
+        </p>
+      ))}
+      {error !== null && <p>The stir did not finish: {error}.</p>}
+    </div>
+  );
+}

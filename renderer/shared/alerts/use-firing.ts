@@ -1,0 +1,98 @@
+/** What is firing in the cluster, and its silences. The sidebar and all screens share one reading of each. */
+import { useMemo } from 'react';
+import { readFiring, type MemberFiring } from '../../../electron/contract/firing.ts';
+import type { TopicOwners } from '../../../electron/contract/state.ts';
+import { silencesPath } from '../../../member/api/paths.ts';
+import { silenceList } from '../../../member/api/silences.ts';
+import type { z } from 'zod';
+import { useAnswering } from '../api/use-live.ts';
+import { SharedSource, useValues } from '../api/use-source.ts';
+import { useHost, useIsPast, useLacks } from '../app/lab-context.tsx';
+import { mergeFiring, withWorstLevels, type Firing } from './firing.ts';
+
+export const firingLists = new SharedSource<MemberFiring>({
+  read: readFiring,
+  // A long list costs the member and the page more, so it is read less often.
+  everyMs: (value) => 1_500 + (value?.alerts.length ?? 0) / 3,
+});
+
+export const silenceLists = new SharedSource<z.infer<typeof silenceList>>({
+  read: ({ get }) => get(silencesPath, silenceList),
+  everyMs: () => 3_000,
+});
+
+export interface ClusterFiring {
+  /** Null until a member has been read. */
+  readonly alerts: readonly Firing[] | null;
+  /** The members whose lists count: those that respond, or the last ones that did. */
+  readonly members: readonly string[];
+  readonly lists: ReadonlyMap<string, MemberFiring>;
+  /** The members that have silences, acknowledgements and delivery states. */
+  readonly capable: readonly string[];
+  readonly topics: { readonly unread: number; readonly all: number };
+  /** The members that may have alerts of their own, and could not be read. */
+  readonly unread: readonly string[];
+  /** False if there may be more alerts than are listed. */
+  readonly isWhole: boolean;
+}
+
+/** Several components need the same merged list, and it may be long. */
+let lastMerge: { readonly lists: readonly unknown[]; readonly alerts: readonly Firing[] } | null = null;
+
+function merged(lists: ReadonlyMap<string, MemberFiring>): readonly Firing[] {
+  const parts = [...lists].flatMap(([member, { alerts }]) => [member, alerts]);
+  if (lastMerge?.lists.length !== parts.length || lastMerge.lists.some((part, at) => part !== parts[at]))
+    lastMerge = { lists: parts, alerts: mergeFiring(lists) };
+  return lastMerge.alerts;
+}
+
+export function useFiring(): ClusterFiring {
+  const answering = useAnswering();
+  const isLive = useHost((host) => host.lab.status === 'running');
+  const isPast = useIsPast();
+  const names = useHost((host) => host.members.map(({ name }) => name).join('\n'));
+  const areApart = useHost((host) => host.members.some(({ clusterState }) => clusterState !== 'initialized'));
+  const all = useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
+  const members = useMemo(
+    () => (isPast || !isLive ? [] : answering.length > 0 ? answering : all),
+    [all, answering, isLive, isPast],
+  );
+  const lists = useValues(firingLists, members);
+  return useMemo(() => {
+    const read = [...lists.values()].flatMap(({ topics }) => [...(topics?.values() ?? [])]);
+    const topics = { all: read.length, unread: read.filter(({ alerts }) => alerts === null).length };
+    // A cluster's members share their topics. Separate servers each have their own.
+    const unread = (areApart ? all : members).filter((member) => !lists.has(member));
+    return {
+      alerts: lists.size === 0 ? null : merged(lists),
+      members,
+      lists,
+      capable: [...lists].flatMap(([member, list]) => (list.topics === null ? [member] : [])),
+      topics,
+      unread,
+      isWhole: lists.size > 0 && topics.unread === 0 && unread.length === 0,
+    };
+  }, [all, areApart, lists, members]);
+}
+
+/** The cluster's topics, with levels that are right for an original Kapacitor too. */
+export function useTopics(): readonly TopicOwners[] {
+  const topics = useHost((host) => host.topics);
+  const { alerts } = useFiring();
+  const open = useLacks('alerts') ? alerts : null;
+  return useMemo(() => (open === null ? topics : withWorstLevels(topics, open)), [open, topics]);
+}
+
+/** The counts beside the views of the Alerts screen. */
+export function useAlertViewCounts(): Readonly<Record<string, number | null>> {
+  const { alerts, capable } = useFiring();
+  const [silences] = useValues(silenceLists, capable.slice(0, 1)).values();
+  const events = useHost((host) => (host.connection === null ? host.alerts.length : null));
+  const inbox = useHost((host) => host.lab.deliveries);
+  return {
+    firing: alerts?.length ?? null,
+    silences: silences?.silences.filter(({ status }) => status === 'active').length ?? null,
+    // For a remote cluster, the app only has the events that it happened to see.
+    ...(events === null ? {} : { events, inbox }),
+  };
+}

@@ -1,0 +1,117 @@
+/**
+ * A member's tasks and templates. Scripts are large and rarely change, so only a short list is polled. Scripts are read
+ * in pages, and only the pages in which something has changed.
+ */
+import { useMemo } from 'react';
+import { z } from 'zod';
+import type { Reading } from '../../../electron/contract/firing.ts';
+import type { HostError } from '../../../electron/contract/requests.ts';
+import { ok, type Result } from '../../../member/base/result.ts';
+import { listedTask, listedTemplate, noLimit, type ListedTask, type ListedTemplate } from './tasks.ts';
+import { SharedSource, useValues } from './use-source.ts';
+
+export interface Catalog {
+  readonly tasks: readonly ListedTask[];
+  readonly templates: readonly ListedTemplate[];
+  /** For each list, the entry of the short list with which each item was last read. */
+  readonly marks: Readonly<Record<'tasks' | 'templates', ReadonlyMap<string, string>>>;
+}
+
+interface List<T> {
+  readonly name: 'tasks' | 'templates';
+  readonly short: readonly string[];
+  /** The fields of a page. If a member refuses one choice, the next is tried. */
+  readonly choices: readonly (readonly string[])[];
+  readonly page: z.ZodType<Partial<Record<'tasks' | 'templates', T[]>>>;
+}
+
+const shortTask = ['modified', 'last-enabled', 'status', 'executing', 'error'];
+const wholeTask = [...shortTask, 'type', 'dbrps', 'script', 'vars'];
+const taskList: List<ListedTask> = {
+  name: 'tasks',
+  short: shortTask,
+  choices: [[...wholeTask, 'template-id'], wholeTask],
+  page: z.object({ tasks: z.array(listedTask) }),
+};
+const templateList: List<ListedTemplate> = {
+  name: 'templates',
+  short: ['modified'],
+  choices: [['type', 'script', 'error', 'vars']],
+  page: z.object({ templates: z.array(listedTemplate) }),
+};
+const shortList = z.record(z.string(), z.array(z.looseObject({ id: z.string() })));
+const pageSize = 100;
+
+const query = (fields: readonly string[]): string => fields.map((field) => `&fields=${field}`).join('');
+
+interface Read<T> {
+  readonly items: readonly T[];
+  readonly marks: ReadonlyMap<string, string>;
+}
+
+async function readList<T extends { readonly id: string }>(
+  { get, onProgress }: Reading,
+  { name, short, choices, page }: List<T>,
+  before: Read<T>,
+): Promise<Result<Read<T>, HostError>> {
+  const list = await get(`/${name}?${noLimit}${query(short)}`, shortList);
+  if (!list.ok) return list;
+  const entries = (list.value[name] ?? []).map((entry) => [entry.id, JSON.stringify(entry)] as const);
+  const items = new Map(before.items.map((item) => [item.id, item]));
+  const changed = new Set(entries.filter(([id, mark]) => before.marks.get(id) !== mark).map(([id]) => id));
+  if (changed.size === 0 && entries.length === items.size) return ok(before);
+  let usable = choices;
+  for (let offset = 0; offset < entries.length; offset += pageSize) {
+    if (!entries.slice(offset, offset + pageSize).some(([id]) => changed.has(id))) continue;
+    if (offset > 0) onProgress(`Read ${offset} of ${entries.length} ${name}`);
+    const readPage = () =>
+      get(`/${name}?offset=${offset}&limit=${pageSize}&script-format=raw${query(usable[0] ?? [])}`, page);
+    let read = await readPage();
+    if (!read.ok && read.error.code === 'refused' && usable.length > 1) {
+      usable = usable.slice(1);
+      read = await readPage();
+    }
+    if (!read.ok) return read;
+    for (const item of read.value[name] ?? []) if (changed.delete(item.id)) items.set(item.id, item);
+  }
+  // An item that has moved to another page meanwhile gets no mark, so the next reading looks for it again.
+  const marks = new Map(entries.filter(([id]) => !changed.has(id)));
+  return ok({ items: entries.flatMap(([id]) => items.get(id) ?? []), marks });
+}
+
+export async function readCatalog(reading: Reading, before: Catalog | null): Promise<Result<Catalog, HostError>> {
+  const old = before ?? { tasks: [], templates: [], marks: { tasks: new Map(), templates: new Map() } };
+  const templates = await readList(reading, templateList, { items: old.templates, marks: old.marks.templates });
+  if (!templates.ok) return templates;
+  // A changed template changes the scripts of its tasks, but not their times.
+  const replaced = new Set(
+    old.templates.filter((one) => !templates.value.items.includes(one)).map(({ script }) => script),
+  );
+  const marks = new Map(old.marks.tasks);
+  if (replaced.size > 0) for (const { id, script } of old.tasks) if (replaced.has(script)) marks.delete(id);
+  const tasks = await readList(reading, taskList, { items: old.tasks, marks });
+  if (!tasks.ok) return tasks;
+  if (before?.tasks === tasks.value.items && before.templates === templates.value.items) return ok(before);
+  return ok({
+    tasks: tasks.value.items,
+    templates: templates.value.items,
+    marks: { tasks: tasks.value.marks, templates: templates.value.marks },
+  });
+}
+
+/** Changes made in a terminal must appear within two seconds, unless there are very many tasks. */
+export const catalogs = new SharedSource<Catalog>({
+  read: readCatalog,
+  everyMs: (value) => Math.max(1_000, 2 * (value?.tasks.length ?? 0)),
+});
+
+export function useCatalogs(members: readonly string[]): ReadonlyMap<string, Catalog> {
+  return useValues(catalogs, members);
+}
+
+/** Null until the member has been read, or if `member` is null. */
+export function useCatalog(member: string | null): Catalog | null {
+  const members = useMemo(() => (member === null ? [] : [member]), [member]);
+  const found = useCatalogs(members);
+  return member === null ? null : (found.get(member) ?? null);
+}

@@ -1,0 +1,151 @@
+/** Chooses a folder on the host's computer, to open it as a project or to export into it. */
+import { CornerLeftUp, Folder, FolderOpen, FolderOutput } from 'lucide-react';
+import { useEffect, useState, type ReactElement } from 'react';
+import type { FolderListing } from '../../../electron/contract/project.ts';
+import { commandLine } from '../../../electron/contract/shell-word.ts';
+import { counted } from '../../state/selectors/words.ts';
+import { Button } from '../../ui/button.tsx';
+import { CommandLine } from '../../ui/copy-button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { CheckField, TextField } from '../../ui/fields.tsx';
+import { Icon } from '../../ui/icon.tsx';
+import { ButtonMenu } from '../../ui/menu.tsx';
+import { showNote } from '../../ui/toasts.tsx';
+import { useHost, useIsLab, useLab } from '../app/lab-context.tsx';
+import { chooseFolder, fileDraftName, useFolderDialog, useProject } from './use-project.ts';
+import { moveDrafts } from '../app/drafts.ts';
+
+/** The button in the header of a cluster that follows no folder. */
+export function FolderButton(): ReactElement {
+  const isLab = useIsLab();
+  const open = { name: 'Open folder', icon: FolderOpen, run: () => chooseFolder('open') };
+  const items = [
+    ...(isLab ? [open] : []),
+    { name: 'Export as a folder', icon: FolderOutput, run: () => chooseFolder('export') },
+  ];
+  return (
+    <ButtonMenu
+      label="Folder"
+      groups={[items]}
+      trigger={<Button bare icon={FolderOpen} aria-label="Folder" title="Open or export a folder" />}
+    />
+  );
+}
+
+export function FolderDialog(): ReactElement | null {
+  const { purpose } = useFolderDialog();
+  return purpose === null ? null : <Chooser key={purpose} isExport={purpose === 'export'} />;
+}
+
+const close = (): void => useFolderDialog.setState({ purpose: null });
+
+function Chooser({ isExport }: { readonly isExport: boolean }): ReactElement {
+  const { bridge } = useLab();
+  const connection = useHost((host) => host.connection?.settings.name ?? null);
+  const [typed, setTyped] = useState<string | null>(null);
+  const [error, setError] = useState<string | null>(null);
+  const [isForOriginal, setForOriginal] = useState(false);
+  const [isBusy, setBusy] = useState(false);
+  const listing = useListing(typed);
+  const project = useProject();
+  const dir = typed ?? listing?.dir ?? '';
+  const choose = (next: string): void => (setTyped(next), setError(null));
+  const run = async (): Promise<void> => {
+    setBusy(true);
+    const answer = await (isExport
+      ? bridge.request('project.export', { dir, withTests: !isForOriginal })
+      : bridge.request('project.open', { dir, isTrusted: false }));
+    setBusy(false);
+    if (!answer.ok) return setError(answer.error.message);
+    close();
+    if (!isExport && typeof project?.problem === 'string')
+      moveDrafts(fileDraftName(project, ''), fileDraftName(answer.value, ''));
+    if (!('secrets' in answer.value)) return;
+    const { files, secrets, notes } = answer.value;
+    const text = [...notes, ...secrets.map((place) => `A secret was removed from ${place}.`)].join(' ');
+    showNote({
+      title: `Wrote ${counted(files.length, 'file')} to ${answer.value.dir}.`,
+      text: text || undefined,
+      icon: FolderOutput,
+    });
+  };
+  const options = connection === null ? (isForOriginal ? ['--for', '1.5'] : []) : ['--connection', connection];
+  const entries = [
+    ...(typeof listing?.parent === 'string' ? [{ name: '..', dir: listing.parent }] : []),
+    ...(listing?.folders ?? []),
+  ];
+  const found =
+    listing === null
+      ? undefined
+      : listing.files === 0
+        ? 'This folder has no scripts yet.'
+        : `This folder has ${counted(listing.files, 'file')} of a project.`;
+  const foot = (
+    <span className="ml-auto flex gap-2">
+      <Button look="ghost" onClick={close}>
+        Cancel
+      </Button>
+      <Button look="primary" isOff={dir === '' || isBusy} onClick={run}>
+        {isExport ? 'Export' : 'Open'}
+      </Button>
+    </span>
+  );
+  return (
+    <Dialog label={isExport ? 'Export as a folder' : 'Open folder'} isOpen onClose={close} width={560} foot={foot}>
+      <div className="grid min-h-0 grid-cols-[minmax(0,1fr)] gap-3 overflow-y-auto px-[22px] pb-4">
+        <p className="text-ink-2">
+          {isExport
+            ? 'Writes the tasks, templates and handlers in the layout of [load], without secrets. Nothing is overwritten.'
+            : 'Choose a folder of .tick files, or one with tasks, templates and handlers in it. Saving a file then puts it on every member.'}
+        </p>
+        <TextField
+          label="Folder"
+          isMono
+          value={dir}
+          error={error}
+          hint={found}
+          onChange={choose}
+          onKeyDown={({ key }) => void (key === 'Enter' && !isBusy && run())}
+        />
+        <ul aria-label="Folders" className="h-44 overflow-y-auto rounded-md bg-sunken py-1 shadow-line">
+          {entries.map((entry) => (
+            <li key={entry.dir}>
+              <button
+                type="button"
+                className="flex h-7 w-full items-center gap-2 px-3 hover:bg-hover"
+                onClick={() => choose(entry.dir)}
+              >
+                <Icon of={entry.name === '..' ? CornerLeftUp : Folder} size={14} className="text-ink-3" />
+                <span className="truncate">{entry.name === '..' ? 'Parent folder' : entry.name}</span>
+              </button>
+            </li>
+          ))}
+        </ul>
+        {isExport && connection === null && (
+          <CheckField
+            label="For an original Kapacitor: leave out the tests"
+            isOn={isForOriginal}
+            onChange={setForOriginal}
+          />
+        )}
+        <CommandLine
+          line={commandLine('kapacitor-lab', ...(isExport ? ['export', dir, ...options] : ['project', dir]))}
+        />
+      </div>
+    </Dialog>
+  );
+}
+
+/** Null while the path is not that of a folder, as happens while it is typed. */
+function useListing(dir: string | null): FolderListing | null {
+  const { bridge } = useLab();
+  const [listing, setListing] = useState<FolderListing | null>(null);
+  useEffect(() => {
+    let isOver = false;
+    void bridge
+      .request('project.browse', { dir })
+      .then((answer) => isOver || setListing(answer.ok ? answer.value : null));
+    return () => void (isOver = true);
+  }, [bridge, dir]);
+  return listing;
+}

@@ -1,0 +1,68 @@
+/** What a task's script says about it, with its variables filled in. */
+import type { CallNode, Node } from '../../../member/tick/syntax/node.ts';
+import { parseScript } from '../../../member/tick/syntax/parser.ts';
+import { parseDuration } from '../../../member/tick/text/duration.ts';
+import type { ListedTask } from '../api/tasks.ts';
+
+export interface TaskFacts {
+  /** The name of a rule that Chronograf has made, or else the task's ID. */
+  readonly name: string;
+  readonly topics: readonly string[];
+  readonly measurements: readonly string[];
+  /** The longest interval in the script. For a batch task, that is how often it queries. */
+  readonly everyMs: number | null;
+}
+
+type Task = Pick<ListedTask, 'id' | 'script' | 'vars'>;
+
+export const isFromChronograf = (id: string): boolean => id.startsWith('chronograf-v1-');
+
+const known = new WeakMap<Task, TaskFacts>();
+
+export function factsOf(task: Task): TaskFacts {
+  const facts = known.get(task) ?? readFacts(task);
+  known.set(task, facts);
+  return facts;
+}
+
+function readFacts({ id, script, vars }: Task): TaskFacts {
+  const program = parseScript(script);
+  const declared = new Map<string, string | number | undefined>();
+  const calls: CallNode[] = [];
+  /** A string, or a duration in milliseconds. */
+  const valueOf = (node: Node | undefined): string | number | undefined => {
+    if (node?.kind === 'string') return node.value;
+    if (node?.kind === 'identifier') return givenValue(vars?.[node.name]?.value) ?? declared.get(node.name);
+    if (node?.kind === 'duration') {
+      const ns = parseDuration(node.literal);
+      return ns.ok ? Number(ns.value) / 1e6 : undefined;
+    }
+    const [left, right] = node?.kind === 'binary' ? [valueOf(node.left), valueOf(node.right)] : [];
+    return typeof left === 'string' && typeof right === 'string' ? left + right : undefined;
+  };
+  for (const statement of program.ok ? program.value.statements : []) {
+    if (statement.kind === 'declaration')
+      declared.set(statement.name.name, givenValue(vars?.[statement.name.name]?.value) ?? valueOf(statement.value));
+    for (
+      let link = statement.kind === 'declaration' ? statement.value : statement;
+      link.kind === 'chain';
+      link = link.left
+    )
+      if (link.right.kind === 'call') calls.push(link.right);
+  }
+  const values = (property: string) =>
+    calls.flatMap(({ name, args }) => (name === property ? (valueOf(args[0]) ?? []) : []));
+  const texts = (property: string): string[] => [...new Set(values(property).map(String))];
+  const intervals = values('every').filter((value) => typeof value === 'number');
+  return {
+    name: String((isFromChronograf(id) ? declared.get('name') : undefined) ?? id),
+    topics: texts('topic'),
+    measurements: texts('measurement'),
+    everyMs: intervals.length === 0 ? null : Math.max(...intervals),
+  };
+}
+
+/** The API gives durations in nanoseconds. */
+function givenValue(value: unknown): string | number | undefined {
+  return typeof value === 'string' ? value : typeof value === 'number' ? value / 1e6 : undefined;
+}

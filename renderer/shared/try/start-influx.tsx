@@ -1,0 +1,40 @@
+import { Database } from 'lucide-react';
+import { useEffect, useState, type ReactElement } from 'react';
+import { Button } from '../../ui/button.tsx';
+import { useLab } from '../app/lab-context.tsx';
+
+/** Offers to give the lab an InfluxDB, or says how to install one. `why` says what needs it. */
+export function StartInflux({ why }: { readonly why: string }): ReactElement {
+  const { bridge } = useLab();
+  /** Null if `influxd` is installed, and undefined until that is known. */
+  const [problem, setProblem] = useState<string | null>();
+  const [isStarting, setStarting] = useState(false);
+  useEffect(
+    () =>
+      void bridge
+        .request('data.influxHint', null)
+        .then((answer) => setProblem(answer.ok ? answer.value : answer.error.message)),
+    [bridge],
+  );
+  const start = async (): Promise<void> => {
+    setStarting(true);
+    const answer = await bridge.request('data.addInflux', null);
+    setStarting(false);
+    if (!answer.ok) setProblem(answer.error.message);
+  };
+  return (
+    <div className="m-auto grid max-w-[460px] justify-items-center gap-2 px-5 py-2 text-center text-xs text-balance text-ink-2">
+      <p>
+        {why}{' '}
+        {typeof problem === 'string'
+          ? `It can’t be started: ${problem}.`
+          : 'Starting it restarts the members, one by one.'}
+      </p>
+      {problem === null && (
+        <Button icon={Database} isOff={isStarting} onClick={start}>
+          {isStarting ? 'Starting InfluxDB' : 'Start InfluxDB'}
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,129 @@
+/** What the map and the status sentence say about the inbox: what arrived last, what is waiting, and how it fails. */
+import { publishedAt } from '../../../electron/contract/alert-times.ts';
+import { handlerResults, isRetried } from '../../../electron/contract/handler-results.ts';
+import { isInboxFault, type InboxFault } from '../../../electron/contract/inbox-faults.ts';
+import type { AlertRecord, HostState, LevelName } from '../../../electron/contract/state.ts';
+import { nameOf } from './names.ts';
+import { shortEvent } from './topics.ts';
+import { counted, figure, listed, numberOf, timesWord } from './words.ts';
+
+/** The deliveries of one alert since its level last changed. */
+export interface Arrived {
+  readonly event: string;
+  readonly level: LevelName;
+  readonly isInline: boolean;
+  readonly count: number;
+  readonly senders: readonly string[];
+  /** When the last of them arrived. */
+  readonly at: number;
+}
+
+/** Only this many of the newest alerts are searched, so that a flood doesn't slow the map down. */
+const recentAlerts = 100;
+/** Two tasks that report the same thing do so within this time. */
+const togetherMs = 10_000;
+
+/**
+ * The alert that arrived last, and those with which other tasks have reported the same level for the same host. Alerts
+ * from topics come first. Members may raise one alert with different times (rule D16), so these count together.
+ */
+export function latestArrivals({ alerts, members }: HostState): readonly Arrived[] {
+  const all = alerts
+    .slice(0, recentAlerts)
+    .flatMap((alert) => alert.deliveries.map((delivery) => ({ ...delivery, alert })))
+    .toSorted((a, b) => b.at - a.at);
+  const arrivals = [...new Set(all.map(({ alert }) => alert.event))].flatMap((event): Arrived[] => {
+    const own = all.filter(({ alert }) => alert.event === event);
+    const [last] = own;
+    if (last === undefined) return [];
+    const { level, inline: isInline } = last.alert;
+    const change = own.findIndex(({ alert }) => alert.level !== level);
+    const since = change < 0 ? own : own.slice(0, change);
+    const senders = new Set(since.flatMap(({ member }) => (member === null ? [] : nameOf(members, member))));
+    return [{ event, level, isInline, count: since.length, senders: [...senders].toSorted(), at: last.at }];
+  });
+  const [newest] = arrivals;
+  if (newest === undefined) return [];
+  return arrivals
+    .filter(({ event, level }) => shortEvent(event) === shortEvent(newest.event) && level === newest.level)
+    .filter(({ at }) => newest.at - at < togetherMs)
+    .toSorted((a, b) => Number(a.isInline) - Number(b.isInline));
+}
+
+/** For example, `once, from 2`, `twice: 1 and 3` or `3× inline`. */
+export function arrivedText({ count, senders, isInline }: Arrived): string {
+  const times = count > 2 ? `${count}×` : timesWord(count);
+  if (isInline) return `${times} inline`;
+  if (senders.length === 0 || senders.length > 2) return times;
+  return `${times}${senders.length === 1 ? ', from' : ':'} ${listed(senders.map(numberOf))}`;
+}
+
+export interface Backlog {
+  /** Oldest first. */
+  readonly alerts: readonly AlertRecord[];
+  /** How many attempts to deliver them have failed. */
+  readonly failures: number;
+  /** The last error. Empty if no attempt has failed. */
+  readonly error: string;
+}
+
+/** An alert normally arrives within milliseconds. */
+const overdueMs = 1_500;
+
+/** The alerts that are being retried or are overdue. Null if there are none. */
+export function backlogOf({ alerts }: HostState, now: number): Backlog | null {
+  const waiting = alerts
+    .filter((alert) => isRetried(alert) || (alert.outcome === 'pending' && now - publishedAt(alert) >= overdueMs))
+    .toReversed();
+  if (waiting.length === 0) return null;
+  const retried = waiting.flatMap(handlerResults).filter(({ state }) => state === 'retrying');
+  return {
+    alerts: waiting,
+    failures: retried.reduce((sum, { failures }) => sum + failures, 0),
+    error: retried[0]?.error ?? '',
+  };
+}
+
+/** For example, `2 waiting` and `5 failed attempts`. */
+export function backlogLines({ alerts, failures }: Backlog): readonly string[] {
+  return [`${figure(alerts.length)} waiting`, ...(failures === 0 ? [] : [counted(failures, 'failed attempt')])];
+}
+
+/** The inbox's faults, each with the member that it affects, or null for all. */
+export function inboxFaults({ faults }: HostState): readonly (InboxFault & { readonly member: string | null })[] {
+  return faults.flatMap(({ kind, members: [member = null], delayMs = 0 }) =>
+    isInboxFault(kind) ? { kind, member, delayMs } : [],
+  );
+}
+
+/** For example, `down` or `503 for 2`. Null if the inbox works. */
+export function inboxFaultLabel(host: HostState): string | null {
+  const [fault, ...others] = inboxFaults(host);
+  if (fault === undefined) return null;
+  if (others.length > 0) return `${others.length + 1} faults`;
+  return `${fault.kind.replace('inbox-', '')}${fault.member === null ? '' : ` for ${numberOf(fault.member)}`}`;
+}
+
+interface InboxLines {
+  /** The inbox's fault, or else the number of deliveries. */
+  readonly state: string;
+  /** The level of the alert that arrived last, if that is what the lines describe. */
+  readonly level: LevelName | null;
+  readonly lines: readonly string[];
+  readonly isBacklog: boolean;
+}
+
+/** The text of the inbox's card on the map. Waiting alerts take the place of the one that arrived last. */
+export function inboxLines(host: HostState, now: number): InboxLines {
+  const { deliveries } = host.lab;
+  const plain = {
+    state: inboxFaultLabel(host) ?? counted(deliveries, 'delivery', 'deliveries'),
+    level: null,
+    isBacklog: false,
+  };
+  const backlog = backlogOf(host, now);
+  if (backlog !== null) return { ...plain, lines: backlogLines(backlog), isBacklog: true };
+  const [arrived] = latestArrivals(host);
+  if (arrived === undefined || deliveries === 0) return { ...plain, lines: deliveries === 0 ? ['nothing yet'] : [] };
+  return { ...plain, level: arrived.level, lines: [shortEvent(arrived.event), arrivedText(arrived)] };
+}

@@ -1,0 +1,17 @@
+/** The parts of a status sentence, shared by the rules in story.ts and alert-story.ts. */
+import type { MapStatus } from './members.ts';
+
+/** Plain text, or a bold part. */
+export type StoryPart = string | { readonly strong: string };
+
+export interface Story {
+  readonly tone: 'calm' | 'wrong';
+  readonly glyph: MapStatus | 'frozen' | 'stopped' | 'split' | 'took-over' | 'slow' | 'cut' | 'undelivered';
+  readonly parts: readonly StoryPart[];
+}
+
+export const strong = (text: string): StoryPart => ({ strong: text });
+
+export function wrong(glyph: Story['glyph'], parts: readonly StoryPart[]): Story {
+  return { tone: 'wrong', glyph, parts };
+}

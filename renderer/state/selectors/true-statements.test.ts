@@ -1,0 +1,213 @@
+/** Situations in which a combination of faults, or a long pause, must not make the window say something false. */
+import { describe, expect, test } from 'vitest';
+import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
+import {
+  aHandledAlert,
+  aHost,
+  aMember,
+  anAlert,
+  aStep,
+  aView,
+  memberName,
+} from '../../../electron/contract/testing/states.ts';
+import { emptyHistory, recordState } from '../history.ts';
+import { timelineScene } from '../layout/timeline.ts';
+import { emptyWorld, takeStateNotice } from '../world.ts';
+import { alertAsText } from './alerts.ts';
+import { stepsInText, topicScene } from './deliveries.ts';
+import { eventCounts } from './event-counts.ts';
+import { arrivedText, inboxLines, latestArrivals } from './inbox.ts';
+import { beliefAcross, sideCaption } from './member-words.ts';
+import { beliefMatrix } from './members.ts';
+import { storyLine, storyText } from './story.ts';
+import { doubledSteps } from './takeover-steps.ts';
+
+const now = 1_000_000;
+const [one, two, three] = [memberName(1), memberName(2), memberName(3)];
+
+const story = (host: HostState) =>
+  storyLine(takeStateNotice(emptyWorld, { kind: 'snapshot', seq: 1, state: host }, now).world, now);
+const sent = (member: string, at: number) => ({ member, at, path: '/t/cpu-alerts' });
+
+/** `dead` says since when each observer lists whom as dead, as in `{ 1: { 2: 500 } }`. `crashed` says since when. */
+function cluster(dead: Record<number, Record<number, number>>, crashed: Record<number, number> = {}): HostState {
+  const members = [1, 2, 3].map((number) =>
+    aMember(number, {
+      process: number in crashed ? 'crashed' : 'running',
+      processSince: crashed[number] ?? 0,
+      views: [1, 2, 3].map((other) => {
+        const since = dead[number]?.[other];
+        return aView(memberName(other), since === undefined ? 'alive' : 'dead', { since: since ?? 0 });
+      }),
+    }),
+  );
+  return aHost({ members });
+}
+
+describe('2 is isolated, later 3 crashes, later 1', () => {
+  const split = now - 66_000;
+  const isolated = { 1: { 2: split }, 2: { 1: split, 3: split }, 3: { 2: split } };
+  const withoutThree = cluster({ ...isolated, 1: { 2: split, 3: now - 30_000 } }, { 3: now - 35_000 });
+  const withoutOne = cluster(isolated, { 3: now - 35_000, 1: now - 6_000 });
+
+  test('each side says whom it lists as dead, and the sentence names the crashed member', () => {
+    expect([one, two].map((name) => beliefAcross(cluster(isolated), name))).toEqual([
+      'thinks 2 is dead',
+      'thinks 1 and 3 are dead',
+    ]);
+    expect(sideCaption(withoutThree, [one], 30)).toEqual(['1 carries on alone', 'and thinks 2 and 3 are dead']);
+    expect(storyText(story(withoutThree))).toMatch(/^The cluster has split: .* kapacitor-3 has crashed\.$/);
+  });
+
+  test('a side that has not noticed the split is not said to have', () => {
+    const early = cluster({ 1: { 2: split }, 3: { 2: split } });
+    expect([beliefAcross(early, two), sideCaption(early, [two], 30)[1]]).toEqual([null, 'without the rest']);
+  });
+
+  test('a member has been dead only since it crashed', () => {
+    expect(storyText(story(cluster({ ...isolated, 3: { 1: split }, 2: { 1: split } }, { 1: now - 6_000 })))).toMatch(
+      /^kapacitor-1 has been dead for 6 s\./,
+    );
+  });
+
+  test('the timeline keeps the living minute, and the time of the split', () => {
+    const states = [
+      [0, cluster({})],
+      [split, cluster(isolated)],
+      [now - 35_000, withoutThree],
+      [now - 6_000, withoutOne],
+    ] as const;
+    const history = states.reduce(
+      (known, [at, host], index) => recordState(known, states[index - 1]?.[1] ?? null, host, at),
+      emptyHistory,
+    );
+    expect(history.statuses[one]).toEqual([
+      { status: 'alive', from: 0, to: now - 6_000 },
+      { status: 'dead', from: now - 6_000, to: null },
+    ]);
+    const { past } = timelineScene(
+      withoutOne,
+      history,
+      null,
+      { anchor: now, pxPerMs: 1, fromMs: -70_000, toMs: 0 },
+      now,
+    );
+    expect(past.filter(({ look }) => look === 'apart')).toMatchObject([
+      { x1: -66_000, x2: -6_000 },
+      { x1: -35_000, x2: -6_000 },
+    ]);
+  });
+});
+
+test('if the second owner delivers first during a split, it is the one that took over', () => {
+  const alert = anAlert({ owners: [two, three], deliveries: [sent(three, 10), sent(two, 20)] });
+  expect(doubledSteps(aHost(), alert).map(({ member, text }) => `${member} ${text}`)).toEqual([
+    `${three} does not hear that 2 sent it, so it takes over and delivers the alert.`,
+    `${two} is the first owner, so it delivers the alert as well.`,
+  ]);
+});
+
+test('the second owner waits for a crashed first owner only until it lists it as dead', () => {
+  const duty = (host: HostState): string => stepsInText(topicScene(host, 'cpu-alerts', now).owners[1]);
+  const crashed = { 2: now - 9_000 };
+  expect([duty(cluster({}, crashed)), duty(cluster({ 3: { 2: now - 3_000 } }, crashed))]).toEqual([
+    'steps in after 2 s',
+    'steps in at once',
+  ]);
+});
+
+test('an owner that has crashed while it waited is not said to take over', () => {
+  const alerts = [anAlert({ at: now - 1_000, steps: [aStep('waiting', three, now - 1_000, { rank: 1 })] })];
+  expect(storyText(story({ ...cluster({}, { 3: now - 500 }), alerts }))).toBe(
+    `${three} has crashed. No other member has noticed yet.`,
+  );
+});
+
+describe('three members raise one alert with different times', () => {
+  /** Newest first. */
+  const raised = (outcomes: readonly AlertRecord['outcome'][], from = now - 30_000): AlertRecord[] =>
+    outcomes
+      .map((outcome, index) => {
+        const at = from + 100 * index;
+        const deliveries = outcome === 'once' ? [sent(two, at)] : [];
+        return anAlert({
+          key: String(at),
+          at,
+          outcome,
+          deliveries,
+          steps: [aStep('published', memberName(index + 1), at)],
+        });
+      })
+      .toReversed();
+
+  test('that is one event, and the inbox shows its delivery', () => {
+    const host = aHost({ alerts: raised(['once', 'unchanged', 'unchanged']) });
+    expect(eventCounts(host.alerts)).toEqual({ events: 1, deliveries: 1, duplicates: 0, lost: 0 });
+    expect(latestArrivals(host).map(arrivedText)).toEqual(['once, from 2']);
+    expect(storyText(story(host))).toMatch(/was handled once, by kapacitor-2/);
+  });
+
+  test('if each is sent, that is a duplicate, and the next round is another event', () => {
+    const host = aHost({ alerts: raised(['once', 'once', 'once']) });
+    expect(eventCounts(host.alerts)).toEqual({ events: 1, deliveries: 3, duplicates: 1, lost: 0 });
+    expect(storyText(story(host))).toMatch(/was delivered three times: members raised it more than once\.$/);
+    expect(eventCounts([...raised(['once', 'once', 'once'], now - 20_000), ...host.alerts]).events).toBe(2);
+  });
+
+  test('a takeover of one of them does not say that the event was delivered once', () => {
+    const [taken, other] = raised(['once', 'once'], now - 3_000);
+    const alerts = [{ ...taken, steps: [...taken.steps, aStep('took-over', two, now - 1_000, { rank: 1 })] }, other];
+    expect(storyText(story(aHost({ alerts })))).toMatch(/has taken over\. \S+ was delivered twice\.$/);
+  });
+});
+
+test('members disagree with a restarted member only since it is back', () => {
+  const { members } = cluster({ 3: { 1: now - 60_000 } });
+  const restarted = members.with(2, { ...members[2], processSince: now - 2_000, seenAt: now });
+  expect(beliefMatrix(aHost({ members: restarted }))).toMatchObject({ disputed: [one], since: now - 2_000 });
+});
+
+describe('an alert is not delivered', () => {
+  const failed = (count: number) =>
+    aStep('failed', two, now - 5_000, {
+      note: 'pager: post, status 503',
+      failures: { count, times: [now - 500], retryAt: now + 500 },
+    });
+  const retried = anAlert({ at: now - 5_000, steps: [failed(3)] });
+
+  test.each([
+    [anAlert({ outcome: 'unsent', topic: 'other' }), 'was not delivered: other has no handlers.'],
+    [anAlert({ outcome: 'lost' }), 'was not delivered: no owner handled it.'],
+    [
+      anAlert({ outcome: 'failed', steps: [failed(1), aStep('gave-up', two, now, { note: 'pager: post, ' })] }),
+      'was not delivered: status 503.',
+    ],
+    [retried, 'has not got through, and is being retried. Last error: status 503.'],
+  ])('the sentence warns and gives the reason (%#)', (alert, ending) => {
+    const told = story(aHost({ alerts: [alert] }));
+    expect([told.tone, told.glyph, storyText(told).slice(-ending.length)]).toEqual(['wrong', 'undelivered', ending]);
+  });
+
+  test("a remote cluster's waiting events and deliveries are not given as exact numbers", () => {
+    const alerts = ['a', 'b'].map((key) => ({ ...retried, key, isRemote: true }));
+    expect(storyText(story(aHost({ alerts })))).toMatch(/^At least 2 events have not got through/);
+    expect(alertAsText(aHost({ alerts }), emptyHistory, alerts[0])).toContain('deliveries unknown');
+  });
+
+  test('the map shows the fault of the inbox, the backlog and the retries', () => {
+    const faults = [{ id: 'i', kind: 'inbox-503' as const, members: [two], since: 0 }];
+    const host = aHost({ faults, alerts: [anAlert({ key: 'next', at: now - 2_000, level: 'OK' }), retried] });
+    expect(inboxLines(host, now)).toMatchObject({ state: '503 for 2', lines: ['2 waiting', '3 failed attempts'] });
+    expect(storyText(story(host))).toBe(
+      `The inbox answers 503 for ${two}. 2 alerts have not got through, and are being retried.`,
+    );
+  });
+});
+
+test('inline deliveries are counted and drawn beside that of the topic', () => {
+  const deliveries = [one, two, three].map((member) => sent(member, now));
+  const inline = anAlert({ key: 'inline', event: 'cpu_inline:web-03', inline: true, outcome: 'inline', deliveries });
+  const host = aHost({ alerts: [inline, aHandledAlert(now - 100)] });
+  expect(latestArrivals(host).map(arrivedText)).toEqual(['once, from 2', '3× inline']);
+  expect(topicScene(host, 'cpu-alerts', now + 60_000).inlineSenders).toEqual([one, two, three]);
+});
