@@ -30,11 +30,14 @@ export interface Hosts {
   dispose(): Promise<void>;
 }
 
+let networks = 0;
+
 export function makeHosts(program: string, names: readonly string[]): Hosts {
   // Simultaneous test runs have different process IDs, so each gets its own subnet.
   const run = process.pid;
   const subnet = `10.${200 + (run % 50)}.${Math.floor(run / 50) % 250}`;
-  const bridge = `kb${run}`;
+  // The kernel removes the links of a deleted namespace some time later, so no name is used twice.
+  const bridge = `kb${run}n${networks++}`;
   const dir = mkdtempSync(join(tmpdir(), 'hosts-'));
   ip(`link add ${bridge} type bridge`, `address add ${subnet}.254/24 dev ${bridge}`, `link set ${bridge} up`);
   const addresses = Object.fromEntries(names.map((name, i) => [name, `${subnet}.${i + 1}`]));
@@ -43,8 +46,7 @@ export function makeHosts(program: string, names: readonly string[]): Hosts {
     hosts,
     async dispose() {
       await Promise.all(hosts.map((host) => host.end('SIGKILL')));
-      for (const name of names) ip(`netns delete ${bridge}-${name}`);
-      ip(`link delete ${bridge}`);
+      ip(`link delete ${bridge}`, ...names.map((name) => `netns delete ${bridge}-${name}`));
       rmSync(dir, { recursive: true, force: true });
     },
   };
