@@ -6,6 +6,7 @@ import { giveLayout, type WindowSize } from './layout-stand-in.ts';
 import { act, cleanup, configure, render } from '@testing-library/react';
 import userEvent, { type UserEvent } from '@testing-library/user-event';
 import { afterEach, vi } from 'vitest';
+import type { RequestName } from '../../electron/contract/requests.ts';
 import { present } from '../../member/base/assert.ts';
 import { App } from '../frame/app.tsx';
 import { freshSession, session, type Session } from '../shared/app/session.ts';
@@ -32,6 +33,8 @@ export interface RenderedLab {
   /** Advances time for the lab, the UI and their timers. */
   readonly pass: (ms: number) => Promise<void>;
   readonly asked: () => readonly string[];
+  /** These calls still take effect, but their answers wait until the returned function is called. */
+  readonly holdAnswers: (name: RequestName) => () => void;
 }
 
 export async function renderLab(scene: string, part: Partial<Session> = {}, size?: WindowSize): Promise<RenderedLab> {
@@ -68,7 +71,20 @@ export async function renderLab(scene: string, part: Partial<Session> = {}, size
     pass,
     user: userEvent.setup({ delay: null, advanceTimers: (ms) => vi.advanceTimersByTime(ms) }),
     asked: () => host.asked.map((each) => each.name),
+    holdAnswers: (name) => holdAnswers(host, name),
   };
+}
+
+function holdAnswers({ bridge }: FakeHost, held: RequestName): () => void {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  const request = bridge.request.bind(bridge);
+  bridge.request = async (name, input) => {
+    const answer = await request(name, input);
+    if (name === held) await released;
+    return answer;
+  };
+  return release;
 }
 
 afterEach(() => {

@@ -3,6 +3,7 @@ import { ArrowLeft, ChevronDown, Pencil } from 'lucide-react';
 import { useEffect, useMemo, useRef, type ReactElement } from 'react';
 import { taskNames, taskNamesPath } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { changeDraft } from '../../shared/app/drafts.ts';
 import { keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { changeNewTask, discardNewTask, type NewTask } from '../../shared/rules/new-task.ts';
@@ -101,7 +102,11 @@ export function TaskHead({ task, content, isOff }: TaskHeadProps): ReactElement 
     defined.current = new Set([...defined.current, ...names]);
     if (!wanted.every((name) => defined.current.has(name))) return;
     discardNewTask();
-    openTask(content.isTemplate === true ? templateKey(content.id) : content.id);
+    const key = content.isTemplate === true ? templateKey(content.id) : content.id;
+    // The user may have typed on while the members were answering.
+    const { script } = latest.current;
+    if (script !== content.script && content.templateId === '') changeDraft(key, content.script, () => script, true);
+    openTask(key);
   };
   const order = {
     content,
@@ -109,9 +114,9 @@ export function TaskHead({ task, content, isOff }: TaskHeadProps): ReactElement 
     onDefined: (names: readonly string[]) => finish(names, members),
   };
   const run = (): Promise<void> => define.run(order, members);
-  const latest = useRef({ run, isOff: isOff || !canChange });
+  const latest = useRef({ run, script: content.script, isOff: isOff || !canChange });
   useEffect(() => {
-    latest.current = { run, isOff: isOff || !canChange };
+    latest.current = { run, script: content.script, isOff: isOff || !canChange };
   });
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {

@@ -120,7 +120,7 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
   const [isLab, canChange] = [useIsLab(), useCanChange()];
   const members = useAnswering();
   const define = useDefine();
-  const { edit } = useDraft(task.id, task.script);
+  const { onSaved } = useDraft(task.id, task.script);
   const api = useMemberApi();
   const [isSaving, setSaving] = useState(false);
   const readData: ComponentProps<typeof SaveTestDialog>['readData'] = async () => {
@@ -143,7 +143,7 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
       dbrps: hasOwnDbrps(script) ? [] : task.dbrps,
     },
     status: task.status,
-    onDefined: () => edit(null),
+    onDefined: () => onSaved(script),
   };
   const compare = draft === null ? [] : ['--compare', `${task.id}.tick`];
   return (

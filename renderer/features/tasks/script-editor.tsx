@@ -32,11 +32,11 @@ interface ScriptEditorProps extends Figures, Omit<DraftState, 'text'> {
  * task or template.
  */
 export function ScriptEditor(props: ScriptEditorProps): ReactElement {
-  const { content, status, saved, holders, edit, base, isOutdated, chips, menu, children, ...figures } = props;
+  const { content, status, saved, holders, edit, onSaved, base, isOutdated, chips, menu, children, ...figures } = props;
   const { id, script } = content;
   const canChange = useCanChange();
   const define = useDefine();
-  const order = { content, status, base, onDefined: () => edit(null) };
+  const order = { content, status, base, onDefined: () => onSaved(script) };
   const run = (): Promise<void> => define.run(order, holders);
   const where = holders.length === 1 ? (holders[0] ?? '') : `${holders.length} members`;
   return (

@@ -70,7 +70,7 @@ export function HandlerPane({ editing, others, events }: HandlerPaneProps): Reac
           {shown !== null && (
             <fieldset disabled={!read.ok || !canChange} className="min-w-0 disabled:opacity-60">
               <HandlerForm
-                key={`${choice.topic}/${choice.id ?? ''}`}
+                key={editing.editorKey}
                 handler={shown}
                 isNew={isNew}
                 events={events}
@@ -81,7 +81,7 @@ export function HandlerPane({ editing, others, events }: HandlerPaneProps): Reac
           )}
           <div className={classes('min-w-0 bg-sunken', isNarrow ? 'border-t border-line-1' : 'border-l border-line-1')}>
             <CodeEditor
-              key={`${choice.topic}/${choice.id ?? ''}`}
+              key={editing.editorKey}
               label={`YAML of ${name}`}
               value={text}
               extensions={extensions}

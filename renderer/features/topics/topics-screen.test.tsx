@@ -143,3 +143,38 @@ test('cancelling the deletion of a handler keeps it and shows no error', async (
   expect(screen.getByRole('button', { name: 'slack-ops' })).toBeTruthy();
   expect(screen.queryByText(/could not be deleted/)).toBeNull();
 });
+
+test('what is typed while a handler is being created stays, in a field that keeps the focus', async () => {
+  const lab = await openTopics('topics');
+  await lab.user.click(screen.getByRole('button', { name: 'New handler' }));
+  const channel = screen.getByRole('textbox', { name: 'Channel' });
+  fireEvent.change(channel, { target: { value: '#day' } });
+  const answer = lab.holdAnswers('api.change');
+  await lab.user.click(screen.getByRole('button', { name: 'Create handler' }));
+  await lab.pass(2_000);
+  channel.focus();
+  fireEvent.change(channel, { target: { value: '#night' } });
+  const read = lab.holdAnswers('api.read');
+  answer();
+  await lab.pass(100);
+  expect(screen.getByRole('textbox', { name: 'YAML of handler-1' }).textContent).toContain("channel: '#night'");
+  expect(document.activeElement).toBe(channel);
+  read();
+  await lab.pass(100);
+  await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
+  await lab.pass(100);
+  expect(screen.getByText('Slack, #night')).toBeTruthy();
+  expect(screen.queryByText('edited')).toBeNull();
+});
+
+test('a save that is answered late does not take the selection back', async () => {
+  const lab = await openTopics('topics');
+  await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
+  fireEvent.change(screen.getByRole('textbox', { name: 'Channel' }), { target: { value: '#night' } });
+  const answer = lab.holdAnswers('api.change');
+  await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
+  await lab.user.click(screen.getByRole('button', { name: 'escalate' }));
+  answer();
+  await lab.pass(100);
+  expect(screen.getByRole('region', { name: /^Handler / }).ariaLabel).toBe('Handler escalate');
+});

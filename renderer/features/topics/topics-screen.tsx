@@ -199,8 +199,9 @@ function withEdited({ handlers }: TopicData, { choice, valid }: Editing): Readon
   if (choice === null || valid === null) return handlers;
   const before = handlers.get(choice.topic) ?? [];
   const shown = { ...valid, topic: choice.topic, id: choice.id ?? valid.id };
-  const next =
-    choice.id === null ? [...before, shown] : before.map((handler) => (handler.id === choice.id ? shown : handler));
+  // A new handler is listed already if the members have stored it, but have not answered yet.
+  const isListed = before.some(({ id }) => id === shown.id);
+  const next = isListed ? before.map((handler) => (handler.id === shown.id ? shown : handler)) : [...before, shown];
   return new Map(handlers).set(choice.topic, next);
 }
 

@@ -5,9 +5,11 @@ import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import type { Result } from '../../../member/base/result.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
 import { handlersPath } from '../../shared/api/topics.ts';
-import { useDraft } from '../../shared/app/drafts.ts';
+import { draftSavedAs, useDraft } from '../../shared/app/drafts.ts';
 import { useAddress } from '../../shared/app/lab-context.tsx';
+import { useSession } from '../../shared/app/session.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
+import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import { defineCommand, handlerText, readHandler, type TextProblem } from './handler-text.ts';
 import type { TopicData } from './use-topic-data.ts';
@@ -18,6 +20,11 @@ export interface Choice {
   readonly topic: string;
   /** Null for a handler that does not exist yet. */
   readonly id: string | null;
+}
+
+/** What the user has selected, and its `editorKey`. */
+interface Wanted extends Choice {
+  readonly editorKey: string;
 }
 
 /** Why a change was rejected. The message comes either from the member or from the app's own validation. */
@@ -31,6 +38,8 @@ export interface Editing {
   /** The address of the member that changes are sent to. */
   readonly address: ReturnType<typeof useAddress>;
   readonly choice: Choice | null;
+  /** Changes with the selection, but not when a save names the handler, so that the fields keep their focus. */
+  readonly editorKey: string;
   /** The handler as saved on the members. Null if it is new. */
   readonly saved: HandlerSpec | null;
   readonly text: string;
@@ -67,10 +76,12 @@ function newHandler(topic: string, others: readonly HandlerSpec[]): HandlerSpec 
 export function useEditing(data: TopicData, topic: string | null): Editing {
   const api = useMemberApi();
   const address = useAddress(data.member);
-  const [wanted, setWanted] = useState<Choice | null>(null);
+  const [wanted, setWanted] = useState<Wanted | null>(null);
+  const cluster = useSession((state) => state.cluster);
   const [refused, setRefused] = useState<{ readonly key: string; readonly refusal: Refusal } | null>(null);
   const { saved: live, choice, confirm } = useChosen(data, topic, wanted);
   const key = draftName(choice?.topic ?? '', choice?.id ?? null);
+  const editorKey = wanted !== null && draftName(wanted.topic, wanted.id) === key ? wanted.editorKey : key;
   const savedText = live === null ? '' : handlerText(live);
   const { text, edit } = useDraft(key, savedText);
   const begun = useDraft(draftName(topic ?? '', null), '');
@@ -89,13 +100,16 @@ export function useEditing(data: TopicData, topic: string | null): Editing {
     if (!done.ok) return refuse(did, done.error.message);
     setRefused(null);
     confirm(read.value);
-    edit(null);
-    setWanted({ topic: choice.topic, id: read.value.id });
+    const { id } = read.value;
+    draftSavedAs(cluster, { name: key, text }, { name: draftName(choice.topic, id), text: handlerText(read.value) });
+    // The user may have selected another handler meanwhile.
+    setWanted((now) => (now === wanted ? { topic: choice.topic, id, editorKey } : now));
     return true;
   };
   return {
     address,
     choice,
+    editorKey,
     saved: live,
     text,
     savedText,
@@ -103,12 +117,14 @@ export function useEditing(data: TopicData, topic: string | null): Editing {
     valid,
     isEdited: text !== savedText,
     refusal: refused?.key === key ? refused.refusal : null,
-    choose: (handler) => setWanted({ topic: handler.topic, id: handler.id }),
+    choose: ({ topic: own, id }) => {
+      if (wanted?.topic !== own || wanted.id !== id) setWanted({ topic: own, id, editorKey: draftName(own, id) });
+    },
     create: () => {
       if (topic === null) return;
       // If the user has already started a new handler, keep that draft.
       if (begun.text === '') begun.edit(handlerText(newHandler(topic, data.handlers.get(topic) ?? [])));
-      setWanted({ topic, id: null });
+      if (choice?.id !== null) setWanted({ topic, id: null, editorKey: `new ${wallNow()}` });
     },
     setText: edit,
     discard: () => {
@@ -131,16 +147,17 @@ export function useEditing(data: TopicData, topic: string | null): Editing {
  * been polled again.
  */
 function useChosen(data: TopicData, topic: string | null, wanted: Choice | null) {
-  const [sent, setSent] = useState<{ readonly handler: HandlerSpec; readonly before: unknown } | null>(null);
+  const [sent, setSent] = useState<{ readonly handler: HandlerSpec; readonly at: number } | null>(null);
   const known = wanted !== null && (wanted.topic === topic || isFedBy(data, topic, wanted.topic)) ? wanted : null;
   const place = known?.topic ?? topic ?? '';
-  const handlers = data.rows.find((row) => row.topic === place)?.state.handlers ?? [];
-  const isSent = sent !== null && sent.before === handlers && sent.handler.topic === place;
+  const state = data.rows.find((row) => row.topic === place)?.state;
+  const handlers = state?.handlers ?? [];
+  const isSent = sent !== null && (state?.readAt ?? 0) <= sent.at && sent.handler.topic === place;
   const found = handlers.find(({ id }) => id === known?.id);
   const own = isSent && sent.handler.id === known?.id ? sent.handler : found;
   const saved = known?.id === null ? null : (own ?? handlers[0] ?? null);
   const choice: Choice | null = known?.id === null ? known : saved === null ? null : { topic: place, id: saved.id };
-  return { saved, choice, confirm: (handler: HandlerSpec) => setSent({ handler, before: handlers }) };
+  return { saved, choice, confirm: (handler: HandlerSpec) => setSent({ handler, at: wallNow() }) };
 }
 
 function isFedBy({ handlers }: TopicData, topic: string | null, fed: string): boolean {

@@ -45,3 +45,24 @@ test('a change from another screen keeps what the user has typed', () => {
   act(() => changeDraft('mem', 'one', (text) => `${text} three`));
   expect(result.current.text).toBe('one two three');
 });
+
+test('what is typed during a save is based on the saved text, also before that has been read back', () => {
+  const { result, rerender } = renderHook(({ saved }) => useDraft('load', saved), { initialProps: { saved: 'one' } });
+  act(() => result.current.edit('two'));
+  act(() => result.current.edit('two three'));
+  act(() => result.current.onSaved('two'));
+  const typed = { text: 'two three', base: 'two', isOutdated: false };
+  expect(result.current).toMatchObject(typed);
+  rerender({ saved: 'two' });
+  expect(result.current).toMatchObject(typed);
+  rerender({ saved: 'four' });
+  expect(result.current).toMatchObject({ ...typed, isOutdated: true });
+});
+
+test('a saved draft ends even if somebody changes the text before it is read back', () => {
+  const { result, rerender } = renderHook(({ saved }) => useDraft('swap', saved), { initialProps: { saved: 'one' } });
+  act(() => result.current.edit('two'));
+  act(() => result.current.onSaved('two'));
+  rerender({ saved: 'three' });
+  expect(result.current).toMatchObject({ text: 'three', isOutdated: false });
+});

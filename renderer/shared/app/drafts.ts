@@ -14,6 +14,8 @@ export interface Draft {
   readonly text: string;
   /** The saved text that the draft started from. After the draft has been saved, this is the same as `text`. */
   readonly base: string;
+  /** After a save, the text that was there before. It may still be read for a moment. */
+  readonly replaced?: string;
   /** Whether the draft survives a restart. */
   readonly isKept: boolean;
 }
@@ -27,6 +29,13 @@ export interface DraftState {
   readonly base: string;
   /** Updates the draft. Passing null discards it. */
   readonly edit: (text: string | null) => void;
+  /** Like `draftSaved`, for this draft. */
+  readonly onSaved: (text: string) => void;
+}
+
+interface NamedText {
+  readonly name: string;
+  readonly text: string;
 }
 
 const drafts = createStore<Readonly<Record<string, Draft>>>(() => ({}));
@@ -67,16 +76,35 @@ export function useDraft(name: string, saved: string, isKept = false): DraftStat
     name,
   );
   const draft = useStore(drafts, (all) => all[key]);
-  const isSaved = draft !== undefined && draft.text === saved && (draft.text === draft.base || draft.isKept);
+  const isSaved = draft !== undefined && hasEnded(draft, saved);
   useEffect(() => {
     if (isSaved) keep(key, null, saved);
   }, [isSaved, key, saved]);
   return {
     text: draft?.text ?? saved,
     base: draft?.base ?? saved,
-    isOutdated: draft !== undefined && ![draft.text, saved].includes(draft.base) && draft.text !== saved,
+    isOutdated:
+      draft !== undefined && draft.text !== draft.base && ![draft.text, draft.base, draft.replaced].includes(saved),
     edit: (text) => keep(key, text, saved, isKept),
+    onSaved: (text) => rebase(key, text),
   };
+}
+
+function hasEnded({ text, base, replaced, isKept }: Draft, saved: string): boolean {
+  if (text === saved) return text === base || isKept;
+  // Somebody has changed the text again before it was read back.
+  return text === base && replaced !== undefined && replaced !== saved;
+}
+
+/**
+ * Like `draftSaved`, for a text that may get another name and another form when it is saved. Its draft ends, unless the
+ * user has typed something since it was sent.
+ */
+export function draftSavedAs(cluster: string, sent: NamedText, saved: NamedText): void {
+  const { [keyOf(cluster, sent.name)]: draft, ...others } = drafts.getState();
+  const isTyped = draft !== undefined && draft.text !== sent.text;
+  const next = isTyped ? { [keyOf(cluster, saved.name)]: { ...draft, base: saved.text } } : {};
+  drafts.setState({ ...others, ...next }, true);
 }
 
 /** Edits a draft from outside the screen that shows it. Starts from `saved` if there is no draft yet. */
@@ -86,19 +114,11 @@ export function changeDraft(name: string, saved: string, change: (text: string) 
 }
 
 /**
- * Call this once the members have accepted the text. The draft is kept until the new text has been read back, so that
- * the old text does not briefly reappear.
+ * Call this once the text has been saved. What the user has typed since then stays a draft, and is based on it.
+ * Otherwise the draft is kept until the new text has been read back, so that the old text does not briefly reappear.
  */
 export function draftSaved(name: string, text: string): void {
-  const key = keyOf(session.getState().cluster, name);
-  if (drafts.getState()[key]?.text === text) drafts.setState({ [key]: { text, base: text, isKept: false } });
-}
-
-/** Call this once a file has this text. What the user has typed since then stays a draft, and is based on it. */
-export function draftWritten(name: string, text: string): void {
-  const key = keyOf(session.getState().cluster, name);
-  const draft = drafts.getState()[key];
-  if (draft !== undefined) drafts.setState({ [key]: { ...draft, base: text } });
+  rebase(keyOf(session.getState().cluster, name), text);
 }
 
 /** Renames the drafts whose names begin with `from`, for a folder that has moved. */
@@ -112,8 +132,13 @@ export function moveDrafts(from: string, to: string): void {
   drafts.setState(Object.fromEntries(moved), true);
 }
 
+function rebase(key: string, base: string): void {
+  const draft = drafts.getState()[key];
+  if (draft !== undefined) drafts.setState({ [key]: { ...draft, base, replaced: draft.base } });
+}
+
 function keep(key: string, text: string | null, saved: string, isKept = false): void {
   const { [key]: before, ...others } = drafts.getState();
   const isNone = text === null || text === saved;
-  drafts.setState(isNone ? others : { ...others, [key]: { text, base: before?.base ?? saved, isKept } }, true);
+  drafts.setState(isNone ? others : { ...others, [key]: { base: saved, ...before, text, isKept } }, true);
 }

@@ -2,7 +2,7 @@
 import { useState, type ReactElement } from 'react';
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
-import { changeDraft, draftWritten } from '../../../shared/app/drafts.ts';
+import { changeDraft, draftSaved } from '../../../shared/app/drafts.ts';
 import { useLab } from '../../../shared/app/lab-context.tsx';
 import { fileDraftName } from '../../../shared/project/use-project.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -29,7 +29,7 @@ export function useSaveFile(
       });
     const isSaved = answer.value.onDisk === draft.text;
     setConflict(isSaved ? null : answer.value);
-    if (isSaved) draftWritten(name, draft.text);
+    if (isSaved) draftSaved(name, draft.text);
     readAgain();
   };
   const discard = (): void => {
