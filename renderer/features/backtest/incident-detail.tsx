@@ -30,6 +30,7 @@ export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
   const { id, fromMs, pages } = incident;
   const { draft } = job;
   const sample = typeof data === 'string' ? undefined : data?.sample;
+  const hasNoValues = data !== null && typeof data !== 'string' && data.draft === null && data.deployed === null;
   const told = (who: string, own: Incident['pages']['draft']): string =>
     own.length === 0
       ? `${who} does not page.`
@@ -60,6 +61,7 @@ export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
           {job.deployed === null
             ? told('The script', pages.draft)
             : `${told('The deployed script', pages.deployed)} ${told('The draft', pages.draft)}`}
+          {hasNoValues && ' No checked value could be drawn for this time, so the chart has only the pages.'}
         </p>
         {data === null || typeof data === 'string' ? (
           <p className="px-5 py-8 text-center text-xs text-ink-2">
