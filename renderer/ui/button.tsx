@@ -67,7 +67,7 @@ export function Button({
     <button
       type="button"
       {...rest}
-      aria-disabled={isOff || undefined}
+      aria-disabled={isOff || isBusy || undefined}
       aria-busy={isBusy || undefined}
       onClick={isOff || isBusy ? undefined : click}
       className={classes(

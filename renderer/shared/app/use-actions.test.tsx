@@ -27,9 +27,11 @@ test('a double click adds one member, and the button waits until it has joined',
   await pass(100);
   expect(asked().filter((name) => name === 'member.add')).toHaveLength(1);
   expect(button.getAttribute('aria-busy')).toBe('true');
+  expect(button.getAttribute('aria-disabled')).toBe('true');
   release();
   await pass(100);
   expect(button.getAttribute('aria-busy')).toBeNull();
+  expect(button.getAttribute('aria-disabled')).toBeNull();
   await user.click(button);
   expect(asked().filter((name) => name === 'member.add')).toHaveLength(2);
 });
