@@ -186,11 +186,11 @@ function LiveSentence(): ReactElement {
   return <Sentence parts={useStory(false).parts} />;
 }
 
-/** Keeps a name such as kapacitor-1 on one line. Browsers would break it at the hyphen. */
+/** Keeps a name such as kapacitor-1, or a time such as 2 s, on one line. */
 function Unbroken({ text }: { readonly text: string }): ReactElement {
   return (
     <>
-      {text.split(/(\S+-\S+)/).map((part, index) =>
+      {text.split(/(\S+-\S+|[\d.]+ (?:ms|s|min)\b)/).map((part, index) =>
         index % 2 === 0 ? (
           part
         ) : (
