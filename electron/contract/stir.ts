@@ -33,5 +33,10 @@ export type StirVerdict = NonNullable<StirRun['verdict']>;
 export function verdictText({ changes, deliveries, repeats, violations }: StirVerdict): string {
   const counts = `${changes} changes of level led to ${deliveries} deliveries, ${repeats} of them repeated.`;
   if (violations.length > 0) return `${counts} The cluster broke its promises:`;
-  return `${counts} No change was lost, the inbox ended on the true levels, and the members agree.`;
+  const missed = changes - (deliveries - repeats);
+  const losses =
+    missed > 0
+      ? `${missed === 1 ? 'One change' : `${missed} changes`} never arrived, which the rules allow after such faults.`
+      : 'No change was lost.';
+  return `${counts} ${losses} The inbox ended on the true levels, and the members agree.`;
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { verdictText } from '../../contract/stir.ts';
 import { anAlert } from '../../contract/testing/states.ts';
 import { drawFaults, drawLevels } from './draw.ts';
 import { judgeStir, type StirRecord } from './verdict.ts';
@@ -69,6 +70,7 @@ describe('the verdict', () => {
 
   test('is good if every change has arrived once and in order', () => {
     expect(verdictOn([0, 1, 2])).toEqual({ changes: 3, deliveries: 3, repeats: 0, violations: [] });
+    expect(verdictText(verdictOn([0, 1, 2]))).toContain('No change was lost.');
   });
 
   test('is bad if a change is lost, whatever has failed', () => {
@@ -97,6 +99,9 @@ describe('the verdict', () => {
       by(2, { kind: 'handler-attempt', at: 5_000, durationMs, error: null }),
     ];
     expect(problems([0, 2], { ...faults('crash'), noticed: noticed(900) })).toBe('');
+    expect(verdictText(verdictOn([0, 0, 2], { ...faults('crash'), noticed: noticed(900) }))).toContain(
+      '3 changes of level led to 3 deliveries, 1 of them repeated. One change never arrived,',
+    );
     expect(problems([0, 2], { ...faults('crash'), noticed: noticed(100) })).toMatch(/change 1 .* never accepted/);
   });
 
