@@ -46,10 +46,14 @@ function jsonTime(time: GoTime): string {
 }
 
 function addMembers(value: GoStruct, members: (string | null)[]): (string | null)[] {
-  for (const { field, name, omitEmpty } of value.json) {
-    const item = value.fields.get(field) ?? null;
+  const add = (item: TemplateValue, field: string, name: string): void => {
     if (item instanceof GoStruct && isEmbedded(field, item)) addMembers(item, members);
-    else if (!omitEmpty || !isEmpty(item)) members.push(member(name, jsonValue(item)));
+    else members.push(member(name, jsonValue(item)));
+  };
+  if (value.json === undefined) value.fields.forEach((item, field) => add(item, field, field));
+  for (const { field, name, omitEmpty } of value.json ?? []) {
+    const item = value.fields.get(field) ?? null;
+    if (!omitEmpty || !isEmpty(item)) add(item, field, name);
   }
   return members;
 }

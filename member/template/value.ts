@@ -90,11 +90,11 @@ export class GoStruct {
   readonly typeName: string;
   readonly fields: ReadonlyMap<string, TemplateValue>;
   /** The fields to write as JSON, in order. By default, all fields are written under their own names. */
-  readonly json: readonly JsonField[];
+  readonly json: readonly JsonField[] | undefined;
   constructor(typeName: string, fields: ReadonlyMap<string, TemplateValue>, json?: readonly JsonField[]) {
     this.typeName = typeName;
     this.fields = fields;
-    this.json = json ?? Array.from(fields.keys(), (name) => ({ field: name, name, omitEmpty: false }));
+    this.json = json;
   }
 
   /** Returns a field by name. As in Go, it also finds the fields of embedded structs (see `isEmbedded`). */
@@ -115,7 +115,8 @@ export class GoStruct {
  * after its type.
  */
 export function isEmbedded(key: string, value: GoStruct): boolean {
-  return value.typeName.endsWith(`.${key}`) && /^[a-z]/.test(key);
+  const { typeName } = value;
+  return typeName.endsWith(key) && typeName.at(-key.length - 1) === '.' && /^[a-z]/.test(key);
 }
 
 export interface JsonField {
@@ -149,5 +150,7 @@ export function goStruct(
   fields: Readonly<Record<string, TemplateValue>>,
   json?: readonly JsonField[],
 ): GoStruct {
-  return new GoStruct(typeName, new Map(Object.entries(fields)), json);
+  const map = new Map<string, TemplateValue>();
+  for (const name of Object.keys(fields)) map.set(name, fields[name] ?? null);
+  return new GoStruct(typeName, map, json);
 }

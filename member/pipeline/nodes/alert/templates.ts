@@ -36,6 +36,7 @@ export class AlertTemplates {
   private readonly taskId: string;
   private readonly server: ServerInfo;
   private readonly emptyTags: GoMap;
+  private serverInfo: GoStruct | undefined;
 
   private constructor(
     templates: readonly [Template, Template, Template],
@@ -94,12 +95,19 @@ export class AlertTemplates {
 
   private idInfo({ name, group, tags }: EventSubject): GoStruct {
     const { hostname, clusterId, serverId } = this.server;
+    // Of these three, only the cluster's ID can change.
+    if (this.serverInfo?.field('ClusterID') !== clusterId)
+      this.serverInfo = goStruct('kapacitor.serverInfo', {
+        Hostname: hostname,
+        ClusterID: clusterId,
+        ServerID: serverId,
+      });
     return goStruct('kapacitor.idInfo', {
       Name: name,
       TaskName: this.taskId,
       Group: group === '' ? 'nil' : group,
       Tags: Object.keys(tags).length === 0 ? this.emptyTags : stringMap(tags),
-      ServerInfo: goStruct('kapacitor.serverInfo', { Hostname: hostname, ClusterID: clusterId, ServerID: serverId }),
+      ServerInfo: this.serverInfo,
     });
   }
 }
