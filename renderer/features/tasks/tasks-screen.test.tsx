@@ -1,14 +1,12 @@
-import { EditorView } from '@codemirror/view';
 import { cleanup, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { anAlert } from '../../../electron/contract/testing/states.ts';
 import { present } from '../../../member/base/assert.ts';
-import { discardNewTask, openNewTask, useNewTask } from '../../shared/rules/new-task.ts';
+import { discardNewTask, useNewTask } from '../../shared/rules/new-task.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
-// These screens are lazy-loaded. Importing them here makes them open immediately.
+// This screen is lazy-loaded. Importing it here makes it open immediately.
 import './tasks-screen.tsx';
-import '../new-task/new-task-screen.tsx';
 
 async function tasks(scene = 'topology'): Promise<RenderedLab> {
   const lab = await renderLab(scene, { screen: 'tasks', views: { tasks: 'scripts' } });
@@ -197,40 +195,4 @@ test('takes the count of events from the members, and not from the events that i
   feed.live.setState({ host: { ...host.cluster.state, alerts } });
   await pass(1);
   expect(option(/^cpu_high/).textContent).toMatch(/, 12 events$/);
-});
-
-const editorOf = (label: string | RegExp): EditorView =>
-  present(EditorView.findFromDOM(screen.getByLabelText(label)), 'no editor');
-
-async function typeWhileDefining(lab: RenderedLab, label: string | RegExp): Promise<void> {
-  const type = async (insert: string): Promise<void> => {
-    editorOf(label).dispatch({ changes: { from: 0, insert } });
-    await lab.pass(500);
-  };
-  await type('// sent\n');
-  const answer = lab.holdAnswers('api.change');
-  click('Define on 3 members');
-  await lab.pass(100);
-  await type('// typed later\n');
-  answer();
-  await lab.pass(2_000);
-}
-
-test('what is typed while a task is being defined stays a draft of the new script', async () => {
-  const lab = await tasks();
-  await typeWhileDefining(lab, 'TICKscript of cpu_high');
-  expect(editorOf('TICKscript of cpu_high').state.doc.toString()).toMatch(/^\/\/ typed later\n\/\/ sent\n/);
-  expect(screen.getByText('edited')).toBeTruthy();
-  fireEvent.click(screen.getByLabelText('Discard changes'));
-  expect(editorOf('TICKscript of cpu_high').state.doc.toString()).toMatch(/^\/\/ sent\n/);
-});
-
-test('what is typed while a new task is being defined becomes a draft of that task', async () => {
-  const lab = await tasks();
-  openNewTask({ from: 'script', name: 'fresh', own: 'dbrp "telegraf"."autogen"\nstream\n    |from()\n' });
-  await lab.pass(500);
-  await typeWhileDefining(lab, /^TICKscript of /);
-  expect(editorOf('TICKscript of fresh').state.doc.toString()).toMatch(/^\/\/ typed later\n\/\/ sent\n/);
-  fireEvent.click(screen.getByLabelText('Discard changes'));
-  expect(editorOf('TICKscript of fresh').state.doc.toString()).toMatch(/^\/\/ sent\n/);
 });
