@@ -13,7 +13,8 @@ test("a connection's numbers are those of the API, also after a reconnect", asyn
   await test.step('the inspector lists handlers and levels', async () => {
     await onCall.open('Alerts', 'Firing');
     await onCall.search.fill('check_001:web-2');
-    await expect(onCall.inspector.getByRole('list', { name: 'Handlers' })).toHaveText(/^pager HTTP POST delivered at/);
+    const handlers = onCall.inspector.getByRole('list', { name: 'Handlers' });
+    await expect(handlers).toHaveText(/^pager HTTP POST delivered at.*Sent by 127\./);
     await expect(onCall.inspector.getByRole('list', { name: 'Level changes' })).toHaveText(/CRITICAL for .* so far$/);
   });
   await test.step('the lists and the sidebar are readable with huge text', () =>

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { present } from '../../member/base/assert.ts';
 import type { StampedObservation } from '../../member/base/observation.ts';
 import type { AlertRecord } from '../contract/state.ts';
@@ -54,6 +54,21 @@ const published = (observer: string, after: number) =>
   noticed({ kind: 'published', observer, after, task: 'cpu_high', ...facts, owners: ['b', 'c'] });
 
 describe('alert log', () => {
+  test('a member that is identified after its events were read gets its name in their records', () => {
+    const alerts = log();
+    alerts.observe(noticed({ kind: 'published', observer: 'a', after: 12, owners: ['late', 'b'] }));
+    alerts.observe(noticed({ kind: 'handled', observer: 'late', after: 15, rank: 0, latencyMs: 1 }));
+    names.late = 'kapacitor-4';
+    onTestFinished(() => void delete names.late);
+    expect(alerts.tick(t0 + 20, true)).toMatchObject([
+      {
+        owners: ['kapacitor-4', 'kapacitor-2'],
+        steps: [{ member: 'kapacitor-1', note: 'to kapacitor-4, kapacitor-2' }, { member: 'kapacitor-4' }],
+      },
+    ]);
+    expect(alerts.tick(t0 + 30, true)).toEqual([]);
+  });
+
   test('observations that come long after their delivery continue its record', () => {
     const alerts = log();
     alerts.deliver(delivered('b', 50));

@@ -9,6 +9,7 @@ import type { EventRef, StampedObservation } from '../../member/base/observation
 import { latencyOf } from '../contract/alert-times.ts';
 import type { AlertRecord, AlertStep, LevelName } from '../contract/state.ts';
 import { instantMs, instantNs, spanText } from './instant.ts';
+import { LateNames } from './late-names.ts';
 import {
   handlerNote,
   handlerResults,
@@ -73,6 +74,7 @@ type EventObservation = Extract<StampedObservation, EventRef>;
 
 export class AlertLog {
   private readonly options: AlertLogOptions;
+  private readonly names: LateNames;
   private readonly entries = new Map<string, Entry>();
   /**
    * An index of `entries` by event ID and time, because a delivery does not contain the event's deduplication key.
@@ -90,6 +92,7 @@ export class AlertLog {
   /** `known` contains the records from earlier runs, newest first. */
   constructor(options: AlertLogOptions, known: readonly AlertRecord[] = []) {
     this.options = options;
+    this.names = new LateNames(options.nameOf);
     for (const record of known.toReversed()) {
       const publishedAt = record.steps.find(({ did }) => did === 'published')?.at ?? null;
       this.add({ record: copyOf(record), publishedAt, timeNs: undefined, isSettled: false });
@@ -98,19 +101,20 @@ export class AlertLog {
 
   observe(observation: StampedObservation): void {
     if (!isEventObservation(observation)) return;
+    this.nameMembers();
     const entry = this.entries.get(observation.key) ?? this.firstMention(observation);
     const { record } = entry;
     entry.timeNs ??= instantNs(observation.eventTime);
     entry.isSettled ||= settles(observation);
     if (observation.kind === 'published') {
       entry.publishedAt = Math.min(entry.publishedAt ?? Number.POSITIVE_INFINITY, observation.at);
-      if (record.owners.length === 0) record.owners = observation.owners.map(this.options.nameOf);
+      if (record.owners.length === 0) record.owners = observation.owners.map(this.names.nameOf);
     }
     if ('task' in observation && observation.task !== undefined) record.task = observation.task;
     if (observation.kind === 'inline-handled') record.inline = true;
     if (observation.kind === 'delivered-twice') record.cause = causes[observation.cause];
     record.facts = factsOf(observation) ?? record.facts;
-    const step = stepOf(observation, this.options.nameOf);
+    const step = stepOf(observation, this.names.nameOf);
     if (step !== null) addStep(record.steps, step);
     this.touched.add(entry);
   }
@@ -129,6 +133,7 @@ export class AlertLog {
    * event is being retried, or its topic has a backlog.
    */
   tick(now: number, isWhole: boolean): void {
+    this.nameMembers();
     this.wholeSince = isWhole || this.options.isRemote === true ? (this.wholeSince ?? now) : null;
     this.attachHeld();
     const due = this.held.filter(({ at }) => now - at >= heldMs);
@@ -157,6 +162,15 @@ export class AlertLog {
     );
     for (const entry of due) this.touched.delete(entry);
     return due.map((entry) => this.settled(entry));
+  }
+
+  private nameMembers(): void {
+    const named = this.names.learned();
+    if (named === null) return;
+    for (const entry of this.entries.values()) {
+      Object.assign(entry.record, named(entry.record));
+      this.touched.add(entry);
+    }
   }
 
   /** The observations of a busy or frozen member can come after its delivery got a record. They continue that record. */
