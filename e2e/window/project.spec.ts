@@ -219,7 +219,7 @@ test('one click starts InfluxDB for a batch script, whose incident becomes a tes
   await expect(app.page.getByRole('status', { name: 'Backtest result' })).toHaveText(
     /^The draft pages once instead of 0\./,
   );
-  await expect(app.page.getByRole('group', { name: 'Values' })).toContainText('No checked value could be drawn');
+  await expect(app.page.getByText('No checked value could be drawn')).toBeVisible();
   await expectNoViolation(app.page, 'the backtest');
   await withHugeText(app.page);
   await button('Save as test').click();
