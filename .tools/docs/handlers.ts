@@ -21,7 +21,13 @@ const typeNames: Readonly<Record<OptionShape, string>> = {
 
 /** The other kinds are described by their help in the script editor. */
 const topicOnly: Readonly<Record<string, string>> = {
-  aggregate: 'Collects the events of each interval, and publishes one summary to another topic. Only for topics.',
+  aggregate:
+    'Collects the events of each interval, and publishes one summary to another topic. The summary is OK if that ' +
+    "interval's events are, even while other alerts are open. To page once for many alerts, use [group](#group). " +
+    'Only for topics.',
+  group:
+    'Publishes one alert to another topic for all open alerts that have the same values in some tags. It has their ' +
+    'worst level, and is OK once all have recovered. Only for topics.',
   publish: 'Publishes the event to other topics, whose handlers then get it. Only for topics.',
 };
 

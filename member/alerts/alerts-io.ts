@@ -182,6 +182,8 @@ export type AlertsOutput =
   | { readonly kind: 'cleared'; readonly topic: string; readonly event: string; readonly origin: EventOrigin }
   /** Nothing silences this event any more. It stays held until the caller has judged it, with a `release` input. */
   | { readonly kind: 'unsilenced'; readonly held: Held }
+  /** A `group` handler has got an event, so its groups may have changed. */
+  | { readonly kind: 'regroup' }
   /** This member has synced with all other live members, so it may now own topics (rule D20). */
   | { readonly kind: 'synced' }
   /**

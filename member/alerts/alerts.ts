@@ -360,7 +360,7 @@ function handleHere(
       out,
       topic,
       publication.event,
-      localRegister(state, publication, previousLevel, originOf(publication, trail)),
+      localRegister(state, publication, previousLevel, originOf(state, publication, trail)),
     );
   topic.collected++;
   const ref = eventRef(key, publication);

@@ -5,7 +5,7 @@ import type { Level, ofNoNode, Publication } from './publication.ts';
 /** An event as passed to handlers: what the task published, plus the topic's previous state for that event ID. */
 export interface AlertEvent extends Omit<
   Publication,
-  'event' | 'placeNs' | 'stateChangesOnly' | keyof typeof ofNoNode
+  'event' | 'placeNs' | 'stateChangesOnly' | 'roster' | keyof typeof ofNoNode
 > {
   readonly id: string;
   /** The level of the same event ID in the same topic before this event. OK if there was no earlier event. */
@@ -103,7 +103,31 @@ export type HandlerEffect =
       readonly topic: string;
       readonly event: string;
       readonly message: (count: number) => string;
-    };
+    }
+  | GroupEffect;
+
+/** Publishes one alert to another topic for each group of open alerts (see `groups/grouping.ts`). */
+export interface GroupEffect {
+  readonly kind: 'group';
+  /** The names of the tags, sorted. */
+  readonly by: readonly string[];
+  readonly topic: string;
+  readonly waitMs: number;
+  readonly intervalMs: number;
+  readonly describe: (facts: GroupFacts) => Pick<Publication, 'message' | 'details'>;
+}
+
+export interface GroupFacts extends Pick<Publication, 'group' | 'tags' | 'level'> {
+  readonly id: string;
+  /** Live alerts come first, and among them the worst. */
+  readonly alerts: readonly GroupedAlert[];
+}
+
+export interface GroupedAlert extends Pick<Publication, 'level' | 'message' | 'tags'> {
+  readonly id: string;
+  readonly isStale: boolean;
+  readonly isHeld: boolean;
+}
 
 export interface PreparedHandler {
   readonly effect: HandlerEffect;

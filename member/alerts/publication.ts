@@ -2,6 +2,7 @@
  * A publication is an event in its original form, as created by a task on one member, before an owner is chosen to
  * handle it (see resources/docs/reference/glossary.md).
  */
+import type { Roster } from './groups/roster.ts';
 
 export type Level = 'OK' | 'INFO' | 'WARNING' | 'CRITICAL';
 
@@ -72,6 +73,8 @@ export interface Publication {
   readonly isStateOnly: boolean;
   /** True for the OK of an alert that a person has cleared. Its task then forgets the group (rule D35). */
   readonly isCleared: boolean;
+  /** Set if this is the alert of a `group` handler. */
+  readonly roster?: Roster | null;
 }
 
 /** The other fields of an event that the member makes itself, without an alert node. */

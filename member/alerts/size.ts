@@ -11,15 +11,19 @@ const frameBytes = 500;
 const largestEventBytes = 4_000_000;
 
 /** Approximate memory used by an event ID's state. */
-export function registerBytes(event: string, { message, details, key }: Register): number {
-  return frameBytes + event.length + message.length + details.length + key.length;
+export function registerBytes(event: string, { message, details, key, origin }: Register): number {
+  return frameBytes + event.length + message.length + details.length + key.length + rosterBytes(origin?.roster);
 }
 
 /** Approximate size of the event in memory and in messages to other members. */
-export function publicationBytes({ message, details, series, fields, tags }: Publication): number {
+export function publicationBytes({ message, details, series, fields, tags, roster }: Publication): number {
   let bytes = frameBytes + message.length + details.length + recordBytes(fields) + recordBytes(tags);
   for (const one of series) bytes += seriesBytes(one);
-  return bytes;
+  return bytes + rosterBytes(roster);
+}
+
+function rosterBytes(roster: Publication['roster']): number {
+  return roster ? 40 * roster.alerts.length : 0;
 }
 
 function seriesBytes({ columns, values }: DataSeries): number {

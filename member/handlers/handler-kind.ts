@@ -55,6 +55,8 @@ export interface AlertService {
   readonly global: (config: HandlerEnvironment['config']) => { readonly isStateChangesOnly: boolean } | null;
 }
 
+export const topicPattern = /^[-:._\p{L}0-9]+$/u;
+
 export type TestOptions = JsonObject;
 
 /** How to interpret a response, or the lack of one. */

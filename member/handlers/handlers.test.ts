@@ -341,7 +341,9 @@ describe('attempts', () => {
   const isHere = (host: string): boolean => host === 'localhost';
 
   test('in a lab that keeps alerts inside, every handler posts the event to the inbox, with its own kind and request', async () => {
-    const kinds = handlerKinds.map(({ kind }) => kind).filter((kind) => kind !== 'publish' && kind !== 'aggregate');
+    const kinds = handlerKinds
+      .map(({ kind }) => kind)
+      .filter((kind) => !['publish', 'aggregate', 'group'].includes(kind));
     const inbox = { url: 'http://inbox', isHere: null };
     const requests = await sentWith(
       { inbox },

@@ -13,7 +13,14 @@ import type { AttemptedEvent, AttemptFailure } from '../alerts/handler-port.ts';
 import { isObject } from '../base/shape.ts';
 import { goQuote } from '../base/go-quote.ts';
 import type { HandlerEnvironment } from './environment.ts';
-import { sending, type AlertService, type Delivery, type RunnableHandler, type TestOptions } from './handler-kind.ts';
+import {
+  sending,
+  topicPattern,
+  type AlertService,
+  type Delivery,
+  type RunnableHandler,
+  type TestOptions,
+} from './handler-kind.ts';
 import { isTooLarge } from './failure.ts';
 import { hideSecrets } from '../base/hide-secrets.ts';
 import { testToInbox, toInbox, wayOf, withExamples } from './inbox.ts';
@@ -26,7 +33,6 @@ import { PartialMails, type Attempted, type Mail } from './smtp/partial-mails.ts
 export type CompileMatch = (text: string) => Result<Matcher, string>;
 
 const idPattern = /^[-._\p{L}0-9]+$/u;
-const topicPattern = /^[-:._\p{L}0-9]+$/u;
 
 /** Checks whether a definition is well-formed. The API returns these errors with status 400. */
 export function checkHandlerSpec(spec: HandlerSpec): Result<null, string> {

@@ -4,6 +4,7 @@ export { alerta } from './alerta/alerta.ts';
 export { bigpanda } from './bigpanda/bigpanda.ts';
 export { discord } from './discord/discord.ts';
 export { exec } from './exec/exec.ts';
+export { group } from './group/group.ts';
 export { hipchat } from './hipchat/hipchat.ts';
 export { kafka } from './kafka/kafka.ts';
 export { log } from './log/log.ts';

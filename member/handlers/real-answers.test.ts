@@ -240,7 +240,9 @@ function outcomeOf(kind: string, answer: unknown): string {
 }
 
 test('every handler that sends has a row', () => {
-  const sending = handlerKinds.map(({ kind }) => kind).filter((kind) => kind !== 'publish' && kind !== 'aggregate');
+  const sending = handlerKinds
+    .map(({ kind }) => kind)
+    .filter((kind) => !['publish', 'aggregate', 'group'].includes(kind));
   expect(Object.keys(table).toSorted()).toEqual(sending.toSorted());
 });
 

@@ -8,7 +8,10 @@ import type { Publication } from '../alerts/publication.ts';
 import type { Member, MemberOptions } from '../daemon/compose/member.ts';
 import { startMember } from '../daemon/compose/start-member.ts';
 import { lanSettings, type GossipSettings } from '../gossip/settings.ts';
+import { aggregate } from '../handlers/aggregate/aggregate.ts';
+import { group } from '../handlers/group/group.ts';
 import { compileMatch } from '../handlers/match.ts';
+import { publish } from '../handlers/publish/publish.ts';
 import { Scheduler } from './scheduler.ts';
 import { simCipher } from './sim-cipher.ts';
 import { SimGossipNetwork } from './sim-gossip-network.ts';
@@ -17,6 +20,8 @@ import { SimProcess, type ClockSkew } from './sim-process.ts';
 import { SimReceiver, simSendLimits, type ReceiverWitness } from './sim-receiver.ts';
 import { SimRpc, type LeavingAnswer } from './sim-rpc.ts';
 import { SimStore } from './sim-store.ts';
+
+const noServices = { config: {}, endpoints: [], apiUrl: '', memberId: null, zone: utc, inbox: null };
 
 export interface WorldSettings {
   readonly redundancy: number;
@@ -217,16 +222,14 @@ export class SimWorld {
       clusteringRefusal: null,
       importedIds: null,
       gossipSettings: this.settings.gossipSettings ?? lanSettings,
-      prepareHandler: ({ kind, options, match }) => {
+      prepareHandler: (spec) => {
+        const { kind, match } = spec;
         const runtime = { nowMs: () => this.nowMs, wallNs: () => 0n, zone: utc };
         const matcher = match === '' ? ok(null) : compileMatch(match, runtime);
         if (!matcher.ok) return matcher;
-        const topics = options?.['topics'];
-        const isPublishing = kind === 'publish' && Array.isArray(topics);
-        return ok({
-          effect: isPublishing ? { kind: 'publish', topics: topics.map(String) } : { kind: 'send', ...simSendLimits },
-          matches: matcher.value,
-        });
+        const internal = [publish, aggregate, group].find((one) => one.kind === kind)?.prepare(spec, noServices);
+        if (internal?.ok === false) return internal;
+        return ok({ effect: internal?.value.effect ?? { kind: 'send', ...simSendLimits }, matches: matcher.value });
       },
       run: `${target.name}-${target.process.incarnation}`,
       onFatal: (reason) => this.#witness.onFatal(target, reason),

@@ -132,6 +132,18 @@ export class TaskCluster {
     });
   }
 
+  /** The member loses its disk. A new one joins in its place, and the old ID is removed. */
+  async replace(index: number): Promise<void> {
+    const old = this.#target(index);
+    const other = this.member((index + 1) % this.#members.length);
+    this.crash(index);
+    const fresh = this.world.create(`${old.name}+`);
+    this.#members[index] = fresh;
+    await this.finish(other.addMember(`${fresh.host}:9091`));
+    this.#startTasks(index);
+    await this.finish(other.removeMember(old.id));
+  }
+
   async finish(operation: Promise<Result<unknown, { readonly message: string }>>): Promise<void> {
     let problem: string | undefined = 'the operation did not end';
     let isOver = false;

@@ -1,4 +1,4 @@
-/** The handlers that send nothing outside: `publish` and `aggregate`. */
+/** The handlers that send nothing outside: `publish`, `aggregate` and `group`. */
 import { zeroTimeNs } from '../../base/rfc3339.ts';
 import type { StepContext } from '../context.ts';
 import { levelRank } from '../level.ts';
@@ -9,10 +9,12 @@ import type { HandlerQueue } from './delivery.ts';
 
 const maxHops = 16;
 
-/** Gives an event to a `publish` or `aggregate` handler. */
+/** Gives an event to one of these handlers. */
 export function passOn(context: StepContext, queue: HandlerQueue, publication: Publication, origin: Origin): void {
   const { effect } = queue.prepared;
   if (effect.kind === 'publish') forward(context, publication, effect.topics, origin);
+  // A group is computed from the topic's state, which this event has changed.
+  else if (effect.kind === 'group') context.out.now({ kind: 'regroup' });
   else queue.gathered.push(publication);
 }
 

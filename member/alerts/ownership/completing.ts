@@ -94,7 +94,7 @@ function registerFor(state: AlertsState, pending: Pending, ownSend: OwnSend | nu
     completedMs: state.wallMs,
     source,
     confirmedMs: pending.confirmedMs ?? (last?.level === publication.level ? last.confirmedMs : null),
-    origin: originOf(publication, pending.trail),
+    origin: originOf(state, publication, pending.trail),
     sends,
     ownSend,
   });

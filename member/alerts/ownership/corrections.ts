@@ -93,8 +93,8 @@ function correct(
   const pending = laneOf(context.state, { topic, event }).findLast(
     (one) => one.source === stored.source && !isDropped(one),
   )?.publication;
-  const { level, timeNs, placeNs, durationNs, message, details } =
-    pending !== undefined && pending.placeNs >= stored.placeNs ? pending : stored;
+  const current = pending !== undefined && pending.placeNs >= stored.placeNs ? pending : stored;
+  const { level, timeNs, placeNs, durationNs, message, details } = current;
   const { name, group, tags, task, recoverable } = overtaken;
   const ordinal = `after ${overtaken.level} from ${context.state.options.self} at ${context.state.wallMs}.${context.state.nextDelivery}`;
   const series = [{ name, tags, columns: ['time'], values: [[timeNs]] }];
@@ -119,6 +119,7 @@ function correct(
       node: stored.origin?.node ?? 0,
       isStateOnly: level === 'OK' && !recoverable,
       stateChangesOnly: true,
+      roster: (current === stored ? stored.origin : pending)?.roster ?? null,
     },
     { trail: { ordinal, via: [], cause: 'owner-failed', corrects: overtaken.level }, previousLevel: overtaken.level },
   );

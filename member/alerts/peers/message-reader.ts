@@ -26,6 +26,7 @@ import {
 } from '../../base/shape.ts';
 import type { Leap } from '../age.ts';
 import type { HandlerSpec } from '../event.ts';
+import type { Listed, Roster } from '../groups/roster.ts';
 import { isLevel } from '../level.ts';
 import type { Level } from '../publication.ts';
 import type { PackedMatch } from '../silences/packed-match.ts';
@@ -70,15 +71,17 @@ export function readPeerAnswer(value: unknown): Result<PeerAnswer, string> {
 export const number = written('double', (value, at) =>
   typeof value === 'number' && Number.isFinite(value) ? null : `${at}: expected a number`,
 );
-const int64 = written('int64', (value, at) => (isInt64(value) ? null : `${at}: expected a 64-bit integer as text`));
+export const int64 = written('int64', (value, at) =>
+  isInt64(value) ? null : `${at}: expected a 64-bit integer as text`,
+);
 const member = matching(isUuid, 'a member ID');
-const level = matching(isLevel, 'OK, INFO, WARNING or CRITICAL');
+export const level = matching(isLevel, 'OK, INFO, WARNING or CRITICAL');
 const data: Check = (value, at) => (fromWireValue(value) === undefined ? `${at}: expected a data value` : null);
 
 const rank = integer(0, 2 ** 32 - 1);
 
 /** A field that the rows of earlier versions lack. */
-function added(check: Check): Check {
+export function added(check: Check): Check {
   const wire = present(check.wire, 'the format of an added field');
   return written(wire, (value, at) => (value === undefined ? null : check(value, at)));
 }
@@ -89,6 +92,8 @@ const series = message<WireSeries>({
   columns: [3, list(text)],
   values: [4, list(written('json-list', list(data)))],
 });
+const listed = message<Listed>({ key: [1, text], level: [2, level], isStale: [3, flag], isHeld: [4, flag] });
+const roster = added(nullable(message<Roster>({ topic: [1, text], handler: [2, text], alerts: [3, list(listed)] })));
 const publication = message<WirePublication>({
   topic: [1, text],
   event: [2, text],
@@ -114,6 +119,7 @@ const publication = message<WirePublication>({
   placeNs: [22, added(nullable(int64))],
   kind: [23, added(nullable(words('point', 'repeat', 'change')))],
   afterNs: [24, added(int64)],
+  roster: [25, roster],
 });
 
 const group = added(nullable(text));
@@ -138,6 +144,8 @@ const origin = message<EventOrigin>({
   tags: [5, record(text)],
   isCleared: [6, flag],
   via: [7, nullable(text)],
+  roster: [8, roster],
+  fields: [9, added(nullable(written('json-object', record(data))))],
 });
 const register = message<WireRegister>({
   topic: [1, text],

@@ -238,9 +238,11 @@ export type WireRegister = {
 };
 
 /** The alert node and the group that an event came from. Only an open alert keeps its tags. */
-export type EventOrigin = Pick<Publication, 'task' | 'node' | 'name' | 'group' | 'tags' | 'isCleared'> & {
+export type EventOrigin = Pick<Publication, 'task' | 'node' | 'name' | 'group' | 'tags' | 'isCleared' | 'roster'> & {
   /** The topic that the node published to, if a handler has forwarded the event from there. */
   readonly via: string | null;
+  /** Kept only for an open alert in a topic whose `group` handler has a `match`, which may read them. */
+  readonly fields?: WirePublication['fields'] | null;
 };
 
 /**

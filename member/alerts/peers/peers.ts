@@ -225,18 +225,18 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
   out.afterDisk(call(state, details, { kind: 'completions', completions, progress }, timeoutMs(state, peer, bytes)));
 }
 
-function progressOf({ options }: AlertsState, pending: Pending, peer: Peer): EventProgress {
+function progressOf(state: AlertsState, pending: Pending, peer: Peer): EventProgress {
   const { key, publication, source, deliveries, union, updatedWallMs } = pending;
   if (union.has(peer.id)) return { key, handlers: deliveries.map(toHandlerProgress), seen: null };
   const register = registerOf(publication, {
-    member: options.self,
+    member: state.options.self,
     key,
     previousLevel: 'OK',
     updatedWallMs,
     completedMs: updatedWallMs,
     source,
     confirmedMs: null,
-    origin: originOf(publication, pending.trail),
+    origin: originOf(state, publication, pending.trail),
     sends: noSends,
     ownSend: null,
   });

@@ -34,7 +34,7 @@ export function isInt64(text: unknown): text is string {
 
 /** Both directions name each field, because a spread with changed fields takes several times as long. */
 export function toWirePublication(publication: Publication): WirePublication {
-  return {
+  const wire: WirePublication = {
     topic: publication.topic,
     event: publication.event,
     level: publication.level,
@@ -60,6 +60,7 @@ export function toWirePublication(publication: Publication): WirePublication {
     series: publication.series.map(toWireSeries),
     fields: mapValues(publication.fields, toWireValue),
   };
+  return publication.roster ? { ...wire, roster: publication.roster } : wire;
 }
 
 export function toWirePlace({ timeNs, placeNs }: Pick<Publication, 'timeNs' | 'placeNs'>): string | null {
@@ -68,7 +69,7 @@ export function toWirePlace({ timeNs, placeNs }: Pick<Publication, 'timeNs' | 'p
 
 /** Converts a validated message back to a publication. */
 export function fromWirePublication(wire: WirePublication): Publication {
-  return {
+  const publication: Publication = {
     topic: wire.topic,
     event: wire.event,
     level: wire.level,
@@ -94,6 +95,7 @@ export function fromWirePublication(wire: WirePublication): Publication {
     series: wire.series.map(fromWireSeries),
     fields: mapValues(wire.fields, (value) => fromWireValue(value) ?? null),
   };
+  return wire.roster ? { ...publication, roster: wire.roster } : publication;
 }
 
 export function toWireCopy({ key, trail, owners, ownersVersion, publication }: EventCopy): PublicationCopy {

@@ -3,7 +3,8 @@
  * A member whose data has stopped asks whether theirs has too.
  */
 import { flag, integer, list, message, messages, nullable, text } from '../../base/shape.ts';
-import { number } from '../peers/message-reader.ts';
+import { added, int64, level, number } from '../peers/message-reader.ts';
+import type { Level } from '../publication.ts';
 
 /** One group of one alert node, named in the same way on every member that runs the task. */
 export type AlertGroup = {
@@ -31,6 +32,8 @@ export type Opinion = {
   readonly canEnd: boolean;
   /** For how many more seconds the member can't lower the group's level, because it is warming up. Earlier versions don't say. */
   readonly coldFor: number | null;
+  /** Whether another alert inhibits the group now. Earlier versions don't say. */
+  readonly isInhibited?: boolean;
 };
 
 export const noOpinion: Opinion = {
@@ -51,10 +54,23 @@ export type Arrival = {
   readonly agoMs: number;
 };
 
+/** An open alert of a `group` handler's group. It keeps a member that lacks it from sending a false OK (rule D39). */
+export type Witness = {
+  /** The ID of the group's own alert. */
+  readonly group: string;
+  readonly topic: string;
+  readonly event: string;
+  readonly level: Level;
+  readonly placeNs: string;
+  /** True if it is silenced or inhibited. Only the members that compute such an alert have it. */
+  readonly isHeld: boolean;
+};
+
 export type OpinionsRequest = {
   readonly kind: 'opinions';
   readonly questions: readonly Question[];
   readonly sources: readonly Source[];
+  readonly wantsWitnesses?: boolean;
 };
 
 /** Has one entry for each entry of the request. */
@@ -62,6 +78,7 @@ export type OpinionsAnswer = {
   readonly kind: 'opinions';
   readonly opinions: readonly Opinion[];
   readonly arrivals: readonly Arrival[];
+  readonly witnesses?: readonly Witness[];
 };
 
 const question = message<Question>({
@@ -80,12 +97,29 @@ const opinion = message<Opinion>({
   isWarm: [5, flag],
   canEnd: [6, flag],
   coldFor: [7, nullable(number)],
+  isInhibited: [8, added(flag)],
+});
+const witness = message<Witness>({
+  group: [1, text],
+  topic: [2, text],
+  event: [3, text],
+  level: [4, level],
+  placeNs: [5, int64],
+  isHeld: [6, flag],
 });
 
 export const opinionsRequest = messages<OpinionsRequest>({
-  opinions: { questions: [1, list(question)], sources: [2, list(message<Source>({ db: [1, text], rp: [2, text] }))] },
+  opinions: {
+    questions: [1, list(question)],
+    sources: [2, list(message<Source>({ db: [1, text], rp: [2, text] }))],
+    wantsWitnesses: [3, added(flag)],
+  },
 }).opinions;
 
 export const opinionsAnswer = messages<OpinionsAnswer>({
-  opinions: { opinions: [1, list(opinion)], arrivals: [2, list(message<Arrival>({ agoMs: [1, number] }))] },
+  opinions: {
+    opinions: [1, list(opinion)],
+    arrivals: [2, list(message<Arrival>({ agoMs: [1, number] }))],
+    witnesses: [3, added(list(witness))],
+  },
 }).opinions;

@@ -6,9 +6,10 @@
 import type { HeldVerdict } from '../alerts-io.ts';
 import type { StepContext } from '../context.ts';
 import { sourceOf } from '../event-key.ts';
+import { hasGrown } from '../groups/roster.ts';
 import type { Publication } from '../publication.ts';
 import type { AlertsState, Held, Origin } from '../state.ts';
-import { seenHead, seenState, type SeenState } from '../topics/seen.ts';
+import { seenHead, seenState, shownState, type SeenState } from '../topics/seen.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { acknowledgementsOf, activeSilences, armCheck, endRecord, silenceOf } from './book.ts';
 import { allHeld, dropAllHeld, dropHeld, findHeld, heldOf, hold } from './held.ts';
@@ -56,13 +57,24 @@ export function toldOf(state: AlertsState, publication: Publication): SeenState 
   return seenHead(state, topic, publication.event, sourceOf(publication)) ?? seenState(state, topic, publication.event);
 }
 
-/** An acknowledgement ends with the next other level, or if the alert has begun anew without this member noticing. */
+/**
+ * An acknowledgement ends with the next other level, or if the alert has begun anew without this member noticing. That
+ * of a group also ends when an alert joins.
+ */
 function endAcknowledgements(context: StepContext, publication: Publication): void {
   const { level, timeNs, placeNs, durationNs } = publication;
   for (const record of acknowledgementsOf(context.state, publication)) {
     const atNs = BigInt(record.acknowledgement?.timeNs ?? 0);
-    if ((level === record.acknowledgement?.level ? timeNs - durationNs : placeNs) > atNs) endRecord(context, record);
+    const isSame = level === record.acknowledgement?.level && !hasGroupGrown(context.state, publication);
+    if ((isSame ? timeNs - durationNs : placeNs) > atNs) endRecord(context, record);
   }
+}
+
+function hasGroupGrown(state: AlertsState, { topic: id, event, roster }: Publication): boolean {
+  const topic = state.topics.get(id);
+  if (!roster || topic === undefined) return false;
+  const before = shownState(state, topic, event)?.origin?.roster;
+  return before ? hasGrown(before, roster) : false;
 }
 
 /** Keeps an event that its alert node has not published, so that the topic shows it. */

@@ -98,6 +98,7 @@ function publishCleared(
       stateChangesOnly: false,
       isStateOnly,
       isCleared: true,
+      roster: origin?.roster ?? null,
     },
     null,
   );

@@ -53,12 +53,12 @@ function newestOf(
   if (pending === undefined || pending.updatedWallMs <= deletedMs) return newest;
   return newest !== undefined && isBefore(pending, newest)
     ? newest
-    : stateOfPublication(pending.publication, pending.trail);
+    : stateOfPublication(state, pending.publication, pending.trail);
 }
 
-export function stateOfPublication(publication: Publication, trail: Trail): SeenState {
+export function stateOfPublication(state: AlertsState, publication: Publication, trail: Trail): SeenState {
   const { level, timeNs, placeNs, durationNs, message, details } = publication;
-  return { level, timeNs, placeNs, durationNs, message, details, origin: originOf(publication, trail) };
+  return { level, timeNs, placeNs, durationNs, message, details, origin: originOf(state, publication, trail) };
 }
 
 /** The state that people are shown. It includes a level that this member holds back. */
@@ -69,7 +69,7 @@ export function shownState(state: AlertsState, topic: Topic, event: string): See
   const { publication, origin } = held;
   const head = seen?.origin === null || topic.isInline ? seen : seenHead(state, topic, event, sourceOf(publication));
   const isOvertaken = state.view.isInitialized && head !== undefined && head.placeNs > publication.placeNs;
-  return isOvertaken ? seen : stateOfPublication(publication, (origin ?? ofTask).trail);
+  return isOvertaken ? seen : stateOfPublication(state, publication, (origin ?? ofTask).trail);
 }
 
 /** The event IDs whose shown state may differ from the stored one. */

@@ -1,3 +1,4 @@
+import type { HandlerQueue } from '../delivery/delivery.ts';
 import { groupOf, groupOfSource, joinKey, sourceOf } from '../event-key.ts';
 import { levelRank } from '../level.ts';
 import type { Outgoing } from '../outgoing.ts';
@@ -5,7 +6,7 @@ import { textHash } from '../ownership/murmur3.ts';
 import { noSends } from '../ownership/sends.ts';
 import type { StoredRegister } from '../peers/message-reader.ts';
 import type { EventOrigin, WireRegister } from '../peers/messages.ts';
-import { toWirePlace } from '../peers/wire.ts';
+import { mapValues, toWirePlace, toWireValue } from '../peers/wire.ts';
 import type { Level, Publication } from '../publication.ts';
 import { registerBytes } from '../size.ts';
 import type { AlertsState, Pending, PlacedState, Register, Topic, Trail } from '../state.ts';
@@ -234,11 +235,18 @@ function noteCleared(out: Outgoing, { id }: Topic, event: string, { origin }: Re
 
 const noTags = {};
 
-/** Null for an event that no task has published, such as that of an `aggregate` handler. */
-export function originOf(publication: Publication, { via }: Trail): EventOrigin | null {
-  const { task, node, name, group, tags, level, isCleared } = publication;
-  if (task === '') return null;
-  return { task, node, name, group, tags: level === 'OK' ? noTags : tags, isCleared, via: via[0] ?? null };
+/** Null for an event that comes from neither a task nor a group, such as that of an `aggregate` handler. */
+export function originOf({ handlers }: AlertsState, publication: Publication, { via }: Trail): EventOrigin | null {
+  const { topic, task, node, name, group, tags, fields, level, isCleared, roster } = publication;
+  if (task === '' && !roster) return null;
+  const origin = { task, node, name, group, tags: level === 'OK' ? noTags : tags, isCleared, via: via[0] ?? null };
+  if (level !== 'OK' && handlers.get(topic)?.some(mayReadFields) === true)
+    return { ...origin, roster: roster ?? null, fields: mapValues(fields, toWireValue) };
+  return roster ? { ...origin, roster } : origin;
+}
+
+function mayReadFields({ prepared }: HandlerQueue): boolean {
+  return prepared.effect.kind === 'group' && prepared.matches !== null;
 }
 
 function persistRegister(state: AlertsState, out: Outgoing, topic: Topic, event: string, register: Register): void {

@@ -29,6 +29,7 @@ export interface AlertsLinkOptions {
   readonly send: (to: MemberId, message: PeerRequest, timeoutMs: number, done: (result: CallResult) => void) => void;
   readonly onObservation: (observation: Observation) => void;
   readonly onSynced: () => void;
+  readonly onRegroup: () => void;
   readonly onCleared: (cleared: AlertsOutput & { readonly kind: 'cleared' }) => void;
   readonly onUnsilenced: (held: Held) => void;
   /** Returns the name under which to save this member's topic state when it is removed from the cluster (rule D11). */
@@ -149,6 +150,8 @@ export class AlertsLink {
         return this.#options.onCleared(output);
       case 'unsilenced':
         return this.#options.onUnsilenced(output.held);
+      case 'regroup':
+        return this.#options.onRegroup();
       case 'synced':
         return onSynced();
       case 'set-aside':

@@ -1,5 +1,6 @@
 import { topicOwners } from '../../alerts/queries.ts';
 import type { HandlerSpec } from '../../alerts/event.ts';
+import { groupRefusal } from '../../alerts/groups/group-handlers.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { ClusterError, HandlerChange } from '../../cluster/cluster-io.ts';
 import type { AlertsLink } from './alerts-link.ts';
@@ -16,6 +17,9 @@ const prefixes = {
 export function handlersApi(cluster: ClusterLink, alerts: AlertsLink): HandlersApi {
   const change = (topic: string, wanted: HandlerChange): Promise<Result<void, OperationError>> =>
     new Promise((resolve) => {
+      const replaced = wanted.kind === 'create' ? wanted.definition.id : wanted.id;
+      const problem = wanted.kind === 'delete' ? null : groupRefusal(alerts.state, wanted.definition, replaced);
+      if (problem !== null) return resolve(err(refusal(wanted.kind, { code: 'failed', message: problem })));
       const owners = topicOwners(alerts.state, topic).map(({ id }) => id);
       cluster.command({ kind: 'change-handler', change: wanted, owners }, (result) => {
         resolve(result.ok ? ok(undefined) : err(refusal(wanted.kind, result.error)));

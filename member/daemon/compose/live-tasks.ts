@@ -2,6 +2,8 @@
 import type { StoreWrite } from '../../base/store.ts';
 import type { HeldVerdict } from '../../alerts/alerts-io.ts';
 import { joinKey, sourceOf } from '../../alerts/event-key.ts';
+import { canGroupEnd } from '../../alerts/groups/group-handlers.ts';
+import { witnesses } from '../../alerts/groups/open-alerts.ts';
 import type { EventOrigin } from '../../alerts/peers/messages.ts';
 import type { Publication } from '../../alerts/publication.ts';
 import {
@@ -24,6 +26,7 @@ import { aboutTasks } from '../../tasks/task-warnings.ts';
 import { AlertOutlooks, questionAbout, type Outlook } from './alert-outlooks.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { DataGaps } from './data-gaps.ts';
+import { GroupsLink } from './groups-link.ts';
 import type { TasksApi } from './member.ts';
 import { askAll, type OpinionPeers } from './opinion-peers.ts';
 import type { ClockPort } from './ports.ts';
@@ -49,6 +52,7 @@ interface Cleared {
 }
 
 export class LiveTasks implements TasksApi {
+  readonly groups: GroupsLink;
   readonly #options: LiveTasksOptions;
   readonly #runs = new Map<string, { readonly run: AttachedRun; readonly act: Act }>();
   readonly #memories: TaskMemories;
@@ -69,6 +73,7 @@ export class LiveTasks implements TasksApi {
     this.#opinions = new SecondOpinions(peers, clock);
     this.#gaps = new DataGaps(peers, clock, (source) => this.#noteGap(source));
     this.#outlooks = new AlertOutlooks(peers, clock, (question) => this.#opinionOf(question));
+    this.groups = new GroupsLink({ ...options, opinionOf: (question) => this.#opinionOf(question) });
   }
 
   liveOf(task: string, act: Act): LiveTask {
@@ -118,7 +123,7 @@ export class LiveTasks implements TasksApi {
   async clear(topic: string, event: string): Promise<void> {
     const { alerts, peers } = this.#options;
     const origin = eventState(alerts.state, topic, event)?.origin ?? null;
-    if (origin === null) return alerts.step({ kind: 'clear-event', topic, event, evaluatedNs: 0n });
+    if (origin === null || origin.roster) return alerts.step({ kind: 'clear-event', topic, event, evaluatedNs: 0n });
     const question = questionAbout(topic, event, origin);
     const own = this.#alertOf(question)?.opinion(question).time ?? 0;
     const times = own === 0 && peers.list().length > 0 ? await this.#timesOfOthers(question) : [own];
@@ -144,12 +149,17 @@ export class LiveTasks implements TasksApi {
 
   outlookOf(topic: string, event: string, seen: SeenState): Outlook {
     const { state } = this.#options.alerts;
+    const { level, origin } = seen;
+    if (origin?.roster)
+      return { isStale: level !== 'OK' && !canGroupEnd(state, origin.via ?? topic, origin.roster), coldUntilMs: null };
     return this.#outlooks.of(topic, event, seen, state.topics.get(seen.origin?.via ?? topic)?.isInline !== true);
   }
 
-  answer({ questions, sources }: OpinionsRequest): OpinionsAnswer {
+  answer({ questions, sources, wantsWitnesses }: OpinionsRequest): OpinionsAnswer {
     const opinions = questions.map((question) => this.#opinionOf(question));
-    return { kind: 'opinions', opinions, arrivals: sources.map((source) => this.#gaps.arrival(source)) };
+    const arrivals = sources.map((source) => this.#gaps.arrival(source));
+    const open = wantsWitnesses === true ? witnesses(this.#options.alerts.state) : [];
+    return { kind: 'opinions', opinions, arrivals, witnesses: open };
   }
 
   warnings(): readonly string[] {
@@ -167,6 +177,7 @@ export class LiveTasks implements TasksApi {
 
   stop(): void {
     this.#gaps.stop();
+    this.groups.stop();
   }
 
   #attach(task: string, run: AttachedRun, act: Act): () => void {
@@ -227,7 +238,9 @@ export class LiveTasks implements TasksApi {
     for (const held of this.#unsilenced.splice(0)) {
       const { publication, origin } = held;
       const release = (verdict: HeldVerdict): void => alerts.step({ kind: 'release', held, verdict });
-      if (publication.task === '') release('send');
+      // A group's next review sends what is true by then.
+      if (publication.roster && origin === null) release('gone');
+      else if (publication.task === '') release('send');
       else if (origin !== null)
         this.#ifRunning({ ...publication, topic: origin.trail.via[0] ?? '', time: 0 }, () => release('send'));
       else if (findHeld(alerts.state, publication) !== held) release('gone');

@@ -2,6 +2,7 @@ import { assert } from '../../base/assert.ts';
 import type { HandlerSpec } from '../../alerts/event.ts';
 import type { CallResult } from '../../alerts/alerts-io.ts';
 import { backlogWarnings } from '../../alerts/delivery/handler-backlogs.ts';
+import { groupWarnings } from '../../alerts/groups/group-handlers.ts';
 import { possibleHolders } from '../../alerts/peers/peers.ts';
 import type { PeerRequest } from '../../alerts/peers/messages.ts';
 import type { Publication } from '../../alerts/publication.ts';
@@ -149,6 +150,7 @@ export class RunningMember implements Member {
       ...(this.#options.handlerRetryForMs === 0 ? [noRetries] : []),
       ...backlogWarnings(this.topics.handlerBacklogs()),
       ...this.tasks.warnings(),
+      ...groupWarnings(this.#alerts.state),
     ];
   }
 
@@ -257,6 +259,7 @@ export class RunningMember implements Member {
         this.tasks.noteSynced();
         this.#onSynced?.();
       },
+      onRegroup: () => this.tasks.groups.noteChange(),
       onUnsilenced: (held) => this.tasks.noteUnsilenced(held),
       onCleared: (cleared) => this.tasks.noteCleared(cleared),
       setAsideName: () => {
@@ -315,7 +318,8 @@ export class RunningMember implements Member {
       case 'members-changed':
         return this.#alerts.step({ kind: 'members', view: membersView(core, this.#options.fullSyncIntervalMs) });
       case 'handlers-changed':
-        return this.#alerts.step({ kind: 'handlers', specs: core.handlers() });
+        this.#alerts.step({ kind: 'handlers', specs: core.handlers() });
+        return this.tasks.groups.noteChange();
       case 'settled':
         return this.#settleOnceSynced();
       case 'stay-out':

@@ -50,7 +50,8 @@ export function handlerDifferences(
 ): readonly Finding[] {
   const span = { from: 0, to: 0 };
   const given = recordOf(options);
-  if (original === '1.5' && laterKinds.includes(kind)) return [refused(original, span, `the handler ${kind}`)];
+  const isUnknown = kind === 'group' || (original === '1.5' && laterKinds.includes(kind));
+  if (isUnknown) return [refused(original, span, `the handler ${kind}`)];
   const unknown = original === '1.5' ? (ownOf(laterOptions, kind) ?? []) : kind === 'opsgenie2' ? ['details'] : [];
   const option = unknown.find((name) => Object.hasOwn(given, name));
   if (option !== undefined) return [refused(original, span, `the option ${option}`)];

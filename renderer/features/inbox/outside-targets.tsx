@@ -21,7 +21,7 @@ export function OutsideTargets(): ReactElement {
   );
 }
 
-const localKinds = new Set(['publish', 'aggregate', 'log', 'exec']);
+const localKinds = new Set(['publish', 'aggregate', 'group', 'log', 'exec']);
 
 export function leavesComputer({ kind, options }: Pick<HandlerSpec, 'kind' | 'options'>): boolean {
   if (localKinds.has(kind)) return false;

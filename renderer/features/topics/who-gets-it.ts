@@ -55,7 +55,7 @@ export function isUnknown(match: string, context: MatchContext | null): boolean 
 /** The topics that a handler forwards events to. */
 export function feeds({ kind, options }: Pick<HandlerSpec, 'kind' | 'options'>): readonly string[] {
   if (kind === 'publish') return listOf(options?.['topics']).map(textOf);
-  return kind === 'aggregate' ? [textOf(options?.['topic'])] : [];
+  return kind === 'aggregate' || kind === 'group' ? [textOf(options?.['topic'])] : [];
 }
 
 export interface HandlerRow {

@@ -1,5 +1,6 @@
 import {
   FileText,
+  Group,
   Hash,
   Layers,
   Mail,
@@ -17,6 +18,7 @@ const icons: Readonly<Record<string, LucideIcon>> = {
   bigpanda: Siren,
   discord: MessageSquare,
   exec: SquareTerminal,
+  group: Group,
   hipchat: MessageSquare,
   log: FileText,
   opsgenie: Siren,

@@ -82,6 +82,10 @@ function handlerCase(draw: Draw): HostileCase {
   const [kind, options] = draw.pick<readonly [string, object]>([
     ['log', { path: '/dev/null' }],
     ['aggregate', { interval: Number(hostileInt(draw)), topic: 'h2', message: hostileTemplate(draw) }],
+    [
+      'group',
+      { by: ['host'], wait: 0, interval: Number(hostileInt(draw)), topic: 'h3', message: hostileTemplate(draw) },
+    ],
     ['publish', { topics: ['h', 'h2'] }],
     ['post', { url: 'http://127.0.0.1:1/', headers: { [hostileString(draw)]: hostileString(draw) } }],
     ['post', { endpoint: hostileString(draw) }],

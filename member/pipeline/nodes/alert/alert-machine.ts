@@ -160,7 +160,8 @@ export class AlertMachine extends Machine<AlertNode> {
     const { context, groups } = this;
     return {
       ...this.topics,
-      opinion: (question) => opinionOf(context, groups, question, this.statsNode !== undefined),
+      opinion: (question) =>
+        opinionOf(context, groups, question, { isDeadman: this.statsNode !== undefined, category: this.node.category }),
       judgeHeld: (held, told) => this.events.judgeHeld(groups.find(held.group), held, told),
       borrowInhibitors: () => groups.borrowInhibitors(),
       forget: (event) =>

@@ -9,7 +9,7 @@ export function opinionOf(
   context: MachineContext,
   groups: AlertGroups,
   { group, event, time }: Question,
-  isDeadman: boolean,
+  { isDeadman, category }: { readonly isDeadman: boolean; readonly category: string },
 ): Opinion {
   const { environment, warmUp } = context;
   const state = groups.find(group);
@@ -29,6 +29,9 @@ export function opinionOf(
     isWarm: warmUp?.isCold(number, Math.min(time || witness.time, witness.time)) !== true,
     canEnd: state?.id === event && state.isAlive(nowMs),
     coldFor: hasMissedData(context, witness) ? (warmUp?.coldFor(number, witness.time, nowMs) ?? 0) : 0,
+    isInhibited:
+      category !== '' &&
+      environment.alerts.inhibitors.isInhibited(category, (witness.named?.tags ?? witness.group.tags).toRecord()),
   };
 }
 

@@ -59,7 +59,7 @@ function outcomeOf(
   now: number,
 ): Outcome {
   if (acceptedAt !== null) {
-    const verb = kind === 'publish' || kind === 'aggregate' ? 'passed on' : 'delivered';
+    const verb = ['publish', 'aggregate', 'group'].includes(kind) ? 'passed on' : 'delivered';
     const sent = { state: 'delivered', text: `${verb} at ${dayAndTime(acceptedAt, now)}` } as const;
     // Each member sends a local alert for itself, and this is the result of only one.
     return alert.local === true ? sent : { ...sent, note: `Sent by ${listed([...new Set(acceptedBy)])}.` };

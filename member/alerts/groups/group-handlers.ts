@@ -1,0 +1,75 @@
+/** Finds the `group` handlers, and follows events from one topic to the next. */
+import type { HandlerQueue } from '../delivery/delivery.ts';
+import type { GroupEffect, HandlerEffect, HandlerSpec } from '../event.ts';
+import type { AlertsState } from '../state.ts';
+import { areAllStale, type Roster } from './roster.ts';
+
+export interface GroupHandler {
+  readonly queue: HandlerQueue;
+  readonly effect: GroupEffect;
+}
+
+export function groupHandlers({ handlers }: AlertsState): readonly GroupHandler[] {
+  return [...handlers.values()].flat().flatMap((queue) => {
+    const { effect } = queue.prepared;
+    return effect.kind === 'group' ? [{ queue, effect }] : [];
+  });
+}
+
+/** A group can't end if all its alerts are stale, or if its handler was deleted or now publishes elsewhere. */
+export function canGroupEnd({ handlers }: AlertsState, target: string, { topic, handler, alerts }: Roster): boolean {
+  const effect = handlers.get(topic)?.find(({ spec }) => spec.id === handler)?.prepared.effect;
+  return effect?.kind === 'group' && effect.topic === target && !areAllStale(alerts);
+}
+
+function targetsOf(effect: HandlerEffect): readonly string[] {
+  if (effect.kind === 'send') return [];
+  return effect.kind === 'publish' ? effect.topics : [effect.topic];
+}
+
+/**
+ * The topics of a cycle that this handler is part of, from its own topic back to it. Only cycles with a `group` count,
+ * because a group that contains itself would never end. `replaced` is the ID of a handler that this one replaces.
+ */
+export function findCycle(
+  { handlers }: AlertsState,
+  spec: HandlerSpec,
+  effect: HandlerEffect,
+  replaced = spec.id,
+): readonly string[] | null {
+  const stepsOf = (path: readonly string[], hasGroup: boolean, by: HandlerEffect) =>
+    targetsOf(by).map((topic) => ({ topic, path: [...path, topic], hasGroup: hasGroup || by.kind === 'group' }));
+  const steps = stepsOf([spec.topic], false, effect);
+  const visited = new Set<string>();
+  for (const { topic, path, hasGroup } of steps) {
+    if (topic === spec.topic && hasGroup) return path;
+    if (visited.has(`${hasGroup} ${topic}`)) continue;
+    visited.add(`${hasGroup} ${topic}`);
+    for (const next of handlers.get(topic) ?? [])
+      if (topic !== spec.topic || next.spec.id !== replaced)
+        steps.push(...stepsOf(path, hasGroup, next.prepared.effect));
+  }
+  return null;
+}
+
+/** Why this handler can't be defined, or null. */
+export function groupRefusal(state: AlertsState, spec: HandlerSpec, replaced: string): string | null {
+  const prepared = state.options.prepareHandler(spec);
+  if (!prepared.ok) return null;
+  const { effect } = prepared.value;
+  if (effect.kind === 'group' && !state.view.hasPlaces)
+    return 'a member runs an earlier version, which has no handlers of kind "group": upgrade all members first';
+  const cycle = findCycle(state, spec, effect, replaced);
+  return cycle && `a group would get its own alerts back (${cycle.join(' -> ')}): publish to another topic`;
+}
+
+/** Two members can each define half of a cycle at the same time, and an old member can be added later. */
+export function groupWarnings(state: AlertsState): readonly string[] {
+  return groupHandlers(state).flatMap(({ queue: { spec }, effect }) => {
+    const name = `the group handler ${spec.id} of topic ${spec.topic}`;
+    const cycle = findCycle(state, spec, effect);
+    if (cycle !== null)
+      return [`${name} is part of a cycle (${cycle.join(' -> ')}), so it leaves out other groups: remove the cycle`];
+    return state.view.hasPlaces ? [] : [`${name} may repeat or miss changes, because a member runs an earlier version`];
+  });
+}

@@ -1,0 +1,278 @@
+/**
+ * One `group` handler on one owner of its topic (rule D39 in resources/docs/internals/cluster.md). Each review compares
+ * the source topic's open alerts with the last event of each group in the target topic. Nothing here is stored: after
+ * a restart, or on the next owner, the same two topics give the same answer.
+ */
+import { never, type Millis } from '../../base/deadline.ts';
+import { ageMs } from '../age.ts';
+import type { Level, Publication } from '../publication.ts';
+import type { Witness } from '../publishing/opinions.ts';
+import { silenceOf } from '../silences/book.ts';
+import { findHeld, heldOf } from '../silences/held.ts';
+import { ofTask, type AlertsState } from '../state.ts';
+import { seenState, shownState, stateOfPublication, type SeenState } from '../topics/seen.ts';
+import { hasChanged, hasRisen, levelOf } from './difference.ts';
+import { groupEvent, type Member } from './group-event.ts';
+import type { GroupHandler } from './group-handlers.ts';
+import { heldAlerts, openAlerts, possiblyOpen, type GroupName, type OpenAlert } from './open-alerts.ts';
+import { isAbove, keyOf, worstLevel, type Listed } from './roster.ts';
+import { isBehind, patienceMs, turnMs } from './turn.ts';
+
+/** What the tasks say about an open alert, on all members together. */
+export interface Standing {
+  /** Null if some member has not said. */
+  readonly canEnd: boolean | null;
+  /** Whether a task that can end the alert has had its data since it started. */
+  readonly isHeard: boolean;
+  readonly isInhibited: boolean;
+}
+
+/** What a review needs besides the topics. */
+export interface Evidence {
+  readonly standingOf: (alert: OpenAlert) => Standing;
+  /** The other members' open alerts that this one doesn't have. */
+  readonly witnesses: readonly Witness[];
+}
+
+export interface Review {
+  /** Call `notePublished` for each one that is published. */
+  readonly due: readonly Publication[];
+  readonly nextMs: Millis;
+  /** How many alerts and groups were looked at. */
+  readonly size: number;
+}
+
+/** An alert looks stale while its task reloads, and for longer while the member starts its tasks. */
+const [reloadMs, startMs] = [5_000, 30_000];
+/** An event that the target topic doesn't show after this long is published again. Its owners drop a duplicate. */
+const unconfirmedMs = 60_000;
+
+interface Group {
+  readonly name: GroupName;
+  /** Since when it has had alerts. */
+  sinceMs: Millis;
+  /** Since when this member has found that an event is due. */
+  dueMs: Millis;
+  /** The place of the last published event, and when this member first saw it. */
+  head: { readonly placeNs: bigint; readonly seenMs: Millis };
+  /** This member's last event, until the target topic shows it or another one. */
+  own: { readonly publication: Publication; readonly atMs: Millis } | null;
+}
+
+interface Found {
+  /** By `keyOf`. */
+  readonly open: ReadonlyMap<string, OpenAlert>;
+  /** The keys of the alerts that match, by the group's ID. */
+  readonly matched: ReadonlyMap<string, readonly string[]>;
+  readonly held: ReadonlyMap<string, Level>;
+  /** The groups of which another member has published alerts that have not arrived here. */
+  readonly incomplete: ReadonlySet<string>;
+  /** Whether the source topic has any state for this key. */
+  readonly isKnown: (key: string) => boolean;
+  readonly standingOf: Evidence['standingOf'];
+}
+
+export class Grouping {
+  readonly #state: AlertsState;
+  readonly #handler: GroupHandler;
+  readonly #groups = new Map<string, Group>();
+  /** For each open alert, when a task was last able to end it. */
+  readonly #ableMs = new Map<string, Millis>();
+
+  constructor(state: AlertsState, handler: GroupHandler) {
+    this.#state = state;
+    this.#handler = handler;
+  }
+
+  review(evidence: Evidence): Review {
+    const state = this.#state;
+    const found = this.#find(evidence);
+    const due: Publication[] = [];
+    let nextMs = never;
+    for (const group of this.#groups.values()) {
+      const planned = this.#plan(group, found);
+      if (typeof planned === 'number') nextMs = Math.min(nextMs, planned);
+      else due.push(planned);
+    }
+    for (const key of this.#ableMs.keys()) if (!found.open.has(key)) this.#ableMs.delete(key);
+    return { due, nextMs: Math.max(nextMs, state.nowMs), size: found.open.size + this.#groups.size };
+  }
+
+  notePublished(publication: Publication): void {
+    const group = this.#groups.get(publication.event);
+    if (group === undefined) return;
+    group.dueMs = never;
+    if (findHeld(this.#state, publication)?.publication !== publication)
+      group.own = { publication, atMs: this.#state.nowMs };
+  }
+
+  /** Reads both topics, and adds the groups that are new to this member. */
+  #find({ standingOf, witnesses }: Evidence): Found {
+    const state = this.#state;
+    const { queue, effect } = this.#handler;
+    const open = new Map(openAlerts(state, this.#handler).map((alert) => [keyOf(alert.id), alert]));
+    const matched = new Map<string, string[]>();
+    for (const [key, { name }] of open) {
+      if (name === null || matched.get(name.id)?.push(key) !== undefined) continue;
+      matched.set(name.id, [key]);
+      this.#add(name);
+    }
+    const target = state.topics.get(effect.topic);
+    for (const id of possiblyOpen(state, effect.topic)) {
+      const { level, origin } = (target && shownState(state, target, id)) ?? {};
+      const isOurs = origin?.via === null && origin.roster?.topic === queue.spec.topic;
+      if (isOurs && origin.roster?.handler === queue.spec.id && level !== 'OK')
+        this.#add({ id, group: origin.group, tags: origin.tags });
+    }
+    const held = new Map<string, Level>();
+    const heldHere = heldAlerts(state, this.#handler).map(({ name, seen }) => ({ group: name?.id ?? '', ...seen }));
+    for (const { group, level } of [...heldHere, ...witnesses.filter(({ isHeld }) => isHeld)])
+      if (isAbove(level, held.get(group) ?? 'OK')) held.set(group, level);
+    const incomplete = new Set(witnesses.filter(({ isHeld }) => !isHeld).map(({ group }) => group));
+    let known: ReadonlySet<string> | undefined;
+    const isKnown = (key: string): boolean => {
+      const { topic } = queue.spec;
+      known ??= new Set([...(state.topics.get(topic)?.events.keys() ?? []), ...possiblyOpen(state, topic)].map(keyOf));
+      return known.has(key);
+    };
+    return { open, matched, held, incomplete, isKnown, standingOf };
+  }
+
+  #add(name: GroupName): void {
+    if (this.#groups.has(name.id)) return;
+    const head = { placeNs: 0n, seenMs: this.#state.nowMs };
+    this.#groups.set(name.id, { name, sinceMs: never, dueMs: never, head, own: null });
+  }
+
+  /** Returns the group's next event if it is due, and otherwise the time to look again. */
+  #plan(group: Group, found: Found): Publication | Millis {
+    const state = this.#state;
+    const { name } = group;
+    const told = this.#told(group);
+    const last = this.#heldAfter(group, told) ?? told;
+    const { alerts, heldLevel } = this.#membersOf(group, last, found);
+    group.sinceMs = alerts.length === 0 ? never : Math.min(group.sinceMs, this.#arrivalMs(alerts, told));
+    const fromMs = this.#notBeforeMs(group, { told, last, alerts });
+    if (fromMs === never && group.own === null) this.#groups.delete(name.id);
+    const lastLevel = last?.level ?? 'OK';
+    if (fromMs <= state.nowMs && last !== undefined) alerts.push(...this.#vanished(last, found));
+    const level = levelOf(alerts, heldLevel, lastLevel);
+    const listed = last?.origin?.roster?.alerts ?? alerts;
+    const isOwed = hasChanged({ level: lastLevel, alerts: listed }, { level, alerts }) || isUrgent(last, alerts);
+    const isUnsure = isBehind(state) || (found.incomplete.has(name.id) && isAbove(lastLevel, level));
+    if (fromMs > state.nowMs || !isOwed || (isUnsure && level === 'OK')) {
+      group.dueMs = never;
+      return isOwed && fromMs > state.nowMs ? fromMs : never;
+    }
+    group.dueMs = Math.min(group.dueMs, state.nowMs);
+    const atMs = group.dueMs + turnMs(state, this.#handler.queue.spec.topic) + (isUnsure ? patienceMs(state) : 0);
+    if (atMs > state.nowMs) return atMs;
+    return groupEvent(this.#handler, { name, level, alerts, last, afterNs: told?.placeNs ?? 0n }, state.wallMs);
+  }
+
+  /** The group's last published event. */
+  #told(group: Group): SeenState | undefined {
+    const state = this.#state;
+    const target = state.topics.get(this.#handler.effect.topic);
+    const seen = target && seenState(state, target, group.name.id);
+    const { own } = group;
+    if (own !== null && ((seen?.placeNs ?? 0n) > own.publication.afterNs || state.nowMs - own.atMs > unconfirmedMs))
+      group.own = null;
+    const told = group.own === null ? seen : stateOfPublication(state, group.own.publication, ofTask.trail);
+    const placeNs = told?.placeNs ?? 0n;
+    if (placeNs !== group.head.placeNs) {
+      group.head = { placeNs, seenMs: state.nowMs };
+      group.dueMs = never;
+      if (told?.level === 'OK') group.sinceMs = never;
+    }
+    return told;
+  }
+
+  /** A later event that a silence or an acknowledgement of the group holds back. It is dropped when that ends. */
+  #heldAfter({ name }: Group, told: SeenState | undefined): SeenState | undefined {
+    const held = heldOf(this.#state, { topic: this.#handler.effect.topic, event: name.id }).at(-1)?.publication;
+    const isLater = held !== undefined && held.placeNs > (told?.placeNs ?? 0n);
+    return isLater ? stateOfPublication(this.#state, held, ofTask.trail) : undefined;
+  }
+
+  /** An alert that the group has reported stays until it recovers, even if it is silenced or no longer matches. */
+  #membersOf({ name }: Group, last: SeenState | undefined, found: Found): { alerts: Member[]; heldLevel: Level } {
+    const listed = new Map(last?.origin?.roster?.alerts.map((alert) => [alert.key, alert]));
+    const isOpen = last !== undefined && last.level !== 'OK';
+    const keys = new Set([...(found.matched.get(name.id) ?? []), ...(isOpen ? listed.keys() : [])]);
+    const alerts: Member[] = [];
+    const held = [{ level: found.held.get(name.id) ?? 'OK' }];
+    for (const key of keys) {
+      const open = found.open.get(key);
+      if (open === undefined) continue;
+      const alert = this.#judge(key, open, found.standingOf(open), listed.get(key));
+      // Somebody has cleared the group. Only a live alert, or a new one, opens it again.
+      if (!isOpen && listed.has(key) && alert.isStale) continue;
+      (alert.isHeld && !(isOpen && listed.has(key)) ? held : alerts).push(alert);
+    }
+    return { alerts, heldLevel: worstLevel(held) };
+  }
+
+  #judge(key: string, { topic, id, seen }: OpenAlert, standing: Standing, listed: Listed | undefined): Member {
+    const state = this.#state;
+    const { task = '', tags = {}, via = null } = seen.origin ?? {};
+    if (standing.canEnd === true) this.#ableMs.set(key, state.nowMs);
+    const staleFromMs = (this.#ableMs.get(key) ?? state.startedMs + startMs - reloadMs) + reloadMs;
+    // A restarted task takes every group for alive, so only data makes a stale alert live again.
+    const staysStale = listed?.isStale === true && !standing.isHeard;
+    const isStale = staysStale || (standing.canEnd === false && state.nowMs >= staleFromMs);
+    const isSilenced = (name: string | null): boolean =>
+      name !== null && silenceOf(state, { topic: name, event: id, task, tags }, state.wallMs) !== undefined;
+    const isHeld = standing.isInhibited || isSilenced(topic) || isSilenced(via);
+    return { key, id, level: seen.level, message: seen.message, tags, isStale, isHeld };
+  }
+
+  /** Reported alerts that have gone without a recovery, for example with their topic. Nothing can end them. */
+  #vanished(last: SeenState, { open, isKnown }: Found): readonly Member[] {
+    const { keepRecoveredMs } = this.#state.options;
+    const mayHaveExpired = keepRecoveredMs > 0 && ageMs(this.#state, wallMsOf(last)) >= keepRecoveredMs;
+    if (last.level === 'OK' || mayHaveExpired) return [];
+    return (last.origin?.roster?.alerts ?? [])
+      .filter(({ key }) => !open.has(key) && !isKnown(key))
+      .map((alert) => ({ ...alert, id: '', message: '', tags: {}, isStale: true }));
+  }
+
+  /** When the first of these alerts arrived, as far as the topic remembers. So a restart doesn't begin `wait` anew. */
+  #arrivalMs(alerts: readonly Member[], told: SeenState | undefined): Millis {
+    const state = this.#state;
+    if (told?.origin?.isCleared === true) return state.nowMs;
+    const events = state.topics.get(this.#handler.queue.spec.topic)?.events;
+    let oldestMs = 0;
+    for (const { id } of alerts) {
+      const stored = events?.get(id);
+      if (stored !== undefined && stored.level !== 'OK')
+        oldestMs = Math.max(oldestMs, ageMs(state, stored.updatedWallMs));
+    }
+    return state.nowMs - oldestMs;
+  }
+
+  /** The earliest time for the group's next event. `never` if it is not open and has no alerts. */
+  #notBeforeMs(
+    { sinceMs, head }: Group,
+    { told, last, alerts }: { told: SeenState | undefined; last: SeenState | undefined; alerts: readonly Member[] },
+  ): Millis {
+    const state = this.#state;
+    const { waitMs, intervalMs } = this.#handler.effect;
+    if (last === undefined || last.level === 'OK') return sinceMs + waitMs;
+    if (told === undefined || told.level === 'OK' || isUrgent(last, alerts)) return state.nowMs;
+    // The sender's clock may be ahead of this one.
+    return Math.min(state.nowMs - ageMs(state, wallMsOf(told)), head.seenMs) + intervalMs;
+  }
+}
+
+/** A member of an earlier version stores a group's event without its roster. Only the level is known then. */
+function isUrgent(last: SeenState | undefined, alerts: readonly Listed[]): boolean {
+  if (last === undefined || last.level === 'OK') return false;
+  const listed = last.origin?.roster?.alerts;
+  if (listed === undefined) return isAbove(worstLevel(alerts), last.level);
+  return hasRisen({ level: last.level, alerts: listed }, alerts);
+}
+
+function wallMsOf({ timeNs }: SeenState): number {
+  return Number(timeNs / 1_000_000n);
+}

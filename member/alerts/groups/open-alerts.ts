@@ -1,0 +1,132 @@
+/** Reads from the source topic's state which alerts are open, and which group each one belongs to. */
+import { byteOrder } from '../../base/byte-order.ts';
+import { ownOf } from '../../base/own-members.ts';
+import type { HandlerQueue } from '../delivery/delivery.ts';
+import { levelRank } from '../level.ts';
+import { fromWireValue, mapValues } from '../peers/wire.ts';
+import type { Publication } from '../publication.ts';
+import type { Witness } from '../publishing/opinions.ts';
+import { heldIn } from '../silences/held.ts';
+import { ofTask, type AlertsState } from '../state.ts';
+import { seenState, shownState, stateOfPublication, undeliveredIds, type SeenState } from '../topics/seen.ts';
+import { findCycle, groupHandlers, type GroupHandler } from './group-handlers.ts';
+import { isAbove } from './roster.ts';
+
+export interface GroupName {
+  /** The ID of the group's alert. */
+  readonly id: string;
+  /** Such as `dc=east,rack=r1`. */
+  readonly group: string;
+  readonly tags: Readonly<Record<string, string>>;
+}
+
+export interface OpenAlert {
+  readonly topic: string;
+  readonly id: string;
+  readonly seen: SeenState;
+  /** Null if the handler's `match` doesn't select the alert. */
+  readonly name: GroupName | null;
+}
+
+export function nameOf({ queue, effect }: GroupHandler, all: Readonly<Record<string, string>>): GroupName {
+  const pairs = effect.by.map((tag) => [tag, ownOf(all, tag) ?? ''] as const);
+  const group = pairs
+    .map(([tag, value]) => `${tag.replace(/[\\,=:]/g, '\\$&')}=${value.replace(/[\\,=]/g, '\\$&')}`)
+    .join(',');
+  const id = `${queue.spec.topic}:${queue.spec.id}${group === '' ? '' : `:${group}`}`;
+  return { id, group, tags: Object.fromEntries(pairs) };
+}
+
+type Matched = Pick<Publication, 'level' | 'name' | 'task' | 'durationNs' | 'tags' | 'fields'>;
+
+/** `changed()` is true, because an open alert has changed its level, whether or not its last event was a repeat. */
+function isMatched({ prepared }: HandlerQueue, { level, name, task, durationNs, tags, fields }: Matched): boolean {
+  const facts = { level: levelRank(level), changed: true, name, taskName: task, durationNs, tags, fields };
+  // The handler's queue has reported an expression that fails, when it got the event.
+  const result = prepared.matches?.(facts);
+  return result === undefined || (result.ok && result.value);
+}
+
+/** The IDs in a topic whose stored, pending or held level may not be OK. */
+export function possiblyOpen(state: AlertsState, id: string): ReadonlySet<string> {
+  const ids = new Set(undeliveredIds(state, id));
+  for (const [event, { level }] of state.topics.get(id)?.events ?? []) if (level !== 'OK') ids.add(event);
+  return ids;
+}
+
+/** The alerts whose last published level is not OK. */
+export function openAlerts(state: AlertsState, handler: GroupHandler): readonly OpenAlert[] {
+  const { queue, effect } = handler;
+  const topic = state.topics.get(queue.spec.topic);
+  if (topic === undefined) return [];
+  const isInCycle = findCycle(state, queue.spec, effect) !== null;
+  const alerts: OpenAlert[] = [];
+  for (const id of possiblyOpen(state, topic.id)) {
+    const seen = seenState(state, topic, id);
+    if (seen === undefined || seen.level === 'OK' || (isInCycle && seen.origin?.roster)) continue;
+    const { name = '', task = '', tags = {} } = seen.origin ?? {};
+    const fields = mapValues(seen.origin?.fields ?? {}, (value) => fromWireValue(value) ?? null);
+    const isIn = isMatched(queue, { level: seen.level, durationNs: seen.durationNs, name, task, tags, fields });
+    alerts.push({ topic: topic.id, id, seen, name: isIn ? nameOf(handler, tags) : null });
+  }
+  return alerts.sort((a, b) => byteOrder(a.id, b.id));
+}
+
+/** The open alerts that this member holds back, also in the topics that forward their events to the source topic. */
+export function heldAlerts(state: AlertsState, handler: GroupHandler): readonly OpenAlert[] {
+  const { queue } = handler;
+  return [...state.held.keys()].flatMap((id) => {
+    const topic = state.topics.get(id);
+    if (topic === undefined || !reaches(state, id, queue.spec.topic, null)) return [];
+    return heldIn(state, id).flatMap(({ publication }) => {
+      const { event, level, placeNs, tags } = publication;
+      const isCurrent = level !== 'OK' && (shownState(state, topic, event)?.placeNs ?? placeNs) <= placeNs;
+      if (!isCurrent || !isMatched(queue, publication) || !reaches(state, id, queue.spec.topic, publication)) return [];
+      const seen = stateOfPublication(state, publication, ofTask.trail);
+      return [{ topic: id, id: event, seen, name: nameOf(handler, tags) }];
+    });
+  });
+}
+
+/** Whether `publish` handlers would forward the event from one topic to the other. Null stands for any event. */
+function reaches({ handlers }: AlertsState, from: string, to: string, event: Matched | null): boolean {
+  const reached = new Set([from]);
+  for (const topic of reached)
+    for (const queue of handlers.get(topic) ?? []) {
+      const { effect } = queue.prepared;
+      if (effect.kind === 'publish' && (event === null || isMatched(queue, event)))
+        for (const next of effect.topics) reached.add(next);
+    }
+  return reached.has(to);
+}
+
+/** For each group, the newest published alert and the worst held alert that this member knows to be open. */
+export function witnesses(state: AlertsState): readonly Witness[] {
+  return groupHandlers(state).flatMap((handler) => [
+    ...onePerGroup(openAlerts(state, handler), false, (a, b) => a.placeNs > b.placeNs),
+    ...onePerGroup(heldAlerts(state, handler), true, (a, b) => isAbove(a.level, b.level)),
+  ]);
+}
+
+function onePerGroup(
+  alerts: readonly OpenAlert[],
+  isHeld: boolean,
+  isBetter: (a: SeenState, b: SeenState) => boolean,
+): readonly Witness[] {
+  const best = new Map<string, OpenAlert>();
+  for (const alert of alerts) {
+    const known = alert.name === null ? undefined : best.get(alert.name.id);
+    if (alert.name !== null && (known === undefined || isBetter(alert.seen, known.seen)))
+      best.set(alert.name.id, alert);
+  }
+  return Array.from(best, ([group, { topic, id: event, seen }]) => {
+    return { group, topic, event, level: seen.level, placeNs: seen.placeNs.toString(), isHeld };
+  });
+}
+
+/** False once this member has the witness's event or a later one, and can judge the alert itself. */
+export function isUnknownHere(state: AlertsState, { topic, event, placeNs }: Witness): boolean {
+  const known = state.topics.get(topic);
+  const seen = known && seenState(state, known, event);
+  return seen === undefined || seen.placeNs < BigInt(placeNs);
+}

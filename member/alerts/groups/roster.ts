@@ -1,0 +1,52 @@
+/**
+ * Each event of a group lists the alerts that it reports. The target topic stores this roster with the event, so every
+ * member knows what the receivers were last told, and a `group` handler needs no stored state of its own (rule D39).
+ */
+import { levelOfRank, levelRank } from '../level.ts';
+import { textHash } from '../ownership/murmur3.ts';
+import type { Level } from '../publication.ts';
+
+export type Roster = {
+  /** The source topic, and the ID of its `group` handler. */
+  readonly topic: string;
+  readonly handler: string;
+  readonly alerts: readonly Listed[];
+};
+
+export type Listed = {
+  /** See `keyOf`. */
+  readonly key: string;
+  readonly level: Level;
+  /** No member can end the alert (rule D35). */
+  readonly isStale: boolean;
+  /** The alert is silenced or inhibited. */
+  readonly isHeld: boolean;
+};
+
+/** Rosters list hashes, because an ID can have any length and a group can have thousands of alerts. */
+export function keyOf(alertId: string): string {
+  return textHash(alertId);
+}
+
+export function isLive({ isStale, isHeld }: Listed): boolean {
+  return !isStale && !isHeld;
+}
+
+export function areAllStale(alerts: readonly Listed[]): boolean {
+  return alerts.length > 0 && alerts.every(({ isStale }) => isStale);
+}
+
+export function worstLevel(alerts: readonly { readonly level: Level }[]): Level {
+  return levelOfRank(alerts.reduce((worst, { level }) => Math.max(worst, levelRank(level)), 0));
+}
+
+export function isAbove(a: Level, b: Level): boolean {
+  return levelRank(a) > levelRank(b);
+}
+
+/** Whether the group has an alert that it didn't have before, or a higher level among its live alerts. */
+export function hasGrown(before: Roster, { alerts }: Roster): boolean {
+  const known = new Set(before.alerts.map(({ key }) => key));
+  const notStale = (all: readonly Listed[]): Level => worstLevel(all.filter(({ isStale }) => !isStale));
+  return alerts.some(({ key }) => !known.has(key)) || isAbove(notStale(alerts), notStale(before.alerts));
+}

@@ -1,0 +1,30 @@
+/** Every owner of the source topic computes its groups. This says how long one leaves a due event to the others. */
+import type { Millis } from '../../base/deadline.ts';
+import { isDead, isReachable, possibleHolders } from '../peers/peers.ts';
+import { currentOwners } from '../publishing/outbox.ts';
+import type { AlertsState } from '../state.ts';
+
+export function isOwner(state: AlertsState, topic: string): boolean {
+  return !state.view.isInitialized || currentOwners(state, topic).includes(state.options.self);
+}
+
+/** One delay for each living owner that is ranked ahead of this member, as for any event (rule D18). */
+export function turnMs(state: AlertsState, topic: string): Millis {
+  if (!state.view.isInitialized) return 0;
+  const owners = currentOwners(state, topic);
+  const ahead = owners.slice(0, owners.indexOf(state.options.self)).flatMap((id) => state.peers.get(id) ?? []);
+  return ahead.filter((peer) => !isDead(state, peer)).length * state.view.delayPerMemberMs;
+}
+
+/** Whether this member may lack alerts that the others have: after a start, a pause or lost contact. */
+export function isBehind(state: AlertsState): boolean {
+  if (!state.view.isInitialized || state.peers.size === 0) return false;
+  if (state.syncedWallMs === null || state.nowMs < state.doubtUntilMs) return true;
+  const isSyncing = [...state.peers.values()].some((peer) => peer.sync !== null && isReachable(state, peer));
+  return isSyncing || possibleHolders(state).length > 0;
+}
+
+/** How long a member that is behind waits to catch up. Then it sends what it has, except for an OK. */
+export function patienceMs({ view }: AlertsState): Millis {
+  return Math.max(5_000, view.delayPerMemberMs);
+}

@@ -1,0 +1,168 @@
+/** Runs the `group` handlers of the topics that this member owns, with what its tasks and the other members know. */
+import { never, type Millis } from '../../base/deadline.ts';
+import type { MemberId } from '../../base/ids.ts';
+import type { PreparedHandler } from '../../alerts/event.ts';
+import { canGroupEnd, groupHandlers } from '../../alerts/groups/group-handlers.ts';
+import { Grouping, type Standing } from '../../alerts/groups/grouping.ts';
+import { isUnknownHere, type OpenAlert } from '../../alerts/groups/open-alerts.ts';
+import { isOwner } from '../../alerts/groups/turn.ts';
+import type { Opinion, Question, Witness } from '../../alerts/publishing/opinions.ts';
+import { alertKey } from '../../alerts/silences/records.ts';
+import { questionAbout } from './alert-outlooks.ts';
+import type { AlertsLink } from './alerts-link.ts';
+import type { OpinionPeers } from './opinion-peers.ts';
+import type { ClockPort } from './ports.ts';
+import { mostQuestions } from './second-opinions.ts';
+
+export interface GroupsLinkOptions {
+  readonly alerts: AlertsLink;
+  readonly clock: ClockPort;
+  readonly peers: OpinionPeers;
+  readonly opinionOf: (question: Question) => Opinion;
+}
+
+/** Silences end and alerts go stale without any event, so the groups are also reviewed this often. */
+const pollMs = 1_000;
+/** The pause between two reviews. It grows with the open alerts, so that reviews take a small share of the time. */
+const [shortestPauseMs, pausePerAlertMs] = [50, 0.2];
+/** The other members are asked before each event, and this often in between. */
+const answersLastMs = 5_000;
+const askTimeoutMs = 1_000;
+
+export class GroupsLink {
+  readonly #options: GroupsLinkOptions;
+  #groupings = new Map<PreparedHandler, Grouping>();
+  #timer: { readonly atMs: Millis; cancel(): void } | undefined;
+  #pausedUntilMs: Millis = 0;
+  #askedMs: Millis = Number.NEGATIVE_INFINITY;
+  #status: 'idle' | 'asking' | 'stopped' = 'idle';
+  /** What the other members have said about the alerts that this one can't end, by `alertKey`. Null for no answer. */
+  #opinions = new Map<string, (Opinion | null)[]>();
+  readonly #witnesses = new Map<MemberId, readonly Witness[]>();
+
+  constructor(options: GroupsLinkOptions) {
+    this.#options = options;
+  }
+
+  /** Call this when the handlers have changed, or a `group` handler has got an event. */
+  noteChange(): void {
+    if (this.#timer === undefined && groupHandlers(this.#options.alerts.state).length === 0) return;
+    this.#reviewAt(this.#options.clock.nowMs());
+  }
+
+  stop(): void {
+    this.#status = 'stopped';
+    this.#timer?.cancel();
+  }
+
+  #reviewAt(wantedMs: Millis): void {
+    const { clock } = this.#options;
+    const atMs = Math.max(wantedMs, this.#pausedUntilMs);
+    if (this.#status !== 'idle' || (this.#timer?.atMs ?? never) <= atMs) return;
+    this.#timer?.cancel();
+    const timer = clock.startTimer(Math.max(0, atMs - clock.nowMs()), () => this.#review(false));
+    this.#timer = { atMs, cancel: () => timer.cancel() };
+  }
+
+  #review(hasAsked: boolean): void {
+    const { alerts, peers } = this.#options;
+    this.#timer = undefined;
+    // This brings the core's clocks up to date, and lets it notice that the member was frozen.
+    alerts.step({ kind: 'wake' });
+    const { nowMs } = alerts.state;
+    if (!this.#followHandlers()) return;
+    const questions = new Map<string, Question>();
+    const evidence = {
+      standingOf: (alert: OpenAlert) => this.#standingOf(alert, questions),
+      witnesses: this.#currentWitnesses(),
+    };
+    const reviews = Array.from(this.#groupings.values(), (grouping) => ({ grouping, ...grouping.review(evidence) }));
+    const size = reviews.reduce((sum, review) => sum + review.size, 0);
+    const needsAnswers = reviews.some(({ due }) => due.length > 0) || nowMs - this.#askedMs >= answersLastMs;
+    if (!hasAsked && size > 0 && needsAnswers && peers.list().length > 0) return this.#ask(questions);
+    this.#pausedUntilMs = nowMs + Math.max(shortestPauseMs, size * pausePerAlertMs);
+    for (const { grouping, due } of reviews)
+      for (const publication of due) {
+        alerts.step({ kind: 'publish', publication });
+        grouping.notePublished(publication);
+      }
+    this.#reviewAt(Math.min(nowMs + pollMs, ...reviews.map(({ nextMs }) => nextMs)));
+  }
+
+  /** A changed handler starts anew from the topics. Returns false if there is no `group` handler at all. */
+  #followHandlers(): boolean {
+    const { state } = this.#options.alerts;
+    const all = groupHandlers(state);
+    const owned = all.filter(({ queue }) => isOwner(state, queue.spec.topic));
+    this.#groupings = new Map(
+      owned.map((handler) => {
+        const { prepared } = handler.queue;
+        return [prepared, this.#groupings.get(prepared) ?? new Grouping(state, handler)];
+      }),
+    );
+    return all.length > 0;
+  }
+
+  /** Adds to `questions` what only the other members can answer. */
+  #standingOf({ topic, id, seen: { origin } }: OpenAlert, questions: Map<string, Question>): Standing {
+    const { alerts, peers, opinionOf } = this.#options;
+    if (origin === null || origin.roster) {
+      const canEnd = !origin?.roster || canGroupEnd(alerts.state, origin.via ?? topic, origin.roster);
+      return { canEnd, isHeard: canEnd, isInhibited: false };
+    }
+    const question = questionAbout(topic, id, origin);
+    const own = opinionOf(question);
+    const key = alertKey({ topic, event: id });
+    const needsOthers = !isHeard(own) && peers.list().length > 0;
+    if (needsOthers) questions.set(key, question);
+    const all = [own, ...(needsOthers ? (this.#opinions.get(key) ?? [null]) : [])];
+    return {
+      canEnd: all.some((one) => one?.canEnd === true) || (all.includes(null) ? null : false),
+      isHeard: all.some((one) => one !== null && isHeard(one)),
+      isInhibited: all.some((one) => one?.isInhibited === true),
+    };
+  }
+
+  /** What a member held back still counts after it has died, until the alert has a later event. */
+  #currentWitnesses(): readonly Witness[] {
+    const { alerts, peers } = this.#options;
+    const living = peers.list();
+    for (const [member, all] of this.#witnesses) {
+      const counts = (one: Witness): boolean =>
+        (one.isHeld || living.includes(member)) && isUnknownHere(alerts.state, one);
+      if (alerts.state.peers.has(member)) this.#witnesses.set(member, all.filter(counts));
+      else this.#witnesses.delete(member);
+    }
+    return [...this.#witnesses.values()].flat();
+  }
+
+  #ask(asked: ReadonlyMap<string, Question>): void {
+    const { peers, clock } = this.#options;
+    const all = [...asked];
+    const opinions = new Map(all.map(([key]): [string, (Opinion | null)[]] => [key, []]));
+    const parts = Array.from({ length: Math.ceil(all.length / mostQuestions) || 1 }, (_, index) =>
+      all.slice(index * mostQuestions, (index + 1) * mostQuestions),
+    );
+    const members = peers.list();
+    let awaited = members.length * parts.length;
+    this.#status = 'asking';
+    this.#askedMs = clock.nowMs();
+    for (const member of members)
+      for (const [index, part] of parts.entries()) {
+        const questions = part.map(([, question]) => question);
+        const request = { kind: 'opinions', questions, sources: [], wantsWitnesses: index === 0 } as const;
+        peers.call(member, request, askTimeoutMs, (answer) => {
+          for (const [at, [key]] of part.entries()) opinions.get(key)?.push(answer?.opinions[at] ?? null);
+          if (answer !== null && index === 0) this.#witnesses.set(member, answer.witnesses ?? []);
+          if (--awaited > 0 || this.#status === 'stopped') return;
+          this.#opinions = opinions;
+          this.#status = 'idle';
+          this.#review(true);
+        });
+      }
+  }
+}
+
+function isHeard({ canEnd, time }: Opinion): boolean {
+  return canEnd && time !== 0;
+}

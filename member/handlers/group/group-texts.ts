@@ -1,0 +1,79 @@
+/** The message and the details of a group's alert. */
+import type { GroupEffect, GroupedAlert, GroupFacts } from '../../alerts/event.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import { allow, sizeProblem } from '../../base/work.ts';
+import { compileTemplate, renderTemplate, type Template } from '../../template/template.ts';
+import { GoInt, GoSlice, goStruct, stringMap } from '../../template/value.ts';
+
+export const defaultMessage = '{{ .Group }} is {{ .Level }}: {{ .Summary }}';
+
+/** How many alerts the summary names, and how many the details list. */
+const [mostNames, mostLines] = [5, 100];
+/** The work budget for one message (see `spend` in base/work.ts). */
+const messageWork = 20_000_000;
+
+export function compileTexts(
+  message: string,
+  source: string,
+  by: readonly string[],
+): Result<GroupEffect['describe'], string> {
+  const template = compileTemplate(message, { name: 'message', html: false });
+  if (!template.ok) return template;
+  const tags = Object.fromEntries(by.map((tag) => [tag, '']));
+  const alert = { id: 'example', level: 'CRITICAL', message: '', tags, isStale: false, isHeld: false } as const;
+  const tried = render(template.value, source, { id: '', group: '', tags, level: alert.level, alerts: [alert] });
+  if (!tried.ok) return err(`failed to evaluate message template with group message data: ${tried.error}`);
+  return ok((facts) => {
+    const rendered = render(template.value, source, facts);
+    // A template that fails for some groups must not cost their pages.
+    const text = rendered.ok
+      ? rendered.value
+      : `${facts.group || source} is ${facts.level}: ${summaryOf(facts)} (the message template failed: ${rendered.error})`;
+    const isStale = facts.alerts.length > 0 && facts.alerts.every((one) => one.isStale);
+    return { message: isStale ? `${text}. Only stale alerts remain.` : text, details: detailsOf(facts.alerts) };
+  });
+}
+
+function render(template: Template, source: string, facts: GroupFacts): Result<string, string> {
+  const alerts = facts.alerts.map(({ id, level, message, tags, isStale }) =>
+    goStruct('alert.groupedAlert', { ID: id, Level: level, Message: message, Tags: stringMap(tags), Stale: isStale }),
+  );
+  const data = goStruct('alert.groupMessageData', {
+    ID: facts.id,
+    Group: facts.group || source,
+    Tags: stringMap(facts.tags),
+    Level: facts.level,
+    Count: new GoInt(BigInt(alerts.length)),
+    Summary: summaryOf(facts),
+    Alerts: new GoSlice('[]alert.groupedAlert', alerts),
+  });
+  try {
+    return allow(messageWork, () => renderTemplate(template, data));
+  } catch (thrown) {
+    return err(sizeProblem(thrown) ?? String(thrown));
+  }
+}
+
+function summaryOf({ level, alerts }: GroupFacts): string {
+  if (level === 'OK') return 'all alerts have recovered';
+  if (alerts.length === 0) return 'only silenced or inhibited alerts remain';
+  const count = `${alerts.length} ${alerts.length === 1 ? 'alert' : 'alerts'}`;
+  const names = named(alerts, mostNames).map(({ id }) => id);
+  const more = alerts.length - names.length;
+  return names.length === 0 ? count : `${count} (${names.join(', ')}${more > 0 ? ` and ${more} more` : ''})`;
+}
+
+/** Details are HTML, as those of an alert node are. */
+function detailsOf(alerts: readonly GroupedAlert[]): string {
+  const lines = named(alerts, mostLines).map(({ message, isStale, isHeld }) => {
+    const note = isStale ? ' (stale)' : isHeld ? ' (held back)' : '';
+    return `${message.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')}${note}`;
+  });
+  const more = alerts.length - lines.length;
+  return [...lines, ...(more > 0 && lines.length > 0 ? [`and ${more} more`] : [])].join('<br>\n');
+}
+
+/** An alert whose topic was deleted still counts, but its ID is no longer known. */
+function named(alerts: readonly GroupedAlert[], most: number): readonly GroupedAlert[] {
+  return alerts.filter(({ id }) => id !== '').slice(0, most);
+}

@@ -1,0 +1,67 @@
+/** `group`: publishes one alert to another topic for all open alerts that have the same values in some tags. */
+import { byteOrder } from '../../base/byte-order.ts';
+import { formatGoDuration } from '../../base/duration.ts';
+import { goQuote } from '../../base/go-quote.ts';
+import { err, ok } from '../../base/result.ts';
+import { handlerForm } from '../form.ts';
+import { internal, topicPattern, type HandlerKind } from '../handler-kind.ts';
+import { listOf, textOf } from '../json-parts.ts';
+import { duration, list, readOptions, text, type ReadOptions } from '../options.ts';
+import { compileTexts, defaultMessage } from './group-texts.ts';
+
+const secondNs = 1_000_000_000n;
+
+const schema = {
+  by: list(text()),
+  topic: text(),
+  wait: duration(30n * secondNs),
+  interval: duration(300n * secondNs),
+  message: text(defaultMessage),
+};
+
+export const group: HandlerKind = {
+  kind: 'group',
+  prepare: (spec) => {
+    const options = readOptions('*alert.GroupHandlerConfig', schema, spec.options);
+    if (!options.ok) return options;
+    const problem = problemOf(spec.topic, options.value);
+    if (problem !== null) return err(problem);
+    const { topic, wait, interval, message } = options.value;
+    const by = [...new Set(options.value.by)].sort(byteOrder);
+    const describe = compileTexts(message || defaultMessage, spec.topic, by);
+    if (!describe.ok) return describe;
+    const [waitMs, intervalMs] = [Number(wait) / 1e6, Number(interval) / 1e6];
+    return ok(internal({ kind: 'group', by, topic, waitMs, intervalMs, describe: describe.value }));
+  },
+  form: handlerForm(schema, {
+    title: 'Group',
+    about: ({ by, topic }) => {
+      const tags = listOf(by).map(textOf).join(', ');
+      return `groups ${tags === '' ? '' : `by ${tags} `}into ${textOf(topic)}`;
+    },
+    labels: {
+      by: { label: 'Tags', help: 'Alerts with the same values form a group. Without tags, all alerts do.' },
+      topic: { label: 'Topic', help: 'It gets one alert for each group, which is OK once all have recovered.' },
+      wait: { label: 'Wait', help: 'How long a new group collects alerts before it is first sent. Default: 30s.' },
+      interval: {
+        label: 'Interval',
+        help: 'The least time between updates. A higher level is sent at once. Default: 5m.',
+      },
+      message: { label: 'Message', help: 'By default, it gives the count and the first alerts.' },
+    },
+  }),
+  script: null,
+};
+
+function problemOf(source: string, { by, topic, wait, interval }: ReadOptions<typeof schema>): string | null {
+  if (topic === '') return 'a group handler needs the option "topic": the topic that gets one alert for each group';
+  if (!topicPattern.test(topic))
+    return `invalid group topic ${goQuote(topic)}, must contain only letters, numbers, '-', '.' and '_'`;
+  const own = [source, topic].find((name) => name.startsWith('main:'));
+  if (own !== undefined)
+    return `a group handler can't use ${goQuote(own)}, which is a task's own topic: name a topic with .topic()`;
+  if (by.includes('')) return 'invalid group option "by", a tag name must not be empty';
+  if (by.includes('*')) return 'invalid group option "by", must name each tag instead of "*"';
+  if (wait < 0n) return `invalid group wait ${formatGoDuration(wait)}, must not be negative`;
+  return interval > 0n ? null : `invalid group interval ${formatGoDuration(interval)}, must be greater than 0`;
+}
