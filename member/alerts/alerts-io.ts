@@ -52,6 +52,7 @@ export type AlertsTable =
   | 'alert-pending'
   | 'alert-completed'
   | 'alert-deliveries'
+  | 'alert-collected'
   | 'alert-announced'
   | 'alert-held'
   | 'alert-silences'

@@ -43,7 +43,7 @@ import type {
   RestoredTables,
 } from './alerts-io.ts';
 import type { StepContext } from './context.ts';
-import { flushAggregate } from './delivery/forwarding.ts';
+import { flushAggregate } from './delivery/aggregating.ts';
 import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts';
 import { dispatch, localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
 import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';

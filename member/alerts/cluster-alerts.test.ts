@@ -243,7 +243,7 @@ describe('the first owner', () => {
     bench.step({ kind: 'handlers', specs: handlers });
     bench.join();
     for (let i = 0; i < 2; i++) bench.step(copyOf(bench, publication({ topic: mine, timeNs: at(i) }), [A, B]));
-    const gathered = (): number => bench.state.handlers.get(mine)?.[1]?.gathered.length ?? 0;
+    const gathered = (): number => [...bench.state.collections.values()].flatMap(({ events }) => events).length;
     expect(gathered()).toBe(2);
     for (const queue of bench.state.handlers.get(mine) ?? []) bench.state.timers.clear(queue);
     bench.nowMs += 3000;

@@ -4,6 +4,7 @@
  */
 import { memberId, type MemberId } from '../base/ids.ts';
 import type { AlertsTable, RestoredTables } from './alerts-io.ts';
+import { restoreCollections } from './delivery/aggregating.ts';
 import { twinKey } from './event-key.ts';
 import { completedLimit, hashCompletion } from './ownership/completed-events.ts';
 import { holdPending, newPending } from './ownership/pending.ts';
@@ -67,6 +68,7 @@ export function restoreTables(state: AlertsState, tables: RestoredTables): void 
     const origin = trail.via.length === 0 ? null : { trail, previousLevel: row.previousLevel };
     placeHeld(state, { publication, origin, isSilenced: row.isSilenced });
   }
+  restoreCollections(state, tables['alert-collected'] ?? []);
   for (const [key, row] of tables['alert-retries'] ?? []) state.oldRetries.set(key, row);
 }
 

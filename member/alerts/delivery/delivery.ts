@@ -34,8 +34,6 @@ export interface HandlerQueue {
   lastFailure: { readonly message: string; readonly atWallMs: number } | null;
   /** How many events the handler has given up on since the member started, and when it last did. */
   readonly givenUp: { count: number; atMs: Millis };
-  /** Events that an `aggregate` handler has collected in the current interval. They are lost if the member stops. */
-  readonly gathered: Publication[];
 }
 
 export interface Line {
@@ -131,7 +129,6 @@ export function newQueue(spec: HandlerSpec, prepared: PreparedHandler, isInline:
     pace: new Pace(),
     lastFailure: null,
     givenUp: { count: 0, atMs: 0 },
-    gathered: [],
   };
 }
 

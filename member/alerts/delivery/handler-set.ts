@@ -1,7 +1,7 @@
 /** Starts, changes and stops the handlers of topics. A queue outlives its handler until it is empty. */
 import type { StepContext } from '../context.ts';
+import { armAggregate, dropCollections } from './aggregating.ts';
 import { handlerName, newQueue, type HandlerQueue } from './delivery.ts';
-import { armAggregate } from './forwarding.ts';
 import { adoptOldRetries } from './local-deliveries.ts';
 import { retryNow } from './sending.ts';
 import type { HandlerSpec } from '../event.ts';
@@ -25,6 +25,7 @@ export function replaceHandlers(context: StepContext, specs: readonly HandlerSpe
     addHandler(context, spec, false);
   }
   deleteStopped(context, (queue) => !queue.isInline);
+  dropCollections(context);
 }
 
 /** Starts a handler, with the backlog of the last one that had its ID. Reports a definition that is invalid. */

@@ -308,6 +308,13 @@ export type StoredDelivery = {
   readonly isInline: boolean;
 };
 
+/** An event that an `aggregate` handler of its topic has collected. */
+export type StoredCollected = {
+  readonly handler: string;
+  readonly publication: WirePublication;
+  readonly atWallMs: number;
+};
+
 /** The rows of store format 1 have no `handlers`. */
 export type StoredPending = PublicationCopy & {
   readonly receivedWallMs?: number;
@@ -332,6 +339,7 @@ const delivery = shape({
   handler: shape({ id: text, topic: text, kind: text, options: nullable(shape({})), match: text }),
   isInline: flag,
 });
+const collected = shape({ handler: text, publication, atWallMs: number });
 const pending = shape({
   receivedWallMs: added(number),
   updatedWallMs: added(number),
@@ -357,6 +365,7 @@ export const isStoredRegister = (value: unknown): value is StoredRegister =>
 export const isStoredPending = (value: unknown): value is StoredPending =>
   (copy(value, 'row') ?? pending(value, 'row')) === null;
 export const isStoredDelivery = (value: unknown): value is StoredDelivery => delivery(value, 'row') === null;
+export const isStoredCollected = (value: unknown): value is StoredCollected => collected(value, 'row') === null;
 export const isStoredSilence = (value: unknown): value is SilenceRecord => silenceRecord(value, 'row') === null;
 export const isStoredHeld = (value: unknown): value is StoredHeld =>
   (copy(value, 'row') ?? shape({ previousLevel: level, isSilenced: flag })(value, 'row')) === null;

@@ -45,6 +45,7 @@ const tables: readonly AlertsTable[] = [
   'alert-pending',
   'alert-completed',
   'alert-deliveries',
+  'alert-collected',
   'alert-announced',
   'alert-held',
   'alert-silences',
