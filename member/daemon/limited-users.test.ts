@@ -32,6 +32,7 @@ test('a limited login sees what is firing and failing, but no key from a script,
   const url = `${receiver.url}/hook/${secret}`;
   const script = `var url = '${url}'\nstream|from().groupBy(*)|httpPost(url).captureResponse()|alert().id('a').crit(lambda: TRUE).topic('t')`;
   for (const name of ['read', 'silence']) await post('users', { name, password: 'pw', permissions: [name] });
+  for (const name of ['write_points', 'config_api']) await post('users', { name, password: 'pw', permissions: [name] });
   await post('alerts/topics/t/handlers', { id: 'h', kind: 'post', options: { url } });
   await post('templates', { id: 'p', type: 'stream', script });
   const vars = { url: { type: 'string', value: url } };
@@ -58,6 +59,11 @@ test('a limited login sees what is firing and failing, but no key from a script,
       (text) => text.includes(secret),
     );
     for (const name of ['read', 'silence']) expect(await read(name, path)).not.toContain(secret);
+  }
+  for (const name of ['write_points', 'config_api']) {
+    const metrics = await read(name, '/metrics');
+    expect(metrics).toContain('kapacitor_handler_last_error_timestamp_seconds{');
+    expect(metrics).not.toContain(secret);
   }
   for (const path of ['debug/vars', 'alerts/topics/t/events', 'cluster/loaded'])
     expect(await read('read', path)).not.toContain(secret);

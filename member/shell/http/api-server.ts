@@ -30,7 +30,7 @@ import type { Router } from './router.ts';
 import { laterWriteError } from './routes/later-writes.ts';
 import type { FastWrite } from './write-lane.ts';
 import type { Admission } from '../users/admission.ts';
-import { areaOf, isLimited, type Refusal } from '../users/permissions.ts';
+import { areaOf, maySeeSecrets, type Refusal } from '../users/permissions.ts';
 import { withoutSecrets } from '../users/without-secrets.ts';
 import { basePath, previewPath } from '../../api/paths.ts';
 
@@ -299,7 +299,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
       request.resume();
       return send(response, headers, refusedReply(admitted.error, path), isGzipped);
     }
-    hidesSecrets = isLimited(admitted.value);
+    hidesSecrets = !maySeeSecrets(admitted.value);
   }
   if (route === undefined) {
     request.resume();

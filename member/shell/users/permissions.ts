@@ -92,8 +92,13 @@ function isWithinLimits(user: User, method: string, path: string): boolean {
   return has(user, 'KapacitorSilence', '') && isAmong(silencingPaths);
 }
 
-/** True if the user reads the API only through one of the limited permissions, and so must see no secret. */
-export function isLimited(user: User): boolean {
+/** Even a login that only writes points may read `/metrics`, where a handler's error can quote a secret. */
+export function maySeeSecrets(user: User): boolean {
+  return mayEnter(user, 'api');
+}
+
+/** True if the user reads the API only through one of the limited permissions. */
+function isLimited(user: User): boolean {
   return limitedPermissions.some((permission) => has(user, permission, '')) && !mayEnter(user, 'api');
 }
 
