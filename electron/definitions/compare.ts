@@ -76,6 +76,7 @@ export function taskFacts(task: TaskDefinition): readonly string[] {
     `status: ${task.status}`,
     `reads: ${reads.join(', ')}`,
     ...(task['template-id'] === '' ? [] : [`template: ${task['template-id']}`]),
+    ...(task.members === undefined ? [] : [`members: ${task.members.join(', ')}`]),
     ...Object.entries(task.vars)
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
       .map(([name, { value }]) => `var ${name}: ${JSON.stringify(value)}`),

@@ -18,6 +18,8 @@ export const taskSchema = z.object({
   script: z.string(),
   status: z.enum(['enabled', 'disabled']),
   vars,
+  /** Patterns for the members on which the task is meant to run. Left out if that is all of them. */
+  members: z.array(z.string()).optional(),
 });
 export const handlerSchema = z.object({
   id: z.string(),
@@ -51,6 +53,8 @@ export interface Definitions {
   readonly handlers: readonly HandlerDefinition[];
   /** Definitions that the source lists but does not return, and why. */
   readonly unreadable: readonly (ItemName & { readonly reason: string })[];
+  /** True if the source is an original or an older release, whose tasks have no `members`. */
+  readonly ignoresMembers?: true;
 }
 
 const pageSize = 100;
@@ -75,7 +79,13 @@ export async function readDefinitions(
     const templates = await reader.all('templates', 'template', templateSchema);
     const tasks = await reader.all('tasks', 'task', taskSchema);
     const handlers = await reader.handlers();
-    return ok({ templates, tasks, handlers, unreadable: reader.unreadable });
+    return ok({
+      templates,
+      tasks,
+      handlers,
+      unreadable: reader.unreadable,
+      ...(reader.ignoresMembers ? { ignoresMembers: true } : {}),
+    });
   } catch (error) {
     if (error instanceof SourceFailure) return err(error.message);
     throw error;
@@ -87,6 +97,7 @@ class SourceFailure extends Error {}
 
 class Reader {
   readonly unreadable: (ItemName & { reason: string })[] = [];
+  ignoresMembers = false;
   private readonly source: KapacitorApi;
   private readonly signal: AbortSignal;
   private readonly onProgress: (text: string) => void;
@@ -100,9 +111,7 @@ class Reader {
   async all<T>(list: 'templates' | 'tasks', kind: ItemName['kind'], schema: z.ZodType<T>): Promise<T[]> {
     const found = new Map<string, T>();
     const page = z.object({ [list]: z.array(z.looseObject({ id: z.string() })) });
-    // The lists of 1.5.4 don't say which template a task uses, so each of its tasks is fetched separately.
-    const sample = await this.get(`/${list}`, { fields: listFields[list], limit: '1' });
-    const fields = sample.body.ok ? listFields[list] : ['link'];
+    const fields = await this.knownFields(list);
     for (let offset = 0; ; offset += pageSize) {
       const query = { fields, 'script-format': 'raw', offset: String(offset), limit: String(pageSize) };
       const items = (await this.list(`/${list}`, query, page))[list] ?? [];
@@ -116,6 +125,18 @@ class Reader {
       this.onProgress(`Read ${found.size} ${list}`);
       if (items.length < pageSize) return [...found.values()];
     }
+  }
+
+  private async knownFields(list: keyof typeof listFields): Promise<string[]> {
+    const knows = async (fields: string[]): Promise<boolean> =>
+      (await this.get(`/${list}`, { fields, limit: '1' })).body.ok;
+    if (list === 'tasks') {
+      const latest = [...listFields.tasks, 'members'];
+      if (await knows(latest)) return latest;
+      this.ignoresMembers = true;
+    }
+    // The lists of 1.5.4 don't say which template a task uses, so each of its tasks is fetched separately.
+    return (await knows(listFields[list])) ? listFields[list] : ['link'];
   }
 
   private async one<T>(list: string, kind: ItemName['kind'], id: string, schema: z.ZodType<T>): Promise<T | null> {

@@ -18,7 +18,9 @@ export function updateRequests(
 ): readonly TaskRequest[] {
   const content = contentOf(wanted);
   const isSame = had !== null && had.script === wanted.script && isDeepStrictEqual(contentOf(had), content);
-  return taskRequests({ id: wanted.id, had, wanted, content: isSame ? null : content, canReplace });
+  // A PATCH keeps what it doesn't mention.
+  const cleared = had?.members === undefined ? {} : { members: [] };
+  return taskRequests({ id: wanted.id, had, wanted, content: isSame ? null : { ...cleared, ...content }, canReplace });
 }
 
 /** Whether this update needs the member to replace the task whole, and the member can do that. */

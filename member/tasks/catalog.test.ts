@@ -68,6 +68,7 @@ test('a new task is disabled; its type comes from the script, and its times are 
   expect(withTask({ type: 'stream', script: 'batch' }).tasks.get('t')).toEqual({
     id: 't',
     templateId: '',
+    members: [],
     type: 'batch',
     script: 'batch',
     dbrps,

@@ -2,6 +2,7 @@
  * Reads the body of a POST or PATCH for a task or template, without checking it against the existing tasks and
  * templates.
  */
+import { isPattern } from '../base/placement.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Dbrp } from '../pipeline/definition.ts';
 import { badRequest, type ApiError } from './api-error.ts';
@@ -19,6 +20,8 @@ export interface TaskRequest {
   readonly script: string;
   readonly dbrps: readonly Dbrp[];
   readonly vars: TaskVars;
+  /** An empty list is a value here: it means all members. */
+  readonly members: readonly string[] | undefined;
   readonly status: TaskStatus | undefined;
 }
 
@@ -38,8 +41,11 @@ export function readTaskRequest(body: WireValue): Result<TaskRequest, ApiError> 
   if (!dbrps.ok) return dbrps;
   const vars = readVars(object['vars']);
   if (!vars.ok) return err(badRequest(`invalid JSON: ${vars.error}`));
+  const members = object['members'] ?? undefined;
+  if (members !== undefined && !(isWireList(members) && members.every(isPattern)))
+    return err(badRequest('invalid JSON: members must be a list of patterns, such as ["kapacitor-1", "edge-*"]'));
   const { id, 'template-id': templateId, script } = texts;
-  return ok({ id, templateId, script, dbrps: dbrps.value, vars: vars.value, status });
+  return ok({ id, templateId, script, dbrps: dbrps.value, vars: vars.value, members, status });
 }
 
 export function readTemplateRequest(body: WireValue): Result<Pick<TaskRequest, 'id' | 'script'>, ApiError> {

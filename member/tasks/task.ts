@@ -1,4 +1,5 @@
 /** Tasks and templates as the member stores them. */
+import { isPattern } from '../base/placement.ts';
 import { isObject } from '../base/shape.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { Dbrp, TaskType } from '../pipeline/definition.ts';
@@ -15,6 +16,8 @@ export interface Task {
   readonly script: string;
   readonly dbrps: readonly Dbrp[];
   readonly vars: TaskVars;
+  /** Patterns for the members on which the task is meant to run (rule D41). Empty means all. */
+  readonly members: readonly string[];
   readonly status: TaskStatus;
   /** The last failure. Cleared when the task starts. */
   readonly error: string;
@@ -54,6 +57,7 @@ export function rowOfTask(task: Task): JsonValue {
     script: task.script,
     dbrps: task.dbrps.map(({ db, rp }) => ({ db, rp })),
     vars: rowOfVars(task.vars),
+    ...(task.members.length === 0 ? {} : { members: task.members }),
     status: task.status,
     error: task.error,
     created: task.createdNs.toString(),
@@ -68,7 +72,7 @@ export function rowOfTask(task: Task): JsonValue {
  */
 export function taskOfRow(row: JsonValue): Task | undefined {
   if (!isWireObject(row)) return undefined;
-  const { id, templateId, type, script, dbrps, vars, status, error, created, modified, lastEnabled } = row;
+  const { id, templateId, type, script, dbrps, vars, members, status, error, created, modified, lastEnabled } = row;
   const readVars = varsOfRow(vars);
   if (typeof id !== 'string' || typeof script !== 'string' || readVars === undefined) return undefined;
   if (type !== 'stream' && type !== 'batch') return undefined;
@@ -80,6 +84,7 @@ export function taskOfRow(row: JsonValue): Task | undefined {
     script,
     dbrps: dbrpsOfRow(dbrps),
     vars: readVars,
+    members: Array.isArray(members) ? members.filter(isPattern) : [],
     status,
     error: typeof error === 'string' ? error : '',
     createdNs: nsOfRow(created) ?? 0n,

@@ -32,11 +32,11 @@ export function scriptWithDatabases({ script, dbrps }: Pick<TaskDefinition, 'scr
 const yaml = (value: object): string => stringify(value, { lineWidth: 0 });
 
 function addTask(files: Files, task: TaskDefinition, notes: string[]): void {
-  const { id, script, dbrps } = task;
+  const { id, script, dbrps, members } = task;
   const folder = task.status === 'enabled' ? 'tasks' : 'disabled';
   if (folder === 'disabled') notes.push(`${id} is disabled, so it is in the folder disabled, which is not loaded.`);
   const vars = Object.fromEntries(Object.entries(task.vars).map(([name, { type, value }]) => [name, { type, value }]));
-  const values = Object.keys(vars).length === 0 ? {} : { vars };
+  const values = { ...(Object.keys(vars).length === 0 ? {} : { vars }), ...(members === undefined ? {} : { members }) };
   // `[load]` defines a script before it reads the values, so a variable without a default needs a template.
   const needsTemplate = task['template-id'] === '' && /^\s*var\s+\w+\s+[a-z]+\s*$/m.test(script);
   const template = needsTemplate
@@ -49,7 +49,7 @@ function addTask(files: Files, task: TaskDefinition, notes: string[]): void {
       yaml({ 'template-id': template, ...(declaresDatabases(script) ? {} : { dbrps }), ...values }),
     );
   else files.set(`${folder}/${id}.tick`, scriptWithDatabases(task));
-  if (template === '' && 'vars' in values) files.set(`${folder}/${id}.yaml`, yaml(values));
+  if (template === '' && Object.keys(values).length > 0) files.set(`${folder}/${id}.yaml`, yaml(values));
 }
 
 function freePath(files: Files, stem: string, ending: string): string {

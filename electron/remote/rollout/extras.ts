@@ -1,11 +1,12 @@
 /** Finds the definitions that only the cluster has, and decides which of them may be deleted. Has no side effects. */
+import { matchesAny } from '../../../member/base/placement.ts';
 import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import type { IgnoredFile, Project } from '../../../member/api/project.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
 import type { DefinitionName } from '../../contract/connections.ts';
 import { isHandler, isTask, keyOfName, listOf, nameOf, type Definition } from './definition.ts';
 import type { Change } from './merge.ts';
-import { belongsOn, matchesAny, type ComparedMember, type ProjectEntry } from './project-changes.ts';
+import { belongsOn, type ComparedMember, type ProjectEntry } from './project-changes.ts';
 
 export interface Extra extends DefinitionName {
   readonly held: readonly { readonly member: string; readonly had: Definition }[];

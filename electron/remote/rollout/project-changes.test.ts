@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { definitionsOf, fileOf } from './definition.ts';
 import { projectChanges, projectEntries } from './project-changes.ts';
+import { requestsOf } from './requests.ts';
 import { shownChange } from './review.ts';
 
 const script = (token, limit) => `stream|from()\n|alert().crit(lambda: "v" > ${limit})\n.alerta().token('${token}')\n`;
@@ -35,6 +36,21 @@ describe.each(['rollout', 'plan'])('a %s of a project', (mode) => {
       script: `dbrp "d"."r"\n\n${script('removed', limit)}`,
       vars: { wait: { type: 'duration', value: '1m' } },
     }),
+  });
+
+  it("tells a member a task's members, and removes them again", () => {
+    const placed = task({ members: ['m1'] });
+    expect(stepsOf(projectChanges([{ own: task(), members: ['m1'] }], cluster([task()], []), mode))).toEqual([
+      ['m1', placed],
+    ]);
+    expect(projectChanges([{ own: task(), members: ['m1'] }], cluster([placed], []), mode)).toEqual([]);
+    const [{ steps }] = projectChanges([{ own: task() }], cluster([placed]), mode);
+    expect(requestsOf(steps)[0].json.members).toEqual([]);
+  });
+
+  it("finds no change on a member that can't store a task's members", () => {
+    const old = cluster([task()]).map((one) => ({ ...one, before: { ...one.before, ignoresMembers: true } }));
+    expect(projectChanges([{ own: task(), members: ['m1'] }], old, mode)).toEqual([]);
   });
 
   it('finds no change in an unchanged export, and deletes nothing', () => {

@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ProjectFile } from '../../../member/api/project.ts';
 import { parseGoDuration } from '../../../member/base/duration.ts';
-import { compileGlob } from '../../../member/base/glob.ts';
+import { belongsAt, matchesAny } from '../../../member/base/placement.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from '../../definitions/definitions.ts';
@@ -51,15 +51,8 @@ export function projectEntries(files: readonly ProjectFile[]): Result<readonly P
   return ok([...entries.values()]);
 }
 
-export function matchesAny(patterns: readonly string[], texts: readonly string[]): boolean {
-  return patterns.map(compileGlob).some((matches) => matches.ok && texts.some((text) => matches.value(text)));
-}
-
-/** A task's patterns may fit the member's host name, the first part of it, or the host name with the port. */
-export function belongsOn({ members }: ProjectEntry, { api }: ComparedMember): boolean {
-  if (members === undefined) return true;
-  const { host, hostname } = new URL(api.shown);
-  return matchesAny(members, [api.shown, host, hostname, hostname.replace(/\.(?![\d.]+$).*/, '')]);
+export function belongsOn({ members = [] }: ProjectEntry, { api }: ComparedMember): boolean {
+  return belongsAt(members, new URL(api.shown).host) || matchesAny(members, [api.shown]);
 }
 
 const error = (text: string): RolloutCheck => ({ of: 'merge', result: 'error', text });
@@ -111,10 +104,11 @@ function changeOf(entry: ProjectEntry, members: readonly IndexedMember[], contex
     return { ...change, checks: [error(`It can't be read from ${unread.name}. Repair it there first.`)] };
   const steps: Step[] = [];
   const checks: RolloutCheck[] = [];
-  for (const { name: member, held } of targets) {
+  for (const { name: member, held, before } of targets) {
     const had = held.get(key) ?? null;
     const own = likeDeployed(entry, had ?? model, context.mode);
-    const wanted = withKeptSecrets(own, had, entry, context);
+    const kept = withKeptSecrets(own, had, entry, context);
+    const wanted = kept.ok ? ok(placed(kept.value, entry, before)) : kept;
     if (wanted.ok && isSame(had, wanted.value) && !isStray(had, held)) continue;
     if (!wanted.ok) checks.push(error(`On ${member}, ${wanted.error}`));
     steps.push(masked({ member, had, wanted: wanted.ok ? wanted.value : own }, entry, context.mode));
@@ -122,6 +116,13 @@ function changeOf(entry: ProjectEntry, members: readonly IndexedMember[], contex
   if (steps.length === 0) return null;
   const warnings = (entry.warnings ?? []).map((text): RolloutCheck => ({ of: 'script', result: 'note', text }));
   return { ...change, steps, checks: [...checks, ...variableNotes(entry, steps, context.mode), ...warnings] };
+}
+
+/** A member that knows where a task belongs doesn't warn that it is missing elsewhere. */
+function placed(one: Definition, { members }: ProjectEntry, { ignoresMembers }: Definitions): Definition {
+  if (!isTask(one)) return one;
+  const { members: _deployed, ...task } = one;
+  return members === undefined || ignoresMembers === true ? task : { ...task, members };
 }
 
 /** A task runs its own copy of its template's script. A failed update of the template leaves the two apart. */

@@ -19,7 +19,12 @@ const taskOptions = [
   option('dbrp', 'DB.RP', 'database and retention policy to read; may be repeated. Quotes allow dots: "my.db"."rp"'),
   option('template', 'ID', 'create the task from a template instead of a script'),
   option('vars', 'FILE', "the template's variables, as JSON"),
-  option('file', 'FILE', 'a .json or .yaml task file with id, template-id, dbrps and vars; other flags are ignored'),
+  option('members', 'A,B', 'patterns for the members on which the task is meant to run; an empty text means all'),
+  option(
+    'file',
+    'FILE',
+    'a .json or .yaml task file with id, template-id, dbrps, vars and members; other flags are ignored',
+  ),
   option('replace', null, 'keep nothing of the old definition, not even its template or vars; restarts the task'),
   option('no-reload', null, 'do not restart an enabled task; the change takes effect at its next start'),
 ];
@@ -82,6 +87,11 @@ function fromFlags(flags: ParsedFlags): JsonObject {
     dbrps: flags.texts.get('dbrp')?.map(parseDbrp),
     script: tick === undefined ? undefined : readText(tick, 'tick'),
     vars: vars === undefined ? undefined : varsOf(vars),
+    members: flags.text
+      .get('members')
+      ?.split(',')
+      .map((one) => one.trim())
+      .filter((one) => one !== ''),
   };
 }
 

@@ -97,10 +97,10 @@ function settingsIn(source: Source): Result<WireObject, string> {
   const document = documentOf(source);
   if (!document.ok) return document;
   const settings = taskDefinition(document.value);
-  const members = isWireObject(document.value) ? document.value['members'] : undefined;
+  const members = settings.ok ? settings.value['members'] : undefined;
   if (!settings.ok || members === undefined) return settings;
   const problem = memberPatterns.safeParse(members).error?.issues[0]?.message;
-  return problem === undefined ? ok({ ...settings.value, members }) : err(`members ${problem}`);
+  return problem === undefined ? settings : err(`members ${problem}`);
 }
 
 export function readTemplate(source: Source, options: CheckOptions): CheckedFile {
@@ -224,7 +224,7 @@ function inSettings(
   return [
     ...foreign,
     ...unknown.map((name) => findingIn(source, unknownVar(name, script.path, declared), 'warning', 'unknown-var')),
-    ...skippedParts(source, [...taskKeys, 'members']),
+    ...skippedParts(source, taskKeys),
   ];
 }
 

@@ -8,7 +8,7 @@ import { lineAt } from '../../base/text-decoding.ts';
 import { readVars } from '../task-vars.ts';
 import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/wire-value.ts';
 
-export const taskKeys = ['template-id', 'dbrps', 'vars'];
+export const taskKeys = ['template-id', 'dbrps', 'vars', 'members'];
 export const handlerKeys = ['topic', 'id', 'kind', 'options', 'match'];
 
 /**
@@ -29,7 +29,7 @@ export function ignoredKeys(document: unknown, text: string, known: readonly str
 export function taskDefinition(document: WireValue): Result<WireObject, string> {
   if (document === null) return ok({});
   if (!isWireObject(document)) return err(`expected template-id, dbrps and vars, got ${describe(document)}`);
-  const { 'template-id': templateId, dbrps, vars } = folded(document, taskKeys);
+  const { 'template-id': templateId, dbrps, vars, members } = folded(document, taskKeys);
   if (templateId !== undefined && textOf(templateId) === undefined) return err('template-id must be a string');
   const places = dbrps === undefined || dbrps === null ? [] : dbrps;
   if (!isWireList(places)) return err('dbrps must be a list of {db, rp}');
@@ -48,6 +48,7 @@ export function taskDefinition(document: WireValue): Result<WireObject, string> 
     ...(templateId === undefined ? {} : { 'template-id': textOf(templateId) ?? '' }),
     ...(readPlaces.length === 0 ? {} : { dbrps: readPlaces }),
     ...(checked.value.size === 0 ? {} : { vars: readValues }),
+    ...(members === undefined ? {} : { members }),
   });
 }
 

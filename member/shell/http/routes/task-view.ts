@@ -55,6 +55,7 @@ const taskValues: Values<Task, ReturnType<typeof defineTask>> = {
 
 /** The fields that Kapacitor 1.5.4 lacks. They are left out while they are empty, and lists have them only on request. */
 const addedValues: Values<Task, ReturnType<typeof defineTask>> = {
+  members: ({ members }) => (members.length === 0 ? undefined : members),
   warnings(_task, { isClustered, define }) {
     const definition = isClustered() ? define() : undefined;
     const unaligned = definition?.ok === true ? definition.value.unaligned : [];

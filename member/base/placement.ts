@@ -1,0 +1,20 @@
+/** A task's `members`: patterns for the members on which it belongs. Projects and members read them in the same way. */
+import { compileGlob } from './glob.ts';
+
+export function matchesAny(patterns: readonly string[], texts: readonly string[]): boolean {
+  return patterns.map(compileGlob).some((matches) => matches.ok && texts.some((text) => matches.value(text)));
+}
+
+/**
+ * `api` is the `host:port` of the member's API. A pattern may fit that, the host name, the first part of the host name,
+ * or the URL. A task without patterns belongs everywhere.
+ */
+export function belongsAt(patterns: readonly string[], api: string): boolean {
+  if (patterns.length === 0) return true;
+  const host = api.replace(/:\d+$/, '');
+  return matchesAny(patterns, [api, host, host.replace(/\.(?![\d.]+$).*/, ''), `http://${api}`, `https://${api}`]);
+}
+
+export function isPattern(value: unknown): value is string {
+  return typeof value === 'string' && value !== '' && compileGlob(value).ok;
+}
