@@ -23,6 +23,15 @@ export interface ClusterView {
   readonly members: readonly ClusterMemberView[];
 }
 
+/** The field `comparison` in the response to `GET /cluster`: whether the members' tasks and services are alike. */
+export type ClusterComparison = {
+  readonly result: 'same' | 'different' | 'unknown';
+  /** These are among the member's `warnings` too. */
+  readonly differences: readonly string[];
+  /** The members that could not be compared. */
+  readonly unknown: readonly { readonly id: string; readonly api: string; readonly reason: string }[];
+};
+
 export interface TopicOwnerView {
   readonly id: string;
   readonly rank: number;

@@ -24,6 +24,9 @@ export const opinionsVersion = 3;
 /** The RPC version from which members order events by their place, and let recovered alerts expire. */
 export const placesVersion = 4;
 
+/** The RPC version from which members report their setup. */
+export const setupsVersion = 4;
+
 export interface VersionMismatch {
   readonly service: keyof VersionRanges;
   readonly ours: VersionRange;

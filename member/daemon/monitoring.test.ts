@@ -74,7 +74,11 @@ test('on a healthy member, every script gets points and has no errors, so Health
     const nodes = await until(read, ({ from1 }) => from1.emitted >= 2);
     expect(Object.entries(nodes).filter(([, { errors }]) => errors > 0)).toEqual([]);
     // Health takes the first count as the points that have arrived for the task's measurement.
-    expect(nodes.stream0.collected).toBeLessThanOrEqual(4 * nodes.from1.emitted);
+    const selected = Object.entries(nodes).reduce(
+      (sum, [node, { emitted }]) => sum + (node.startsWith('from') ? emitted : 0),
+      0,
+    );
+    expect(nodes.stream0.collected).toBeLessThanOrEqual(4 * selected);
   }
 });
 

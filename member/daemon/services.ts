@@ -7,7 +7,6 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { timerMs } from '../base/duration.ts';
 import type { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import { err, ok, type Result } from '../base/result.ts';
-import { version } from '../base/version.ts';
 import { isSectionName, type MemberConfig } from '../config/config.ts';
 import { alertServices } from '../handlers/registry.ts';
 import type { ServerInfo } from '../pipeline/environment.ts';
@@ -19,15 +18,9 @@ import { carriedAlertRoutes } from '../shell/http/routes/carried-alerts.ts';
 import { clusterRoutes } from '../shell/http/routes/cluster.ts';
 import { configRoutes } from '../shell/http/routes/config.ts';
 import { debugVarsRoutes } from '../shell/http/routes/debug-vars.ts';
-import {
-  type MemberFigures,
-  type Statistic,
-  memberStatistics,
-  startStatsWriter,
-  statisticsOf,
-} from '../shell/statistics/statistics.ts';
+import { type Statistic, startStatsWriter, statisticsOf } from '../shell/statistics/statistics.ts';
 import { handlerTestRoutes } from '../shell/http/routes/handler-tests.ts';
-import { healthRoutes, type HealthApi } from '../shell/http/routes/health.ts';
+import { healthRoutes } from '../shell/http/routes/health.ts';
 import { logRoutes } from '../shell/http/routes/logs.ts';
 import { recordingRoutes } from '../shell/http/routes/recordings.ts';
 import { replayRoutes } from '../shell/http/routes/replays.ts';
@@ -69,6 +62,8 @@ import { Intake, type IntakeWay } from '../shell/intake/intake.ts';
 import { createLanguage } from '../shell/tasks/language.ts';
 import { LiveConfig } from '../shell/config/live-config.ts';
 import { belongingsOf } from './belongings.ts';
+import { debugVars, healthApi, writtenStatistics } from './monitored.ts';
+import { setupSource } from './own-setup.ts';
 import { memberOptions } from './member-options.ts';
 import { memberPorts } from './member-ports.ts';
 import {
@@ -87,13 +82,13 @@ import { createEnvironments } from '../shell/tasks/environments.ts';
 import { startRecordings, type Recordings } from './recordings.ts';
 import type { Restrictions } from './restrictions.ts';
 import { savedChanges } from './saved-changes.ts';
-import { healthProblems, lastingWarnings, publicLacks, publicWarnings, warningsOf } from './warnings.ts';
+import { lastingWarnings, warningsOf } from './warnings.ts';
 import type { RpcService } from '../shell/rpc/rpc-service.ts';
 import { MemoryLimiter } from '../shell/memory/memory-limiter.ts';
 import { listSetAside } from '../shell/store/set-aside.ts';
 import { createScalingClusters, type ScalingClusters } from '../shell/autoscale/scaling-clusters.ts';
 import { createServiceTests } from '../shell/service-tests/service-tests.ts';
-import { ClusterStatistics, handlerErrors } from '../shell/statistics/cluster-statistics.ts';
+import { ClusterStatistics } from '../shell/statistics/cluster-statistics.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
 import { TaskService } from '../shell/tasks/task-service.ts';
 import { createWakeTimer, type WakeTimer } from '../shell/tasks/wake-timer.ts';
@@ -172,7 +167,7 @@ interface Running {
 }
 
 /** All components that are needed to serve the routes and stop the member. */
-interface Parts extends Base, Running {
+export interface Parts extends Base, Running {
   readonly admitting: Admitting | undefined;
   readonly keepers: InfluxKeepers;
   readonly inputs: readonly PointListener[];
@@ -242,9 +237,10 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   keepers.restart();
   followCluster(base, keepers);
   live.onChange('influxdb', { problem: (changed) => influxProblem(changed, sender), apply: () => keepers.restart() });
-  for (const warning of lastingWarnings({ ...base, ...running, keepers })) clusterLog.warn(warning);
+  for (const { text } of lastingWarnings({ ...base, ...running, keepers })) clusterLog.warn(text);
   const services = servicesOf({ ...base, ...running, keepers, inputs: inputs.value, admitting: admitting.value });
   await running.load?.load();
+  member.setups.start(setupSource(running.tasks, () => live.current()));
   return ok(services);
 }
 
@@ -418,7 +414,7 @@ function servicesOf(parts: Parts): Services {
         intervalMs: timerMs(stats['stats-interval']),
         database: stats.database,
         retentionPolicy: stats['retention-policy'],
-        statistics: () => allStatistics(parts),
+        statistics: writtenStatistics(parts),
         identity: () => ({ cluster_id: member.clusterId(), server_id: member.memberId, host: config.hostname }),
         parser: options.parser,
         intake: parts.intake,
@@ -441,6 +437,7 @@ function servicesOf(parts: Parts): Services {
     redirectAlerts: (redirect) => parts.live.redirectAlerts(redirect),
     reload: () => void reload(parts),
     async stop() {
+      member.setups.stop();
       for (const part of stopping) part.dispose();
       await parts.load?.close();
       parts.keepers.close();
@@ -504,6 +501,7 @@ function routesOf(parts: Parts): readonly Route[] {
       rotateKeys: changes.rotateKeys,
       setAside: () => listSetAside(options.config.data_dir),
       warnings: () => warningsOf(parts),
+      comparison: () => member.setups.comparison(),
       loaded: () => parts.load?.definitions() ?? [],
       traffic: () => trafficOf(options.gossip),
       observations: member.observations,
@@ -549,45 +547,4 @@ function routesOf(parts: Parts): readonly Route[] {
 function trafficOf({ counters }: GossipSockets) {
   const { packetsSent, packetBytesSent, streamsAnswered, dialledBytes } = counters;
   return { packets: packetsSent, 'packet-bytes': packetBytesSent, syncs: streamsAnswered, 'sync-bytes': dialledBytes };
-}
-
-function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
-  const { options, member } = parts;
-  return {
-    version: version.compatible,
-    host: options.config.hostname,
-    clusterId: () => member.clusterId(),
-    serverId: () => member.memberId,
-    figures: () => figuresOf(parts),
-    statistics: () => runningStatistics(parts),
-    commandLine: options.commandLine,
-  };
-}
-
-function healthApi(parts: Parts): HealthApi {
-  return {
-    problems: () => healthProblems(parts),
-    lacks: () => publicLacks(parts.member.lacks(), parts.live.current()),
-    warnings: () => publicWarnings(warningsOf(parts), parts.live.current()),
-    statistics: () => [...allStatistics(parts), ...handlerErrors(parts.member.topics.handlerBacklogs())],
-  };
-}
-
-function allStatistics(parts: Parts): readonly Statistic[] {
-  return [...memberStatistics(figuresOf(parts)), ...runningStatistics(parts)];
-}
-
-function runningStatistics(parts: Parts): readonly Statistic[] {
-  return [{ name: 'health', tags: {}, values: { warnings: lastingWarnings(parts).length } }, ...parts.statistics()];
-}
-
-function figuresOf({ tasks, keepers }: Parts): MemberFigures {
-  const all = [...tasks.catalog().tasks.values()];
-  return {
-    enabledTasks: all.filter((task) => task.status === 'enabled').length,
-    tasks: all.length,
-    subscriptions: keepers.count(),
-    uptimeSeconds: process.uptime(),
-    memory: process.memoryUsage(),
-  };
 }

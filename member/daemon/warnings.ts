@@ -12,6 +12,7 @@ import type { DurableStore } from '../shell/store/lmdb-store.ts';
 import type { TaskApi } from '../shell/tasks/task-api.ts';
 import { taskWarnings } from '../tasks/task-warnings.ts';
 import type { Member } from './compose/member.ts';
+import { subjectOf } from './later-warnings.ts';
 
 interface WarningParts {
   readonly options: SetUp & {
@@ -28,6 +29,12 @@ interface WarningParts {
   readonly load: LoadService | null;
 }
 
+/** A text may change while its warning lasts. Its subjects say what it is about, and stay the same. */
+interface Warning {
+  readonly text: string;
+  readonly subjects: readonly string[];
+}
+
 interface SetUp {
   readonly config: Pick<MemberConfig, 'rpc'>;
   readonly addresses: { readonly gossip: string };
@@ -36,18 +43,22 @@ interface SetUp {
 
 /** Problems that do not stop the member, but that people and monitoring tools should know about. */
 export function warningsOf(parts: WarningParts): readonly string[] {
-  return [...lastingWarnings(parts), ...parts.member.tasks.warmUpWarnings()];
+  const { setups, tasks } = parts.member;
+  return [...[...ownWarnings(parts), ...setups.differences()].map(({ text }) => text), ...tasks.warmUpWarnings()];
 }
 
-/** The warnings that don't pass by themselves. Monitoring counts only these, so that a restart pages nobody. */
-export function lastingWarnings(parts: WarningParts): readonly string[] {
+/** The warnings that don't pass by themselves. Monitoring counts only these, so that a restart or a rollout pages nobody. */
+export function lastingWarnings(parts: WarningParts): readonly Warning[] {
+  return [...ownWarnings(parts), ...parts.member.setups.lasting()];
+}
+
+function ownWarnings(parts: WarningParts): readonly Warning[] {
   const { member, tasks, live, keepers, load, options } = parts;
   const isInCluster = member.clusterView().state !== 'uninitialized';
   const mistakes = [...setUpMistakes(options, isInCluster), ...sharedSubscription(isInCluster, live.current())];
-  return [
+  const texts = [
     ...healthProblems(parts),
     ...member.warnings(),
-    ...taskWarnings(tasks.catalog().tasks.values(), tasks.view.runner),
     ...mistakes,
     ...(tasks.catalog().tasks.size === 0 ? leftBehind(options.store.boltPath) : []),
     ...parts.intake.unread.warnings(),
@@ -55,6 +66,10 @@ export function lastingWarnings(parts: WarningParts): readonly string[] {
     ...keepers.warnings(),
     ...options.api.warnings(),
     ...(load?.warnings() ?? []),
+  ];
+  return [
+    ...texts.map((text) => ({ text, subjects: [subjectOf(text)] })),
+    ...taskWarnings(tasks.catalog().tasks.values(), tasks.view.runner),
   ];
 }
 

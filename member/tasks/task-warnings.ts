@@ -5,18 +5,27 @@ import type { TaskRunner } from './task-runner.ts';
 const mostNamed = 3;
 const longestErrorLength = 200;
 
-export function taskWarnings(tasks: Iterable<Task>, runner: TaskRunner): readonly string[] {
-  const stopped: string[] = [];
-  const failing: string[] = [];
+/** `subjects` has an entry for every task that the texts are about. */
+export function taskWarnings(
+  tasks: Iterable<Task>,
+  runner: TaskRunner,
+): readonly { readonly text: string; readonly subjects: readonly string[] }[] {
+  const stopped = new Map<string, string>();
+  const failing = new Map<string, string>();
   for (const { id, status, error } of tasks) {
     const node = runner.failingNode(id);
-    if (node !== undefined) failing.push(`${id} (${node.name}: ${shortened(node.error)})`);
-    else if (status === 'enabled' && error !== '' && !runner.isExecuting(id))
-      stopped.push(`${id} (${shortened(error)})`);
+    if (node !== undefined) failing.set(id, `${node.name}: ${shortened(node.error)}`);
+    else if (status === 'enabled' && error !== '' && !runner.isExecuting(id)) stopped.set(id, shortened(error));
   }
+  const about = (errors: ReadonlyMap<string, string>, state: string, advice: string) =>
+    aboutTasks(
+      Array.from(errors, ([id, error]) => `${id} (${error})`),
+      state,
+      advice,
+    ).map((text) => ({ text, subjects: Array.from(errors.keys(), (id) => `${state}: ${id}`) }));
   return [
-    ...aboutTasks(stopped, 'stopped with an error', 'correct the script and reload'),
-    ...aboutTasks(failing, 'failing on every point', 'check the names and types of the fields'),
+    ...about(stopped, 'stopped with an error', 'correct the script and reload'),
+    ...about(failing, 'failing on every point', 'check the names and types of the fields'),
   ];
 }
 

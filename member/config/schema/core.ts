@@ -25,6 +25,7 @@ import {
   type Check,
   type MapValue,
 } from '../../base/config-fields.ts';
+import { isPattern } from '../../base/placement.ts';
 import { handlerKind } from '../../handlers/registry.ts';
 
 const tlsVersion: Check<string> = (version) =>
@@ -260,6 +261,21 @@ export const cluster = {
     check: notNegativeDuration,
     tradeOff: { gain: 'Less traffic in a large cluster.', price: 'A member that missed an update catches up later.' },
   }),
+  // Our own options (rule D41).
+  'intended-differences': list(
+    'Settings of alert services that are meant to differ on this member, such as `smtp.host`, or `slack` for all of them.',
+    unsetList,
+    { ...hiddenUntilSet, check: (patterns) => (patterns.every(isPattern) ? null : 'patterns such as "smtp.host"') },
+  ),
+  'difference-grace': duration(
+    'How long tasks or services may differ between members before the `warnings` statistic counts it.',
+    '15m',
+    {
+      ...hiddenUntilSet,
+      check: notNegativeDuration,
+      tradeOff: { gain: 'A slow rollout pages nobody.', price: 'A forgotten member is reported later.' },
+    },
+  ),
   // Our own options (rule D28). `gossip-key` is an AES key of 16, 24 or 32 bytes, in hex or base64. If it is empty, the
   // key is derived from the cluster's key. `gossip-label` is the label that the memberlist protocol puts on all gossip.
   // Empty means no label.

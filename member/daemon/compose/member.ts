@@ -15,6 +15,7 @@ import type { ClusterOptions } from '../../cluster/cluster-io.ts';
 import type { VersionRanges } from '../../cluster/versions.ts';
 import type { GossipSettings } from '../../gossip/settings.ts';
 import type { LiveTask } from '../../pipeline/live-task.ts';
+import type { SetupWatch } from './setup-watch.ts';
 import type { SilencesApi } from './silences-api.ts';
 
 /** Includes the cluster core's options, except those that come from the ports or from other cores. */
@@ -189,6 +190,7 @@ export interface Member {
   /** Deletes an inline topic's state. Call this when the task that the topic belongs to has been deleted. */
   deleteInlineTopic(topic: string): void;
 
+  readonly setups: SetupWatch;
   readonly tasks: TasksApi;
   readonly topics: TopicsApi;
   readonly silences: SilencesApi;

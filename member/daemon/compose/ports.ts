@@ -13,6 +13,7 @@ import type { Result } from '../../base/result.ts';
 import type { JsonValue, StoreBatch, StoreRows } from '../../base/store.ts';
 import type { ClusterRequest, ClusterResponse } from '../../cluster/messages.ts';
 import type { RpcPort } from '../../cluster/rpc-port.ts';
+import type { SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
 import type { GossipNetworkInput } from '../../gossip/input.ts';
 import type { AesGcm } from '../../gossip/wire/aes-gcm.ts';
 import type { GossipNetworkOutput } from '../../gossip/output.ts';
@@ -20,11 +21,13 @@ import type { GossipNetworkOutput } from '../../gossip/output.ts';
 /** The requests that members send each other by RPC. */
 export type MemberRequest =
   | { readonly service: 'cluster'; readonly message: ClusterRequest }
+  | { readonly service: 'setup'; readonly message: SetupRequest }
   | { readonly service: 'alerts'; readonly message: PeerRequest }
   | { readonly service: 'tasks'; readonly message: OpinionsRequest };
 
 export type MemberResponse =
   | { readonly service: 'cluster'; readonly message: ClusterResponse }
+  | { readonly service: 'setup'; readonly message: SetupAnswer }
   | { readonly service: 'alerts'; readonly message: PeerAnswer }
   | { readonly service: 'tasks'; readonly message: OpinionsAnswer };
 

@@ -6,6 +6,7 @@ import { groupWarnings } from '../../alerts/groups/group-handlers.ts';
 import { possibleHolders } from '../../alerts/peers/peers.ts';
 import type { PeerRequest } from '../../alerts/peers/messages.ts';
 import type { Publication } from '../../alerts/publication.ts';
+import { topicOwners } from '../../alerts/queries.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
 import type { ClusterId, MemberId } from '../../base/ids.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -33,11 +34,13 @@ import type {
 import { ObservationLog } from './observation-log.ts';
 import type { OpinionPeers } from './opinion-peers.ts';
 import type { MemberPorts, MemberRequest, MemberResponse } from './ports.ts';
+import { SetupWatch } from './setup-watch.ts';
 import { StoreLink } from './store-link.ts';
 import { SilencesApi } from './silences-api.ts';
 import { topicsApi } from './topics-api.ts';
 
 const metadataTimeoutMs = 1_000;
+const setupTimeoutMs = 10_000;
 const tooManyStates =
   'topics hold more alert IDs than fit in memory, so the state of the oldest ones is discarded: give the member more memory, or use IDs that repeat';
 
@@ -67,6 +70,7 @@ const statuses = { 'bad-request': 400, 'not-found': 404, conflict: 409, unreacha
 export class RunningMember implements Member {
   readonly memberId: MemberId;
   readonly settled: Promise<void>;
+  readonly setups: SetupWatch;
   readonly tasks: LiveTasks;
   readonly topics: TopicsApi;
   readonly silences: SilencesApi;
@@ -101,6 +105,7 @@ export class RunningMember implements Member {
       rpc: ports.rpc,
       onOutput: (output) => this.#perform(output),
     });
+    this.setups = this.#watchSetups();
     this.#gossip = this.#linkGossip();
     this.#alerts = this.#linkAlerts();
     this.tasks = new LiveTasks({ alerts: this.#alerts, store: this.#store, clock: ports.clock, peers: this.#peers() });
@@ -269,6 +274,22 @@ export class RunningMember implements Member {
     });
   }
 
+  #watchSetups(): SetupWatch {
+    return new SetupWatch({
+      cluster: this.#cluster.core,
+      self: this.memberId,
+      run: this.#options.run,
+      clock: this.#ports.clock,
+      mac: (key, text) => this.#ports.cipher.mac(key, text),
+      ownersOf: (topic) => topicOwners(this.#alerts.state, topic).map(({ id }) => id),
+      observe: (observation) => this.observations.add(observation),
+      call: (to, message, done) =>
+        this.#call(to, { service: 'setup', message }, setupTimeoutMs, (result) =>
+          done(result !== null && result !== 'rejected' && result.service === 'setup' ? result.message : null),
+        ),
+    });
+  }
+
   #peers(): OpinionPeers {
     const { core } = this.#cluster;
     const living = () =>
@@ -316,8 +337,10 @@ export class RunningMember implements Member {
       case 'keys-changed':
         return this.#gossip.keysChanged();
       case 'members-changed':
+        this.setups.clusterChanged();
         return this.#alerts.step({ kind: 'members', view: membersView(core, this.#options.fullSyncIntervalMs) });
       case 'handlers-changed':
+        this.setups.clusterChanged();
         this.#alerts.step({ kind: 'handlers', specs: core.handlers() });
         return this.tasks.groups.noteChange();
       case 'settled':
@@ -389,6 +412,8 @@ export class RunningMember implements Member {
     // Refuse the call while stopping. A normal response would make the caller assume that this member is still handling
     // events.
     if (this.#isLeaving) return answer(err({ kind: 'failed', reason: 'this member is stopping' }));
+    if (request.service === 'setup')
+      return answer(ok({ service: 'setup', message: this.setups.answer(credentials.member, request.message) }));
     if (request.service === 'tasks')
       return answer(ok({ service: 'tasks', message: this.tasks.answer(request.message) }));
     this.#alerts.request(credentials.member, request.message, (message) => answer(ok({ service: 'alerts', message })));

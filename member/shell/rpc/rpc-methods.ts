@@ -17,16 +17,19 @@ import {
   readClusterResponse,
 } from '../../cluster/message-reader.ts';
 import type { ClusterRequest, ClusterResponse } from '../../cluster/messages.ts';
+import { setupAnswer, setupRequest, type SetupAnswer, type SetupRequest } from '../../cluster/setup.ts';
 import { decodeMessage, encodeMessage } from './protobuf.ts';
 
 /** All requests between members. */
 export type MemberRequest =
   | { readonly service: 'cluster'; readonly message: ClusterRequest }
+  | { readonly service: 'setup'; readonly message: SetupRequest }
   | { readonly service: 'alerts'; readonly message: PeerRequest }
   | { readonly service: 'tasks'; readonly message: OpinionsRequest };
 
 export type MemberResponse =
   | { readonly service: 'cluster'; readonly message: ClusterResponse }
+  | { readonly service: 'setup'; readonly message: SetupAnswer }
   | { readonly service: 'alerts'; readonly message: PeerAnswer }
   | { readonly service: 'tasks'; readonly message: OpinionsAnswer };
 
@@ -66,18 +69,28 @@ const alertsMethods: Readonly<Record<PeerRequest['kind'], RpcMethod>> = {
 const opinionsMethod: RpcMethod = {
   path: '/kapacitor.member.v1.Tasks/Opinions',
   writeRequest: ({ message }) => encodeMessage(opinionsRequest, message),
-  readRequest: (bytes) => inService('tasks', readOpinions<OpinionsRequest>(opinionsRequest, bytes)),
+  readRequest: (bytes) => inService('tasks', readKind<OpinionsRequest>('opinions', opinionsRequest, bytes)),
   writeResponse: ({ message }) => encodeMessage(opinionsAnswer, message),
-  readResponse: (bytes) => inService('tasks', readOpinions<OpinionsAnswer>(opinionsAnswer, bytes)),
+  readResponse: (bytes) => inService('tasks', readKind<OpinionsAnswer>('opinions', opinionsAnswer, bytes)),
+};
+
+const setupMethod: RpcMethod = {
+  path: '/kapacitor.member.v1.Cluster/Setup',
+  writeRequest: ({ message }) => encodeMessage(setupRequest, message),
+  readRequest: (bytes) => inService('setup', readKind<SetupRequest>('setup', setupRequest, bytes)),
+  writeResponse: ({ message }) => encodeMessage(setupAnswer, message),
+  readResponse: (bytes) => inService('setup', readKind<SetupAnswer>('setup', setupAnswer, bytes)),
 };
 
 export function methodOf(request: MemberRequest): RpcMethod {
+  if (request.service === 'setup') return setupMethod;
   if (request.service === 'tasks') return opinionsMethod;
   return request.service === 'cluster' ? clusterMethods[request.message.kind] : alertsMethods[request.message.kind];
 }
 
 export const allMethods: readonly RpcMethod[] = [
   ...Object.values(clusterMethods),
+  setupMethod,
   ...Object.values(alertsMethods),
   opinionsMethod,
 ];
@@ -119,8 +132,8 @@ function alertsMethod(kind: PeerRequest['kind'], name: string): RpcMethod {
   };
 }
 
-function readOpinions<Message>(type: Check, bytes: Uint8Array): Result<Message, string> {
-  const message = { ...read(type, bytes), kind: 'opinions' };
+function readKind<Message>(kind: string, type: Check, bytes: Uint8Array): Result<Message, string> {
+  const message = { ...read(type, bytes), kind };
   const problem = type(message, 'message');
   return problem === null ? ok(message as Message) : err(problem);
 }

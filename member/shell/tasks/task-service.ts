@@ -31,6 +31,7 @@ import {
   replaceTask,
   startProblem,
 } from '../../tasks/change-task.ts';
+import { feedsSharedTopic } from '../../pipeline/nodes/alert/topic-problem.ts';
 import { createTemplate, deleteTemplate, patchTemplate } from '../../tasks/change-template.ts';
 import type { WireObject, WireValue } from '../../base/wire-value.ts';
 import { snapshotTable, taskTable, templateTable, type Task } from '../../tasks/task.ts';
@@ -62,6 +63,8 @@ export class TaskService implements TaskApi {
   /** Tasks with a pending snapshot request. */
   private readonly snapshotting = new Set<string>();
   private readonly carried: CarriedAlerts;
+  /** The tasks that feed a shared topic, as they were when they started. */
+  private readonly feeders = new Map<string, Task>();
   private current: Catalog;
   private queue: Promise<unknown> = Promise.resolve();
 
@@ -80,6 +83,11 @@ export class TaskService implements TaskApi {
 
   catalog(): Catalog {
     return this.current;
+  }
+
+  /** The running tasks that feed a shared topic. A task that was redefined without a reload is listed as it runs. */
+  feeding(): readonly Task[] {
+    return [...this.feeders.values()].filter(({ id }) => this.view.runner.isExecuting(id));
   }
 
   createTask(body: WireValue): Promise<Result<string, ApiError>> {
@@ -275,6 +283,8 @@ export class TaskService implements TaskApi {
     const snapshot = this.snapshots.get(id) ?? null;
     const started = runner.start({ id, dbrps: task.dbrps }, definition.value, environment, snapshot);
     if (started.ok && runner.isExecuting(id)) {
+      if (definition.value.nodes.some(feedsSharedTopic)) this.feeders.set(id, task);
+      else this.feeders.delete(id);
       this.options.logger.info('started task', ['task', id]);
       this.options.observe({ kind: 'task-started', task: id });
     }
@@ -282,6 +292,7 @@ export class TaskService implements TaskApi {
   }
 
   private stop(id: string): void {
+    this.feeders.delete(id);
     if (!this.view.runner.stop(id)) return;
     this.options.logger.info('stopped task', ['task', id]);
     this.options.observe({ kind: 'task-stopped', task: id });

@@ -1,7 +1,7 @@
 /** The `/cluster` routes: membership and this member's observations (http-api.md#cluster). */
 import type { ServerResponse } from 'node:http';
 import { crc32 } from 'node:zlib';
-import type { ClusterTopics, ClusterTraffic, ClusterView } from '../../../api/cluster-routes.ts';
+import type { ClusterComparison, ClusterTopics, ClusterTraffic, ClusterView } from '../../../api/cluster-routes.ts';
 import type { LoadedDefinition } from '../../../api/loaded.ts';
 import type { StampedObservation } from '../../../base/observation.ts';
 import type { Result } from '../../../base/result.ts';
@@ -38,6 +38,8 @@ export interface ClusterApi {
    * Problems that do not stop the member, such as members having different cluster-wide settings (rules D4, D6, D28).
    */
   warnings(): readonly string[];
+  /** Null for a standalone member. */
+  comparison(): ClusterComparison | null;
   traffic(): ClusterTraffic;
   loaded(): readonly LoadedDefinition[];
   readonly observations: {
@@ -55,7 +57,11 @@ const backlogLimitBytes = 8 * 1024 * 1024;
 export function clusterRoutes(api: ClusterApi): readonly Route[] {
   const cluster = `${basePath}/cluster`;
   return [
-    { method: 'GET', pattern: cluster, handle: () => json(viewJson(api.view(), api.warnings())) },
+    {
+      method: 'GET',
+      pattern: cluster,
+      handle: () => json({ ...viewJson(api.view(), api.warnings()), comparison: api.comparison() ?? undefined }),
+    },
     { method: 'POST', pattern: `${cluster}/members`, handle: (exchange) => addMember(exchange, api) },
     {
       method: 'DELETE',

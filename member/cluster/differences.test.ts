@@ -1,0 +1,97 @@
+import { describe, expect, test } from 'vitest';
+import { findDifferences } from './differences.ts';
+
+const task = (id, digest = 'x', members = []) => ({ id, digest, members });
+const member = (id, tasks, options = []) => ({ id, api: `${id}.example.com:9092`, setup: tasks && { tasks, options } });
+const find = (members, redundancy = 0, uses = []) => findDifferences({ members, redundancy, uses });
+const subjects = (...given) => find(...given).flatMap((difference) => difference.subjects);
+
+describe('tasks', () => {
+  test('names a member that lacks many tasks in one warning', () => {
+    const all = ['a', 'b', 'c', 'd', 'e', 'f'].map((id) => task(id));
+    expect(find([member('k1', all), member('k2', all), member('k3', all.slice(5))]).map(({ text }) => text)).toEqual([
+      '5 tasks run on fewer members than redundancy asks for: a, b, c and 2 more (not running on k3.example.com:9092); ' +
+        'define and enable each task there, or give it a list of members',
+    ]);
+  });
+
+  test.each([
+    [1, []],
+    [2, []],
+    [3, ['too few: a']],
+    [5, ['too few: a']],
+    [0, ['too few: a']],
+  ])('compares two copies among three members with redundancy %i', (redundancy, found) => {
+    expect(subjects([member('k1', [task('a')]), member('k2', [task('a')]), member('k3', [])], redundancy)).toEqual(
+      found,
+    );
+  });
+
+  test('asks for no more copies than there are members', () => {
+    expect(subjects([member('k1', [task('a')]), member('k2', [task('a')])], 3)).toEqual([]);
+  });
+
+  test('assumes that an unknown member runs the task, and still warns if that is not enough', () => {
+    const members = [member('k1', [task('a')]), member('old', null), member('k3', [])];
+    expect(subjects(members, 2)).toEqual([]);
+    expect(find(members, 3)[0].text).toContain('(not running on k3.example.com:9092)');
+  });
+
+  test('expects a task only on its members', () => {
+    const placed = task('a', 'x', ['edge-*']);
+    const others = [member('edge-1', [placed]), member('k1', [])];
+    expect(subjects([...others, member('edge-2', [placed])])).toEqual([]);
+    expect(find([...others, member('edge-2', [])])[0].text).toContain('(not running on edge-2.example.com:9092)');
+  });
+
+  test('names the members on each side of a difference, the majority first', () => {
+    const members = [member('k1', [task('a', 'y')]), member('k2', [task('a')]), member('k3', [task('a')])];
+    expect(find(members)[0].text).toContain(
+      '1 task differs between members: a (one version on k2.example.com:9092 and k3.example.com:9092, another on k1.example.com:9092)',
+    );
+  });
+
+  test('allows two versions only if neither is meant for the member of the other', () => {
+    const own = member('k1', [task('a', 'x', ['k1'])]);
+    expect(subjects([own, member('k2', [task('a', 'y', ['k2'])])])).toEqual([]);
+    expect(subjects([own, member('k2', [task('a', 'y')])])).toEqual(['unlike: a']);
+  });
+});
+
+describe('services', () => {
+  const pager = (key) =>
+    Object.entries({ enabled: 'on', url: 'u', 'routing-key': key }).map(([option, digest]) => ({
+      section: 'pagerduty2',
+      element: '',
+      option,
+      digest,
+    }));
+  const use = (part) => [{ section: 'pagerduty2', element: '', owners: ['k1', 'k2'], overridden: [], ...part }];
+  const members = [member('k1', [], pager('new')), member('k2', [], pager('old')), member('k3', [], pager('new'))];
+
+  test('names the option, once for all handlers', () => {
+    expect(find(members, 2, [...use(), ...use({ owners: ['k2', 'k3'] })])).toEqual([
+      {
+        text: expect.stringContaining(
+          'owners differ in [pagerduty2] routing-key: one version on k1.example.com:9092 and k3.example.com:9092, another on k2.example.com:9092;',
+        ),
+        subjects: ['[pagerduty2] routing-key'],
+      },
+    ]);
+  });
+
+  test.each([
+    ['no handler uses the service', []],
+    ['the member owns none of its topics', use({ owners: ['k1', 'k3'] })],
+    ['the handler has its own key', use({ overridden: ['routing-key'] })],
+    ['the handler uses another entry', use({ element: 'other' })],
+  ])('is quiet if %s', (_case, uses) => {
+    expect(find(members, 2, uses)).toEqual([]);
+  });
+
+  test('is quiet about an intended difference and an unknown member, but not about a missing service', () => {
+    expect(subjects([members[0], member('k2', [], pager(''))], 2, use())).toEqual([]);
+    expect(subjects([members[0], member('k2', null)], 2, use())).toEqual([]);
+    expect(subjects([members[0], member('k2', [])], 2, use())).toEqual(['[pagerduty2] enabled']);
+  });
+});

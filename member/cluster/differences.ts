@@ -1,0 +1,182 @@
+/** Compares the members' setups, and says what differs (rule D41). A member whose setup is unknown causes no warning. */
+import { grouped } from '../base/grouped.ts';
+import { belongsAt } from '../base/placement.ts';
+import type { Setup, SetupOption, SetupTask } from './setup.ts';
+
+export interface ComparedMember {
+  readonly id: string;
+  /** The `host:port` of its API, by which warnings and a task's `members` name it. */
+  readonly api: string;
+  readonly setup: Setup | null;
+}
+
+/** A topic's handler that reads the settings of an alert service. */
+export interface ServiceUse extends Pick<SetupOption, 'section' | 'element'> {
+  readonly owners: readonly string[];
+  /** The options for which the handler has values of its own. */
+  readonly overridden: readonly string[];
+}
+
+export interface Difference {
+  readonly text: string;
+  /** One for each task or option that the text is about. A subject stays the same while that one differs. */
+  readonly subjects: readonly string[];
+}
+
+export interface Comparison {
+  readonly members: readonly ComparedMember[];
+  /** 0 means all members. */
+  readonly redundancy: number;
+  readonly uses: readonly ServiceUse[];
+}
+
+/** `where` says which members are concerned. Findings with the same `where` share one warning. */
+interface Finding {
+  readonly name: string;
+  readonly where: string;
+}
+
+type Copy = SetupTask & { readonly api: string };
+type Belongs = (copy: Copy, api: string) => boolean;
+
+const mostNamed = 3;
+
+export function findDifferences({ members, redundancy, uses }: Comparison): readonly Difference[] {
+  const copies = members.flatMap(({ api, setup }) => setup?.tasks.map((task) => ({ ...task, api })) ?? []);
+  const tasks = [...grouped(copies, ({ id }) => id)];
+  const belongs = rememberingBelongs();
+  const find = (whereOf: (own: readonly Copy[]) => string | null): readonly Finding[] =>
+    tasks.flatMap(([name, own]) => {
+      const where = whereOf(own);
+      return where === null ? [] : [{ name, where }];
+    });
+  const scarce = find((own) => lackingMembers(own, members, redundancy || members.length, belongs));
+  const unlike = find((own) => unlikeCopies(own, belongs));
+  return [
+    ...aboutTasks(scarce, 'too few', ['runs', 'run'], (names, where) => [
+      `on fewer members than redundancy asks for: ${names} (not running on ${where})`,
+      'define and enable each task there, or give it a list of members',
+    ]),
+    ...aboutTasks(unlike, 'unlike', ['differs', 'differ'], (names, where) => [
+      `between members: ${names} (${where})`,
+      'define and reload the same version everywhere, or give each version a list of members',
+    ]),
+    ...aboutServices(members, uses),
+  ];
+}
+
+/** Many tasks have the same patterns, and compiling them is the slow part. */
+function rememberingBelongs(): Belongs {
+  const known = new Map<string, boolean>();
+  return ({ members }, api) => {
+    if (members.length === 0) return true;
+    const key = JSON.stringify([api, members]);
+    const answer = known.get(key) ?? belongsAt(members, api);
+    known.set(key, answer);
+    return answer;
+  };
+}
+
+function lackingMembers(
+  copies: readonly Copy[],
+  members: readonly ComparedMember[],
+  wanted: number,
+  belongs: Belongs,
+): string | null {
+  const meant = members.filter(({ api }) => copies.some((copy) => belongs(copy, api)));
+  const lacking = meant.filter(({ api, setup }) => setup !== null && !copies.some((copy) => copy.api === api));
+  const mayRun = copies.length + meant.filter(({ setup }) => setup === null).length;
+  return mayRun >= Math.min(wanted, meant.length) ? null : addresses(lacking);
+}
+
+/** Two versions may exist side by side if neither is meant for the other's member. */
+function unlikeCopies(copies: readonly Copy[], belongs: Belongs): string | null {
+  const clashes = (one: Copy, other: Copy): boolean =>
+    one.digest !== other.digest && (belongs(one, other.api) || belongs(other, one.api));
+  return camps(copies.filter((one) => copies.some((other) => clashes(one, other))));
+}
+
+function aboutTasks(
+  findings: readonly Finding[],
+  kind: string,
+  [singular, plural]: readonly [string, string],
+  say: (names: string, where: string) => readonly [problem: string, advice: string],
+): readonly Difference[] {
+  return Array.from(
+    grouped(findings, ({ where }) => where),
+    ([where, own]) => {
+      const ids = own.map(({ name }) => name).sort();
+      const rest = ids.length > mostNamed ? ` and ${ids.length - mostNamed} more` : '';
+      const count = ids.length === 1 ? `1 task ${singular}` : `${ids.length} tasks ${plural}`;
+      const [problem, advice] = say(ids.slice(0, mostNamed).join(', ') + rest, where);
+      return { text: `${count} ${problem}; ${advice}`, subjects: ids.map((id) => `${kind}: ${id}`) };
+    },
+  );
+}
+
+function aboutServices(members: readonly ComparedMember[], uses: readonly ServiceUse[]): readonly Difference[] {
+  const distinct = new Map(uses.map((use) => [JSON.stringify({ ...use, owners: use.owners.toSorted() }), use]));
+  return [...grouped([...distinct.values()], placeOf)].flatMap(([place, own]) => {
+    const concerned = grouped(
+      own.flatMap((use) => unlikeOptions(members, use)),
+      ({ option }) => option,
+    );
+    const findings = [...concerned].flatMap(([name, values]) => {
+      const where = camps([...new Map(values.map((value) => [value.api, value])).values()]);
+      return where === null ? [] : [{ name, where }];
+    });
+    return Array.from(
+      grouped(findings, ({ where }) => where),
+      ([where, found]) => ({
+        text:
+          `owners differ in ${place} ${found.map(({ name }) => name).join(', ')}: ${where}; an alert may go to the wrong ` +
+          'place or nowhere, so set the same value everywhere, or list the option in [cluster] intended-differences',
+        subjects: found.map(({ name }) => `${place} ${name}`),
+      }),
+    );
+  });
+}
+
+function placeOf({ section, element }: ServiceUse): string {
+  return element === '' ? `[${section}]` : `[[${section}]] ${JSON.stringify(element)}`;
+}
+
+interface OptionValue {
+  readonly api: string;
+  readonly option: string;
+  readonly digest: string;
+}
+
+/** Every owner's value for each option in which a handler's owners differ. */
+function unlikeOptions(members: readonly ComparedMember[], use: ServiceUse): readonly OptionValue[] {
+  const owners = members.flatMap(({ id, api, setup }) => {
+    if (setup === null || !use.owners.includes(id)) return [];
+    const isUsed = ({ section, element }: SetupOption): boolean => section === use.section && element === use.element;
+    return [{ api, options: setup.options.filter(isUsed) }];
+  });
+  const values = owners.flatMap(({ api, options }) =>
+    options.length === 0
+      ? [{ api, option: 'enabled', digest: 'off' }]
+      : options.map(({ option, digest }) => ({ api, option, digest })),
+  );
+  const compared = values.filter(({ option, digest }) => digest !== '' && !use.overridden.includes(option));
+  return [...grouped(compared, ({ option }) => option).values()].filter((own) => camps(own) !== null).flat();
+}
+
+/** Names the members that agree with each other, the largest group first. Null if all agree. */
+function camps(values: readonly { readonly api: string; readonly digest: string }[]): string | null {
+  const groups = [...grouped(values, ({ digest }) => digest).values()];
+  if (groups.length < 2) return null;
+  return groups
+    .map((group) => ({ size: group.length, names: addresses(group) }))
+    .sort((a, b) => b.size - a.size || (a.names < b.names ? -1 : 1))
+    .map(({ names }, index) => `${index === 0 ? 'one version' : 'another'} on ${names}`)
+    .join(', ');
+}
+
+function addresses(members: readonly { readonly api: string }[]): string {
+  return members
+    .map(({ api }) => api)
+    .sort()
+    .join(' and ');
+}

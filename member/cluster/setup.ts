@@ -1,0 +1,46 @@
+/** A member's setup: the tasks and the settings that it should have in common with the other members (rule D41). */
+import { list, message, messages, text } from '../base/shape.ts';
+
+/** A running task that feeds a shared topic. */
+export type SetupTask = {
+  readonly id: string;
+  readonly digest: string;
+  /** The patterns for the members on which it belongs. Empty means all. */
+  readonly members: readonly string[];
+};
+
+/** One option of an enabled alert service. */
+export type SetupOption = {
+  readonly section: string;
+  /** The name of the entry in a section that repeats. Empty for the entry that a handler gets if it names none. */
+  readonly element: string;
+  readonly option: string;
+  /** Empty if this member's value is meant to differ. */
+  readonly digest: string;
+};
+
+export type Setup = { readonly tasks: readonly SetupTask[]; readonly options: readonly SetupOption[] };
+
+export type SetupRequest = {
+  readonly kind: 'setup';
+  /** The version of the caller's own setup. If it is new to the called member, that member calls back. */
+  readonly version: string;
+  /** The key for the digests in the answer. */
+  readonly key: string;
+};
+
+/** `version` is empty until the member has started its tasks. */
+export type SetupAnswer = Setup & { readonly kind: 'setup'; readonly version: string };
+
+export const setupRequest = messages<SetupRequest>({ setup: { version: [1, text], key: [2, text] } }).setup;
+
+export const setupAnswer = messages<SetupAnswer>({
+  setup: {
+    version: [1, text],
+    tasks: [2, list(message<SetupTask>({ id: [1, text], digest: [2, text], members: [3, list(text)] }))],
+    options: [
+      3,
+      list(message<SetupOption>({ section: [1, text], element: [2, text], option: [3, text], digest: [4, text] })),
+    ],
+  },
+}).setup;

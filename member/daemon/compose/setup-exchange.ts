@@ -1,0 +1,112 @@
+/**
+ * Keeps a copy of every other member's setup (rule D41). A call both announces the caller's version and fetches the
+ * other's setup, so members make no call while nothing changes.
+ */
+import type { MemberId } from '../../base/ids.ts';
+import type { Setup, SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
+
+export interface SetupExchangeOptions {
+  /** A random text that is new at each start. It keys the digests that this member asks for. */
+  readonly key: string;
+  /** Makes this process's versions differ from those of earlier ones. */
+  readonly run: string;
+  readonly mac: (key: string, text: string) => string;
+  /** `done` gets null if the call has failed. */
+  readonly call: (to: MemberId, request: SetupRequest, done: (answer: SetupAnswer | null) => void) => void;
+}
+
+export interface SetupPeer {
+  readonly id: MemberId;
+  readonly isAlive: boolean;
+}
+
+interface Peer {
+  held: SetupAnswer | null;
+  /** The last version that the peer has announced, and the last one of ours that it has heard of. */
+  announced: string;
+  told: string;
+  isCalling: boolean;
+}
+
+/** This many hex digits are enough to rule out a chance match. */
+const digestLength = 22;
+
+export class SetupExchange {
+  readonly #options: SetupExchangeOptions;
+  readonly #peers = new Map<MemberId, Peer>();
+  #own: { readonly plain: Setup; readonly keyed: Setup; readonly version: string } | null = null;
+  #changes = 0;
+
+  constructor(options: SetupExchangeOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Call this regularly. `own` must be the same object until the setup changes, and its digests are not keyed yet.
+   * `peers` are the members that can be asked. Returns `own` with keyed digests.
+   */
+  update(own: Setup, peers: readonly SetupPeer[]): Setup {
+    const { key, run } = this.#options;
+    if (this.#own?.plain !== own)
+      this.#own = { plain: own, keyed: this.#keyed(own, key), version: `${run}.${++this.#changes}` };
+    const { version, keyed } = this.#own;
+    for (const id of this.#peers.keys()) if (!peers.some((peer) => peer.id === id)) this.#peers.delete(id);
+    for (const { id, isAlive } of peers) {
+      const peer = this.#peerOf(id);
+      const isDue = peer.told !== version || !this.isCurrent(id);
+      if (isAlive && isDue && !peer.isCalling) this.#call(id, peer, version);
+    }
+    return keyed;
+  }
+
+  /** Call this instead of `update` while the member is standalone. */
+  clear(): void {
+    this.#own = null;
+    this.#peers.clear();
+  }
+
+  /** The last setup that the member has reported. It is kept while the member is away. */
+  setupOf(id: MemberId): Setup | null {
+    return this.#peers.get(id)?.held ?? null;
+  }
+
+  /** False if the member has not reported its setup, or has announced a newer one. */
+  isCurrent(id: MemberId): boolean {
+    const peer = this.#peers.get(id);
+    return peer !== undefined && peer.held?.version === peer.announced;
+  }
+
+  answer(from: MemberId, { version, key }: SetupRequest): SetupAnswer {
+    this.#peerOf(from).announced = version;
+    if (this.#own === null) return { kind: 'setup', version: '', tasks: [], options: [] };
+    return { kind: 'setup', version: this.#own.version, ...this.#keyed(this.#own.plain, key) };
+  }
+
+  #call(id: MemberId, peer: Peer, version: string): void {
+    const { announced } = peer;
+    peer.isCalling = true;
+    this.#options.call(id, { kind: 'setup', version, key: this.#options.key }, (answer) => {
+      peer.isCalling = false;
+      if (answer === null || answer.version === '') return;
+      peer.told = version;
+      if (answer.version !== peer.held?.version) peer.held = answer;
+      // An announcement that has arrived meanwhile may be newer than this answer.
+      if (peer.announced === announced) peer.announced = answer.version;
+    });
+  }
+
+  #peerOf(id: MemberId): Peer {
+    const peer = this.#peers.get(id) ?? { held: null, announced: '', told: '', isCalling: false };
+    this.#peers.set(id, peer);
+    return peer;
+  }
+
+  #keyed({ tasks, options }: Setup, key: string): Setup {
+    const mac = (name: string, digest: string): string =>
+      digest === '' ? '' : this.#options.mac(key, `${name}\n${digest}`).slice(0, digestLength);
+    return {
+      tasks: tasks.map((task) => ({ ...task, digest: mac(task.id, task.digest) })),
+      options: options.map((one) => ({ ...one, digest: mac(`${one.section}.${one.option}`, one.digest) })),
+    };
+  }
+}

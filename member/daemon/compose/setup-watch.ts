@@ -1,0 +1,152 @@
+/** Watches for members whose tasks or services differ, and for how long they have (rule D41). */
+import type { HandlerSpec } from '../../alerts/event.ts';
+import type { ClusterComparison } from '../../api/cluster-routes.ts';
+import type { Millis } from '../../base/deadline.ts';
+import type { MemberId } from '../../base/ids.ts';
+import type { Observation } from '../../base/observation.ts';
+import type { Cluster, SeenMember } from '../../cluster/cluster.ts';
+import { findDifferences, type Difference, type ServiceUse } from '../../cluster/differences.ts';
+import type { Setup, SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
+import { setupsVersion } from '../../cluster/versions.ts';
+import type { ClockPort, Timer } from './ports.ts';
+import { SetupExchange, type SetupExchangeOptions } from './setup-exchange.ts';
+
+export interface SetupWatchOptions extends Omit<SetupExchangeOptions, 'key'> {
+  readonly cluster: Pick<Cluster, 'members' | 'settings' | 'handlers'>;
+  readonly self: MemberId;
+  readonly clock: Pick<ClockPort, 'nowMs' | 'startTimer'>;
+  readonly ownersOf: (topic: string) => readonly MemberId[];
+  readonly observe: (observation: Observation) => void;
+}
+
+/** What the tasks and the configuration contribute. */
+export interface SetupSource {
+  /** See `SetupExchangeOptions`. */
+  readonly key: string;
+  /** How long a difference must last before monitoring counts it. */
+  readonly graceMs: Millis;
+  /** Returns the same object until the setup changes. */
+  own(): Setup;
+  /** Null if the handler reads no settings. */
+  serviceOf(handler: HandlerSpec): Omit<ServiceUse, 'owners'> | null;
+}
+
+const intervalMs = 2_000;
+
+export class SetupWatch {
+  readonly #options: SetupWatchOptions;
+  #running: { readonly source: SetupSource; readonly exchange: SetupExchange } | null = null;
+  #timer: Timer | undefined;
+  /** The setups that were compared last. Null if the members or the handlers have changed since. */
+  #compared: readonly (Setup | null)[] | null = null;
+  #differences: readonly Difference[] = [];
+  #sinceMs = new Map<string, Millis>();
+  #lasting: readonly Difference[] = [];
+
+  constructor(options: SetupWatchOptions) {
+    this.#options = options;
+  }
+
+  /** Call this once the tasks have started. Until then, the other members keep what they knew of this one. */
+  start(source: SetupSource): void {
+    const exchange = new SetupExchange({ ...this.#options, key: source.key });
+    this.#running = { source, exchange };
+    const check = (): void => {
+      this.#timer = this.#options.clock.startTimer(intervalMs, check);
+      this.#compare(source, exchange);
+      this.#noteLasting(source.graceMs);
+    };
+    check();
+  }
+
+  /** Call this before the tasks stop, or the other members would take them for missing. */
+  stop(): void {
+    this.#timer?.cancel();
+  }
+
+  /** Call this when the members or the handlers have changed. */
+  clusterChanged(): void {
+    this.#compared = null;
+  }
+
+  answer(from: MemberId, request: SetupRequest): SetupAnswer {
+    return this.#running?.exchange.answer(from, request) ?? { kind: 'setup', version: '', tasks: [], options: [] };
+  }
+
+  differences(): readonly Difference[] {
+    return this.#differences;
+  }
+
+  /** The differences that have outlasted the grace period, each with only the subjects that have. */
+  lasting(): readonly Difference[] {
+    return this.#lasting;
+  }
+
+  /** Null for a member that has nobody to be compared with. */
+  comparison(): ClusterComparison | null {
+    const others = this.#others();
+    if (others.length === 0) return null;
+    const unknown = others.flatMap((member) => {
+      const reason = this.#whyUnknown(member);
+      return reason === null ? [] : [{ id: member.record.id, api: member.record.api, reason }];
+    });
+    const differences = this.#differences.map(({ text }) => text);
+    const result = differences.length > 0 ? 'different' : unknown.length > 0 ? 'unknown' : 'same';
+    return { result, differences, unknown };
+  }
+
+  #whyUnknown({ record, seen }: SeenMember): string | null {
+    if (record.versions.rpc.max < setupsVersion) return 'it runs an older release';
+    if (seen.status !== 'alive') return 'it is not answering';
+    const exchange = this.#running?.exchange;
+    const isCompared = exchange?.isCurrent(record.id) === true && this.#compared?.includes(exchange.setupOf(record.id));
+    return isCompared === true ? null : 'it has not reported its latest setup yet';
+  }
+
+  #others(): readonly SeenMember[] {
+    return this.#options.cluster.members().filter(({ record }) => record.id !== this.#options.self);
+  }
+
+  #compare(source: SetupSource, exchange: SetupExchange): void {
+    const { cluster, self, ownersOf } = this.#options;
+    const others = this.#others();
+    if (others.length === 0) {
+      exchange.clear();
+      this.#differences = [];
+      return this.#sinceMs.clear();
+    }
+    const peers = others
+      .filter(({ record }) => record.versions.rpc.max >= setupsVersion)
+      .map(({ record, seen }) => ({ id: record.id, isAlive: seen.status === 'alive' }));
+    const own = exchange.update(source.own(), peers);
+    const members = cluster
+      .members()
+      .map(({ record: { id, api } }) => ({ id, api, setup: id === self ? own : exchange.setupOf(id) }));
+    const setups = members.map(({ setup }) => setup);
+    const before = this.#compared;
+    if (before !== null && setups.every((setup, index) => setup === before[index])) return;
+    this.#compared = setups;
+    const uses = cluster.handlers().flatMap((handler) => {
+      const service = source.serviceOf(handler);
+      return service === null ? [] : [{ ...service, owners: ownersOf(handler.topic) }];
+    });
+    this.#differences = findDifferences({ members, redundancy: cluster.settings().redundancy, uses });
+    const nowMs = this.#options.clock.nowMs();
+    const subjects = this.#differences.flatMap((difference) => difference.subjects);
+    this.#sinceMs = new Map(subjects.map((subject) => [subject, this.#sinceMs.get(subject) ?? nowMs]));
+  }
+
+  /** Only lasting differences are logged, because a rollout would fill the log with passing ones. */
+  #noteLasting(graceMs: Millis): void {
+    const { clock, observe } = this.#options;
+    const latestMs = clock.nowMs() - graceMs;
+    const before = this.#lasting.map(({ text }) => text);
+    this.#lasting = this.#differences.flatMap(({ text, subjects }) => {
+      const old = subjects.filter((subject) => (this.#sinceMs.get(subject) ?? Infinity) <= latestMs);
+      return old.length === 0 ? [] : [{ text, subjects: old }];
+    });
+    const now = this.#lasting.map(({ text }) => text);
+    for (const reason of before) if (!now.includes(reason)) observe({ kind: 'health-restored', reason });
+    for (const reason of now) if (!before.includes(reason)) observe({ kind: 'health-warning', reason });
+  }
+}

@@ -1,0 +1,113 @@
+/** Real members warn when their tasks or services differ (rule D41). The rules are tested in `cluster/differences`. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { until } from '../shell/testing/until.ts';
+import { useMembers } from './testing/use-members.ts';
+
+const members = useMembers();
+const script = (limit = 1) => `stream|from().measurement('m')|alert().crit(lambda: "v" > ${limit}).topic('t')`;
+const pager = (key: string) => `[pagerduty2]\nenabled = true\nurl = "http://127.0.0.1:9/"\nrouting-key = "${key}"\n`;
+
+async function pair(extras = ['', ''], environment = {}) {
+  const folders = await Promise.all(extras.map((extra) => members.folder(extra)));
+  const processes = await Promise.all(folders.map((folder) => members.start(folder, [], environment)));
+  const [one, two] = folders.map(({ api }) => api);
+  const [{ rpc, api: address }] = (await two.get('/cluster')).members;
+  await one.post('/cluster/members', { rpc });
+  return { one, two, address, folders, processes };
+}
+
+/** Waits until the member has compared everybody, and has found exactly these differences. */
+async function finds(api, ...texts: string[]) {
+  const isFound = ({ comparison: { unknown, differences } }) =>
+    unknown.length === 0 &&
+    differences.length === texts.length &&
+    texts.every((text, index) => differences[index].includes(text));
+  const view = await until(() => api.get('/cluster'), isFound);
+  expect(view.comparison.result).toBe(texts.length === 0 ? 'same' : 'different');
+  expect(view.warnings).toEqual(expect.arrayContaining(view.comparison.differences));
+  return view;
+}
+
+const counted = async (api) =>
+  Object.values((await api.get('/debug/vars')).kapacitor).find(({ name }) => name === 'health').values.warnings;
+
+test('compares the tasks that run and feed a shared topic, however they are written', async () => {
+  const { one, two, address } = await pair();
+  const before = await counted(one);
+  await one.define({ id: 'local', script: `stream|from()|alert().crit(lambda: TRUE).log('/dev/null')` });
+  await one.define({ id: 'a', script: script(), dbrps: [{ db: 'd', rp: 'r' }] });
+  for (const api of [one, two])
+    await finds(api, `1 task runs on fewer members than redundancy asks for: a (not running on ${address})`);
+  expect(await counted(one)).toBe(before);
+
+  await two.define({ id: 'a', script: script(2), dbrps: [{ db: 'd', rp: 'r' }] });
+  await finds(one, '1 task differs between members: a (');
+  await two.patch('/tasks/a', {
+    script: `dbrp "d"."r"\n// Ours\n${script().replaceAll('|', '\n  // Next\n  |')}\n// End`,
+  });
+  await two.define({ id: 'b', script: script() });
+  await finds(one, 'asks for: b (', 'differs between members: a (');
+
+  for (const status of ['disabled', 'enabled']) await two.patch('/tasks/a', { status });
+  await two.patch('/tasks/b', { members: [address] });
+  await finds(one);
+});
+
+test("a task's members are checked, survive a restart and a new script, and can be cleared", async () => {
+  const { api, folder, member } = await members.startNew();
+  await api.define({ id: 'a', script: script() });
+  await expect(api.patch('/tasks/a', { members: ['[a'] })).rejects.toThrow('members must be a list of patterns');
+  await api.patch('/tasks/a', { members: ['edge-*'] });
+  await api.patch('/tasks/a', { script: script(2) });
+  await member.end('SIGKILL');
+  await members.start(folder);
+  expect((await api.get('/tasks/a')).members).toEqual(['edge-*']);
+  await api.patch('/tasks/a', { members: [] });
+  expect(await api.get('/tasks/a')).not.toHaveProperty('members');
+  expect(await api.get('/cluster')).not.toHaveProperty('comparison');
+});
+
+test('compares a service once a handler uses it, without showing its key, until the difference is declared', async () => {
+  const { one, two, folders, processes } = await pair([pager('new-s3cr3t'), pager('old-s3cr3t')]);
+  await finds(one);
+  await one.post('/alerts/topics/t/handlers', { id: 'h', kind: 'pagerduty2' });
+  expect(JSON.stringify(await finds(one, 'owners differ in [pagerduty2] routing-key: '))).not.toContain('s3cr3t');
+  await two.post('/config/pagerduty2/', { set: { 'routing-key': 'new-s3cr3t', url: 'http://127.0.0.1:9/other' } });
+  await finds(one, 'owners differ in [pagerduty2] url: ');
+  await processes[1].end('SIGTERM');
+  await members.start(folders[1], [], { KAPACITOR_CLUSTER_INTENDED_DIFFERENCES_0: 'pagerduty2.url' });
+  await finds(one);
+});
+
+test('warnings.tick tells its receiver of a second difference, although the first is acknowledged', async () => {
+  const { one, two, folders } = await pair(['', ''], {
+    KAPACITOR_STATS_ENABLED: 'true',
+    KAPACITOR_STATS_STATS_INTERVAL: '200ms',
+    KAPACITOR_CLUSTER_DIFFERENCE_GRACE: '0s',
+  });
+  const path = join(folders[0].dir, 'told.log');
+  await one.post('/alerts/topics/cluster/handlers', { id: 'h', kind: 'log', options: { path } });
+  const tick = readFileSync(join(import.meta.dirname, '../../resources/monitoring/warnings.tick'), 'utf8');
+  const own = (await one.get('/cluster')).members.map(({ api }) => api).filter((api) => one.url.includes(api));
+  await one.post('/tasks', { id: 'warnings', script: tick, members: own, status: 'enabled' });
+  const told = async (count: number) => {
+    const read = () => (existsSync(path) ? readFileSync(path, 'utf8').split('\n').slice(0, -1) : []);
+    return (await until(read, ({ length }) => length >= count)).map((line) => JSON.parse(line));
+  };
+  await two.define({ id: 'a', script: script() });
+  const [first] = await told(1);
+  await one.post('/alerts/acknowledgements', { alerts: [{ topic: 'cluster', id: first.id }], author: 'ada' });
+  await two.define({ id: 'b', script: script() });
+  await told(2);
+  await two.delete('/tasks/b');
+  await told(3);
+  await two.delete('/tasks/a');
+  expect((await told(4)).map(({ id, level }) => `${id.split(' of ')[0]} ${level}`)).toEqual([
+    'warnings WARNING',
+    'warning 2 WARNING',
+    'warning 2 OK',
+    'warnings OK',
+  ]);
+});

@@ -1,0 +1,105 @@
+/** Reads this member's setup from its running tasks and its configuration (rule D41). */
+import { createHash, randomBytes } from 'node:crypto';
+import type { HandlerSpec } from '../alerts/event.ts';
+import { matchesAny } from '../base/placement.ts';
+import { isObject } from '../base/shape.ts';
+import type { ServiceUse } from '../cluster/differences.ts';
+import type { Setup, SetupOption, SetupTask } from '../cluster/setup.ts';
+import { elementsOf, isSectionName, type MemberConfig } from '../config/config.ts';
+import { alertServices, handlerKind } from '../handlers/registry.ts';
+import { readParameters } from '../pipeline/graph/parameters.ts';
+import type { TaskService } from '../shell/tasks/task-service.ts';
+import type { Task } from '../tasks/task.ts';
+import type { TaskVar } from '../tasks/task-vars.ts';
+import { parseScript } from '../tick/syntax/parser.ts';
+import type { SetupSource } from './compose/setup-watch.ts';
+
+type Element = Readonly<Record<string, unknown>>;
+
+/** These options don't affect a topic's handlers, or must differ between members. */
+const ignoredOptions = ['global', 'state-changes-only', 'default', 'client-id', 'row-template', 'row-template-file'];
+/** The handler's option that names an entry of the section, where it is not called like the entry's own option. */
+const entryOptions: Readonly<Record<string, string>> = { mqtt: 'broker-name', kafka: 'cluster' };
+
+/** The digests are not keyed yet, so they must not leave this process as they are. */
+export function setupSource(tasks: Pick<TaskService, 'catalog' | 'feeding'>, config: () => MemberConfig): SetupSource {
+  const digests = new WeakMap<Task, string>();
+  const setupOf = (run: Task): SetupTask => {
+    const digest = digests.get(run) ?? taskDigest(run);
+    digests.set(run, digest);
+    // A change of `members` needs no reload.
+    return { id: run.id, digest, members: tasks.catalog().tasks.get(run.id)?.members ?? [] };
+  };
+  let last: { readonly inputs: readonly unknown[]; readonly setup: Setup } | undefined;
+  return {
+    key: randomBytes(32).toString('hex'),
+    graceMs: Number(config().cluster['difference-grace']) / 1e6,
+    serviceOf,
+    own() {
+      const runs = tasks.feeding();
+      const inputs = [config(), tasks.catalog(), runs.length, ...runs];
+      if (last?.inputs.every((input, index) => input === inputs[index]) === true) return last.setup;
+      const setup = { tasks: runs.map(setupOf), options: optionsOf(config()) };
+      last = { inputs, setup: last !== undefined && textOf(last.setup) === textOf(setup) ? last.setup : setup };
+      return last.setup;
+    },
+  };
+}
+
+/** Ignores comments and layout, the descriptions of vars, and whether the script or the request names the databases. */
+function taskDigest({ script, vars, dbrps }: Task): string {
+  const program = parseScript(script);
+  const code = program.ok
+    ? readParameters(program.value.statements.filter(({ kind }) => kind !== 'dbrp' && kind !== 'comment')).hash
+    : script;
+  const valueOf = (one: TaskVar): unknown => [one.type, one.type === 'list' ? one.value.map(valueOf) : one.value];
+  const values = Object.fromEntries(Array.from(vars, ([name, one]) => [name, valueOf(one)]));
+  return digestOf([code, values, dbrps.map(({ db, rp }) => JSON.stringify([db, rp])).sort()]);
+}
+
+function optionsOf(config: MemberConfig): readonly SetupOption[] {
+  const intended = config.cluster['intended-differences'];
+  return [...alertServices].flatMap(([section, { section: schema }]) => {
+    const elements: readonly Element[] = isSectionName(section) ? elementsOf(config, section) : [];
+    const named = new Map(elements.map((one) => [nameIn(one[schema.elementKey ?? '']), one]));
+    const usual = elements.findLast((one) => one['default'] === true) ?? named.get('') ?? elements[0];
+    if (usual !== undefined && 'default' in schema.fields) named.set('', usual);
+    return [...named].flatMap(([element, values]) => {
+      const compared = values['enabled'] === false ? { enabled: false } : { enabled: true, ...values };
+      return Object.entries(compared)
+        .filter(([option]) => option !== schema.elementKey && !ignoredOptions.includes(option))
+        .map(([option, value]) => {
+          const isIntended = matchesAny(intended, [section, `${section}.${option}`]);
+          return { section, element, option, digest: isIntended ? '' : digestOf(value) };
+        });
+    });
+  });
+}
+
+function serviceOf({ kind, options }: HandlerSpec): Omit<ServiceUse, 'owners'> | null {
+  const service = handlerKind(kind)?.service;
+  if (service === undefined) return null;
+  const { name: section, section: schema } = service;
+  const given = options?.[entryOptions[section] ?? schema.elementKey ?? ''];
+  const element = schema.repeats ? nameIn(given) : '';
+  // A `post` handler without an endpoint has its own URL, and one with an endpoint can't override that.
+  if (section === 'httppost') return element === '' ? null : { section, element, overridden: [] };
+  const own = Object.entries(options ?? {}).filter(([, value]) => typeof value === 'string' && value !== '');
+  return { section, element, overridden: own.map(([name]) => name).sort() };
+}
+
+function nameIn(value: unknown): string {
+  return typeof value === 'string' ? value : '';
+}
+
+function digestOf(value: unknown): string {
+  return createHash('sha256').update(textOf(value)).digest('hex');
+}
+
+/** The order of an object's keys makes no difference. */
+function textOf(value: unknown): string {
+  return JSON.stringify([value], (_key, one: unknown) => {
+    if (typeof one === 'bigint') return String(one);
+    return isObject(one) ? Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1))) : one;
+  });
+}
