@@ -2,66 +2,97 @@
 
 /** What each workload does, for readers of the table. README.md has the scripts and the data. */
 const workloadNames = {
-  W1: 'one task that passes points on',
-  W2: 'one task with five lambdas',
-  W3: 'windows over 1,000 hosts',
-  W4a: 'a burst of 2,000 alerts',
-  W4b: 'an alert rule that stays OK',
-  W5: 'a join of two measurements',
-  W6: '50 tasks on the same data',
-  W7: 'windows over 100,000 series',
-  W8: '100 alerts a second',
-  W9a: 'writes of one point each',
-  W9b: 'writes of 5,000 points each',
+  W1: 'the simplest task, which only keeps the latest point',
+  W2: 'one task that filters points and computes five new fields',
+  W3: 'a mean and a percentile every 10 s, for 1,000 hosts',
+  W4a: '1,000 hosts go CRITICAL and recover, which sends 2,000 alerts',
+  W4b: 'an alert rule for 1,000 hosts that all stay OK',
+  W5: 'a join of two measurements, for 200 hosts',
+  W6: '50 tasks that each read every point',
+  W7: 'a mean every 10 s, for 100,000 series',
+  W8: 'a steady 2,000 points and 100 alerts a second',
+  W9a: 'the simplest task, with one point in each HTTP request',
+  W9b: 'the simplest task, with 5,000 points in each HTTP request',
   L: 'starting, idling and stopping',
 };
 
+/** For each workload: the gate and the goal for points per second, then those for points per CPU second. */
+const rates = {
+  W1: [3, 5, 4, 8],
+  W2: [3, 6, 5, 10],
+  W3: [3, 5, 5, 8],
+  W4a: [10, 20, 10, 20],
+  W4b: [3, 5, 5, 8],
+  W5: [2, 4, 3, 6],
+  W6: [6, 12, 10, 20],
+  W7: [2.5, 4, 4, 6],
+  W9a: [1.1, 1.3, 1.1, 2],
+  W9b: [3, 5, 4, 8],
+};
+
 /**
- * The performance targets. Each has a pass threshold (the gate) and a value to aim for (the goal). If `isAbove` is set,
- * higher is better. Figures are ratios (our member / Kapacitor 1.5.4) unless `isAbsolute` is set.
+ * The performance targets, table by table. Each has a pass threshold (the gate) and a value to aim for (the goal). If
+ * `isAbove` is set, higher is better. Targets are ratios (our member / Kapacitor 1.5.4) unless they have a `unit`.
  */
-const bar = [
-  ...rates({
-    W1: [3, 5, 4, 8],
-    W2: [3, 6, 5, 10],
-    W3: [3, 5, 5, 8],
-    W4a: [10, 20, 10, 20],
-    W4b: [3, 5, 5, 8],
-    W5: [2, 4, 3, 6],
-    W6: [6, 12, 10, 20],
-    W7: [2.5, 4, 4, 6],
-    W9a: [1.1, 1.3, 1.1, 2],
-    W9b: [3, 5, 4, 8],
-  }),
-  row('W8', 'p50', 'time from write to alert, median, ms', 1, 0.6),
-  row('W8', 'p99', 'time from write to alert, 99th percentile, ms', 1, 0.6),
-  row('W8', 'cpu', 'CPU time, s', 0.7, 0.35),
-  ...['W1', 'W2', 'W3'].map((name) =>
-    row(name, 'p99', 'time from write to alert in another task, 99th percentile, ms', 0.8, 0.4),
-  ),
-  row('W4a', 'p99', 'time from write to alert, 99th percentile, ms', 0.2, 0.1),
-  row('W7', 'rss', 'peak memory, MiB', 0.5, 0.25),
-  row('W3', 'rss', 'peak memory, MiB', 1, 0.7),
-  ...['W1', 'W2', 'W6', 'W9b'].map((name) => row(name, 'rss', 'peak memory, MiB', 2, 1.3)),
-  row('L', 'coldStartMs', 'cold start with an empty store, ms', ...(nodeMajor() >= 22 ? [3, 2] : [4, 3])),
-  row('L', 'idleRssMiB', 'memory when idle, MiB', 2.5, 1.6),
-  { ...row('L', 'idleCpuMsPerSec', 'idle CPU without tasks, ms per s', 3, null), isAbsolute: true },
-  row('L', 'define500Ms', 'define 500 tasks, ms', 0.5, 0.2),
-  row('L', 'rss500MiB', 'memory with 500 tasks, MiB', 1, 0.6),
-  row('L', 'cpu500MsPerSec', 'CPU with 500 idle tasks, ms per s', 0.3, 0.1),
-  row('L', 'start500ReadyMs', 'restart until all of 500 tasks run, ms', 0.6, 0.3),
-  { ...row('L', 'stop500Ms', 'stop with 500 tasks, ms', 250, null), isAbsolute: true },
+const tables = [
+  {
+    title: 'Points per second',
+    about: 'How many points the program processes when they are written as fast as it takes them. More is better.',
+    rows: Object.entries(rates).map(([name, [gate, goal]]) => ({
+      ...row(name, 'pointsPerSec', gate, goal),
+      isAbove: true,
+    })),
+  },
+  {
+    title: 'Points per second of CPU time',
+    about:
+      'The points of the same runs, divided by the CPU time used. Other programs on the machine change this figure less.',
+    rows: Object.entries(rates).map(([name, bounds]) => ({
+      ...row(name, 'pointsPerCpuSec', ...bounds.slice(2)),
+      isAbove: true,
+    })),
+  },
+  {
+    title: 'Delay of an alert',
+    about:
+      'Milliseconds from writing a point until its alert reaches the receiver. Unless a row says *median*, 99% of the alerts came within this time.',
+    rows: [
+      row('W8', 'p50', 1, 0.6, `${workloadNames.W8} (median)`),
+      row('W8', 'p99', 1, 0.6),
+      ...['W1', 'W2', 'W3'].map((name) =>
+        row(name, 'p99', 0.8, 0.4, `a second task, beside full load on ${workloadNames[name]}`),
+      ),
+      row('W4a', 'p99', 0.2, 0.1),
+    ],
+  },
+  {
+    title: 'Memory',
+    about: 'The most memory that the program used during a run, in MiB.',
+    rows: [
+      row('W7', 'rss', 0.5, 0.25),
+      row('W3', 'rss', 1, 0.7),
+      ...['W1', 'W2', 'W6', 'W9b'].map((name) => row(name, 'rss', 2, 1.3)),
+    ],
+  },
+  {
+    title: 'Starting, light load and stopping',
+    about: 'Less is better. 10 ms of CPU time per second is 1% of a core.',
+    rows: [
+      row('L', 'coldStartMs', ...(nodeMajor() >= 22 ? [3, 2] : [4, 3]), 'time for the first start, ms'),
+      row('L', 'idleRssMiB', 2.5, 1.6, 'memory without tasks, MiB'),
+      { ...row('L', 'idleCpuMsPerSec', 3, null, 'CPU time without tasks, ms per second'), unit: 'ms' },
+      row('L', 'define500Ms', 0.5, 0.2, 'time to define 500 tasks, ms'),
+      row('L', 'rss500MiB', 1, 0.6, 'memory with 500 idle tasks, MiB'),
+      row('L', 'cpu500MsPerSec', 0.3, 0.1, 'CPU time with 500 idle tasks, ms per second'),
+      row('W8', 'cpu', 0.7, 0.35, `CPU time for ten seconds of ${workloadNames.W8}, s`),
+      row('L', 'start500ReadyMs', 0.6, 0.3, 'time from a restart until all 500 tasks run, ms'),
+      { ...row('L', 'stop500Ms', 250, null, 'time to stop with 500 tasks, ms'), unit: 'ms' },
+    ],
+  },
 ];
 
-function rates(bounds) {
-  return Object.entries(bounds).flatMap(([name, [gate, goal, cpuGate, cpuGoal]]) => [
-    { ...row(name, 'pointsPerSec', 'points per second', gate, goal), isAbove: true },
-    { ...row(name, 'pointsPerCpuSec', 'points per CPU second', cpuGate, cpuGoal), isAbove: true },
-  ]);
-}
-
-function row(workload, figure, label, gate, goal) {
-  return { workload, figure, label, gate, goal, isAbove: false, isAbsolute: false };
+function row(workload, figure, gate, goal, label = workloadNames[workload]) {
+  return { workload, figure, label, gate, goal, isAbove: false, unit: null };
 }
 
 function nodeMajor() {
@@ -70,24 +101,32 @@ function nodeMajor() {
 
 /** `report` is the benchmark's `--json` output, which lists Kapacitor 1.5.4 first and our member second. */
 export function reportOf(report) {
-  const measured = bar.flatMap((wanted) => measure(wanted, report) ?? []);
-  const missed = measured.filter(({ verdict }) => verdict.startsWith('missed'));
+  const measured = tables
+    .map((table) => ({ ...table, rows: table.rows.flatMap((wanted) => measure(wanted, report) ?? []) }))
+    .filter(({ rows }) => rows.length > 0);
+  const missed = measured.flatMap(({ title, rows }) =>
+    rows.filter(({ verdict }) => verdict === 'missed').map(({ label }) => `- ${title}: ${label}`),
+  );
   const failed = Object.entries(report.workloads).flatMap(([name, { errors }]) =>
-    errors.flatMap((texts, side) => texts.map((text) => `- ${name}, ${report.servers[side]}: ${text}`)),
+    errors.flatMap((texts, side) => texts.map((text) => `- ${workloadNames[name]}, ${report.servers[side]}: ${text}`)),
   );
   const { cpus, node, load } = report.machine;
   return [
-    `${cpus} cores, Node ${node}, load average ${load[0].toFixed(1)} at the start, ${report.runs} runs of each program, taking turns.`,
+    `Measured on ${cpus} cores with Node ${node}. The load average was ${load[0].toFixed(1)} at the start. Runs of each program: ${report.runs}.`,
     '',
-    '| workload | figure | original | ours | ours / original (min..max) | gate | goal | reached |',
-    '| --- | --- | --: | --: | --: | --: | --: | --- |',
-    ...measured.map(line),
-    '',
-    missed.length === 0
-      ? 'No gate was missed.'
-      : `Gates missed: ${missed.map(({ workload, label }) => `${workloadNames[workload]}, ${label}`).join('; ')}.`,
+    ...(missed.length === 0 ? ['Every figure is as good as required.'] : ['Worse than required:', '', ...missed]),
     ...(failed.length === 0 ? [] : ['', 'Runs that failed:', '', ...failed]),
     '',
+    ...measured.flatMap(({ title, about, rows }) => [
+      `### ${title}`,
+      '',
+      about,
+      '',
+      '| case | original | ours | ours ÷ original | required | goal | reached |',
+      '| --- | --: | --: | --: | --: | --: | --- |',
+      ...rows.map(line),
+      '',
+    ]),
   ].join('\n');
 }
 
@@ -98,7 +137,7 @@ function measure(wanted, report) {
   if (original.length === 0 || member.length === 0) return undefined;
   const pairs = member.slice(0, original.length).map((value, index) => value / original[index]);
   const ratio = median(member) / median(original);
-  const judged = wanted.isAbsolute ? median(member) : ratio;
+  const judged = wanted.unit === null ? ratio : median(member);
   return {
     ...wanted,
     original: median(original),
@@ -112,15 +151,15 @@ function measure(wanted, report) {
 function verdictOf({ gate, goal, isAbove }, value) {
   const reaches = (bound) => (isAbove ? value >= bound : value <= bound);
   if (!reaches(gate)) return 'missed';
-  return goal === null || reaches(goal) ? 'goal' : 'gate';
+  return goal === null || reaches(goal) ? 'goal' : 'required';
 }
 
-function line({ workload, label, gate, goal, ratio, pairs, original, member, isAbsolute, verdict }) {
-  const bound = (value) => (value === null ? '–' : isAbsolute ? `${value} absolute` : String(value));
+function line({ label, gate, goal, ratio, pairs, original, member, isAbove, unit, verdict }) {
+  const bound = (value) => (value === null ? '–' : `${isAbove ? '≥' : '≤'} ${value}${unit === null ? '' : ` ${unit}`}`);
   const shownRatio = Number.isFinite(ratio)
-    ? `${short(ratio)} (${short(Math.min(...pairs))}..${short(Math.max(...pairs))})`
+    ? `${short(ratio)} (${short(Math.min(...pairs))} to ${short(Math.max(...pairs))})`
     : '–';
-  return `| ${workloadNames[workload]} | ${label} | ${short(original)} | ${short(member)} | ${shownRatio} | ${bound(gate)} | ${bound(goal)} | ${verdict} |`;
+  return `| ${label} | ${short(original)} | ${short(member)} | ${shownRatio} | ${bound(gate)} | ${bound(goal)} | ${verdict} |`;
 }
 
 function median(values) {
