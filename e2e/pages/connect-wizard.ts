@@ -16,8 +16,8 @@ export interface ConnectionFacts {
 
 const pem = (text: string) => ({ name: 'file.pem', mimeType: 'application/x-pem-file', buffer: Buffer.from(text) });
 
-/** Connects, and leaves the new connection's tab selected. */
-export async function connect(page: Page, facts: ConnectionFacts): Promise<void> {
+/** Connects, and leaves the new connection's tab selected. `atLastStep` runs while the dialog lists the members. */
+export async function connect(page: Page, facts: ConnectionFacts, atLastStep?: () => Promise<void>): Promise<void> {
   const { name, addresses, members, ca, client, tunnel, login } = facts;
   await page.getByRole('button', { name: 'Connect to a cluster' }).first().click();
   const wizard = page.getByRole('dialog', { name: 'Connect to a cluster' });
@@ -48,6 +48,7 @@ export async function connect(page: Page, facts: ConnectionFacts): Promise<void>
   );
   await wizard.getByRole('textbox', { name: 'Name' }).fill(name);
   await expect(wizard.getByRole('switch', { name: 'Read-only' })).toBeChecked();
+  await atLastStep?.();
   await wizard.getByRole('button', { name: 'Connect', exact: true }).click();
 }
 

@@ -1,5 +1,5 @@
 /**
- * Records the animation at the top of the README: a failover in a real lab, as shown by the scenario player. This is
+ * Records the README's animation: a failover in a real lab, as shown by the scenario player. This is
  * not a test and not part of the suite. Run `PICTURES=1 npx playwright test --project=pictures film`. It needs
  * `img2webp` (Debian: apt-get install webp) and an otherwise idle computer.
  */

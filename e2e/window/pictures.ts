@@ -1,16 +1,22 @@
 /**
- * Takes screenshots of every screen of a real lab in both themes, and saves them in .cache/pictures/. This is not a
- * test and not part of the suite. Run `PICTURES=1 npx playwright test --project=pictures`.
+ * Takes screenshots of a real lab in Electron, whose folder must be in `ELECTRON_OVERRIDE_DIST_PATH`. This is not a
+ * test and not part of the suite.
+ *
+ *     PICTURES=1 npx playwright test --project=pictures -g manual     the manual's pictures, in resources/screenshots/
+ *     PICTURES=1 npx playwright test --project=pictures -g themes     every screen in both themes, in .cache/pictures/
  */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { removeHome } from '../fixtures/app-host.ts';
-import { root } from '../fixtures/lab-process.ts';
+import { removeHome, type AppHost } from '../fixtures/app-host.ts';
+import { fault, root, startLab } from '../fixtures/lab-process.ts';
 import { clusterTopics } from '../fixtures/member-api.ts';
-import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
+import { labCommand, membersOf, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
+import { connect } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
+import { OnCall } from '../pages/on-call.ts';
 
 const themes = ['light', 'dark'] as const;
 type Theme = (typeof themes)[number];
@@ -18,6 +24,7 @@ type Theme = (typeof themes)[number];
 const folder = join(root, '.cache/pictures');
 /** This path is visible in the screenshots, so it must not identify anybody. */
 const home = '/tmp/kapacitor-lab';
+const manualSize = { width: 1280, height: 860 };
 const limitMs = 900_000;
 
 async function show(page: Page, theme: Theme): Promise<void> {
@@ -35,14 +42,19 @@ async function takeBoth(page: Page, name: string): Promise<void> {
   for (const theme of themes) await take(page, name, theme);
 }
 
-/**
- * Switches to the theme, calls `prepare`, and then takes the screenshot right away, because the prepared state may last
- * only briefly.
- */
-async function takeWhen(lab: LabWindow, name: string, theme: Theme, prepare: () => Promise<void>): Promise<void> {
-  await show(lab.page, theme);
-  await prepare();
-  await take(lab.page, name, theme);
+/** These pictures are in git and in every package, so they are compressed and show a small window. */
+async function takeForManual(page: Page, name: string): Promise<void> {
+  await page.mouse.move(700, 5);
+  const png = await page.screenshot();
+  // Playwright can't write WebP, but the page can.
+  const address = await page.evaluate(async (encoded) => {
+    const image = Object.assign(new Image(), { src: `data:image/png;base64,${encoded}` });
+    await image.decode();
+    const canvas = Object.assign(document.createElement('canvas'), { width: image.width, height: image.height });
+    canvas.getContext('2d')?.drawImage(image, 0, 0);
+    return canvas.toDataURL('image/webp', 0.75);
+  }, png.toString('base64'));
+  writeFileSync(join(root, `resources/screenshots/${name}.webp`), address.replace(/^.*,/, ''), 'base64');
 }
 
 async function isCalm(lab: LabWindow): Promise<void> {
@@ -61,9 +73,81 @@ async function firstOwner(lab: LabWindow): Promise<string> {
   return owner.name;
 }
 
-test.use({ trace: 'off' });
+test.use({ trace: 'off', hostKind: 'electron' });
 
-test('pictures', async ({ fresh }) => {
+async function smallDarkWindow(fresh: (home: string) => Promise<AppHost>): Promise<Page> {
+  removeHome(home);
+  const { page } = await fresh(home);
+  await page.setViewportSize(manualSize);
+  await show(page, 'dark');
+  return page;
+}
+
+test.afterAll(() => removeHome(home));
+
+test('a lab, for the manual', async ({ fresh }) => {
+  const page = await smallDarkWindow(fresh);
+  await new FirstStart(page).startLab();
+  const lab = new LabWindow(page, home);
+  await presented(lab, () => takeForManual(page, 'presenter'));
+  await isCalm(lab);
+  await failover(lab, () => takeForManual(page, 'topology'));
+  await isCalm(lab);
+  await closeIfOpen(page, 'Close dock');
+  await openTakeover(lab);
+  await takeForManual(page, 'events');
+
+  await lab.goTo('Tasks');
+  await lab.tasks.choose('cpu_high');
+  const trial = page.getByRole('region', { name: 'Try before define' });
+  await trial.getByRole('radio', { name: 'Last 5 min' }).click();
+  await trial.getByRole('radio', { name: 'Chart' }).click();
+  await expect(trial.getByRole('status', { name: 'Trial run result' })).toHaveText(/CRITICAL/);
+  await takeForManual(page, 'tasks');
+});
+
+test('a connection, for the manual', async ({ fresh }) => {
+  const remote = await startLab();
+  try {
+    const page = await smallDarkWindow(fresh);
+    for (const host of ['web-02', 'web-03', 'web-05']) await fault(remote, 'incident', host, 'hot');
+    const addresses = [remote.ready.members[0]?.api ?? ''];
+    await connect(page, { name: 'prod-eu', addresses, members: 3 }, () => takeForManual(page, 'connect'));
+    const onCall = new OnCall(page);
+    await onCall.open('Alerts', 'Firing');
+    await expect(onCall.firing).toContainText('cpu_high:web-05');
+    await onCall.firing.getByText('cpu_high:web-03').first().click();
+    await expect(onCall.inspector).toContainText('cpu_high:web-03');
+    await takeForManual(page, 'firing');
+    await reviewRollout(page);
+    await takeForManual(page, 'rollout');
+  } finally {
+    await remote.stop();
+  }
+});
+
+/** Copies `prod-eu` into a lab, changes a threshold there, and opens the review of that change. */
+async function reviewRollout(page: Page): Promise<void> {
+  await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await page.getByRole('switch', { name: 'Read-only' }).click();
+  await page.getByRole('button', { name: 'Copy into a lab' }).click();
+  await page.getByRole('button', { name: 'Copy into a new lab' }).click();
+  const done = page.getByRole('dialog', { name: / is ready$/ });
+  const copy = (await done.getByRole('button', { name: /^Open / }).innerText({ timeout: 60_000 })).replace('Open ', '');
+  await done.getByRole('button', { name: 'Close', exact: true }).click();
+  for (const { api } of await membersOf(home, copy)) {
+    const task = `${api}/kapacitor/v1/tasks/cpu_high`;
+    const { script }: { script: string } = await (await fetch(`${task}?script-format=raw`)).json();
+    const body = JSON.stringify({ script: script.replace('crit = 10.0', 'crit = 5.0') });
+    expect((await fetch(task, { method: 'PATCH', body })).status).toBe(200);
+  }
+  await page.getByRole('button', { name: 'Open prod-eu' }).click();
+  await new OnCall(page).open('Tasks', 'Roll out');
+  await page.getByRole('combobox', { name: 'Lab to roll out from' }).selectOption(copy);
+  await expect(page.getByRole('button', { name: 'Roll out 1 change' })).toBeEnabled();
+}
+
+test('every screen in both themes', async ({ fresh }) => {
   test.setTimeout(limitMs);
   for (const theme of themes) {
     removeHome(home);
@@ -89,11 +173,15 @@ async function picturesOf(lab: LabWindow): Promise<void> {
   await expect(lab.story).toContainText('CRITICAL cpu_high:web-05', { timeout: 30_000 });
   await lab.runFromPalette('cool web-05', 'Let web-05 cool down');
   await expect(lab.story).toContainText('OK cpu_high:web-05', { timeout: 30_000 });
-  await presented(lab);
+  for (const theme of themes) {
+    await show(page, theme);
+    await presented(lab, () => take(page, 'scenario-presenter', theme));
+  }
   await isCalm(lab);
   await takeBoth(page, 'topology');
   for (const theme of themes) {
-    await failover(lab, theme);
+    await show(page, theme);
+    await failover(lab, () => take(page, 'topology-failover', theme));
     await isCalm(lab);
   }
   await narrow(lab);
@@ -112,13 +200,7 @@ async function picturesOf(lab: LabWindow): Promise<void> {
   await takeBoth(page, 'logs');
   await terminals(lab);
   await lab.openDock('Timeline');
-  await lab.goTo('Alerts');
-  await lab.alerts.list
-    .getByRole('option')
-    .filter({ hasText: /took over.*delivered once/ })
-    .first()
-    .click();
-  await expect(lab.alerts.outcome).toContainText('did not respond');
+  await openTakeover(lab);
   await takeBoth(page, 'alerts');
   await lab.goTo('Scenarios');
   await takeBoth(page, 'scenarios');
@@ -128,32 +210,30 @@ async function picturesOf(lab: LabWindow): Promise<void> {
   await takeBoth(page, 'labs');
 }
 
-async function presented(lab: LabWindow): Promise<void> {
+/** Presents the lesson *Failover*, and calls `shoot` while the second owner waits for the crashed first one. */
+async function presented(lab: LabWindow, shoot: () => Promise<void>): Promise<void> {
   const { page, player } = lab;
-  for (const theme of themes) {
-    await lab.goTo('Scenarios');
-    await page.getByRole('button', { name: 'Present Failover' }).click();
-    await takeWhen(lab, 'scenario-presenter', theme, async () => {
-      for (const title of ['All members agree', 'web-03 runs hot']) {
-        await player.expectFulfilled(title, 60_000);
-        await player.next.click();
-      }
-      await expect(player.card.getByText(/^Waiting for kapacitor-\d to take over$/)).toBeVisible({ timeout: 60_000 });
-      await expect(player.card.getByText(/^delivers web-03 in \d/)).toBeVisible();
-    });
-    for (const title of ['Crash the first owner', 'Exactly one delivery', /^kapacitor-\d comes back$/]) {
-      await player.expectFulfilled(title, 90_000);
-      await player.next.click();
-    }
-    await expect(player.card).toBeHidden();
+  await lab.goTo('Scenarios');
+  await page.getByRole('button', { name: 'Present Failover' }).click();
+  for (const title of ['All members agree', 'web-03 runs hot']) {
+    await player.expectFulfilled(title, 60_000);
+    await player.next.click();
   }
+  await expect(player.card.getByText(/^Waiting for kapacitor-\d to take over$/)).toBeVisible({ timeout: 60_000 });
+  await expect(player.card.getByText(/^delivers web-03 in \d/)).toBeVisible();
+  await shoot();
+  for (const title of ['Crash the first owner', 'Exactly one delivery', /^kapacitor-\d comes back$/]) {
+    await player.expectFulfilled(title, 90_000);
+    await player.next.click();
+  }
+  await expect(player.card).toBeHidden();
 }
 
 /**
  * Crashes the first owner and immediately raises an alert, so that the second owner holds the alert while the first is
  * suspect.
  */
-async function failover(lab: LabWindow, theme: Theme): Promise<void> {
+async function failover(lab: LabWindow, shoot: () => Promise<void>): Promise<void> {
   const owner = await firstOwner(lab);
   await lab.topology.member(owner).click();
   const range = lab.page.getByRole('radiogroup', { name: 'Range' });
@@ -169,14 +249,24 @@ async function failover(lab: LabWindow, theme: Theme): Promise<void> {
       () => false,
     );
     if (seen) {
-      await take(lab.page, 'topology-failover', theme);
+      await shoot();
       break;
     }
-    console.log(`${theme}, attempt ${attempt}: it was over before a picture could be taken`);
+    console.log(`attempt ${attempt}: it was over before a picture could be taken`);
     await isCalm(lab);
     await lab.topology.member(owner).click();
   }
   await range.getByRole('radio', { name: '2 min' }).click();
+}
+
+async function openTakeover(lab: LabWindow): Promise<void> {
+  await lab.goTo('Alerts');
+  await lab.alerts.list
+    .getByRole('option')
+    .filter({ hasText: /took over.*delivered once/ })
+    .first()
+    .click();
+  await expect(lab.alerts.outcome).toContainText('did not respond');
 }
 
 async function narrow(lab: LabWindow): Promise<void> {
