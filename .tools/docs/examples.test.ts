@@ -1,22 +1,18 @@
 /** Saves the files that the guides show, and compares the results with the output that the guides print. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { consoleBlocks, readGuide, saveFiles } from '../../e2e/fixtures/guide-page.ts';
 import { checkFiles, filesBelow } from '../../member/shell/project/check-files.ts';
 import { hasPassed, runTestsIn } from '../../member/shell/script-tests/test-folder.ts';
 
-/** A code block is a file if the text before it ends with the file's name and a colon. */
 function exampleOf(guide) {
-  const page = readFileSync(new URL(`../../resources/docs/guides/${guide}`, import.meta.url), 'utf8');
+  const page = readGuide(guide);
   const folder = mkdtempSync(join(tmpdir(), 'guide-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const [, path, text] of page.matchAll(/`([\w./]+\.\w+)`:\n\n```\w*\n([^]*?)^```/gm)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
-  const printed = [...page.matchAll(/^```console\n\$ .*\n([^]*?)^```/gm)].at(-1)[1];
-  return { folder, printed };
+  saveFiles(page, folder);
+  return { folder, printed: consoleBlocks(page).flat().at(-1).printed };
 }
 
 function checked(folder) {

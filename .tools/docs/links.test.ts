@@ -34,7 +34,7 @@ const anchors = new Map(
   ]),
 );
 
-test.each(pages)('every link in %s leads to a file and a heading', (page) => {
+test.each(pages)('every link and picture in %s leads to a file, and every anchor to a heading', (page) => {
   const isDead = (href) => {
     const [file, anchor] = href.split('#');
     const target = file === '' ? page : posix.join(posix.dirname(page), file).replace(/\/$/, '');
@@ -42,6 +42,15 @@ test.each(pages)('every link in %s leads to a file and a heading', (page) => {
   };
   const links = tokensOf(page, 'link', 'image').map(({ href }) => href);
   expect(links.filter((href) => !/^\w+:/.test(href) && isDead(href))).toEqual([]);
+});
+
+test('every picture is shown on some page, with a description', () => {
+  const shown = pages.flatMap((page) =>
+    tokensOf(page, 'image').map(({ href, text }) => ({ path: posix.join(posix.dirname(page), href), text })),
+  );
+  expect(shown.filter(({ text }) => text === '')).toEqual([]);
+  const pictures = paths.filter((path) => path.startsWith('resources/screenshots/'));
+  expect(new Set(shown.map(({ path }) => path))).toEqual(new Set(pictures));
 });
 
 /** A source file may be named by the end of its path, such as `owners.ts`. */

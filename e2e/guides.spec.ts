@@ -1,0 +1,174 @@
+/**
+ * Runs the examples in the guides that need a lab, a member or an InfluxDB. The commands and their expected output come
+ * from the pages. `.tools/docs/examples.test.ts` runs the examples that need none of these.
+ */
+import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test as base, expect } from '@playwright/test';
+import { aConnection } from '../electron/contract/testing/states.ts';
+import { hasInfluxd, startInfluxd } from '../member/daemon/testing/influxd-process.ts';
+import { freePorts } from '../member/shell/testing/free-ports.ts';
+import { removeHome } from './fixtures/app-host.ts';
+import { readGuide } from './fixtures/guide-page.ts';
+import { GuideShell } from './fixtures/guide-shell.ts';
+import { root } from './fixtures/lab-process.ts';
+import { startMember, type MemberOptions, type MemberProcess } from './fixtures/member-process.ts';
+import { membersOf } from './fixtures/running-lab.ts';
+
+const test = base.extend<{
+  readonly shell: GuideShell;
+  readonly member: (options?: MemberOptions) => Promise<MemberProcess>;
+}>({
+  // Playwright requires the first parameter to be a destructuring pattern, so these name a fixture that they don't use.
+  shell: async ({ browserName: _unused }, use) => {
+    const shell = new GuideShell();
+    await use(shell);
+    const labs = readdirSync(shell.home).filter((name) => existsSync(join(shell.home, name, 'plan.json')));
+    await Promise.all(labs.map((name) => shell.prepare(`kapacitor-lab down --lab ${name}`)));
+    removeHome(shell.home);
+  },
+  member: async ({ browserName: _unused }, use) => {
+    const started: MemberProcess[] = [];
+    await use(async (options) => {
+      const member = await startMember(options);
+      started.push(member);
+      return member;
+    });
+    await Promise.all(started.map((member) => member.stop()));
+  },
+});
+
+/** Returns the members' addresses. */
+async function startLab(shell: GuideShell, name: string): Promise<readonly string[]> {
+  await shell.prepare(`kapacitor-lab up ${name} --detach --ui none`);
+  return (await membersOf(shell.home, name)).map(({ api }) => api);
+}
+
+async function editCpuHigh(api: string, from: string, to: string): Promise<void> {
+  const task = `${api}/kapacitor/v1/tasks/cpu_high`;
+  const { script }: { script: string } = await (await fetch(`${task}?script-format=raw`)).json();
+  const body = JSON.stringify({ script: script.replace(from, to) });
+  expect((await fetch(task, { method: 'PATCH', body })).status).toBe(200);
+}
+
+/** Gives the member the rules that `init` writes. Their handler posts to a port on which nothing listens. */
+async function deployRules(shell: GuideShell, api: string): Promise<void> {
+  const [closed] = await freePorts(1);
+  shell.variables['ALERT_URL'] = `http://127.0.0.1:${closed}/alerts`;
+  await shell.prepare('kapacitor-lab init alert-rules');
+  await shell.prepare(`kapacitor-lab apply alert-rules --env prod --to ${api} --yes --pause 0s`);
+}
+
+function makeBusy(shell: GuideShell, api: string, host: string): Promise<void> {
+  return shell.prepare(
+    `curl -f -d 'cpu,cpu=cpu-total,host=${host} usage_idle=4' '${api}/write?db=telegraf&rp=autogen'`,
+  );
+}
+
+test('the guides about a lab print what they show', async ({ shell }) => {
+  const [api = ''] = await startLab(shell, 'triangle-tue');
+  // A terminal in the window has this variable and the samples.
+  shell.variables['KAPACITOR_URL'] = api;
+  symlinkSync(join(root, 'resources/samples'), join(shell.home, 'samples'));
+  await shell.play('desktop.md');
+  await shell.play('first-steps.md');
+  await shell.play('scenarios.md');
+  await shell.prepare('kapacitor-lab init alert-rules');
+  await shell.play('projects.md', { replace: { 'check .': 'check tasks templates' } });
+  await shell.play('profiles.md');
+});
+
+test('the guides about changing a cluster print what they show', async ({ shell }) => {
+  const [first = '', second = ''] = await startLab(shell, 'prod');
+  const connection = aConnection({ name: 'prod-eu', urls: [first], isReadOnly: false, isProduction: false });
+  writeFileSync(join(shell.home, 'connections.json'), JSON.stringify({ version: 1, connections: [connection] }));
+  const editCopy = async (): Promise<void> => {
+    for (const { api } of await membersOf(shell.home, 'eu-copy')) await editCpuHigh(api, 'crit = 10.0', 'crit = 5.0');
+  };
+  // Without the minute of watching each member, the rollout may not see any points.
+  await shell.play('rollout.md', {
+    before: { 1: editCopy },
+    replace: { 'rollout eu-copy prod-eu': 'rollout eu-copy prod-eu --pause 0s' },
+    ignore: /^On .*, the health of cpu_high is unknown.*\n/gm,
+  });
+
+  await deployRules(shell, first);
+  await editCpuHigh(second, 'cpu_limit = 90.0', 'cpu_limit = 50.0');
+  await shell.play('deploy.md', { replace: { 'http://127.0.0.1:19101': first } });
+});
+
+test('the guides about one member print what they show', async ({ shell, member }) => {
+  const { api } = await member();
+  shell.variables['KAPACITOR_URL'] = api;
+  const replace = { 'localhost:9092': api };
+  await deployRules(shell, api);
+  await shell.play('upgrading.md', { replace });
+  await makeBusy(shell, api, 'web-01');
+  await shell.play('reliability.md', { replace });
+  await shell.play('telegraf.md', { replace });
+});
+
+test('moving.md prints what it shows', async ({ shell, member }) => {
+  const [old, next] = await Promise.all([member(), member()]);
+  shell.variables['KAPACITOR_URL'] = old.api;
+  await deployRules(shell, old.api);
+  const inline = `stream|from().measurement('disk')|alert().crit(lambda: "used" > 90.0).log('${old.dir}/disk.log')`;
+  writeFileSync(join(shell.home, 'disk_full.tick'), inline);
+  await shell.prepare('kapacitor define disk_full -tick disk_full.tick -dbrp telegraf.autogen');
+  await shell.prepare('kapacitor enable disk_full');
+  const receiver = `{"topic":"infra","id":"on_call","kind":"log","options":{"path":"${old.dir}/alerts.log"}}`;
+  writeFileSync(join(shell.home, 'on_call.json'), receiver);
+  await shell.prepare('kapacitor define-topic-handler on_call.json');
+  for (const host of ['web-01', 'web-02']) await makeBusy(shell, old.api, host);
+  // The import carries only alerts that have been delivered.
+  const deliveries = async (): Promise<readonly string[]> => {
+    const answer = await fetch(`${old.api}/kapacitor/v1/alerts/firing`);
+    const { alerts }: { alerts: { delivery: string }[] } = await answer.json();
+    return alerts.map(({ delivery }) => delivery);
+  };
+  await expect.poll(deliveries).toEqual(['delivered', 'delivered']);
+  await shell.play('moving.md', { replace: { 'http://localhost:9092': old.api, 'http://localhost:9192': next.api } });
+});
+
+test('members with the variables in containers.md form the cluster that it shows', async ({ shell, member }) => {
+  const ports = await freePorts(3);
+  const variables = Array.from(readGuide('containers.md').matchAll(/^ {4}(KAPACITOR_RPC_\w+)=(.*)$/gm), (match) => [
+    match[1],
+    match[2]?.replaceAll(/kapacitor-(\d):9091/g, (_, number) => `127.0.0.1:${ports[number - 1]}`),
+  ]);
+  const [first] = await Promise.all(
+    ports.map((port) =>
+      member({ environment: { ...Object.fromEntries(variables), KAPACITOR_RPC_BIND_ADDRESS: `127.0.0.1:${port}` } }),
+    ),
+  );
+  shell.variables['KAPACITOR_URL'] = first?.api ?? '';
+  await shell.play('containers.md');
+});
+
+test('backtest.md prints what it shows', async ({ shell }) => {
+  test.skip(!hasInfluxd, 'needs influxd (Debian: influxdb)');
+  const influx = await startInfluxd();
+  try {
+    await influx.query('CREATE DATABASE telegraf');
+    expect(await influx.write('telegraf', aWeekOfCpu())).toBe(204);
+    await shell.prepare('kapacitor-lab init rules && cp rules/tasks/cpu_high.tick .');
+    await shell.prepare('sed s/90.0/95.0/ cpu_high.tick > draft.tick');
+    await shell.play('backtest.md', { replace: { 'http://localhost:8086': influx.url } });
+  } finally {
+    await influx.dispose();
+  }
+});
+
+/** `web-01` is 92% busy for a quarter of an hour every night, and `web-02` is 98% busy on one afternoon. */
+function aWeekOfCpu(): string {
+  const day = 24 * 60;
+  return Array.from({ length: 7 * day }, (_, minute) => {
+    const isBackup = minute % day >= 120 && minute % day < 135;
+    const isOutage = minute >= 3 * day + 840 && minute < 3 * day + 885;
+    const time = `${Date.UTC(2026, 2, 2, 0, minute)}000000`;
+    return [
+      `cpu,cpu=cpu-total,host=web-01 usage_idle=${isBackup ? 8 : 60} ${time}`,
+      `cpu,cpu=cpu-total,host=web-02 usage_idle=${isOutage ? 2 : 70} ${time}`,
+    ].join('\n');
+  }).join('\n');
+}
