@@ -100,6 +100,7 @@ const parts = {
     sources: [
       'README.md',
       'resources/docs',
+      'resources/screenshots',
       'resources/samples/README.md',
       'renderer',
       'electron/contract',

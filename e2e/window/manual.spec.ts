@@ -3,7 +3,7 @@ import { expect, test } from '../fixtures/window-test.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 
-test('the palette opens the manual, and its links lead to headings on other pages', async ({ fresh }) => {
+test('the palette opens the manual, and its links and pictures work', async ({ fresh }) => {
   const { page, home } = await fresh();
   await expect(new FirstStart(page).plan).toBeVisible();
   const address = page.url();
@@ -19,4 +19,5 @@ test('the palette opens the manual, and its links lead to headings on other page
   await expect(manual).toBeHidden();
   await page.keyboard.press('F1');
   await expect(manual.getByRole('heading', { name: 'First steps' })).toBeVisible();
+  await expect(manual.getByRole('article').getByRole('img').first()).toHaveJSProperty('naturalWidth', 1280);
 });

@@ -21,6 +21,17 @@ const sources = import.meta.glob<string>(
   { query: '?raw', import: 'default', eager: true },
 );
 
+/** The README's animation is left out, because it is larger than all pictures together and can't be paused. */
+const pictures = import.meta.glob<string>(
+  ['../../../resources/screenshots/*.webp', '!../../../resources/screenshots/failover.webp'],
+  { query: '?url', import: 'default', eager: true },
+);
+
+/** The address in the app of the picture at this path in the repository. */
+export function pictureAt(path: string): string | undefined {
+  return pictures[`../../../${path}`];
+}
+
 /** The same anchor as on GitHub. */
 const anchorOf = (title: string): string =>
   title

@@ -6,7 +6,7 @@ import { present } from '../../../member/base/assert.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { SearchField } from '../../ui/search-field.tsx';
-import { chapters, pageAt, resolveLink, search, type Page } from './manual-pages.ts';
+import { chapters, pageAt, pictureAt, resolveLink, search, type Page } from './manual-pages.ts';
 import { renderMarkdown } from './markdown.tsx';
 
 interface ReaderProps {
@@ -88,9 +88,13 @@ function renderPage({ path, sections }: Page): ReactNode {
       </a>
     );
   };
+  const picture = (href: string, description: string): ReactNode => {
+    const address = pictureAt(resolveLink(path, href));
+    return address === undefined ? null : <img src={address} alt={description} />;
+  };
   return sections.map(({ anchor, tokens }, index) => (
     <section key={`${path} ${index}`} data-anchor={anchor}>
-      {renderMarkdown(tokens, link)}
+      {renderMarkdown(tokens, { link, picture })}
     </section>
   ));
 }

@@ -31,6 +31,14 @@ test('a link opens its page, and Back returns', async () => {
   expect(article.querySelector('h3')?.textContent).toBe('Commands');
 });
 
+test('a page shows its pictures with their descriptions, but not the animation', async () => {
+  const article = await open('guides/first-steps.md');
+  await userEvent.click(within(screen.getByLabelText('Pages')).getByText('Kapacitor Lab'));
+  const pictures = within(article).getAllByRole('img');
+  expect(pictures.map((picture) => /\w+\.webp/.exec(picture.src)?.[0])).toEqual(['topology.webp', 'tasks.webp']);
+  expect(pictures[0].alt).toContain('The desktop app');
+});
+
 test('the search lists a matching heading first, and opens it', async () => {
   const article = await open('reference/limits.md');
   await userEvent.type(screen.getByLabelText('Search the manual'), 'stateDuration');

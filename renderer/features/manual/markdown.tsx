@@ -1,16 +1,20 @@
-/** Renders parsed Markdown as elements. Raw HTML, such as comments, and pictures are left out. */
+/** Renders parsed Markdown as elements. Raw HTML, such as comments, is left out. */
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { createElement, Fragment, type ReactElement, type ReactNode } from 'react';
 
-type RenderLink = (href: string, label: ReactNode) => ReactNode;
-
-export function renderMarkdown(tokens: readonly Token[], link: RenderLink): ReactNode {
-  // Without extensions, the lexer returns only its own kinds of tokens.
-  return tokens.map((token, index) => <Fragment key={index}>{render(token as MarkedToken, link)}</Fragment>);
+/** Renders what a page refers to by its address. */
+interface Targets {
+  link(href: string, label: ReactNode): ReactNode;
+  picture(href: string, description: string): ReactNode;
 }
 
-function render(token: MarkedToken, link: RenderLink): ReactNode {
-  const inner = 'tokens' in token && token.tokens !== undefined ? renderMarkdown(token.tokens, link) : null;
+export function renderMarkdown(tokens: readonly Token[], targets: Targets): ReactNode {
+  // Without extensions, the lexer returns only its own kinds of tokens.
+  return tokens.map((token, index) => <Fragment key={index}>{render(token as MarkedToken, targets)}</Fragment>);
+}
+
+function render(token: MarkedToken, targets: Targets): ReactNode {
+  const inner = 'tokens' in token && token.tokens !== undefined ? renderMarkdown(token.tokens, targets) : null;
   switch (token.type) {
     case 'heading':
       // The dialog's own title is the h2.
@@ -37,30 +41,31 @@ function render(token: MarkedToken, link: RenderLink): ReactNode {
         </pre>
       );
     case 'link':
-      return link(token.href, inner);
+      return targets.link(token.href, inner);
+    case 'image':
+      return targets.picture(token.href, token.text);
     case 'list':
       return token.ordered ? (
-        <ol start={Number(token.start)}>{renderMarkdown(token.items, link)}</ol>
+        <ol start={Number(token.start)}>{renderMarkdown(token.items, targets)}</ol>
       ) : (
-        <ul>{renderMarkdown(token.items, link)}</ul>
+        <ul>{renderMarkdown(token.items, targets)}</ul>
       );
     case 'list_item':
       return <li>{inner}</li>;
     case 'table':
-      return renderTable(token, link);
+      return renderTable(token, targets);
     case 'checkbox':
     case 'def':
     case 'html':
-    case 'image':
     case 'space':
       return null;
   }
 }
 
-function renderTable({ header, rows }: Tokens.Table, link: RenderLink): ReactElement {
+function renderTable({ header, rows }: Tokens.Table, targets: Targets): ReactElement {
   const line = (tag: 'th' | 'td', cells: readonly Tokens.TableCell[], key = 0): ReactElement => (
     <tr key={key}>
-      {cells.map((cell, index) => createElement(tag, { key: index }, renderMarkdown(cell.tokens, link)))}
+      {cells.map((cell, index) => createElement(tag, { key: index }, renderMarkdown(cell.tokens, targets)))}
     </tr>
   );
   return (
