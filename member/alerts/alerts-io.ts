@@ -13,6 +13,8 @@ import type { AlertEvent, HandlerSpec, PrepareHandler } from './event.ts';
 import type { AttemptResult } from './handler-port.ts';
 import type { EventOrigin, PeerAnswer, PeerRequest } from './peers/messages.ts';
 import type { Level, Publication } from './publication.ts';
+import type { NewAct } from './history/notes.ts';
+import type { InhibitingAlert } from './publishing/inhibitors.ts';
 import type { SilenceRecord } from './silences/records.ts';
 import type { Held } from './state.ts';
 
@@ -38,6 +40,8 @@ export interface AlertsOptions {
   readonly queueBytesLimit?: number;
   /** Maximum total size in bytes of the stored event states. Default: 256 MB, or less if the heap is small. */
   readonly statesBytesLimit?: number;
+  /** `[alert] history-size-mb`, in bytes. Default: 500 MB. */
+  readonly historyBytes?: number;
 }
 
 /** The rows of each table when the process started. Missing tables are empty. */
@@ -58,7 +62,11 @@ export type AlertsTable =
   | 'alert-silences'
   /** Only store format 1 has rows in this table. */
   | 'alert-retries'
-  | 'alert-leaps';
+  | 'alert-leaps'
+  | 'history-blocks'
+  | 'history-summaries'
+  | 'history-tail'
+  | 'history-open';
 
 export interface MembersView {
   readonly isInitialized: boolean;
@@ -97,9 +105,9 @@ export type AlertsEvent =
   | { readonly kind: 'publish'; readonly publication: Publication; readonly saved?: readonly StoreWrite[] }
   /**
    * An alert node suppressed an event, because the event's category is inhibited (rule D23). The topic shows its level,
-   * but no handler gets it.
+   * but no handler gets it. `by` is missing if the level has only returned to the last one that was sent.
    */
-  | { readonly kind: 'inhibited'; readonly publication: Publication }
+  | { readonly kind: 'inhibited'; readonly publication: Publication; readonly by?: InhibitingAlert | undefined }
   /**
    * A request from a peer. Respond with an `acknowledge` output that has the same token. `message` has been validated.
    */
@@ -133,13 +141,21 @@ export type AlertsEvent =
    */
   | { readonly kind: 'update-event'; readonly topic: string; readonly event: string; readonly state: EventState }
   /** The answer to an `unsilenced` output. */
-  | { readonly kind: 'release'; readonly held: Held; readonly verdict: HeldVerdict }
+  | {
+      readonly kind: 'release';
+      readonly held: Held;
+      readonly verdict: HeldVerdict;
+      readonly by?: InhibitingAlert | undefined;
+    }
   /** A task has started, and can judge its held events. */
   | { readonly kind: 'task-started' }
   /** A task was deleted, so what was held back of its alerts is never sent. */
   | { readonly kind: 'task-ended'; readonly task: string }
   /** A person makes or ends silences or acknowledgements. An `acknowledge` output says when they are on disk. */
   | { readonly kind: 'silences'; readonly token: number; readonly records: readonly SilenceRecord[] }
+  /** Records what a person has done, with this member's ID and time. */
+  | { readonly kind: 'acts'; readonly acts: readonly NewAct[] }
+  | { readonly kind: 'send-again'; readonly topic: string; readonly event: string; readonly handler: string }
   /** The alert node that has this inline topic also publishes to the named one, unless that is empty. */
   | { readonly kind: 'name-inline'; readonly topic: string; readonly named: string }
   /** The shell detected that the event loop was blocked. The core also detects stalls independently. */

@@ -164,7 +164,7 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     expect(attempts(bench.pass(1000))).toEqual([]);
   });
 
-  test('the state of topics survives a restart; persist-topics = false writes nothing', () => {
+  test('the state of topics survives a restart; persist-topics = false writes only the history', () => {
     const bench = new Bench();
     const outputs = published(bench, { topic: 'cpu', event: 'a', level: 'WARNING', timeNs: at(1) });
     const rows: StoreRows = outputs.flatMap((output) =>
@@ -174,7 +174,9 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     );
     const again = new Bench(undefined, { 'alert-registers': rows });
     expect(topic(again.state, 'cpu')).toEqual({ id: 'cpu', level: 'WARNING', collected: 0, isInline: false });
-    expect(order(published(new Bench(undefined, {}, { persistTopics: false }), { topic: 'cpu' }))).toEqual([]);
+    const unkept = published(new Bench(undefined, {}, { persistTopics: false }), { topic: 'cpu' });
+    const writes = unkept.flatMap((output) => (output.kind === 'persist' ? output.batch.writes : []));
+    expect(writes.map(({ table }) => table)).toEqual(['history-tail']);
   });
 
   test('limits the memory for event states by evicting the oldest OK events first, including on restart', () => {
@@ -185,7 +187,7 @@ describe('a member without a cluster behaves like 1.5.4', () => {
       const level = i === 0 ? 'CRITICAL' : 'OK';
       for (const output of published(bench, { topic: 'cpu', event: `request ${i}`, level })) {
         if (output.kind !== 'persist') continue;
-        for (const { key, value } of output.batch.writes) {
+        for (const { key, value } of output.batch.writes.filter(({ table }) => table === 'alert-registers')) {
           if (value === null) rows.delete(key);
           else rows.set(key, value);
         }

@@ -48,6 +48,10 @@ import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts'
 import { dispatch, localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
 import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
 import { eventFacts, eventKey, eventRef } from './event-key.ts';
+import { sendAgain } from './delivery/sending-again.ts';
+import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
+import type { ReadRow } from './history/log.ts';
+import { recordDelivery } from './history/recording.ts';
 import { Outgoing } from './outgoing.ts';
 import { answerAsk, pruneDisclaimed } from './ownership/answering.ts';
 import { askAgain, askAnswered, askFailed, doubtAll } from './ownership/asking.ts';
@@ -69,7 +73,7 @@ import { acknowledged, pruneOutbox, publishShared } from './publishing/outbox.ts
 import { restoreTables } from './restore.ts';
 import { armCheck, firstCheckMs, mergeRecords, pruneRecords, shareRecords } from './silences/book.ts';
 import { checkHeld, holdInhibited, passGate, releaseHeld, toldOf } from './silences/gate.ts';
-import { allHeld, dropAllHeld, heldIn } from './silences/held.ts';
+import { dropAllHeld, heldIn, heldOfTask } from './silences/held.ts';
 import { fitForCluster } from './size.ts';
 import { emptyState, ofTask, type AlertsState, type Origin, type Peer, type TimerTask } from './state.ts';
 import { clearEvent } from './topics/clearing.ts';
@@ -99,9 +103,14 @@ export interface Alerts extends Core<AlertsEvent, AlertsOutput> {
 }
 
 /** Restores the core's state after a restart, or creates an empty core. Nothing happens before the first `step`. */
-export function createAlerts(options: AlertsOptions, restored: RestoredTables): Alerts {
+export function createAlerts(
+  options: AlertsOptions,
+  restored: RestoredTables,
+  readRow: ReadRow = () => undefined,
+): Alerts {
   const state = emptyState(options);
   restoreTables(state, restored);
+  restoreHistory(state, restored, readRow);
   let deadlineMs = never;
   // Restoring these rows can have outputs, so it is part of the first step.
   let deliveries: StoreRows | undefined = restored['alert-deliveries'];
@@ -134,6 +143,7 @@ function step(
   do runQueues(context);
   while (receiveOwn(context));
   if (state.changedPending.size > 0) persistPending(state, out);
+  state.history.log.save(out);
   flushPeers(state, out);
   boundStates(state, out);
   return out.finish();
@@ -144,6 +154,7 @@ function contextOf(state: AlertsState, out: Outgoing): StepContext {
     state,
     out,
     publish: (publication, origin) => publish(context, publication, origin),
+    recordDelivery: (delivery, outcome, matchError) => recordDelivery(context, delivery, outcome, matchError),
     storeOf,
   };
   return context;
@@ -199,12 +210,7 @@ function take(context: StepContext, input: AlertsEvent): void {
       for (const write of input.saved ?? []) out.include(write);
       return publish(context, input.publication, null);
     case 'inhibited':
-      holdInhibited(context, input.publication);
-      return out.observe({
-        kind: 'inhibited',
-        ...eventRef(eventKey(input.publication, '0'), input.publication),
-        task: input.publication.task,
-      });
+      return takeInhibited(context, input);
     case 'request':
       return out.afterDisk({
         kind: 'acknowledge',
@@ -239,27 +245,35 @@ function take(context: StepContext, input: AlertsEvent): void {
       mergeRecords(context, input.records, null);
       return out.afterDisk({ kind: 'acknowledge', token: input.token, message: { kind: 'accepted' } });
     case 'release':
-      return releaseHeld(context, input.held, input.verdict);
+      return releaseHeld(context, input.held, input.verdict, input.by);
+    case 'acts':
+      return writeActs(context, input.acts);
+    case 'send-again':
+      return sendAgain(context, input.topic, input.event, input.handler);
     case 'task-started':
       state.silences.checked = null;
       return undefined;
     case 'task-ended':
-      return dropAllHeld(
-        context,
-        allHeld(state).filter(({ publication }) => publication.task === input.task),
-      );
+      return dropAllHeld(context, heldOfTask(state, input.task));
     case 'name-inline':
       if (input.named === '') return void state.silences.namedTopics.delete(input.topic);
       return void state.silences.namedTopics.set(input.topic, input.named);
     case 'stall':
       return input.stalledMs > stallLimitMs(state) && state.view.isInitialized ? noteStall(context) : undefined;
     case 'stopping':
+      state.history.open.saveCounts(out);
       return beginStopping(state);
     case 'wake':
       return undefined;
     default:
       return unreachable(input);
   }
+}
+
+function takeInhibited(context: StepContext, { publication, by }: AlertsEvent & { kind: 'inhibited' }): void {
+  holdInhibited(context, publication, by);
+  const ref = eventRef(eventKey(publication, '0'), publication);
+  context.out.observe({ kind: 'inhibited', ...ref, task: publication.task });
 }
 
 function runDueTimers(context: StepContext): void {
@@ -282,6 +296,8 @@ function runTimer(context: StepContext, task: TimerTask): void {
       return syncDue(context, task.peer);
     case 'silenced':
       return checkHeld(context);
+    case 'history':
+      return tendHistory(context);
     case 'prune':
       state.timers.set('prune', state.nowMs + pruneIntervalMs, task);
       pruneOutbox(state, context.out, state.options.retentionMs);
@@ -290,6 +306,7 @@ function runTimer(context: StepContext, task: TimerTask): void {
       expireRecovered(context);
       pruneRecords(context);
       reviewQueues(state);
+      tendHistory(context);
       pruneAnnounced(state, context.out, longestAgeMs(state));
       return pruneLeaps(state, context.out, longestAgeMs(state) + state.options.keepRecoveredMs);
     default:
@@ -319,7 +336,8 @@ function publish(context: StepContext, given: Publication, origin: Origin | null
   if (publication === null) return;
   const isShared =
     state.view.isInitialized && state.topics.get(publication.topic)?.isInline !== true && publication.replay === null;
-  if (isShared && publication.isStateOnly && state.view.hasOldMembers) return holdInhibited(context, publication);
+  if (isShared && publication.isStateOnly && state.view.hasOldMembers)
+    return holdInhibited(context, publication, undefined);
   if (!isShared) {
     handleHere(context, publication, origin ?? ofTask);
     return;
@@ -389,6 +407,7 @@ function answer(context: StepContext, from: MemberId, request: PeerRequest): Pee
       for (const { register, ...completion } of request.completions) receiveCompletion(context, completion, register);
       for (const progress of request.progress) receiveProgress(context, progress);
       mergeRecords(context, request.silences ?? [], from);
+      for (const note of request.notes ?? []) keepNote(context, note);
       return { kind: 'accepted' };
     case 'deletion':
       applyDeletion(context, request.deletion);

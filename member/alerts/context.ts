@@ -1,4 +1,4 @@
-import type { Delivery, Verdict } from './delivery/delivery.ts';
+import type { Delivery, Outcome, Verdict } from './delivery/delivery.ts';
 import type { Outgoing } from './outgoing.ts';
 import type { Publication } from './publication.ts';
 import type { AlertsState, Origin } from './state.ts';
@@ -9,6 +9,8 @@ export interface StepContext {
   readonly out: Outgoing;
   /** Publishes an event that the core itself has made, for example for a `publish` handler. */
   readonly publish: (publication: Publication, origin: Origin | null) => void;
+  /** Writes into the history how this member has ended a delivery. */
+  readonly recordDelivery: (delivery: Delivery, outcome: Outcome, matchError: string | null) => void;
   /** How handler queues treat the deliveries of this member's own events, and those of events that owners share. */
   readonly storeOf: (delivery: Delivery) => DeliveryStore;
 }

@@ -17,6 +17,8 @@ import type {
   SyncRequest,
   WireRegister,
 } from './peers/messages.ts';
+import { emptyHistory, type History } from './history/history.ts';
+import type { Note } from './history/notes.ts';
 import type { Level, Publication } from './publication.ts';
 import { noSilences, type SilencesState } from './silences/records.ts';
 import { Timers } from './timers.ts';
@@ -58,8 +60,7 @@ export interface AlertsState {
   /** The events that this member holds back, by topic and ID (see `silences/held.ts`). */
   readonly held: Map<string, Map<string, readonly Held[]>>;
   readonly silences: SilencesState;
-  /** The states of events without owners that a handler has delivered since this member started. */
-  readonly sentHere: WeakSet<Register>;
+  readonly history: History;
   /** The handlers that get new events, by topic. */
   readonly handlers: Map<string, readonly HandlerQueue[]>;
   /** The queues of handlers that have stopped and still have events, by `handlerName`. */
@@ -204,6 +205,8 @@ export interface Trail {
   readonly cause: HandlingCause;
   /** Set if the event repeats the current level after an overtaken attempt. It holds the level of that attempt (rule D31). */
   readonly corrects?: Level;
+  /** Set beside `corrects` if a person has asked to send the level again to this one handler. */
+  readonly only?: string;
 }
 
 /**
@@ -341,6 +344,8 @@ export interface Peer {
   readonly deletions: Set<string>;
   /** The IDs of the silences and acknowledgements to send. */
   readonly silences: Set<string>;
+  /** The notes of the history to send. They go with the completions. */
+  readonly notes: Note[];
   retryAtMs: Millis;
   backoffMs: Millis;
   /**
@@ -388,7 +393,12 @@ export interface SyncRound {
 
 export type Call = { readonly to: MemberId } & (
   | { readonly kind: 'publications'; readonly sequences: readonly number[]; readonly halvings: number }
-  | { readonly kind: 'completions'; readonly keys: readonly string[]; readonly halvings: number }
+  | {
+      readonly kind: 'completions';
+      readonly keys: readonly string[];
+      readonly notes: readonly Note[];
+      readonly halvings: number;
+    }
   | { readonly kind: 'ask'; readonly keys: readonly string[]; readonly sentMs: Millis }
   | { readonly kind: 'deletion'; readonly topic: string }
   | { readonly kind: 'silences'; readonly ids: readonly string[] }
@@ -402,6 +412,7 @@ export type TimerTask =
   | { readonly kind: 'ask-again'; readonly key: string; readonly peer: MemberId }
   | { readonly kind: 'sync'; readonly peer: MemberId | null }
   | { readonly kind: 'silenced' }
+  | { readonly kind: 'history' }
   | { readonly kind: 'prune' };
 
 const aloneView: MembersView = {
@@ -415,18 +426,21 @@ const aloneView: MembersView = {
   fullSyncIntervalMs: 300_000,
 };
 
-export function emptyState(options: AlertsOptions): AlertsState {
+const defaultOptions = {
+  keepRecoveredMs: 7 * 86_400_000,
+  retentionMs: 3_600_000,
+  outboxLimit: 100_000,
+  outboxBytesLimit: 256e6,
+  queueLimit: 5000,
+  queueBytesLimit: 256e6,
+  statesBytesLimit: 256e6,
+  historyBytes: 500e6,
+};
+
+export function emptyState(given: AlertsOptions): AlertsState {
+  const options = { ...defaultOptions, ...given };
   return {
-    options: {
-      keepRecoveredMs: 7 * 86_400_000,
-      retentionMs: 3_600_000,
-      outboxLimit: 100_000,
-      outboxBytesLimit: 256e6,
-      queueLimit: 5000,
-      queueBytesLimit: 256e6,
-      statesBytesLimit: 256e6,
-      ...options,
-    },
+    options,
     view: aloneView,
     nowMs: 0,
     wallMs: 0,
@@ -442,7 +456,7 @@ export function emptyState(options: AlertsOptions): AlertsState {
     announced: new Map(),
     held: new Map(),
     silences: noSilences(),
-    sentHere: new WeakSet(),
+    history: emptyHistory(options),
     handlers: new Map(),
     drainingQueues: new Map(),
     collections: new Map(),

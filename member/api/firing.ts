@@ -16,9 +16,20 @@ const firingAlert = z.object({
   stale: z.boolean().optional(),
   /** Set while every member that runs the alert's task is warming up. Until then, only a clear can end it. */
   'cold-until': z.string().optional(),
+  /** The worst outcome among the handlers. `no-handler` also means that none of them matches the alert. */
   delivery: z.enum(['delivered', 'waiting', 'failing', 'no-handler', 'unknown']),
-  /** For `failing`: the first handler whose last attempt has failed. */
-  failure: z.object({ handler: z.string(), error: z.string(), since: z.string(), attempts: z.number() }).optional(),
+  /** True if its handlers have only passed it on to other topics. `delivery` is then `unknown`. */
+  forwarded: z.boolean().optional(),
+  /** For `failing`: the first handler whose last attempt has failed. With `given-up`, it makes no more. */
+  failure: z
+    .object({
+      handler: z.string(),
+      error: z.string(),
+      since: z.string(),
+      attempts: z.number(),
+      'given-up': z.boolean().optional(),
+    })
+    .optional(),
   silence: z.object({ id: z.string(), until: z.string() }).optional(),
   acknowledgement: z.object({ id: z.string(), author: z.string(), time: z.string() }).optional(),
 });

@@ -9,3 +9,5 @@ export const carriedAlertsPath = '/cluster/carried-alerts';
 export const firingPath = '/alerts/firing';
 export const silencesPath = '/alerts/silences';
 export const acknowledgementsPath = '/alerts/acknowledgements';
+export const historyPath = '/alerts/history';
+export const sendAgainPath = '/alerts/send-again';

@@ -41,8 +41,11 @@ const silenceView = z.object({
   window: z.object({ start: z.string(), end: z.string() }).nullable(),
   /** When somebody ended it early. */
   ended: z.string().nullable(),
+  'ended-by': z.string().optional(),
   reason: z.string(),
+  /** The name that its maker gave. With logins, `login` says who that was. */
   author: z.string(),
+  login: z.string().optional(),
 });
 
 export const silenceList = z.object({ silences: z.array(silenceView), warnings: z.array(z.string()) });

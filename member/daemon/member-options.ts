@@ -37,6 +37,7 @@ export function memberOptions(config: MemberConfig, parts: MemberParts): Result<
       statesBytesLimit: bytesLimit,
       outboxBytesLimit: bytesLimit,
       queueBytesLimit: bytesLimit,
+      historyBytes: alert['history-size-mb'] * 1e6,
       // As in Kapacitor 1.8, a small value means the default.
       queueLimit: alert['topic-buffer-length'] < 1_000 ? 5_000 : alert['topic-buffer-length'],
     },

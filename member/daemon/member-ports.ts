@@ -14,7 +14,7 @@ export interface PortSources {
   readonly config: MemberConfig;
   readonly gossip: GossipSockets;
   readonly rpc: RpcService;
-  readonly store: Pick<DurableStore, 'rows' | 'commit'>;
+  readonly store: Pick<DurableStore, 'rows' | 'row' | 'commit'>;
 }
 
 export function memberPorts(sources: PortSources, handlers: HandlerPort): MemberPorts {
@@ -26,6 +26,7 @@ export function memberPorts(sources: PortSources, handlers: HandlerPort): Member
     cipher: nodeCipher,
     store: {
       rows: (table) => sources.store.rows(table),
+      row: (table, key) => sources.store.row(table, key),
       commit: (batch, done) => void sources.store.commit(batch).then(done),
     },
     setAside: createSetAside(sources.config.data_dir),

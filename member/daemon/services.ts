@@ -28,6 +28,7 @@ import { serverRoutes } from '../shell/http/routes/server.ts';
 import { serviceTestRoutes } from '../shell/http/routes/service-tests.ts';
 import { storageRoutes } from '../shell/http/routes/storage.ts';
 import { outputRoutes, taskRoutes } from '../shell/http/routes/tasks.ts';
+import { historyRoutes } from '../shell/http/routes/history.ts';
 import { silenceRoutes } from '../shell/http/routes/silences.ts';
 import { topicRoutes } from '../shell/http/routes/topics.ts';
 import { userRoutes } from '../shell/http/routes/users.ts';
@@ -486,6 +487,7 @@ function routesOf(parts: Parts): readonly Route[] {
     ...taskRoutes(tasks, (id) => parts.recordings.replays.running(id)),
     ...carriedAlertRoutes(tasks),
     ...topicRoutes({ topics: member.topics, handlers: changes.handlers, prepareHandler: handlers.prepare }),
+    ...historyRoutes(member.history),
     ...silenceRoutes(member.silences, () => member.topics.firing()),
     ...handlerTestRoutes({
       ...handlers,

@@ -8,8 +8,8 @@ import type { Result } from '../base/result.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import type { EventState } from '../alerts/alerts-io.ts';
 import type { HandlerSpec } from '../alerts/event.ts';
-import type { Inhibitors } from '../alerts/publishing/inhibitors.ts';
 import type { Publication } from '../alerts/publication.ts';
+import type { InhibitingAlert, Inhibitors } from '../alerts/publishing/inhibitors.ts';
 import type { SeenState } from '../alerts/topics/seen.ts';
 import type { InfluxQuery } from '../influx/query.ts';
 import type { LambdaOptions } from '../tick/lambda/compiled.ts';
@@ -106,7 +106,7 @@ export interface AlertPort {
   /** An error means that the event was dropped. A state-only event (`isStateOnly`) must reach no handler. */
   publish(publication: Publication): Result<void, string>;
   /** Called when an event is suppressed because its category is inhibited. */
-  inhibited(publication: Publication): void;
+  inhibited(publication: Publication, by?: InhibitingAlert): void;
   /** The last event that was published with this ID. */
   eventState(topic: string, event: string): (EventState & Partial<SeenState>) | undefined;
   /** Changes an event's state without calling handlers. */

@@ -6,6 +6,7 @@ import type { Millis } from '../base/deadline.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { Level, Publication } from '../alerts/publication.ts';
 import type { Doubt } from '../alerts/publishing/decision.ts';
+import type { InhibitingAlert } from '../alerts/publishing/inhibitors.ts';
 import type { Opinion, Question } from '../alerts/publishing/opinions.ts';
 import type { SeenState } from '../alerts/topics/seen.ts';
 import type { Dbrp } from './definition.ts';
@@ -60,9 +61,14 @@ export interface AttachedAlert {
   readonly node: number;
   opinion(question: Question): Opinion;
   /** Says what becomes of an event whose silence has ended. `told` is the level that its handlers were last told. */
-  judgeHeld(held: Publication, told: Level): 'send' | 'inhibited';
+  judgeHeld(held: Publication, told: Level): HeldJudgement;
   /** Call this when the member may have learned of open alerts that the node has not seen. */
   borrowInhibitors(): void;
   /** Forgets the groups whose open alert has this ID. */
   forget(event: string): void;
+}
+
+export interface HeldJudgement {
+  readonly verdict: 'send' | 'inhibited';
+  readonly by: InhibitingAlert | undefined;
 }

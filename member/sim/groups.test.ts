@@ -56,7 +56,9 @@ class Racks {
   }
 
   async silence(match: object, seconds: number): Promise<void> {
-    await this.cluster.finish(this.cluster.member(0).silences.add(silenceFor(this.cluster, match, seconds), 'ada'));
+    await this.cluster.finish(
+      this.cluster.member(0).silences.add(silenceFor(this.cluster, match, seconds), { login: '', author: 'ada' }),
+    );
     await this.bench.wait(200);
   }
 
@@ -199,7 +201,7 @@ describe.for([1, 3])('with %i members', (count) => {
     const acknowledgement = () => topics.firing().find(({ id }) => id === r1.id)?.acknowledgement?.author;
     await racks.set({ a: 9, b: 9 });
     await racks.within(11);
-    racks.cluster.world.track(silences.acknowledge([r1], 'ada'), () => undefined);
+    racks.cluster.world.track(silences.acknowledge([r1], { login: '', author: 'ada' }), () => undefined);
     await racks.set({ a: 1 });
     expect([await racks.within(130), acknowledgement()]).toEqual([[], 'ada']);
     await racks.set({ c: 9 });

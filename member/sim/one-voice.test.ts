@@ -7,7 +7,9 @@ const levels = '|alert().crit(lambda: "v" > 5)';
 const threshold = `${from}${levels}${byHost}`;
 
 async function silence({ cluster }: TaskBench, seconds: number): Promise<void> {
-  await cluster.finish(cluster.member(0).silences.add(silenceFor(cluster, { id: 'a' }, seconds), 'ada'));
+  await cluster.finish(
+    cluster.member(0).silences.add(silenceFor(cluster, { id: 'a' }, seconds), { login: '', author: 'ada' }),
+  );
   await cluster.world.run(200);
 }
 
@@ -49,7 +51,9 @@ describe.for([1, 3])('with %i members', (count) => {
       t: `${threshold.replace('.stateChangesOnly()', '')}.post('http://inbox')`,
     });
     await bench.write(0, { a: 9 }, undefined, 1_000);
-    const acknowledged = bench.cluster.member(0).silences.acknowledge([{ topic: 'alerts', id: 'a' }], 'ada');
+    const acknowledged = bench.cluster
+      .member(0)
+      .silences.acknowledge([{ topic: 'alerts', id: 'a' }], { login: '', author: 'ada' });
     bench.cluster.world.track(acknowledged, () => undefined);
     await bench.wait(500);
     await bench.write(1, { a: 9 }, undefined, 1_000);

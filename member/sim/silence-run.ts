@@ -62,7 +62,9 @@ class SilenceRun {
   async calm(): Promise<void> {
     const cluster = this.#cluster;
     const [first = 0] = this.#running();
-    await cluster.finish(cluster.member(first).silences.add(silenceFor(cluster, { id: '*' }, 3600), 'test'));
+    await cluster.finish(
+      cluster.member(first).silences.add(silenceFor(cluster, { id: '*' }, 3600), { login: '', author: 'test' }),
+    );
     cluster.world.network.healAll();
     for (const index of this.#down) await this.#start(index);
     for (let second = 0; second < calmSeconds; second++) await this.#second();
@@ -104,7 +106,7 @@ class SilenceRun {
       world.pick([5, 20, 60]) ?? 0,
     );
     const active = world.pick(silences.list().filter(({ status }) => status === 'active'));
-    if (world.chance(0.15)) await cluster.finish(silences.add(silence, 'test'));
+    if (world.chance(0.15)) await cluster.finish(silences.add(silence, { login: '', author: 'test' }));
     else if (active !== undefined && world.chance(0.05)) await cluster.finish(silences.end(active.id, 'silence'));
   }
 

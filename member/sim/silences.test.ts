@@ -7,7 +7,9 @@ const levels = `${from}|alert().warn(lambda: "v" > 3).crit(lambda: "v" > 5)`;
 const threshold = `${levels}${byHost}`;
 
 async function silence({ cluster }: TaskBench, match: object, seconds: number, on = 0): Promise<void> {
-  await cluster.finish(cluster.member(on).silences.add(silenceFor(cluster, match, seconds), 'ada'));
+  await cluster.finish(
+    cluster.member(on).silences.add(silenceFor(cluster, match, seconds), { login: '', author: 'ada' }),
+  );
   await cluster.world.run(200);
 }
 
@@ -47,7 +49,10 @@ describe.for([1, 3])('with %i members', (count) => {
     const { silences, topics } = bench.cluster.member(count - 1);
     await bench.write(0, { a: 9 }, undefined, 1_000);
     expect(topics.firing()).toMatchObject([{ id: 'a', task: 't', delivery: 'delivered' }]);
-    bench.cluster.world.track(silences.acknowledge([{ topic: 'alerts', id: 'a' }], 'ada'), () => undefined);
+    bench.cluster.world.track(
+      silences.acknowledge([{ topic: 'alerts', id: 'a' }], { login: '', author: 'ada' }),
+      () => undefined,
+    );
     await bench.wait(200);
     expect(bench.cluster.member(0).topics.firing()).toMatchObject([{ acknowledgement: { author: 'ada' } }]);
     for (const [index, a] of [9, 9, 4, 9, 9].entries()) await bench.write(1 + index, { a }, undefined, 1_500);

@@ -36,6 +36,7 @@ export class SimStore {
   port(process: SimProcess): StorePort {
     return {
       rows: (table) => [...this.rows(table)].sort(([a], [b]) => (a < b ? -1 : 1)),
+      row: (table, key) => this.rows(table).get(key),
       commit: (batch, done) => {
         const waiting = { batch, done };
         this.#waiting.push(waiting);

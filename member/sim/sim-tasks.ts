@@ -51,9 +51,9 @@ export class SimTasks {
         onPublished(publication);
         return port.publish(publication);
       },
-      inhibited(publication) {
+      inhibited(publication, by) {
         onPublished(publication);
-        port.inhibited(publication);
+        port.inhibited(publication, by);
       },
     };
     this.#influx = {

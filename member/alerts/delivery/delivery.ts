@@ -111,6 +111,8 @@ export interface Delivery {
   sends: Sends;
   /** The sends of earlier events that were known to be over when this member's last attempt began. */
   sendsBefore: Sends | null;
+  /** True if a person has asked for the level to be sent to this handler again. */
+  isResent: boolean;
   /** True if the stored row counts this member as a sender, because an attempt may be running. */
   isStoredAsSent: boolean;
 }
@@ -168,6 +170,7 @@ export function addDelivery(
     refusedBy: nobody,
     sends: noSends,
     sendsBefore: null,
+    isResent: pending?.trail.only === queue.spec.id,
     isStoredAsSent: false,
   };
   const { deliveries } = line;

@@ -5,8 +5,14 @@ import type { StepContext } from '../context.ts';
 import type { AlertsState } from '../state.ts';
 import { holdsPlace, overtakes, type Delivery, type HandlerQueue, type Outcome } from './delivery.ts';
 
-/** Ends a delivery on this member's own decision. */
-export function finish(context: StepContext, delivery: Delivery, outcome: Outcome): void {
+/** Ends a delivery on this member's own decision. `matchError` is set if the handler's `match` has failed. */
+export function finish(
+  context: StepContext,
+  delivery: Delivery,
+  outcome: Outcome,
+  matchError: string | null = null,
+): void {
+  context.recordDelivery(delivery, outcome, matchError);
   unqueue(context.state, delivery, outcome);
   if (isDropReason(outcome)) noteDrop(context, delivery.line.queue, delivery.ref, outcome);
   context.storeOf(delivery).finished(context, delivery);

@@ -7,6 +7,7 @@ import type { EventRef } from '../../base/observation.ts';
 import type { StoreRows } from '../../base/store.ts';
 import type { DeliveryStore, StepContext } from '../context.ts';
 import { eventKey, eventRef } from '../event-key.ts';
+import { handlersOf, record, recordOutcome } from '../history/recording.ts';
 import { isStoredDelivery, isStoredRetry, type StoredDelivery } from '../peers/message-reader.ts';
 import type { Publication } from '../publication.ts';
 import { sequenceRowKey } from '../publishing/outbox.ts';
@@ -26,9 +27,7 @@ export const localStore: DeliveryStore = {
     // This member is the only sender, so its refusal is final.
     if (delivery.failure?.kind === 'sender-refused') finish(context, delivery, 'refused');
   },
-  finished({ state, out }, { publication, sequence, outcome }) {
-    const register = state.topics.get(publication.topic)?.events.get(publication.event);
-    if (outcome === 'accepted' && register?.level === publication.level) state.sentHere.add(register);
+  finished({ state, out }, { publication, sequence }) {
     state.queuedBytes -= publicationBytes(publication);
     out.write('alert-deliveries', sequenceRowKey(sequence), null);
   },
@@ -37,20 +36,35 @@ export const localStore: DeliveryStore = {
 /** Passes an event to each of its topic's handlers whose `match` accepts it. */
 export function dispatch(context: StepContext, publication: Publication, ref: EventRef, origin: Origin): void {
   const { state } = context;
-  const { previousLevel } = origin;
-  for (const queue of state.handlers.get(publication.topic) ?? []) {
-    const verdict = judgeMatch(queue, publication, previousLevel);
-    if (verdict.kind !== 'send') {
-      if (verdict.kind === 'unmatched' && verdict.error !== null)
-        noteAttempt(context, queue, ref, { durationMs: 0, error: verdict.error });
-    } else if (queue.prepared.effect.kind !== 'send') passOn(context, queue, publication, origin);
-    else if (isFull(state, queue, publication)) {
+  const { previousLevel, trail } = origin;
+  const queues = handlersOf(state, publication);
+  const isResent = trail.only !== undefined;
+  const sinceWallMs = state.wallMs;
+  const occasion = { publication, previousLevel, sinceWallMs, isShared: false, handlerCount: queues.length, isResent };
+  if (queues.length === 0) record(context, occasion, []);
+  for (const queue of isResent ? queues.filter(({ spec }) => spec.id === trail.only) : queues) {
+    const verdict = isResent ? null : judgeMatch(queue, publication, previousLevel);
+    if (verdict?.kind === 'unmatched') {
+      if (verdict.error !== null) noteAttempt(context, queue, ref, { durationMs: 0, error: verdict.error });
+      recordOutcome(context, occasion, queue, 'unmatched', verdict.error);
+    } else if (queue.prepared.effect.kind !== 'send') {
+      recordOutcome(context, occasion, queue, 'accepted', null);
+      passOn(context, queue, publication, origin);
+    } else if (isFull(state, queue, publication)) {
       const error = `failed to deliver event ${goQuote(publication.event)} to handler`;
       noteAttempt(context, queue, ref, { durationMs: 0, error });
       noteDrop(context, queue, ref, 'queue-full');
+      recordOutcome(context, occasion, queue, 'queue-full', queue.lastFailure?.message ?? null);
     } else {
-      const sequence = state.nextDelivery++;
-      persist(context, hold(state, queue, { sequence, publication, ref, previousLevel, sinceWallMs: state.wallMs }));
+      const delivery = hold(state, queue, {
+        sequence: state.nextDelivery++,
+        publication,
+        ref,
+        previousLevel,
+        sinceWallMs,
+      });
+      delivery.isResent = isResent;
+      persist(context, delivery);
     }
   }
 }

@@ -9,6 +9,7 @@ import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
 import { toAlertEvent } from '../event.ts';
 import type { AttemptedEvent, AttemptFailure, AttemptResult } from '../handler-port.ts';
+import { recordDelay } from '../history/recording.ts';
 import type { AlertsState } from '../state.ts';
 import { handlerName, type Delivery, type HandlerQueue, type Line } from './delivery.ts';
 import { finish, noteAttempt } from './finishing.ts';
@@ -53,7 +54,7 @@ function needsAttempt(context: StepContext, delivery: Delivery): boolean {
   if (verdict.kind !== 'send') {
     if (verdict.kind === 'unmatched' && verdict.error !== null)
       noteAttempt(context, queue, delivery.ref, { durationMs: 0, error: verdict.error });
-    finish(context, delivery, verdict.kind);
+    finish(context, delivery, verdict.kind, verdict.kind === 'unmatched' ? verdict.error : null);
     return false;
   }
   if (delivery.tries === 0) delivery.previousLevel = verdict.previousLevel;
@@ -137,6 +138,7 @@ function attemptFailed(context: StepContext, delivery: Delivery, failure: Attemp
   const waitMs = retryDelayMs(failure, delivery.tries, delivery.timeouts);
   noteAttempt(context, queue, delivery.ref, { durationMs, error: message, retryInMs: isRetried ? waitMs : undefined });
   if (reason !== null) return finish(context, delivery, reason);
+  if (delivery.tries === 1) recordDelay(context, delivery);
   delivery.dueMs = isRetried ? state.nowMs + waitMs : never;
   context.storeOf(delivery).failed(context, delivery);
 }

@@ -5,6 +5,7 @@
 import type { StepContext } from '../context.ts';
 import { unqueue } from '../delivery/finishing.ts';
 import { eventRef } from '../event-key.ts';
+import { record } from '../history/recording.ts';
 import { countEvent } from '../peers/batching.ts';
 import type { Completion, OwnSend, WireRegister } from '../peers/messages.ts';
 import { tell } from '../peers/peers.ts';
@@ -41,6 +42,10 @@ export function complete(context: StepContext, pending: Pending): void {
   const { self } = state.options;
   const outcome = outcomeOf(state, pending);
   if (outcome === 'handled') noteSend(state, pending);
+  if (outcome === 'handled' && pending.deliveries.length === 0) {
+    const about = { publication, previousLevel: previousLevelOf(state, pending), sinceWallMs: pending.receivedWallMs };
+    record(context, { ...about, isShared: true, handlerCount: 0 }, []);
+  }
   const own = ownSendOf(state, pending);
   const register = becomesState(pending, outcome) ? registerFor(state, pending, own) : null;
   countEvent(state);

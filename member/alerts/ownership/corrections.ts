@@ -76,7 +76,7 @@ export function checkOwnSend(context: StepContext, pending: Pending, own: OwnSen
 export function renewCorrection(context: StepContext, { publication, trail, source }: Pending): void {
   const { topic, event } = publication;
   const known = findHead(context.state, topic, event, source);
-  if (trail.corrects !== undefined && known !== undefined)
+  if (trail.corrects !== undefined && trail.only === undefined && known !== undefined)
     correct(context, publication, { ...publication, level: trail.corrects }, known);
 }
 

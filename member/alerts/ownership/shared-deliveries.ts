@@ -27,6 +27,10 @@ export const sharedStore: DeliveryStore = {
     const reason = delivery.isOvertaken && isLateInLine(state, delivery) ? 'late' : reasonToDrop(state, pending);
     if (reason !== null) return { kind: reason };
     if (delivery.tries > 0) return { kind: 'send', previousLevel: delivery.previousLevel ?? 'OK' };
+    if (trail.only !== undefined)
+      return delivery.isResent
+        ? { kind: 'send', previousLevel: publication.level }
+        : { kind: 'unmatched', error: null };
     // Other topics have recognized the overtaken attempt as a duplicate, so they need no correction.
     if (trail.corrects !== undefined && queue.prepared.effect.kind !== 'send')
       return { kind: 'unmatched', error: null };

@@ -11,7 +11,7 @@ import { saveExpiry } from '../topics/expiry.ts';
 import { pruneAnnounced } from '../topics/seen.ts';
 import { startSync } from '../topics/sync.ts';
 import { registersOf, toWireRegister } from '../topics/topics.ts';
-import { isGone, newPeer, resume } from './peers.ts';
+import { isGone, newPeer, queueNote, resume } from './peers.ts';
 
 /**
  * Applies a change to the list of members. Adds a `Peer` for each new member, and resumes sending to members that have
@@ -35,7 +35,10 @@ export function followMembers(context: StepContext, view: MembersView): void {
   let hasNewDead = false;
   for (const { id, status } of view.members) {
     if (id === state.options.self) continue;
+    const isNew = before.isInitialized && !state.peers.has(id);
     const peer = state.peers.get(id) ?? addPeer(state, id);
+    // Without these, it could not say what became of the alerts that are open already.
+    if (isNew) for (const change of state.history.open.changes()) queueNote(state, peer, change);
     // Record when the peer went away, except right after startup, when the peer's status comes from the store and may
     // be out of date.
     if (!isGone(status)) peer.goneMs = null;

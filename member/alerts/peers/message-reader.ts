@@ -3,7 +3,6 @@
  * the core never gets an invalid one. If any part is invalid, the whole message is rejected. The error says which part
  * is invalid and what was expected.
  */
-import { present } from '../../base/assert.ts';
 import { isUuid, type MemberId } from '../../base/ids.ts';
 import { dropReasons } from '../../base/observation.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -27,11 +26,11 @@ import {
 import type { Leap } from '../age.ts';
 import type { HandlerSpec } from '../event.ts';
 import type { Listed, Roster } from '../groups/roster.ts';
-import { isLevel } from '../level.ts';
+import { note } from '../history/note-reader.ts';
 import type { Level } from '../publication.ts';
-import type { PackedMatch } from '../silences/packed-match.ts';
 import type { Acknowledgement, Silence, SilenceRecord } from '../silences/records.ts';
 import type { Weekly } from '../silences/schedule.ts';
+import { added, int64, level, match, number } from './field-checks.ts';
 import type {
   AskedEvent,
   AskedState,
@@ -53,7 +52,7 @@ import type {
   WireRegister,
   WireSeries,
 } from './messages.ts';
-import { fromWireValue, isInt64 } from './wire.ts';
+import { fromWireValue } from './wire.ts';
 
 /** Returns a peer's request, or the reason it is invalid. */
 export function readPeerRequest(value: unknown): Result<PeerRequest, string> {
@@ -68,23 +67,10 @@ export function readPeerAnswer(value: unknown): Result<PeerAnswer, string> {
   return problem === null ? ok(value as PeerAnswer) : err(problem);
 }
 
-export const number = written('double', (value, at) =>
-  typeof value === 'number' && Number.isFinite(value) ? null : `${at}: expected a number`,
-);
-export const int64 = written('int64', (value, at) =>
-  isInt64(value) ? null : `${at}: expected a 64-bit integer as text`,
-);
 const member = matching(isUuid, 'a member ID');
-export const level = matching(isLevel, 'OK, INFO, WARNING or CRITICAL');
 const data: Check = (value, at) => (fromWireValue(value) === undefined ? `${at}: expected a data value` : null);
 
 const rank = integer(0, 2 ** 32 - 1);
-
-/** A field that the rows of earlier versions lack. */
-export function added(check: Check): Check {
-  const wire = present(check.wire, 'the format of an added field');
-  return written(wire, (value, at) => (value === undefined ? null : check(value, at)));
-}
 
 const series = message<WireSeries>({
   name: [1, text],
@@ -134,6 +120,7 @@ const copy = message<PublicationCopy>({
   publication: [6, publication],
   cause: [7, cause],
   corrects: [8, added(nullable(level))],
+  only: [9, added(nullable(text))],
 });
 
 const origin = message<EventOrigin>({
@@ -213,7 +200,6 @@ const wallMs = written('double', (value, at) =>
   typeof value === 'number' && value >= 0 && value < 9e12 ? null : `${at}: expected a time`,
 );
 const minutes = integer(0, 1439);
-const match = message<PackedMatch>({ topic: [1, text], id: [2, text], task: [3, text], tags: [4, record(text)] });
 const weekly = message<Weekly>({
   days: [1, written('json-list', list(integer(0, 6), 7))],
   from: [2, minutes],
@@ -240,6 +226,8 @@ const silenceRecord = message<SilenceRecord>({
   endedMs: [4, nullable(wallMs)],
   silence: [5, nullable(silence)],
   acknowledgement: [6, nullable(acknowledgement)],
+  login: [7, added(text)],
+  endedBy: [8, added(text)],
 });
 
 /** The wire format of each request. A request's `kind` is not encoded, because each kind has its own RPC method. */
@@ -249,6 +237,7 @@ export const peerRequests = messages<PeerRequest>({
     completions: [1, list(reported)],
     progress: [2, list(progress)],
     silences: [3, added(list(silenceRecord))],
+    notes: [4, added(list(note))],
   },
   ask: {
     keys: [1, list(text)],

@@ -6,6 +6,7 @@ import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Outcome } from '../delivery/delivery.ts';
+import type { Note } from '../history/notes.ts';
 import type { DataSeries, Level, Publication } from '../publication.ts';
 import type { SilenceRecord } from '../silences/records.ts';
 
@@ -32,6 +33,7 @@ export type PublicationCopy = {
   readonly cause: HandlingCause;
   /** See `Trail`. */
   readonly corrects?: Level | null;
+  readonly only?: string | null;
   /** Owners by rank, as known to the publisher when it published the event (rule D20). */
   readonly owners: readonly MemberId[];
   readonly ownersVersion: number;
@@ -49,6 +51,8 @@ export type CompletionsRequest = {
   readonly progress: readonly EventProgress[];
   /** Silences travel in this message, because members running earlier versions accept it and skip the field. */
   readonly silences?: readonly SilenceRecord[];
+  /** So do the notes of the history, which then reach the disk together with the completions that they describe. */
+  readonly notes?: readonly Note[];
 };
 
 export type EventProgress = {

@@ -7,6 +7,7 @@ import type { MemberId } from '../../base/ids.ts';
 import type { MemberStatus } from '../../base/observation.ts';
 import { ageMs } from '../age.ts';
 import type { AlertsOutput } from '../alerts-io.ts';
+import { noteBytes, type Note } from '../history/notes.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { beginCatchUp, isCatchingUp } from '../ownership/catching-up.ts';
 import { noSends } from '../ownership/sends.ts';
@@ -23,6 +24,8 @@ import { toHandlerProgress, toWireCopy } from './wire.ts';
  */
 const batchLimit = 200;
 const batchBytes = 1_000_000;
+/** An event has a note for each handler. */
+const noteBatchLimit = 5 * batchLimit;
 const askCallLimit = 4;
 const askBatchLimit = 1_000;
 /**
@@ -52,6 +55,7 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
     askCalls: 0,
     deletions: new Set(),
     silences: new Set(),
+    notes: [],
     retryAtMs: nowMs,
     backoffMs: firstBackoffMs,
     halvings: 0,
@@ -114,7 +118,7 @@ function publishAtMs(state: AlertsState, peer: Peer): Millis {
 }
 
 function tellAtMs(state: AlertsState, peer: Peer): Millis {
-  if (peer.tells.length === 0 || peer.isTelling) return never;
+  if (peer.tells.length + peer.notes.length === 0 || peer.isTelling) return never;
   return state.isStopping || peer.tells.length >= batchLimit ? 0 : peer.tellAtMs;
 }
 
@@ -157,8 +161,9 @@ function takeBatch<Entry>(
   { halvings }: Peer,
   queue: Entry[],
   bytesOf: (entry: Entry) => number,
+  limit = batchLimit,
 ): { readonly entries: readonly Entry[]; readonly bytes: number } {
-  const mostEntries = Math.min(queue.length, Math.max(1, batchLimit >> halvings));
+  const mostEntries = Math.min(queue.length, Math.max(1, limit >> halvings));
   let bytes = 0;
   let count = 0;
   for (; count < mostEntries; count++) {
@@ -216,13 +221,15 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
       completions.push({ ...completion, register: register === null ? null : toWireRegister(topic, event, register) });
     } else if (pending !== undefined) progress.push(progressOf(state, pending, peer));
   }
-  if (peer.tells.length === 0) peer.tellAtMs = never;
-  if (completions.length + progress.length === 0) return;
+  const notes = takeBatch(peer, peer.notes, noteBytes, noteBatchLimit);
+  if (peer.tells.length + peer.notes.length === 0) peer.tellAtMs = never;
+  if (completions.length + progress.length + notes.entries.length === 0) return;
   peer.isTelling = true;
-  peer.toldMs = state.nowMs;
-  const details: Call = { kind: 'completions', to: peer.id, keys, halvings: peer.halvings };
+  if (keys.length > 0) peer.toldMs = state.nowMs;
+  const details: Call = { kind: 'completions', to: peer.id, keys, notes: notes.entries, halvings: peer.halvings };
+  const message: PeerRequest = { kind: 'completions', completions, progress, notes: notes.entries };
   out.flush();
-  out.afterDisk(call(state, details, { kind: 'completions', completions, progress }, timeoutMs(state, peer, bytes)));
+  out.afterDisk(call(state, details, message, timeoutMs(state, peer, bytes + notes.bytes)));
 }
 
 function progressOf(state: AlertsState, pending: Pending, peer: Peer): EventProgress {
@@ -287,6 +294,12 @@ export function tell(state: AlertsState, peer: Peer, key: string, isOwner: boole
   peer.tells.push(key);
   peer.tellAtMs = Math.min(peer.tellAtMs, peer.toldMs + waitMs(state, isOwner ? 'tellOwner' : 'tellOther'));
   if (peer.tells.length > tellLimit) peer.tells.shift();
+}
+
+/** A peer that is away for long misses the oldest notes. A search still finds them on the other members. */
+export function queueNote(state: AlertsState, peer: Peer, note: Note): void {
+  if (peer.notes.push(note) > tellLimit) peer.notes.shift();
+  peer.tellAtMs = Math.min(peer.tellAtMs, state.nowMs + waitMs(state, 'tellOther'));
 }
 
 /** Called when the peer responds. Queued entries can then be sent immediately. */
@@ -389,6 +402,8 @@ export function peerFailed(state: AlertsState, peer: Peer, failed: Call, isRejec
   // If several concurrent calls fail, count them as one failure.
   if (failed.halvings === peer.halvings) peer.halvings = Math.min(mostHalvings, peer.halvings + 1);
   if (failed.kind === 'completions') peer.tellAtMs = state.nowMs;
+  // A note that the peer can't read must not keep the completions from it.
+  if (failed.kind === 'completions' && !isRejected) peer.notes.unshift(...failed.notes);
   if (failed.kind === 'publications') {
     const isAlone = isRejected && failed.sequences.length === 1;
     if (isAlone) peer.publications.push(...failed.sequences);

@@ -99,13 +99,24 @@ export function fromWirePublication(wire: WirePublication): Publication {
 }
 
 export function toWireCopy({ key, trail, owners, ownersVersion, publication }: EventCopy): PublicationCopy {
-  const { ordinal, via, cause, corrects = null } = trail;
-  return { key, ordinal, via, cause, corrects, owners, ownersVersion, publication: toWirePublication(publication) };
+  const { ordinal, via, cause, corrects = null, only } = trail;
+  const copy = {
+    key,
+    ordinal,
+    via,
+    cause,
+    corrects,
+    owners,
+    ownersVersion,
+    publication: toWirePublication(publication),
+  };
+  return only === undefined ? copy : { ...copy, only };
 }
 
 export function fromWireCopy(wire: PublicationCopy): EventCopy {
-  const { key, ordinal, via, cause, corrects = null, owners, ownersVersion, publication } = wire;
-  const trail = corrects === null ? { ordinal, via, cause } : { ordinal, via, cause, corrects };
+  const { key, ordinal, via, cause, corrects = null, only = null, owners, ownersVersion, publication } = wire;
+  const trail =
+    corrects === null ? { ordinal, via, cause } : { ordinal, via, cause, corrects, ...(only !== null && { only }) };
   return { key, trail, owners, ownersVersion, publication: fromWirePublication(publication) };
 }
 

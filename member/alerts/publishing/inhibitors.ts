@@ -8,6 +8,7 @@ import { ownOf } from '../../base/own-members.ts';
  */
 export interface Inhibitor {
   readonly category: string;
+  readonly alert: InhibitingAlert;
   /**
    * The tag values that an event must have to be suppressed. They come from the group whose alert does the inhibiting.
    * If that group lacks a tag, the value is an empty string, as in Kapacitor 1.5.4.
@@ -15,6 +16,11 @@ export interface Inhibitor {
   readonly tags: Readonly<Record<string, string>>;
   /** Whether that alert is open, and not stale. */
   readonly isActive: () => boolean;
+}
+
+export interface InhibitingAlert {
+  readonly task: string;
+  readonly id: string;
 }
 
 export class Inhibitors {
@@ -35,17 +41,17 @@ export class Inhibitors {
     if (known?.size === 0) this.#byCategory.delete(inhibitor.category);
   }
 
-  /** True if there is an active inhibitor for this category whose tags all match the event's. */
-  isInhibited(category: string, tags: Readonly<Record<string, string>>): boolean {
+  /** The alert of an active inhibitor for this category whose tags all match the event's. */
+  find(category: string, tags: Readonly<Record<string, string>>): InhibitingAlert | undefined {
     const known = this.#byCategory.get(category);
-    if (known === undefined) return false;
+    if (known === undefined) return undefined;
     for (const inhibitor of known) {
       if (
         inhibitor.isActive() &&
         Object.entries(inhibitor.tags).every(([name, value]) => (ownOf(tags, name) ?? '') === value)
       )
-        return true;
+        return inhibitor.alert;
     }
-    return false;
+    return undefined;
   }
 }

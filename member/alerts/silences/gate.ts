@@ -3,16 +3,21 @@
  * that would publish them, so the published state of an alert is always what its handlers were last told. The topic
  * shows the held level meanwhile (see `held.ts`).
  */
+import { personText } from '../../base/history-words.ts';
 import type { HeldVerdict } from '../alerts-io.ts';
 import type { StepContext } from '../context.ts';
 import { sourceOf } from '../event-key.ts';
 import { hasGrown } from '../groups/roster.ts';
+import type { Hold } from '../history/notes.ts';
+import { recordHeld } from '../history/recording.ts';
 import type { Publication } from '../publication.ts';
+import type { InhibitingAlert } from '../publishing/inhibitors.ts';
 import type { AlertsState, Held, Origin } from '../state.ts';
 import { seenHead, seenState, shownState, type SeenState } from '../topics/seen.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { acknowledgementsOf, activeSilences, armCheck, endRecord, silenceOf } from './book.ts';
 import { allHeld, dropAllHeld, dropHeld, findHeld, heldOf, hold } from './held.ts';
+import type { SilenceRecord } from './records.ts';
 
 /** Silences end by the wall clock, which can jump, so the held events are checked regularly. */
 const checkMs = 1_000;
@@ -24,7 +29,9 @@ export function passGate(context: StepContext, publication: Publication, origin:
   // A correction repeats what the handlers should already have.
   if (publication.replay !== null || origin?.trail.corrects !== undefined) return publication;
   endAcknowledgements(context, publication);
-  if (!publication.isStateOnly && isHeld(state, publication)) {
+  const holder = publication.isStateOnly ? undefined : holderOf(state, publication);
+  if (holder !== undefined) {
+    recordHeld(context, publication, holdOf(holder));
     hold(context, { publication, origin, isSilenced: true });
     if (!state.silences.isCheckDue) armCheck(state, checkMs);
     return null;
@@ -41,12 +48,23 @@ export function passGate(context: StepContext, publication: Publication, origin:
     : publication;
 }
 
-function isHeld(state: AlertsState, publication: Publication): boolean {
+/** The silence or the acknowledgement that holds this event back. */
+function holderOf(state: AlertsState, publication: Publication): SilenceRecord | undefined {
   const { level } = publication;
-  if (level === 'OK') return false;
-  if (silenceOf(state, publication, state.wallMs) !== undefined) return true;
-  const isAcknowledged = acknowledgementsOf(state, publication).some((one) => one.acknowledgement?.level === level);
-  return isAcknowledged && toldOf(state, publication)?.level === level;
+  if (level === 'OK') return undefined;
+  const silence = silenceOf(state, publication, state.wallMs);
+  if (silence !== undefined) return state.silences.records.get(silence.id);
+  const found = acknowledgementsOf(state, publication).find((one) => one.acknowledgement?.level === level);
+  return found !== undefined && toldOf(state, publication)?.level === level ? found : undefined;
+}
+
+function holdOf({ id, login = '', author, silence }: SilenceRecord): Hold {
+  const kind = silence === null ? 'acknowledgement' : 'silence';
+  return { kind, id, by: personText({ login, author }), reason: silence?.reason.slice(0, 200) ?? '' };
+}
+
+function inhibitedBy({ id, task }: InhibitingAlert): Hold {
+  return { kind: 'inhibitor', id, by: task, reason: '' };
 }
 
 /** The last published event of the group. Topics without owners only know the last one of the ID. */
@@ -78,15 +96,17 @@ function hasGroupGrown(state: AlertsState, { topic: id, event, roster }: Publica
 }
 
 /** Keeps an event that its alert node has not published, so that the topic shows it. */
-export function holdInhibited(context: StepContext, publication: Publication): void {
+export function holdInhibited(context: StepContext, publication: Publication, by: InhibitingAlert | undefined): void {
   const { state } = context;
   if (publication.replay !== null) return;
   ensureTopic(state, publication.topic);
   const known = findHeld(state, publication);
   // The node believes that it has sent the silenced level, and learns better when the silence ends.
   const isSilenced = known?.isSilenced === true;
-  if (isSilenced || publication.level !== (toldOf(state, publication)?.level ?? 'OK'))
-    return hold(context, { publication, origin: null, isSilenced });
+  const isNews = publication.level !== (toldOf(state, publication)?.level ?? 'OK');
+  const isBack = !isNews && known !== undefined && known.publication.level !== publication.level;
+  recordHeld(context, publication, isBack || by === undefined ? null : inhibitedBy(by));
+  if (isSilenced || isNews) return hold(context, { publication, origin: null, isSilenced });
   if (known === undefined) return;
   dropHeld(context, known);
   moveHead(context, { publication, origin: null });
@@ -105,21 +125,29 @@ export function checkHeld({ state, out }: StepContext): void {
   if (silences.checked !== active) {
     silences.checked = active;
     for (const held of allHeld(state))
-      if (held.isSilenced && !isHeld(state, held.publication)) out.now({ kind: 'unsilenced', held });
+      if (held.isSilenced && holderOf(state, held.publication) === undefined) out.now({ kind: 'unsilenced', held });
   }
   silences.isCheckDue = false;
   if (state.held.size > 0) armCheck(state, checkMs);
 }
 
-export function releaseHeld(context: StepContext, held: Held, verdict: HeldVerdict): void {
+export function releaseHeld(
+  context: StepContext,
+  held: Held,
+  verdict: HeldVerdict,
+  by: InhibitingAlert | undefined,
+): void {
   const { state } = context;
   const { publication, origin } = held;
-  if (findHeld(state, publication) !== held || isHeld(state, publication)) {
+  if (findHeld(state, publication) !== held || holderOf(state, publication) !== undefined) {
     state.silences.checked = null;
     return;
   }
   const isNews = publication.level !== (toldOf(state, publication)?.level ?? 'OK');
-  if (isNews && verdict === 'inhibited') return hold(context, { ...held, isSilenced: false });
+  if (isNews && verdict === 'inhibited') {
+    if (by !== undefined) recordHeld(context, publication, inhibitedBy(by));
+    return hold(context, { ...held, isSilenced: false });
+  }
   dropHeld(context, held);
   if (verdict === 'gone') return;
   if (!isNews) return moveHead(context, held);

@@ -34,6 +34,10 @@ export function allHeld(state: AlertsState): readonly Held[] {
   return [...state.held.keys()].flatMap((topic) => heldIn(state, topic));
 }
 
+export function heldOfTask(state: AlertsState, task: string): readonly Held[] {
+  return allHeld(state).filter(({ publication }) => publication.task === task);
+}
+
 /** Replaces the group's held event. */
 export function hold({ state, out }: StepContext, one: Held): void {
   const { publication, isSilenced } = one;

@@ -21,9 +21,13 @@ export type Acknowledgement = {
 export type SilenceRecord = {
   readonly id: string;
   readonly author: string;
+  /** The login that made it. Missing or empty without logins, and from earlier versions. */
+  readonly login?: string;
   readonly createdMs: number;
   /** When it was ended early. It then no longer applies, whatever this member's clock says. */
   readonly endedMs: number | null;
+  /** Who ended it, as `personText` names them. */
+  readonly endedBy?: string;
   readonly silence: Silence | null;
   readonly acknowledgement: Acknowledgement | null;
 };

@@ -220,6 +220,15 @@ export const alert = {
       tradeOff: { gain: 'Topics list more of the past.', price: 'Alert IDs that never repeat take more memory.' },
     },
   ),
+  'history-size-mb': int(
+    "How many megabytes of this member's store the history of alerts may take. When it is full, the oldest entries go before their 30 days are over.",
+    500,
+    {
+      ...hiddenUntilSet,
+      check: (size) => (size >= 1 && size <= 10_000 ? null : 'from 1 to 10000'),
+      tradeOff: { gain: 'A busy cluster remembers more of its past.', price: 'The store and its backups are larger.' },
+    },
+  ),
   'handler-concurrency': map(
     'How many requests a handler with a backlog may send at once, by its kind, such as `{ post = 8, exec = 4 }`.',
     undefined,

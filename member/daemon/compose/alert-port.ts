@@ -36,7 +36,7 @@ export function createAlertPort(
       member.publish(publication);
       return ok(undefined);
     },
-    inhibited: (publication) => member.inhibited(publication),
+    inhibited: (publication, by) => member.inhibited(publication, by),
     eventState: (topic, event) => member.topics.published(topic, event),
     updateEvent: (topic, event, state) => member.topics.updateEvent(topic, event, state),
     inhibitors: new Inhibitors(),

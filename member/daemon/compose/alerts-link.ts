@@ -51,6 +51,9 @@ const tables: readonly AlertsTable[] = [
   'alert-silences',
   'alert-retries',
   'alert-leaps',
+  'history-summaries',
+  'history-tail',
+  'history-open',
 ];
 
 /**
@@ -68,7 +71,7 @@ export class AlertsLink {
   constructor(options: AlertsLinkOptions) {
     this.#options = options;
     const restored: RestoredTables = Object.fromEntries(tables.map((table) => [table, options.store.rows(table)]));
-    this.#core = createAlerts(options.core, restored);
+    this.#core = createAlerts(options.core, restored, (table, key) => options.store.row(table, key));
     const steps = new OutputQueue<readonly AlertsOutput[]>((outputs) => this.#perform(outputs, 0));
     this.#driver = new CoreDriver(this.#core, options.clock, (outputs) => {
       if (outputs.length > 0) steps.push([withSetAside(outputs, options.setAsideName)]);

@@ -3,6 +3,7 @@ import type { MembersView } from '../../alerts/alerts-io.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { opinionsVersion, placesVersion } from '../../cluster/versions.ts';
+import type { HistoryPeers } from './history-api.ts';
 
 /** The response to `GET /cluster`: the cluster as this member sees it. */
 export function clusterView(cluster: Cluster): ClusterView {
@@ -38,4 +39,13 @@ export function membersView(cluster: Cluster, fullSyncIntervalMs: number): Membe
     delayPerMemberMs,
     fullSyncIntervalMs,
   };
+}
+
+/** The members that a search of the history needs, with the reason if one can't be asked. */
+export function historyMembers(cluster: Cluster): ReturnType<HistoryPeers['list']> {
+  return cluster.members().map(({ record: { id, api, versions }, seen: { status } }) => {
+    const isGone = id !== cluster.identity.memberId && (status === 'dead' || status === 'left');
+    const old = versions.rpc.max < placesVersion ? 'it runs an earlier version, which keeps no history' : null;
+    return { id, api, problem: isGone ? 'it is down' : old };
+  });
 }

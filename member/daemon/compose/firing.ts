@@ -1,8 +1,10 @@
 /** Lists the alerts that are not OK, and says what has become of their messages. Nothing is guessed. */
+import { personText } from '../../base/history-words.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
+import { lastResults, type Change } from '../../alerts/history/notes.ts';
 import { acknowledgementsOf, silenceOf } from '../../alerts/silences/book.ts';
-import type { AlertsState, Register, Topic } from '../../alerts/state.ts';
+import type { AlertsState, Topic } from '../../alerts/state.ts';
 import { shownState, undeliveredIds, type SeenState } from '../../alerts/topics/seen.ts';
 import type { FiringAlert } from '../../api/firing.ts';
 import type { Outlook } from './alert-outlooks.ts';
@@ -42,14 +44,23 @@ export function wallTime(ms: number): string {
   return formatRfc3339(BigInt(Math.trunc(ms)) * 1_000_000n);
 }
 
-function deliveryOf(
-  state: AlertsState,
-  topic: Topic,
-  id: string,
-  seen: SeenState,
-): Pick<FiringAlert, 'delivery' | 'failure'> {
+type Delivered = Pick<FiringAlert, 'delivery' | 'failure' | 'forwarded'>;
+
+/** The worst outcome among the topic's handlers. */
+function deliveryOf(state: AlertsState, topic: Topic, id: string, seen: SeenState): Delivered {
   const queues = state.handlers.get(topic.id) ?? [];
   if (queues.length === 0) return { delivery: 'no-handler' };
+  const change = currentChange(state, topic, id, seen);
+  const results = change === undefined ? [] : lastResults(change);
+  const resultOf = ({ spec }: HandlerQueue) => results.find(({ handler }) => handler === spec.id);
+  for (const queue of queues) {
+    const result = resultOf(queue);
+    if (queue.lines.has(id) || (result?.outcome !== 'refused' && result?.outcome !== 'given-up')) continue;
+    const attempts = change?.results.filter(({ handler }) => handler === result.handler).length ?? 1;
+    const error = result.error ?? result.reason ?? '';
+    const failure = { handler: result.handler, error, since: wallTime(result.ms), attempts, 'given-up': true };
+    return { delivery: 'failing', failure };
+  }
   for (const { lines, spec } of queues) {
     const first = lines.get(id)?.deliveries[0];
     if (first === undefined || first.failure === null) continue;
@@ -57,16 +68,28 @@ function deliveryOf(
     const since = wallTime(sinceWallMs);
     return { delivery: 'failing', failure: { handler: spec.id, error: failure.message, since, attempts } };
   }
-  const stored = topic.events.get(id);
-  if (stored?.level === seen.level && wasSent(state, stored, queues)) return { delivery: 'delivered' };
-  return { delivery: queues.some(({ lines }) => lines.has(id)) ? 'waiting' : 'unknown' };
+  if (queues.some((queue) => queue.lines.has(id) && resultOf(queue)?.outcome !== 'accepted'))
+    return { delivery: 'waiting' };
+  if (change === undefined || results.length < change.handlerCount) return { delivery: 'unknown' };
+  const accepting = queues.filter((queue) => resultOf(queue)?.outcome === 'accepted');
+  if (accepting.some(({ prepared }) => prepared.effect.kind === 'send')) return { delivery: 'delivered' };
+  if (accepting.length > 0) return { delivery: 'unknown', forwarded: true };
+  return {
+    delivery:
+      results.length > 0 && results.every(({ outcome }) => outcome === 'not-matched') ? 'no-handler' : 'unknown',
+  };
 }
 
-/** True if a handler has sent this alert since it began, and none has given up on an event. */
-function wasSent(state: AlertsState, stored: Register, queues: readonly HandlerQueue[]): boolean {
-  if (queues.some(({ givenUp }) => givenUp.count > 0)) return false;
-  const sinceNs = stored.previousLevel === 'OK' ? stored.placeNs : stored.timeNs - stored.durationNs;
-  return state.sentHere.has(stored) || Object.values(stored.sends).some((placeNs) => BigInt(placeNs) >= sinceNs);
+/** Undefined if this member has missed the change to the current level. It may know an earlier one to the same level. */
+function currentChange(state: AlertsState, topic: Topic, event: string, seen: SeenState): Change | undefined {
+  const change = state.history.open.get({ topic: topic.id, event })?.change;
+  if (change?.level !== seen.level) return undefined;
+  const stored = topic.events.get(event);
+  const isChange = stored?.placeNs === seen.placeNs && stored.previousLevel !== stored.level;
+  const isCurrent = isChange
+    ? BigInt(change.placeNs) >= seen.placeNs
+    : BigInt(change.timeNs) >= seen.timeNs - seen.durationNs;
+  return isCurrent ? change : undefined;
 }
 
 function quietOf(
@@ -80,6 +103,12 @@ function quietOf(
   const found = acknowledgementsOf(state, alert).find(({ acknowledgement }) => acknowledgement?.level === level);
   return {
     ...(silence && { silence: { id: silence.id, until: wallTime(silence.untilMs) } }),
-    ...(found && { acknowledgement: { id: found.id, author: found.author, time: wallTime(found.createdMs) } }),
+    ...(found && {
+      acknowledgement: {
+        id: found.id,
+        author: personText({ login: found.login ?? '', author: found.author }),
+        time: wallTime(found.createdMs),
+      },
+    }),
   };
 }

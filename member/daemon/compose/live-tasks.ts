@@ -6,6 +6,7 @@ import { canGroupEnd } from '../../alerts/groups/group-handlers.ts';
 import { witnesses } from '../../alerts/groups/open-alerts.ts';
 import type { EventOrigin } from '../../alerts/peers/messages.ts';
 import type { Publication } from '../../alerts/publication.ts';
+import type { InhibitingAlert } from '../../alerts/publishing/inhibitors.ts';
 import {
   noOpinion,
   type Opinion,
@@ -237,7 +238,8 @@ export class LiveTasks implements TasksApi {
     const { alerts } = this.#options;
     for (const held of this.#unsilenced.splice(0)) {
       const { publication, origin } = held;
-      const release = (verdict: HeldVerdict): void => alerts.step({ kind: 'release', held, verdict });
+      const release = (verdict: HeldVerdict, by?: InhibitingAlert): void =>
+        alerts.step({ kind: 'release', held, verdict, by });
       // A group's next review sends what is true by then.
       if (publication.roster && origin === null) release('gone');
       else if (publication.task === '') release('send');
@@ -246,9 +248,10 @@ export class LiveTasks implements TasksApi {
       else if (findHeld(alerts.state, publication) !== held) release('gone');
       else {
         const told = toldOf(alerts.state, publication)?.level ?? 'OK';
-        this.#runs
-          .get(publication.task)
-          ?.act(() => release(this.#alertOf(publication)?.judgeHeld(publication, told) ?? 'gone'));
+        this.#runs.get(publication.task)?.act(() => {
+          const judged = this.#alertOf(publication)?.judgeHeld(publication, told);
+          release(judged?.verdict ?? 'gone', judged?.by);
+        });
       }
     }
   }

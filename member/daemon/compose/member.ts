@@ -1,20 +1,23 @@
 /** The interface through which the HTTP routes, the tasks and the main program use a running member. */
-import type { AlertsOptions, EventState } from '../../alerts/alerts-io.ts';
-import type { HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
-import type { HandlerBacklog } from '../../alerts/delivery/handler-backlogs.ts';
-import type { Level, Publication } from '../../alerts/publication.ts';
-import type { Backlog, TopicSummary, Waiting } from '../../alerts/queries.ts';
-import type { SeenState } from '../../alerts/topics/seen.ts';
-import type { ClusterTopics, ClusterView } from '../../api/cluster-routes.ts';
-import type { FiringAlert } from '../../api/firing.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { ClusterId, MemberId } from '../../base/ids.ts';
 import type { Observation, StampedObservation } from '../../base/observation.ts';
 import type { Result } from '../../base/result.ts';
+import type { AlertsOptions, EventState } from '../../alerts/alerts-io.ts';
+import type { HandlerBacklog } from '../../alerts/delivery/handler-backlogs.ts';
+import type { HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
+import type { Person } from '../../alerts/history/notes.ts';
+import type { Level, Publication } from '../../alerts/publication.ts';
+import type { InhibitingAlert } from '../../alerts/publishing/inhibitors.ts';
+import type { Backlog, TopicSummary, Waiting } from '../../alerts/queries.ts';
+import type { SeenState } from '../../alerts/topics/seen.ts';
+import type { ClusterTopics, ClusterView } from '../../api/cluster-routes.ts';
+import type { FiringAlert } from '../../api/firing.ts';
 import type { ClusterOptions } from '../../cluster/cluster-io.ts';
 import type { VersionRanges } from '../../cluster/versions.ts';
 import type { GossipSettings } from '../../gossip/settings.ts';
 import type { LiveTask } from '../../pipeline/live-task.ts';
+import type { HistoryApi } from './history-api.ts';
 import type { SetupWatch } from './setup-watch.ts';
 import type { SilencesApi } from './silences-api.ts';
 
@@ -23,10 +26,10 @@ export interface MemberOptions extends Omit<ClusterOptions, 'versions' | 'mac' |
   readonly handlerRetryForMs: Millis;
   readonly persistTopics: boolean;
   readonly keepRecoveredMs: Millis;
-  /** Memory limits for the alerts core, in bytes. Default: the core's own limits. */
+  /** Limits for the alerts core's memory and history. Default: the core's own limits. */
   readonly alertLimits?: Pick<
     AlertsOptions,
-    'statesBytesLimit' | 'outboxBytesLimit' | 'queueBytesLimit' | 'queueLimit'
+    'statesBytesLimit' | 'outboxBytesLimit' | 'queueBytesLimit' | 'queueLimit' | 'historyBytes'
   >;
   readonly gossipSettings: GossipSettings;
   /** Supported protocol versions (rule D7). Default: those of this build. */
@@ -94,7 +97,7 @@ export interface TopicsApi {
   /** The last event that was published with this ID. An alert node starts on its level. */
   published(topic: string, event: string): SeenState | undefined;
   /** Ends one alert, and makes its task forget the group (rule D35). */
-  clear(topic: string, event: string): Promise<void>;
+  clear(topic: string, event: string, person?: Person): Promise<void>;
   updateEvent(topic: string, event: string, state: EventState): void;
   delete(topic: string): void;
   /** The response to `GET /cluster/topics`. */
@@ -184,7 +187,7 @@ export interface Member {
    */
   publish(publication: Publication): void;
   /** Reports an event that was suppressed because its category is inhibited. */
-  inhibited(publication: Publication): void;
+  inhibited(publication: Publication, by?: InhibitingAlert): void;
   openInlineTopic(topic: string, handlers: readonly HandlerSpec[]): void;
   closeInlineTopic(topic: string): void;
   /** Deletes an inline topic's state. Call this when the task that the topic belongs to has been deleted. */
@@ -194,6 +197,7 @@ export interface Member {
   readonly tasks: TasksApi;
   readonly topics: TopicsApi;
   readonly silences: SilencesApi;
+  readonly history: HistoryApi;
   readonly handlers: HandlersApi;
   readonly observations: ObservationsApi;
 

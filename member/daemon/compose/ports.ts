@@ -4,32 +4,35 @@
  * callbacks instead of promises, so the simulator knows that all work for the current instant is done once all calls
  * have returned. A callback never runs before the call that it was passed to has returned.
  */
-import type { HandlerPort } from '../../alerts/handler-port.ts';
-import type { PeerAnswer, PeerRequest } from '../../alerts/peers/messages.ts';
-import type { OpinionsAnswer, OpinionsRequest } from '../../alerts/publishing/opinions.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { Random } from '../../base/random.ts';
 import type { Result } from '../../base/result.ts';
 import type { JsonValue, StoreBatch, StoreRows } from '../../base/store.ts';
+import type { HandlerPort } from '../../alerts/handler-port.ts';
+import type { Found, Search } from '../../alerts/history/search.ts';
+import type { PeerAnswer, PeerRequest } from '../../alerts/peers/messages.ts';
+import type { OpinionsAnswer, OpinionsRequest } from '../../alerts/publishing/opinions.ts';
 import type { ClusterRequest, ClusterResponse } from '../../cluster/messages.ts';
 import type { RpcPort } from '../../cluster/rpc-port.ts';
 import type { SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
 import type { GossipNetworkInput } from '../../gossip/input.ts';
-import type { AesGcm } from '../../gossip/wire/aes-gcm.ts';
 import type { GossipNetworkOutput } from '../../gossip/output.ts';
+import type { AesGcm } from '../../gossip/wire/aes-gcm.ts';
 
 /** The requests that members send each other by RPC. */
 export type MemberRequest =
   | { readonly service: 'cluster'; readonly message: ClusterRequest }
   | { readonly service: 'setup'; readonly message: SetupRequest }
   | { readonly service: 'alerts'; readonly message: PeerRequest }
-  | { readonly service: 'tasks'; readonly message: OpinionsRequest };
+  | { readonly service: 'tasks'; readonly message: OpinionsRequest }
+  | { readonly service: 'history'; readonly message: Search };
 
 export type MemberResponse =
   | { readonly service: 'cluster'; readonly message: ClusterResponse }
   | { readonly service: 'setup'; readonly message: SetupAnswer }
   | { readonly service: 'alerts'; readonly message: PeerAnswer }
-  | { readonly service: 'tasks'; readonly message: OpinionsAnswer };
+  | { readonly service: 'tasks'; readonly message: OpinionsAnswer }
+  | { readonly service: 'history'; readonly message: Found };
 
 export type MemberRpc = RpcPort<MemberRequest, MemberResponse>;
 
@@ -69,6 +72,8 @@ export interface GossipNetworkPort {
 export interface StorePort {
   /** The rows that one table had when the member started, in key order. */
   rows(table: string): StoreRows;
+  /** One row as it is now. A batch may be missing until its `done` has been called. */
+  row(table: string, key: string): JsonValue | undefined;
   /**
    * Commits batches in call order. `done` is called when the batch reaches the requested durability. After an error,
    * the member must stop, because it can no longer save what it acknowledges.

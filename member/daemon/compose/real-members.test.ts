@@ -69,6 +69,7 @@ async function start(name: string, { gossip = 0, rpc: rpcPort = 0, clockMs = 0 }
     cipher: nodeCipher,
     store: {
       rows: (table) => store.value.rows(table),
+      row: (table, key) => store.value.row(table, key),
       commit: (batch, done) => void store.value.commit(batch).then(done),
     },
     setAside: {

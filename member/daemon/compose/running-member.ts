@@ -1,15 +1,16 @@
 import { assert } from '../../base/assert.ts';
-import type { HandlerSpec } from '../../alerts/event.ts';
-import type { CallResult } from '../../alerts/alerts-io.ts';
-import { backlogWarnings } from '../../alerts/delivery/handler-backlogs.ts';
 import { groupWarnings } from '../../alerts/groups/group-handlers.ts';
-import { possibleHolders } from '../../alerts/peers/peers.ts';
-import type { PeerRequest } from '../../alerts/peers/messages.ts';
-import type { Publication } from '../../alerts/publication.ts';
 import { topicOwners } from '../../alerts/queries.ts';
-import type { ClusterView } from '../../api/cluster-routes.ts';
 import type { ClusterId, MemberId } from '../../base/ids.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import type { CallResult } from '../../alerts/alerts-io.ts';
+import { backlogWarnings } from '../../alerts/delivery/handler-backlogs.ts';
+import type { HandlerSpec } from '../../alerts/event.ts';
+import type { PeerRequest } from '../../alerts/peers/messages.ts';
+import { possibleHolders } from '../../alerts/peers/peers.ts';
+import type { Publication } from '../../alerts/publication.ts';
+import type { InhibitingAlert } from '../../alerts/publishing/inhibitors.ts';
+import type { ClusterView } from '../../api/cluster-routes.ts';
 import type { ClusterError } from '../../cluster/cluster-io.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Refusal } from '../../cluster/credentials.ts';
@@ -17,9 +18,10 @@ import type { IncomingCall } from '../../cluster/rpc-port.ts';
 import { opinionsVersion } from '../../cluster/versions.ts';
 import { AlertsLink } from './alerts-link.ts';
 import { ClusterLink, type MemberOutput } from './cluster-link.ts';
-import { clusterView, membersView } from './cluster-view.ts';
+import { clusterView, historyMembers, membersView } from './cluster-view.ts';
 import { GossipLink } from './gossip-link.ts';
 import { handlersApi } from './handlers-api.ts';
+import { HistoryApi, type HistoryPeers } from './history-api.ts';
 import { LiveTasks } from './live-tasks.ts';
 import type {
   AddedMember,
@@ -35,8 +37,8 @@ import { ObservationLog } from './observation-log.ts';
 import type { OpinionPeers } from './opinion-peers.ts';
 import type { MemberPorts, MemberRequest, MemberResponse } from './ports.ts';
 import { SetupWatch } from './setup-watch.ts';
-import { StoreLink } from './store-link.ts';
 import { SilencesApi } from './silences-api.ts';
+import { StoreLink } from './store-link.ts';
 import { topicsApi } from './topics-api.ts';
 
 const metadataTimeoutMs = 1_000;
@@ -53,6 +55,8 @@ const noRetries =
  * by probing.
  */
 const leaveTimeoutMs = 1_000;
+
+const historyTimeoutMs = 3_000;
 
 /** How long shutdown waits for running handlers. After that, other owners or the next start send those alerts again. */
 const finishTimeoutMs = 3_000;
@@ -74,6 +78,7 @@ export class RunningMember implements Member {
   readonly tasks: LiveTasks;
   readonly topics: TopicsApi;
   readonly silences: SilencesApi;
+  readonly history: HistoryApi;
   readonly handlers: HandlersApi;
   readonly observations: ObservationLog;
   readonly #options: MemberOptions;
@@ -111,6 +116,7 @@ export class RunningMember implements Member {
     this.tasks = new LiveTasks({ alerts: this.#alerts, store: this.#store, clock: ports.clock, peers: this.#peers() });
     this.topics = topicsApi(this.#alerts, this.tasks, ports.clock);
     this.silences = new SilencesApi(this.#alerts, ports);
+    this.history = new HistoryApi(this.#alerts, this.#store, ports.clock, this.#historyPeers());
     this.handlers = handlersApi(this.#cluster, this.#alerts);
   }
 
@@ -195,8 +201,8 @@ export class RunningMember implements Member {
     this.tasks.publish(publication);
   }
 
-  inhibited(publication: Publication): void {
-    this.#alerts.step({ kind: 'inhibited', publication });
+  inhibited(publication: Publication, by?: InhibitingAlert): void {
+    this.#alerts.step({ kind: 'inhibited', publication, by });
   }
 
   openInlineTopic(topic: string, handlers: readonly HandlerSpec[]): void {
@@ -301,6 +307,16 @@ export class RunningMember implements Member {
       call: (to, message, timeoutMs, done) =>
         this.#call(to, { service: 'tasks', message }, timeoutMs, (result) =>
           done(result !== null && result !== 'rejected' && result.service === 'tasks' ? result.message : null),
+        ),
+    };
+  }
+
+  #historyPeers(): HistoryPeers {
+    return {
+      list: () => historyMembers(this.#cluster.core),
+      call: (to, message, done) =>
+        this.#call(to, { service: 'history', message }, historyTimeoutMs, (result) =>
+          done(result !== null && result !== 'rejected' && result.service === 'history' ? result.message : null),
         ),
     };
   }
@@ -416,6 +432,8 @@ export class RunningMember implements Member {
       return answer(ok({ service: 'setup', message: this.setups.answer(credentials.member, request.message) }));
     if (request.service === 'tasks')
       return answer(ok({ service: 'tasks', message: this.tasks.answer(request.message) }));
+    if (request.service === 'history')
+      return this.history.answer(request.message, (message) => answer(ok({ service: 'history', message })));
     this.#alerts.request(credentials.member, request.message, (message) => answer(ok({ service: 'alerts', message })));
   }
 }

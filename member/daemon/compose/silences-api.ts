@@ -1,4 +1,9 @@
 /** Makes, ends and lists silences and acknowledgements. A change needs no other member (rule D36). */
+import { personText } from '../../base/history-words.ts';
+import { randomUuid } from '../../base/ids.ts';
+import type { Random } from '../../base/random.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import { nobody, type Person } from '../../alerts/history/notes.ts';
 import { eventState } from '../../alerts/queries.ts';
 import { acknowledgementsOf } from '../../alerts/silences/book.ts';
 import { listsTag, unpackMatch } from '../../alerts/silences/packed-match.ts';
@@ -6,9 +11,7 @@ import { overMs, type Silence, type SilenceRecord } from '../../alerts/silences/
 import { timeOfDay, weekDays, windowAt } from '../../alerts/silences/schedule.ts';
 import type { OperationError } from '../../api/operation-error.ts';
 import type { SilenceView } from '../../api/silences.ts';
-import { randomUuid } from '../../base/ids.ts';
-import type { Random } from '../../base/random.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { actOnRecord } from './acts.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { wallTime } from './firing.ts';
 import type { ClockPort } from './ports.ts';
@@ -62,21 +65,21 @@ export class SilencesApi {
   }
 
   /** The silence that it replaces ends in the same transaction, so no alert gets out in between. */
-  async add(silence: Silence, author: string, replaces?: string): Outcome<SilenceView> {
+  async add(silence: Silence, person: Person, replaces?: string): Outcome<SilenceView> {
     const wallMs = this.wallMs();
-    const old = replaces === undefined ? [] : this.#ended(replaces, 'silence');
+    const old = replaces === undefined ? [] : this.#ended(replaces, 'silence', person);
     if (old === undefined) return unknown('silence', replaces ?? '');
     const { records } = this.#alerts.state.silences;
     const isOpen = (one: SilenceRecord): boolean => one.silence !== null && overMs(one) > wallMs;
     if (records.size >= mostSilences && this.#records().filter(isOpen).length - old.length >= mostSilences)
       return err({ status: 409, message: `there are already ${mostSilences} silences` });
-    const record = { ...this.#newRecord(author), silence };
-    await this.#alerts.saveSilences([record, ...old]);
+    const record = { ...this.#newRecord(person), silence };
+    await this.#save([record, ...old], person);
     return ok(viewOf(record, silence, wallMs));
   }
 
   /** Alerts that are not firing are left out of the result, which lists the IDs of the acknowledgements. */
-  async acknowledge(alerts: readonly AlertName[], author: string): Promise<readonly string[]> {
+  async acknowledge(alerts: readonly AlertName[], person: Person): Promise<readonly string[]> {
     const { state } = this.#alerts;
     const records = alerts.flatMap(({ topic, id: event }) => {
       const seen = eventState(state, topic, event);
@@ -85,33 +88,40 @@ export class SilencesApi {
         (one) => one.acknowledgement?.level === seen.level,
       );
       const acknowledgement = { topic, event, level: seen.level, timeNs: seen.placeNs.toString() };
-      return [known ?? { ...this.#newRecord(author), acknowledgement }];
+      return [known ?? { ...this.#newRecord(person), acknowledgement }];
     });
-    await this.#alerts.saveSilences(records);
+    await this.#save(records, person);
     return records.map(({ id }) => id);
   }
 
-  async end(id: string, kind: 'silence' | 'acknowledgement'): Outcome<void> {
-    const ended = this.#ended(id, kind);
+  async end(id: string, kind: 'silence' | 'acknowledgement', person: Person = nobody): Outcome<void> {
+    const ended = this.#ended(id, kind, person);
     if (ended === undefined) return unknown(kind, id);
-    await this.#alerts.saveSilences(ended);
+    await this.#save(ended, person);
     return ok(undefined);
   }
 
+  #save(records: readonly SilenceRecord[], person: Person): Promise<void> {
+    const { state } = this.#alerts;
+    const changed = records.filter((record) => state.silences.records.get(record.id) !== record);
+    this.#alerts.step({ kind: 'acts', acts: changed.flatMap((record) => actOnRecord(state, record, person)) });
+    return this.#alerts.saveSilences(records);
+  }
+
   /** Undefined for an unknown ID. Two members may have acknowledged the same alert, and both records end together. */
-  #ended(id: string, kind: string): readonly SilenceRecord[] | undefined {
+  #ended(id: string, kind: string, person: Person): readonly SilenceRecord[] | undefined {
     const { state } = this.#alerts;
     const record = state.silences.records.get(id);
     if (record === undefined || (kind === 'acknowledgement' && record.acknowledgement === null)) return undefined;
     const endedMs = this.wallMs();
     if (record.endedMs !== null || overMs(record) <= endedMs) return [];
     const all = record.acknowledgement === null ? [record] : acknowledgementsOf(state, record.acknowledgement);
-    return all.map((one) => ({ ...one, endedMs }));
+    return all.map((one) => ({ ...one, endedMs, endedBy: personText(person) }));
   }
 
-  #newRecord(author: string): SilenceRecord {
+  #newRecord({ login, author }: Person): SilenceRecord {
     const id = randomUuid(this.#random).replace('-', '').slice(0, 12);
-    return { id, author, createdMs: this.wallMs(), endedMs: null, silence: null, acknowledgement: null };
+    return { id, login, author, createdMs: this.wallMs(), endedMs: null, silence: null, acknowledgement: null };
   }
 
   #records(): SilenceRecord[] {
@@ -123,7 +133,11 @@ function unknown(kind: string, id: string): Result<never, OperationError> {
   return err({ status: 404, message: `unknown ${kind}: ${JSON.stringify(id)}` });
 }
 
-function viewOf({ id, author, endedMs }: SilenceRecord, silence: Silence, wallMs: number): SilenceView {
+function viewOf(
+  { id, login = '', author, endedMs, endedBy = '' }: SilenceRecord,
+  silence: Silence,
+  wallMs: number,
+): SilenceView {
   const { match, startMs, endMs, weekly, reason } = silence;
   const window = endedMs === null ? windowAt(silence, wallMs) : null;
   return {
@@ -142,5 +156,7 @@ function viewOf({ id, author, endedMs }: SilenceRecord, silence: Silence, wallMs
     ended: endedMs === null ? null : wallTime(endedMs),
     reason,
     author,
+    ...(login !== '' && { login }),
+    ...(endedBy !== '' && { 'ended-by': endedBy }),
   };
 }

@@ -26,6 +26,10 @@ export class StoreLink {
     return this.#store.rows(table);
   }
 
+  row(table: string, key: string): JsonValue | undefined {
+    return this.#store.row(table, key);
+  }
+
   /**
    * Keeps a copy of data that is being taken out of use, such as a conflicting handler (rule D9). The copy is written
    * with the next batch that is synced to disk.

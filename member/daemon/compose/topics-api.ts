@@ -13,6 +13,8 @@ import {
 import type { ClusterTopics } from '../../api/cluster-routes.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { AlertsLink } from './alerts-link.ts';
+import { nobody } from '../../alerts/history/notes.ts';
+import { actOnAlert } from './acts.ts';
 import { firingAlerts } from './firing.ts';
 import type { LiveTasks } from './live-tasks.ts';
 import type { TopicsApi } from './member.ts';
@@ -33,7 +35,11 @@ export function topicsApi(alerts: AlertsLink, tasks: LiveTasks, clock: ClockPort
       return found && { ...found, isStale: tasks.outlookOf(id, event, found).isStale };
     },
     published: (id, event) => publishedState(alerts.state, id, event),
-    clear: (id, event) => tasks.clear(id, event),
+    clear(id, event, person = nobody) {
+      if ((eventState(alerts.state, id, event)?.level ?? 'OK') !== 'OK')
+        alerts.step({ kind: 'acts', acts: [actOnAlert(alerts.state, 'cleared', { topic: id, event }, person)] });
+      return tasks.clear(id, event);
+    },
     updateEvent: (id, event, state) => alerts.step({ kind: 'update-event', topic: id, event, state }),
     delete: (id) => alerts.step({ kind: 'delete-topic', topic: id }),
     owners: () => ownersView(alerts),

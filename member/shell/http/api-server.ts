@@ -30,7 +30,7 @@ import type { Router } from './router.ts';
 import { laterWriteError } from './routes/later-writes.ts';
 import type { FastWrite } from './write-lane.ts';
 import type { Admission } from '../users/admission.ts';
-import { areaOf, maySeeSecrets, type Refusal } from '../users/permissions.ts';
+import { areaOf, maySeeSecrets, type Refusal, type User } from '../users/permissions.ts';
 import { withoutSecrets } from '../users/without-secrets.ts';
 import { basePath, previewPath } from '../../api/paths.ts';
 
@@ -290,7 +290,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
   }
   const isGzipped = route?.isPlain !== true && request.headers['accept-encoding']?.includes('gzip') === true;
   const isOpen = route?.needsNoLogin === true || (route?.isDebug === true && options.isPprofEnabled);
-  let hidesSecrets = false;
+  let user: User | undefined;
   // A request that carries the secret from `[http] owner-secret` needs no login and has every permission. Otherwise, a
   // lab's own calls would fail on members that have user accounts.
   if (options.admit !== undefined && !isOpen && options.ownerGate?.hasSecret(request) !== true) {
@@ -299,8 +299,9 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
       request.resume();
       return send(response, headers, refusedReply(admitted.error, path), isGzipped);
     }
-    hidesSecrets = !maySeeSecrets(admitted.value);
+    user = admitted.value;
   }
+  const hidesSecrets = user !== undefined && !maySeeSecrets(user);
   if (route === undefined) {
     request.resume();
     return send(response, headers, failure(404, 'Not Found'), isGzipped);
@@ -311,6 +312,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
     uri,
     query,
     hidesSecrets,
+    login: user?.name,
     header: (name) => {
       const value = request.headers[name];
       return Array.isArray(value) ? value.join(', ') : value;

@@ -14,6 +14,8 @@ export interface Exchange {
   readonly query: Query;
   /** True if the user must see no secret. The server cleans `json` replies; a route must clean any other kind itself. */
   readonly hidesSecrets?: boolean;
+  /** The user who has logged in, if the member has logins. */
+  readonly login?: string | undefined;
   header(name: string): string | undefined;
   /** The complete body, decompressed if it is gzip. Rejects with a `BodyError` if the body exceeds the limit. */
   body(limitBytes?: number): Promise<Buffer>;
@@ -52,6 +54,16 @@ export function json(value: GoJson, status = 200): PlainReply {
 /** Compact JSON with a newline at the end, as in responses from `/config` and `/service-tests`. */
 export function compact(value: GoJson, status = 200): PlainReply {
   return { kind: 'json', status, value, style: 'compact' };
+}
+
+/** For answers that can be long, and need not look like those of 1.5.4. */
+export function quickJson(value: unknown): PlainReply {
+  return { kind: 'text', status: 200, text: `${JSON.stringify(value)}\n` };
+}
+
+/** Who makes a request that has no body. */
+export function personOf({ login = '', query }: Exchange): { readonly login: string; readonly author: string } {
+  return { login, author: query.get('author').slice(0, 200) };
 }
 
 export function failure(status: number, error: string): PlainReply {

@@ -1,5 +1,9 @@
 /** The gRPC methods of a member, and the conversion between the cores' messages and bytes. */
 import type { MethodDefinition } from '@grpc/grpc-js';
+import { err, ok, type Result } from '../../base/result.ts';
+import type { Check } from '../../base/shape.ts';
+import { searchAnswer, searchRequest } from '../../alerts/history/note-reader.ts';
+import type { Found, Search } from '../../alerts/history/search.ts';
 import { peerAnswer, peerRequests, readPeerAnswer, readPeerRequest } from '../../alerts/peers/message-reader.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/peers/messages.ts';
 import {
@@ -8,8 +12,6 @@ import {
   type OpinionsAnswer,
   type OpinionsRequest,
 } from '../../alerts/publishing/opinions.ts';
-import { err, ok, type Result } from '../../base/result.ts';
-import type { Check } from '../../base/shape.ts';
 import {
   clusterRequests,
   clusterResponses,
@@ -25,13 +27,15 @@ export type MemberRequest =
   | { readonly service: 'cluster'; readonly message: ClusterRequest }
   | { readonly service: 'setup'; readonly message: SetupRequest }
   | { readonly service: 'alerts'; readonly message: PeerRequest }
-  | { readonly service: 'tasks'; readonly message: OpinionsRequest };
+  | { readonly service: 'tasks'; readonly message: OpinionsRequest }
+  | { readonly service: 'history'; readonly message: Search };
 
 export type MemberResponse =
   | { readonly service: 'cluster'; readonly message: ClusterResponse }
   | { readonly service: 'setup'; readonly message: SetupAnswer }
   | { readonly service: 'alerts'; readonly message: PeerAnswer }
-  | { readonly service: 'tasks'; readonly message: OpinionsAnswer };
+  | { readonly service: 'tasks'; readonly message: OpinionsAnswer }
+  | { readonly service: 'history'; readonly message: Found };
 
 /**
  * One gRPC method, as used by both client and server. It encodes the messages of the cluster and alerts cores as bytes,
@@ -56,6 +60,14 @@ const clusterMethods: Readonly<Record<ClusterRequest['kind'], RpcMethod>> = {
   'tell-removed': clusterMethod('tell-removed', 'TellRemoved'),
   drain: clusterMethod('drain', 'Drain'),
   probe: clusterMethod('probe', 'Probe'),
+};
+
+const historyMethod: RpcMethod = {
+  path: '/kapacitor.member.v1.Alerts/SearchHistory',
+  writeRequest: ({ message }) => encodeMessage(searchRequest, message),
+  readRequest: (bytes) => inService('history', readKind<Search>('history', searchRequest, bytes)),
+  writeResponse: ({ message }) => encodeMessage(searchAnswer, message),
+  readResponse: (bytes) => inService('history', readKind<Found>('history', searchAnswer, bytes)),
 };
 
 const alertsMethods: Readonly<Record<PeerRequest['kind'], RpcMethod>> = {
@@ -85,6 +97,7 @@ const setupMethod: RpcMethod = {
 export function methodOf(request: MemberRequest): RpcMethod {
   if (request.service === 'setup') return setupMethod;
   if (request.service === 'tasks') return opinionsMethod;
+  if (request.service === 'history') return historyMethod;
   return request.service === 'cluster' ? clusterMethods[request.message.kind] : alertsMethods[request.message.kind];
 }
 
@@ -93,6 +106,7 @@ export const allMethods: readonly RpcMethod[] = [
   setupMethod,
   ...Object.values(alertsMethods),
   opinionsMethod,
+  historyMethod,
 ];
 
 /** The method in grpc-js's format. It passes raw bytes through, because we convert and validate messages ourselves. */

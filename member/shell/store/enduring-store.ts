@@ -19,7 +19,7 @@ interface Owed {
 }
 
 export class EnduringStore {
-  private readonly store: Pick<DurableStore, 'commit' | 'rows' | 'has'>;
+  private readonly store: Pick<DurableStore, 'commit' | 'rows' | 'row' | 'has'>;
   private readonly logger: Logger;
   /** The latest value of each row that is not on disk yet. */
   private readonly owed = new Map<string, Owed>();
@@ -29,12 +29,17 @@ export class EnduringStore {
   private failure: string | undefined;
   private timer: NodeJS.Timeout | undefined;
 
-  constructor(store: Pick<DurableStore, 'commit' | 'rows' | 'has'>, logger: Logger) {
+  constructor(store: Pick<DurableStore, 'commit' | 'rows' | 'row' | 'has'>, logger: Logger) {
     this.store = store;
     this.logger = logger;
   }
 
   readonly rows: DurableStore['rows'] = (table) => this.store.rows(table);
+
+  readonly row: DurableStore['row'] = (table, key) => {
+    const owed = this.owed.get(rowOf({ table, key, value: null }));
+    return owed === undefined ? this.store.row(table, key) : (owed.write.value ?? undefined);
+  };
 
   /** Warnings for the member's health check. Empty as long as all data is on disk. */
   warnings(): readonly string[] {

@@ -24,6 +24,7 @@ export interface DurableStore {
   readonly boltPath: string | undefined;
   /** The rows of one table in key order. */
   rows(table: string): StoreRows;
+  row(table: string, key: string): JsonValue | undefined;
   has(table: string, key: string): boolean;
   /**
    * Resolves when the batch has reached the requested durability. On failure, none of it is written. An empty `sync`
@@ -129,6 +130,10 @@ class LmdbStore implements DurableStore {
     return this.database
       .getRange({ start: from, end: `${table}0` })
       .map(({ key, value }) => [key.slice(from.length), value] as const);
+  }
+
+  row(table: string, key: string): JsonValue | undefined {
+    return this.database.get(rowKey(table, key));
   }
 
   has(table: string, key: string): boolean {

@@ -69,6 +69,7 @@ export function refusalOf(user: User, method: string, path: string, database: st
  */
 const readablePaths = [
   '/alerts/firing',
+  '/alerts/history',
   '/alerts/silences',
   '/alerts/topics',
   '/alerts/topics/',

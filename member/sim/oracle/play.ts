@@ -1,5 +1,7 @@
 /** Plays a plan on a cluster, or without its faults on the standalone member that is the reference. */
 import type { Level } from '../../alerts/publication.ts';
+import { historyPages } from '../read-history.ts';
+import type { HistoryEntry } from '../../api/history.ts';
 import { isolate, silenceFor } from '../silence-run.ts';
 import type { Delivery, ReceiverFault } from '../sim-receiver.ts';
 import { TaskCluster } from '../task-cluster.ts';
@@ -15,6 +17,9 @@ export interface Outcome {
   readonly firstSeconds: number;
   /** For each member, the level that the topic shows for each ID at the end. */
   readonly topics: readonly ReadonlyMap<string, Level>[];
+  readonly history: readonly HistoryEntry[];
+  /** By member ID. */
+  readonly memberNames: ReadonlyMap<string, string>;
 }
 
 const startMs = 10_000;
@@ -80,7 +85,11 @@ class Player {
       return new Map(events.map(({ id, level }) => [id, level]));
     });
     const deliveries = cluster.deliveries.map((one) => ({ ...one, atMs: one.atMs - startMs }));
-    return { deliveries, computed: cluster.computed, topics, firstSeconds: this.#firstSeconds };
+    // Nothing may be delivered while the history is read.
+    world.receiver.faults.add(this.#receiverFault);
+    const history = (await historyPages(cluster, 0)).flatMap(({ entries }) => entries);
+    const memberNames = new Map(this.#members.map((member) => [cluster.member(member).memberId, `m${member}`]));
+    return { deliveries, computed: cluster.computed, topics, history, memberNames, firstSeconds: this.#firstSeconds };
   }
 
   #script(task: TaskName, limit = 5): string {
@@ -166,8 +175,9 @@ class Player {
       }
       const alerts = tasks.map((task) => ({ topic: 'alerts', id: `${task}:${action.host}` }));
       const match = { topic: 'alerts', tags: { h: action.host } };
-      if (action.kind === 'silence') track(silences.add(silenceFor(cluster, match, 3_600), 'ada'));
-      else if (action.kind === 'acknowledge') track(silences.acknowledge(alerts, 'ada'));
+      if (action.kind === 'silence')
+        track(silences.add(silenceFor(cluster, match, 3_600), { login: '', author: 'ada' }));
+      else if (action.kind === 'acknowledge') track(silences.acknowledge(alerts, { login: '', author: 'ada' }));
       else for (const { topic, id } of alerts) track(topics.clear(topic, id));
     });
   }

@@ -1,11 +1,13 @@
 /** Decides whether an evaluation is an event, and renders and publishes it. */
 import { levelOfRank, levelRank } from '../../../alerts/level.ts';
 import type { EventKind, Level, Publication } from '../../../alerts/publication.ts';
+import type { InhibitingAlert } from '../../../alerts/publishing/inhibitors.ts';
 import { nextPlace } from '../../../alerts/publishing/place.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
 import type { Group } from '../../engine/groups.ts';
 import type { MachineContext } from '../../engine/machine.ts';
 import { ancestorsOf } from '../../graph/walk.ts';
+import type { HeldJudgement } from '../../live-task.ts';
 import { batchSeries, dataFields, pointSeries, shownFields } from './alert-data.ts';
 import type { NodeTopics } from './alert-groups.ts';
 import type { AlertState, NamedEvent } from './alert-state.ts';
@@ -92,8 +94,9 @@ export class AlertEvents {
     const order = { placeNs, kind, afterNs: kind === 'repeat' && state.sentNs > 0n ? state.sentNs : 0n };
     // A level that has returned to the last one sent while it was inhibited is no news either.
     const isNoNews = state.wasInhibited && state.hasChanged && level === state.sent && !this.isRepeated(state);
-    if (isNoNews || context.environment.alerts.inhibitors.isInhibited(node.category, named.subject.tags))
-      return isDue ? this.holdBack(state, this.render(state, evaluation, named, order)) : undefined;
+    const by = context.environment.alerts.inhibitors.find(node.category, named.subject.tags);
+    if (isNoNews || by !== undefined)
+      return isDue ? this.holdBack(state, this.render(state, evaluation, named, order), by) : undefined;
     if (!isDue) state.trigger(eventNs, placeNs);
     const topics = isDue || isOwed ? this.allTopics : [this.options.topics.topic];
     const mark = this.publish(state, this.render(state, evaluation, named, order), topics);
@@ -104,15 +107,15 @@ export class AlertEvents {
    * Judges an event whose silence has ended. `told` is the level that its handlers were last told. If the event must
    * stay quiet, the node owes them its level, and publishes that once nothing inhibits it.
    */
-  judgeHeld(state: AlertState | undefined, { level, tags }: Publication, told: Level): 'send' | 'inhibited' {
+  judgeHeld(state: AlertState | undefined, { level, tags }: Publication, told: Level): HeldJudgement {
     const { node, context } = this.options;
-    const isInhibited = context.environment.alerts.inhibitors.isInhibited(node.category, tags);
-    if (state === undefined) return isInhibited ? 'inhibited' : 'send';
-    const isSent = !isInhibited && state.level === levelRank(level);
+    const by = context.environment.alerts.inhibitors.find(node.category, tags);
+    if (state === undefined) return { verdict: by === undefined ? 'send' : 'inhibited', by };
+    const isSent = by === undefined && state.level === levelRank(level);
     state.sent = levelRank(isSent ? level : told);
     state.wasInhibited = !isSent;
     context.memory?.saveNow(state.group.number);
-    return isSent ? 'send' : 'inhibited';
+    return { verdict: isSent ? 'send' : 'inhibited', by };
   }
 
   private kindOf({ level }: Evaluation, isUnchanged: boolean): EventKind {
@@ -130,11 +133,15 @@ export class AlertEvents {
     return level !== 0 && !this.options.isStateChangesOnly;
   }
 
-  private holdBack(state: AlertState, publication: Publication): EventMark | undefined {
+  private holdBack(
+    state: AlertState,
+    publication: Publication,
+    by: InhibitingAlert | undefined,
+  ): EventMark | undefined {
     const { context } = this.options;
     state.wasInhibited = true;
     if (state.hasChanged) context.memory?.saveNow(state.group.number);
-    for (const topic of this.allTopics) context.environment.alerts.inhibited({ ...publication, topic });
+    for (const topic of this.allTopics) context.environment.alerts.inhibited({ ...publication, topic }, by);
     if (publication.isStateOnly) return undefined;
     this.stats.alerts_inhibited++;
     return markOf(publication);

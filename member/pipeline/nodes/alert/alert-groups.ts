@@ -98,7 +98,7 @@ export class AlertGroups {
       if (this.find(origin.group) !== undefined || this.borrowed.has(origin.group)) continue;
       this.borrowed.set(
         origin.group,
-        this.addInhibitors(origin.tags, () => live.isFiring(topic, id, 0n)),
+        this.addInhibitors(id, origin.tags, () => live.isFiring(topic, id, 0n)),
       );
     }
   }
@@ -118,7 +118,7 @@ export class AlertGroups {
         state.isInhibiting
           ? live === undefined || state.isAlive(clock.monotonicMs())
           : live?.isFiring(this.topics.topic, state.id, placeAfterSeconds(state.time)) === true;
-      state.inhibitors = this.addInhibitors(group.tags.toRecord(), isActive);
+      state.inhibitors = this.addInhibitors(id, group.tags.toRecord(), isActive);
       this.removeInhibitors(this.borrowed.get(group.id) ?? []);
       this.borrowed.delete(group.id);
     }
@@ -164,10 +164,11 @@ export class AlertGroups {
     return isGroupedAlike && origin.group !== group.id;
   }
 
-  private addInhibitors(groupTags: Inhibitor['tags'], isActive: () => boolean): readonly Inhibitor[] {
+  private addInhibitors(id: string, groupTags: Inhibitor['tags'], isActive: () => boolean): readonly Inhibitor[] {
+    const alert = { task: this.context.environment.taskId, id };
     return this.node.inhibits.map(({ category, equalTags }) => {
       const tags = Object.fromEntries(equalTags.map((tag) => [tag, ownOf(groupTags, tag) ?? '']));
-      return this.context.environment.alerts.inhibitors.add({ category, tags, isActive });
+      return this.context.environment.alerts.inhibitors.add({ category, alert, tags, isActive });
     });
   }
 

@@ -31,7 +31,8 @@ export function opinionOf(
     coldFor: hasMissedData(context, witness) ? (warmUp?.coldFor(number, witness.time, nowMs) ?? 0) : 0,
     isInhibited:
       category !== '' &&
-      environment.alerts.inhibitors.isInhibited(category, (witness.named?.tags ?? witness.group.tags).toRecord()),
+      environment.alerts.inhibitors.find(category, (witness.named?.tags ?? witness.group.tags).toRecord()) !==
+        undefined,
   };
 }
 

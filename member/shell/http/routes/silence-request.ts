@@ -21,7 +21,7 @@ const mostCharacters = 4_000;
 /** The end of the year 2199. Later times don't fit into 64 bits as nanoseconds for long. */
 const latestMs = 7_258_118_400_000;
 
-function optional(check: Check): Check {
+export function optional(check: Check): Check {
   return (value, at) => (value === undefined || value === null ? null : check(value, at));
 }
 
@@ -133,7 +133,7 @@ function daysOf(word: string): readonly number[] {
 }
 
 /** A Go duration that may start with weeks and days, in nanoseconds. A day has 24 hours. */
-function lengthOf(duration: string): bigint | undefined {
+export function lengthOf(duration: string): bigint | undefined {
   const [, weeks = '0', days = '0', rest = ''] = /^(?:([\d.]+)w)?(?:([\d.]+)d)?([\d.].*)?$/.exec(duration) ?? [];
   const hours = Number(weeks) * 168 + Number(days) * 24;
   return hours === 0 ? parseGoDuration(duration) : parseGoDuration(`${hours}h${rest}`);

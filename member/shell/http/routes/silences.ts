@@ -1,4 +1,5 @@
 /** What is firing, and the ways to keep it quiet (http-api.md#firing and #silences). */
+import type { Person } from '../../../alerts/history/notes.ts';
 import type { Matched } from '../../../alerts/silences/matching.ts';
 import type { Silence } from '../../../alerts/silences/records.ts';
 import type { FiringAlert } from '../../../api/firing.ts';
@@ -9,7 +10,7 @@ import type { Result } from '../../../base/result.ts';
 import { list, text } from '../../../base/shape.ts';
 import { plainJson } from '../../../base/wire-value.ts';
 import { withoutSecrets } from '../../users/without-secrets.ts';
-import { failure, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import { failure, personOf, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 import { authorCheck, exactly, readSilence } from './silence-request.ts';
@@ -20,38 +21,34 @@ export interface SilenceRoutesApi {
   wallMs(): number;
   list(): readonly SilenceView[];
   warnings(): readonly string[];
-  add(silence: Silence, author: string, replaces?: string): Promise<Result<SilenceView, OperationError>>;
-  acknowledge(alerts: Alerts, author: string): Promise<readonly string[]>;
-  end(id: string, kind: 'silence' | 'acknowledgement'): Promise<Result<void, OperationError>>;
+  add(silence: Silence, person: Person, replaces?: string): Promise<Result<SilenceView, OperationError>>;
+  acknowledge(alerts: Alerts, person: Person): Promise<readonly string[]>;
+  end(id: string, kind: 'silence' | 'acknowledgement', person: Person): Promise<Result<void, OperationError>>;
 }
 
 export function silenceRoutes(api: SilenceRoutesApi, firing: () => readonly FiringAlert[]): readonly Route[] {
   const ending = (path: string, kind: 'silence' | 'acknowledgement'): Route => ({
     method: 'DELETE',
     pattern: `${basePath}${path}/`,
-    handle: async (exchange) => replyOf(await api.end(exchange.path.slice(basePath.length + path.length + 1), kind)),
+    handle: async (exchange) =>
+      replyOf(await api.end(exchange.path.slice(basePath.length + path.length + 1), kind, personOf(exchange))),
   });
   return [
     {
       method: 'GET',
       pattern: basePath + firingPath,
-      handle: ({ hidesSecrets }) => reply({ alerts: hidesSecrets === true ? withoutSecrets(firing()) : firing() }),
+      handle: ({ hidesSecrets }) => quickJson({ alerts: hidesSecrets === true ? withoutSecrets(firing()) : firing() }),
     },
     {
       method: 'GET',
       pattern: basePath + silencesPath,
-      handle: () => reply({ silences: api.list(), warnings: api.warnings() }),
+      handle: () => quickJson({ silences: api.list(), warnings: api.warnings() }),
     },
     { method: 'POST', pattern: basePath + silencesPath, handle: (exchange) => add(exchange, api, firing) },
     ending(silencesPath, 'silence'),
     { method: 'POST', pattern: basePath + acknowledgementsPath, handle: (exchange) => acknowledge(exchange, api) },
     ending(acknowledgementsPath, 'acknowledgement'),
   ];
-}
-
-/** These answers can be long, and need not look like those of 1.5.4, so the fastest encoder will do. */
-function reply(value: unknown): PlainReply {
-  return { kind: 'text', status: 200, text: `${JSON.stringify(value)}\n` };
 }
 
 async function add(
@@ -65,8 +62,9 @@ async function add(
   const matched = () => (alerts ??= firing().map(({ topic, id, task = '', tags = {} }) => ({ topic, id, task, tags })));
   const read = readSilence(plainJson(body.value), api.wallMs(), matched);
   if (!read.ok) return failure(400, read.error);
-  return replyOf(await api.add(read.value.silence, read.value.author, read.value.replaces), (made) =>
-    reply({ ...made, warnings: api.warnings() }),
+  return replyOf(
+    await api.add(read.value.silence, { ...personOf(exchange), author: read.value.author }, read.value.replaces),
+    (made) => quickJson({ ...made, warnings: api.warnings() }),
   );
 }
 
@@ -80,7 +78,7 @@ async function acknowledge(exchange: Exchange, api: SilenceRoutesApi): Promise<P
   if (problem !== null) return failure(400, problem);
   // The check above guarantees the type.
   const { alerts, author } = given as { readonly alerts: Alerts; readonly author: string };
-  const ids = await api.acknowledge(alerts, author);
+  const ids = await api.acknowledge(alerts, { ...personOf(exchange), author });
   if (ids.length === 0) return failure(404, 'no such alert is firing');
-  return reply({ acknowledgements: ids.map((id) => ({ id })) });
+  return quickJson({ acknowledgements: ids.map((id) => ({ id })) });
 }

@@ -1,22 +1,23 @@
 /** `/alerts/topics`: topics, their events, and their standalone handlers (http-api.md#alert-topics). */
+import { byteOrder } from '../../../base/byte-order.ts';
+import { formatGoDuration } from '../../../base/duration.ts';
+import { compileGlob } from '../../../base/glob.ts';
+import { err, ok, type Result } from '../../../base/result.ts';
+import { formatRfc3339 } from '../../../base/rfc3339.ts';
+import type { JsonValue } from '../../../base/store.ts';
+import { isWireObject } from '../../../base/wire-value.ts';
 import type { EventState } from '../../../alerts/alerts-io.ts';
 import type { HandlerSpec } from '../../../alerts/event.ts';
+import type { Person } from '../../../alerts/history/notes.ts';
 import { levels, type Level } from '../../../alerts/publication.ts';
-import { byteOrder } from '../../../base/byte-order.ts';
-import { formatRfc3339 } from '../../../base/rfc3339.ts';
-import { formatGoDuration } from '../../../base/duration.ts';
-import { err, ok, type Result } from '../../../base/result.ts';
-import type { JsonValue } from '../../../base/store.ts';
-import { compileGlob } from '../../../base/glob.ts';
-import { isWireObject } from '../../../base/wire-value.ts';
 import { basePath } from '../../../api/paths.ts';
-import { failure, json, noContent, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import { createTopicHandler, replaceTopicHandler, type TopicHandlers } from '../../handlers/topic-handlers.ts';
 import type { GoJson } from '../../json/go-json.ts';
-import { readJson } from '../json-body.ts';
 import { applyJsonPatch } from '../../json/json-patch.ts';
+import { failure, json, noContent, personOf, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 import { selfLink } from './task-view.ts';
-import { createTopicHandler, replaceTopicHandler, type TopicHandlers } from '../../handlers/topic-handlers.ts';
 
 interface TopicSummary {
   readonly id: string;
@@ -33,7 +34,7 @@ export interface TopicApi extends TopicHandlers {
     get(topic: string): TopicSummary | undefined;
     events(topic: string, minLevel: Level): readonly (ShownState & { readonly id: string })[] | undefined;
     event(topic: string, event: string): ShownState | undefined;
-    clear(topic: string, event: string): Promise<void>;
+    clear(topic: string, event: string, person: Person): Promise<void>;
     delete(topic: string): void;
   };
 }
@@ -48,7 +49,7 @@ export function topicRoutes(api: TopicApi): readonly Route[] {
     { method: 'POST', pattern: below, handle: (exchange) => createHandler(exchange, pathBelow(exchange).topic, api) },
     { method: 'PUT', pattern: below, handle: (exchange) => putHandler(exchange, pathBelow(exchange), api) },
     { method: 'PATCH', pattern: below, handle: (exchange) => patchHandler(exchange, pathBelow(exchange), api) },
-    { method: 'DELETE', pattern: below, handle: (exchange) => remove(pathBelow(exchange), api) },
+    { method: 'DELETE', pattern: below, handle: (exchange) => remove(pathBelow(exchange), api, personOf(exchange)) },
     { method: 'OPTIONS', pattern: below, handle: () => noContent },
   ];
 }
@@ -151,9 +152,9 @@ async function patchHandler(exchange: Exchange, path: TopicPath, api: TopicApi):
   return replyOf(await replaceTopicHandler(path, patched.value, api), showHandler);
 }
 
-async function remove({ topic, part, id }: TopicPath, api: TopicApi): Promise<PlainReply> {
+async function remove({ topic, part, id }: TopicPath, api: TopicApi, person: Person): Promise<PlainReply> {
   if (part === 'handler') return replyOf(await api.handlers.delete(topic, id));
-  if (part === 'event') await api.topics.clear(topic, id);
+  if (part === 'event') await api.topics.clear(topic, id, person);
   else api.topics.delete(topic);
   return noContent;
 }

@@ -1,0 +1,24 @@
+/**
+ * The history of alerts (rule D42). `recording.ts` writes notes about events, `keeping.ts` files them in the log and
+ * sends them to the other members, and `search.ts` reads them.
+ */
+import { HistoryLog } from './log.ts';
+import { OpenChanges } from './open-changes.ts';
+
+export interface History {
+  readonly log: HistoryLog;
+  readonly open: OpenChanges;
+  /** Each member dates a change by its own clock. This one files all notes under the first time that it has seen. */
+  readonly filedMs: Map<string, number>;
+}
+
+/** About what an open change takes in memory. Together, they may take a quarter of what the topics' states may. */
+const openBytes = 600;
+
+export function emptyHistory(limits: { readonly historyBytes: number; readonly statesBytesLimit: number }): History {
+  return {
+    log: new HistoryLog(limits.historyBytes),
+    open: new OpenChanges(limits.statesBytesLimit / 4 / openBytes),
+    filedMs: new Map(),
+  };
+}

@@ -1,0 +1,95 @@
+/** Takes in the notes of this member and of the others, passes them on, and forgets the old ones (rule D42). */
+import { ageMs } from '../age.ts';
+import type { RestoredTables } from '../alerts-io.ts';
+import type { StepContext } from '../context.ts';
+import { queueNote } from '../peers/peers.ts';
+import type { AlertsState } from '../state.ts';
+import { shownState } from '../topics/seen.ts';
+import { historyLastsMs, readBlock, type ReadRow } from './log.ts';
+import { identityOf, type Change, type NewAct, type Note } from './notes.ts';
+import { withCounts, type Open } from './open-changes.ts';
+
+type Step = Pick<StepContext, 'state' | 'out'>;
+
+const mostFiled = 10_000;
+const saveSliceMs = 50;
+
+export function restoreHistory(state: AlertsState, tables: RestoredTables, readRow: ReadRow): void {
+  const { log, open } = state.history;
+  log.restore(tables['history-summaries'] ?? [], tables['history-tail'] ?? []);
+  const firstUnsaved = open.restore(tables['history-open'] ?? []);
+  const { blocks, tail } = log.snapshot();
+  const takeAll = (notes: readonly Note[]): void => {
+    for (const note of notes) if (note.kind === 'change') open.take(null, filed(state, note));
+  };
+  for (const block of blocks) if (block.number >= firstUnsaved) takeAll(readBlock(readRow, block));
+  takeAll(tail);
+}
+
+/** Keeps a note that this member has written, and sends it to all others. */
+export function writeNote(step: Step, note: Note): void {
+  share(step.state, note);
+  keepNote(step, note);
+}
+
+export function writeActs(step: Step, acts: readonly NewAct[]): void {
+  const { wallMs, options } = step.state;
+  for (const act of acts) writeNote(step, { ...act, ms: Math.floor(wallMs), member: options.self });
+}
+
+export function keepNote(step: Step, given: Note): void {
+  const { state, out } = step;
+  const note = given.kind === 'change' ? filed(state, given) : given;
+  state.history.log.append(out, note);
+  if (note.kind === 'change' && !isOutdated(state, note)) closeAll(step, state.history.open.take(out, note));
+}
+
+function share(state: AlertsState, note: Note): void {
+  for (const peer of state.peers.values()) queueNote(state, peer, note);
+}
+
+/** The counts of an ended change are final, so they go into a note. */
+function closeAll({ state, out }: Step, ended: readonly Open[]): void {
+  for (const open of ended) {
+    if (open.passed + open.held === 0) continue;
+    const note = withCounts(open, state.options.self);
+    state.history.log.append(out, note);
+    share(state, note);
+  }
+}
+
+function filed({ history: { filedMs } }: AlertsState, change: Change): Change {
+  if (change.member !== '') return change;
+  const identity = identityOf(change);
+  const ms = filedMs.get(identity);
+  if (ms !== undefined) return ms === change.ms ? change : { ...change, ms };
+  filedMs.set(identity, change.ms);
+  if (filedMs.size > mostFiled)
+    for (const key of filedMs.keys()) if (filedMs.size > 0.9 * mostFiled) filedMs.delete(key);
+  return change;
+}
+
+/** A slow handler may report on a change long after the alert has moved on. */
+function isOutdated(state: AlertsState, { topic, event, level, placeNs }: Change): boolean {
+  const known = state.topics.get(topic);
+  const shown = known && shownState(state, known, event);
+  return shown !== undefined && shown.level !== level && shown.placeNs > BigInt(placeNs);
+}
+
+/** Call this once a minute, and when the timer `history` is due. */
+export function tendHistory(step: Step): void {
+  const { state, out } = step;
+  const { log, open } = state.history;
+  const isOver = ({ topic, event, level, ms }: Change): boolean => {
+    const known = state.topics.get(topic);
+    const shown = known === undefined ? state.closedInline.get(topic)?.get(event) : shownState(state, known, event);
+    // A member that doesn't own the topic may hear of an alert only when all handlers have got it.
+    return (
+      level === 'OK' ||
+      (shown === undefined ? ageMs(state, ms) > state.options.handlerRetryForMs : shown.level === 'OK')
+    );
+  };
+  closeAll(step, open.saveSome(out, log.nextBlock, isOver));
+  if (open.isSaving) state.timers.set('history', state.nowMs + saveSliceMs, { kind: 'history' });
+  else log.expire(out, (ms) => ageMs(state, ms) > historyLastsMs);
+}

@@ -1,0 +1,132 @@
+/**
+ * Stores the notes of the history. New notes go into small rows, in the transaction of the step that made them. When
+ * enough have come together they become one block, which is read only by a search. Memory holds a summary of each block.
+ */
+import type { JsonValue, StoreRows } from '../../base/store.ts';
+import { utf8Length } from '../../base/utf8.ts';
+import type { Outgoing } from '../outgoing.ts';
+import { areNotes, isBlockSummary } from './note-reader.ts';
+import { mergeInto, type Note } from './notes.ts';
+import { termsOf } from './terms.ts';
+
+export const historyLastsMs = 30 * 86_400_000;
+
+const blockNotes = 128;
+/** The store keeps a block in whole pages. */
+const pageBytes = 4096;
+/** The rest of the size is left for the summaries, and for the gaps that deleted blocks leave in the store's file. */
+const shareOfBlocks = 0.8;
+
+export type BlockSummary = {
+  readonly number: number;
+  readonly oldestMs: number;
+  readonly newestMs: number;
+  readonly bytes: number;
+  /** See `terms.ts`. */
+  readonly terms: string;
+};
+
+export type ReadRow = (table: string, key: string) => JsonValue | undefined;
+
+/** What a search reads. Its blocks are in the store once all earlier writes are. */
+export interface LogSnapshot {
+  readonly blocks: readonly BlockSummary[];
+  readonly tail: readonly Note[];
+}
+
+const rowKey = (number: number): string => String(number).padStart(12, '0');
+
+export class HistoryLog {
+  readonly #limitBytes: number;
+  /** In the order of writing. */
+  #blocks: BlockSummary[] = [];
+  #bytes = 0;
+  #nextBlock = 0;
+  #tail: Note[] = [];
+  /** The rows of the tail are numbered from 0. Those from `#savedCount` on have no row yet. */
+  #rowCount = 0;
+  #savedCount = 0;
+
+  constructor(sizeBytes: number) {
+    this.#limitBytes = shareOfBlocks * sizeBytes;
+  }
+
+  restore(summaries: StoreRows, tail: StoreRows): void {
+    for (const [, row] of summaries) if (isBlockSummary(row)) this.#addBlock(row);
+    for (const [key, row] of tail) {
+      this.#rowCount = Math.max(this.#rowCount, Number(key) + 1);
+      if (areNotes(row)) this.#tail.push(...row);
+    }
+    this.#savedCount = this.#tail.length;
+  }
+
+  /** The number of the block that the notes in the tail will go into. */
+  get nextBlock(): number {
+    return this.#nextBlock;
+  }
+
+  append(out: Outgoing, note: Note): void {
+    if (this.#tail.push(note) >= blockNotes) this.#seal(out);
+  }
+
+  /** Call this at the end of each step. */
+  save(out: Outgoing): void {
+    if (this.#savedCount === this.#tail.length) return;
+    out.write('history-tail', rowKey(this.#rowCount++), this.#tail.slice(this.#savedCount));
+    this.#savedCount = this.#tail.length;
+  }
+
+  /** Deletes the blocks whose notes are all too old. */
+  expire(out: Outgoing, isTooOld: (ms: number) => boolean): void {
+    const [first] = this.#tail;
+    if (first !== undefined && isTooOld(first.ms)) this.#seal(out);
+    this.#trim(out, ({ newestMs }) => isTooOld(newestMs));
+  }
+
+  snapshot(): LogSnapshot {
+    return { blocks: [...this.#blocks], tail: [...this.#tail] };
+  }
+
+  #seal(out: Outgoing): void {
+    const merged = new Map<string, Note>();
+    for (const note of this.#tail) mergeInto(merged, note);
+    const notes = [...merged.values()];
+    const times = notes.map(({ ms }) => ms);
+    const summary: BlockSummary = {
+      number: this.#nextBlock,
+      oldestMs: Math.min(...times),
+      newestMs: Math.max(...times),
+      bytes: Math.ceil(utf8Length(JSON.stringify(notes)) / pageBytes) * pageBytes,
+      terms: termsOf(notes),
+    };
+    out.write('history-blocks', rowKey(summary.number), notes);
+    out.write('history-summaries', rowKey(summary.number), summary);
+    for (let row = 0; row < this.#rowCount; row++) out.write('history-tail', rowKey(row), null);
+    this.#tail = [];
+    this.#rowCount = this.#savedCount = 0;
+    this.#addBlock(summary);
+    this.#trim(out, () => false);
+  }
+
+  #addBlock(summary: BlockSummary): void {
+    this.#blocks.push(summary);
+    this.#bytes += summary.bytes;
+    this.#nextBlock = summary.number + 1;
+  }
+
+  #trim(out: Outgoing, isExpired: (block: BlockSummary) => boolean): void {
+    for (let [oldest] = this.#blocks; oldest !== undefined; [oldest] = this.#blocks) {
+      if (this.#bytes <= this.#limitBytes && !isExpired(oldest)) return;
+      this.#blocks.shift();
+      this.#bytes -= oldest.bytes;
+      out.write('history-blocks', rowKey(oldest.number), null);
+      out.write('history-summaries', rowKey(oldest.number), null);
+    }
+  }
+}
+
+/** Empty if the block has been deleted since. Checking each note would take longer than the search itself. */
+export function readBlock(readRow: ReadRow, { number }: BlockSummary): readonly Note[] {
+  const row = readRow('history-blocks', rowKey(number));
+  return Array.isArray(row) ? (row as readonly Note[]) : [];
+}

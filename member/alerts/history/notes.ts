@@ -1,0 +1,144 @@
+/**
+ * The history is made of notes (rule D42). A member writes one for each thing that it does with a change of level, and
+ * passes it on. A note describes its change in full, so notes merge in any order, and a lost one spoils no other.
+ */
+import { historyOutcomes, type historyActs, type HistoryOutcome } from '../../base/history-words.ts';
+import type { Level } from '../publication.ts';
+import type { PackedMatch } from '../silences/packed-match.ts';
+
+export type Note = Change | Act;
+
+export type Change = {
+  readonly kind: 'change';
+  /** When the member got the change, by its wall clock. */
+  readonly ms: number;
+  readonly topic: string;
+  readonly event: string;
+  readonly task: string;
+  readonly tags: { readonly [name: string]: string };
+  readonly level: Level;
+  readonly previous: Level;
+  readonly placeNs: string;
+  readonly timeNs: string;
+  readonly message: string;
+  /** Empty, unless this member keeps the alert for itself. */
+  readonly member: string;
+  /** A level that is held back and sent later is two changes, each at its own time. */
+  readonly isHeld: boolean;
+  /** How many handlers the topic had. With fewer results, the outcome is unknown. */
+  readonly handlerCount: number;
+  readonly results: readonly HandlerResult[];
+  readonly counts?: readonly RepeatCount[];
+};
+
+export type HandlerResult = {
+  readonly handler: string;
+  readonly kind: string;
+  readonly outcome: HistoryOutcome;
+  readonly ms: number;
+  readonly member: string;
+  readonly error?: string | null;
+  readonly reason?: string | null;
+  readonly hold?: Hold | null;
+};
+
+/** For an inhibitor, `id` is that of the inhibiting alert, and `by` is its task. Otherwise `by` is a person. */
+export type Hold = {
+  readonly kind: 'silence' | 'acknowledgement' | 'inhibitor';
+  readonly id: string;
+  readonly by: string;
+  readonly reason: string;
+};
+
+/** The repeats that one member has passed to the handlers, and those that it has held back. */
+export type RepeatCount = { readonly member: string; readonly passed: number; readonly held: number };
+
+/** `login` was checked, and `author` is whatever the caller gave. Either may be empty. */
+export type Person = { readonly login: string; readonly author: string };
+
+export const nobody: Person = { login: '', author: '' };
+
+/** Something that a person did. */
+export type Act = Person & {
+  readonly kind: (typeof historyActs)[number];
+  readonly ms: number;
+  readonly member: string;
+  /** The alert, or a silence's patterns. */
+  readonly match: PackedMatch;
+  /** The ID of the silence, the acknowledgement or the handler. */
+  readonly subject: string;
+  readonly reason: string;
+};
+
+export type NewAct = Omit<Act, 'ms' | 'member'>;
+
+export function isAboutSilence({ kind }: Note): boolean {
+  return kind === 'silenced' || kind === 'silence-ended';
+}
+
+/** The same for all notes about one change, on every member. */
+export function identityOf(note: Note): string {
+  if (note.kind !== 'change')
+    return JSON.stringify([note.kind, note.ms, note.member, note.subject, note.match.topic, note.match.id]);
+  // A member that judges alone sends the same point again if it is written again.
+  const scope = note.member === '' ? '' : `${note.member} ${note.ms}`;
+  return `${note.placeNs} ${note.level} ${note.isHeld} ${scope}\n${note.task}\n${note.topic}\n${note.event}`;
+}
+
+/** Adds a note to those in the map, which are filed by their identity. */
+export function mergeInto(notes: Map<string, Note>, note: Note): void {
+  const identity = identityOf(note);
+  const known = notes.get(identity);
+  notes.set(identity, known?.kind === 'change' && note.kind === 'change' ? mergeChanges(known, note) : note);
+}
+
+export function mergeChanges(a: Change, b: Change): Change {
+  const results = [...a.results];
+  for (const result of b.results) if (!results.some((known) => isSameResult(known, result))) results.push(result);
+  const counts = new Map<string, RepeatCount>();
+  for (const one of [...(a.counts ?? []), ...(b.counts ?? [])]) {
+    const { passed = 0, held = 0 } = counts.get(one.member) ?? {};
+    counts.set(one.member, { ...one, passed: Math.max(passed, one.passed), held: Math.max(held, one.held) });
+  }
+  return {
+    ...a,
+    ms: Math.min(a.ms, b.ms),
+    handlerCount: Math.max(a.handlerCount, b.handlerCount),
+    results: results.sort((x, y) => x.ms - y.ms),
+    ...(counts.size > 0 && { counts: [...counts.values()] }),
+  };
+}
+
+/** Every member that runs a task holds its events back, and that is one fact. Two sends are two. */
+function isSameResult(a: HandlerResult, b: HandlerResult): boolean {
+  const isSend = a.outcome !== 'held' && a.outcome !== 'not-matched';
+  return isAlike(a, b) && (!isSend || (a.member === b.member && a.ms === b.ms));
+}
+
+export function isAlike(a: HandlerResult, b: HandlerResult): boolean {
+  return a.handler === b.handler && a.outcome === b.outcome && a.hold?.id === b.hold?.id;
+}
+
+/** One result for each handler: that it has accepted the level, or else the last one that says more than "held back". */
+export function lastResults({ results }: Change): readonly HandlerResult[] {
+  const weightOf = ({ outcome }: HandlerResult): number =>
+    outcome === 'accepted' ? 3 : outcome === 'held' || outcome === 'not-matched' ? 0 : outcome === 'waiting' ? 1 : 2;
+  const last = new Map<string, HandlerResult>();
+  for (const result of results)
+    if (weightOf(result) >= weightOf(last.get(result.handler) ?? result)) last.set(result.handler, result);
+  return [...last.values()];
+}
+
+export function worstOutcome(change: Change): HistoryOutcome {
+  const outcomes = new Set(lastResults(change).map(({ outcome }) => outcome));
+  if (lastResults(change).length < change.handlerCount) outcomes.add('unknown');
+  return historyOutcomes.find((outcome) => outcomes.has(outcome)) ?? 'no-handler';
+}
+
+/** Roughly the size of a note in a message. */
+export function noteBytes(note: Note): number {
+  const { tags } = note.kind === 'change' ? note : note.match;
+  let bytes = 300 + (note.kind === 'change' ? note.event.length + note.message.length : note.match.id.length);
+  for (const name in tags) bytes += name.length + (tags[name]?.length ?? 0);
+  return bytes;
+}

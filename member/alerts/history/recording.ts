@@ -1,0 +1,188 @@
+/**
+ * Turns what happens to an event into notes. A change of level gets one for each handler. A repeat is only counted,
+ * unless it fares differently: a handler that has refused the change may accept its repeat.
+ */
+import type { HistoryOutcome } from '../../base/history-words.ts';
+import type { DropReason } from '../../base/observation.ts';
+import type { StepContext } from '../context.ts';
+import type { Delivery, HandlerQueue, Outcome } from '../delivery/delivery.ts';
+import { previousLevelOf } from '../ownership/verdict.ts';
+import type { Level, Publication } from '../publication.ts';
+import type { AlertsState } from '../state.ts';
+import { shownState } from '../topics/seen.ts';
+import { writeNote } from './keeping.ts';
+import { isAlike, type Change, type HandlerResult, type Hold } from './notes.ts';
+
+/** An event, and what this member knows about it. */
+export interface Occasion {
+  readonly publication: Publication;
+  readonly previousLevel: Level;
+  readonly sinceWallMs: number;
+  readonly isShared: boolean;
+  readonly handlerCount: number;
+  /** True if a person has asked for the event to be sent again. */
+  readonly isResent?: boolean;
+}
+
+const mostCharacters = 1_000;
+
+const givenUpReasons: Readonly<Record<Exclude<DropReason, 'refused' | 'merged'> | 'late', string>> = {
+  expired: 'the attempts failed for as long as handler-retry-for allows',
+  superseded: 'it waited so long that a newer level was sent instead',
+  late: 'a newer level reached the handler first',
+  'queue-full': "the handler's queue was full",
+  'handler-deleted': 'the handler was deleted',
+};
+
+export function occasionOf(
+  state: AlertsState,
+  { publication, pending, previousLevel, sinceWallMs, isResent }: Delivery,
+): Occasion {
+  return {
+    publication,
+    previousLevel: previousLevel ?? (pending === null ? 'OK' : previousLevelOf(state, pending)),
+    sinceWallMs,
+    isShared: pending !== null,
+    handlerCount: pending?.deliveries.length ?? handlersOf(state, publication).length,
+    isResent,
+  };
+}
+
+export function handlersOf({ handlers }: AlertsState, { topic }: Publication): readonly HandlerQueue[] {
+  return handlers.get(topic) ?? [];
+}
+
+/** For a delivery that this member has ended. `matchError` is set if the handler's `match` has failed. */
+export function recordDelivery(
+  context: StepContext,
+  delivery: Delivery,
+  outcome: Outcome,
+  matchError: string | null,
+): void {
+  const { pending, line, failure } = delivery;
+  if (outcome === 'no-change') return;
+  // An event that is late for all handlers is no change.
+  if (outcome === 'late' && pending?.deliveries.some((other) => other.outcome === 'accepted') !== true) return;
+  const occasion = occasionOf(context.state, delivery);
+  if (outcome === 'merged') return record(context, occasion, []);
+  if (pending?.trail.only !== undefined && !delivery.isResent) return;
+  const error = outcome === 'unmatched' ? matchError : (failure ?? line.queue.lastFailure)?.message;
+  recordOutcome(context, occasion, line.queue, outcome, error ?? null);
+}
+
+/** Opens a change whose first attempt has failed, so that its repeats have something to be counted with. */
+export function recordDelay(context: StepContext, delivery: Delivery): void {
+  const occasion = occasionOf(context.state, delivery);
+  if (occasion.previousLevel !== delivery.publication.level) record(context, occasion, []);
+}
+
+export function recordOutcome(
+  context: StepContext,
+  occasion: Occasion,
+  queue: HandlerQueue,
+  outcome: Exclude<Outcome, 'no-change' | 'merged'>,
+  error: string | null,
+): void {
+  const { state } = context;
+  if (outcome === 'accepted') return record(context, occasion, [resultOf(state, queue, outcome)]);
+  const result =
+    outcome === 'unmatched'
+      ? { ...resultOf(state, queue, 'not-matched'), reason: whyUntold(occasion.publication) }
+      : outcome === 'refused'
+        ? resultOf(state, queue, outcome)
+        : { ...resultOf(state, queue, 'given-up'), reason: givenUpReasons[outcome] };
+  record(context, occasion, [{ ...result, error: error?.slice(0, mostCharacters) ?? null }]);
+}
+
+function whyUntold({ isStateOnly, recoverable }: Publication): string | null {
+  if (!isStateOnly) return null;
+  return recoverable ? 'the handler was never told of the alert' : 'the task sends no recoveries';
+}
+
+/** For an event that is not published. `hold` is null if its level is the one that the handlers already have. */
+export function recordHeld(context: StepContext, publication: Publication, hold: Hold | null): void {
+  const { state } = context;
+  const topic = state.topics.get(publication.topic);
+  const queues = handlersOf(state, publication);
+  const occasion: Occasion = {
+    publication,
+    previousLevel: (topic && shownState(state, topic, publication.event)?.level) ?? 'OK',
+    sinceWallMs: state.wallMs,
+    isShared: state.view.isInitialized && topic?.isInline !== true,
+    handlerCount: queues.length,
+  };
+  const results = queues.map((queue) =>
+    hold === null
+      ? {
+          ...resultOf(state, queue, 'not-matched'),
+          reason: whyUntold(publication) ?? 'the handler already had this level',
+        }
+      : { ...resultOf(state, queue, 'held'), hold },
+  );
+  record(context, occasion, results, true);
+}
+
+export function resultOf({ options, wallMs }: AlertsState, { spec }: HandlerQueue, outcome: HistoryOutcome) {
+  return { handler: spec.id, kind: spec.kind, outcome, ms: Math.floor(wallMs), member: options.self };
+}
+
+export function record(
+  context: StepContext,
+  occasion: Occasion,
+  results: readonly HandlerResult[],
+  isHeld = false,
+): void {
+  const { state } = context;
+  const { publication, previousLevel } = occasion;
+  const { level, placeNs } = publication;
+  // A state-only event that is not OK only moves the head of its source on.
+  if (publication.replay !== null || (publication.isStateOnly && level !== 'OK')) return;
+  const write = (previous: Level): void => writeNote(context, changeOf(state, occasion, results, previous, isHeld));
+  if (level !== previousLevel) return write(previousLevel);
+  const open = state.history.open.get(publication);
+  if (open === undefined) {
+    // The alert is older than this member's history. Its first repeat stands in for the change.
+    const topic = state.topics.get(publication.topic);
+    const isCurrent = ((topic && shownState(state, topic, publication.event)?.level) ?? level) === level;
+    const isSent = results.some(({ outcome }) => outcome !== 'not-matched' && outcome !== 'held');
+    return isCurrent && (level !== 'OK' || isSent) ? write(level) : undefined;
+  }
+  const { change } = open;
+  // The handlers were not told of the level in between, because it was held back.
+  if (change.level !== level) return placeNs > BigInt(change.placeNs) ? write(change.level) : undefined;
+  const news = results.filter(
+    (one) => occasion.isResent === true || !change.results.some((known) => isAlike(known, one)),
+  );
+  if (news.length > 0) writeNote(context, { ...change, results: news });
+  if (placeNs <= open.countedNs) return;
+  open.countedNs = placeNs;
+  open.isSaved = false;
+  if (isHeld) open.held++;
+  else open.passed++;
+}
+
+export function changeOf(
+  { options }: AlertsState,
+  { publication, sinceWallMs, isShared, handlerCount }: Occasion,
+  results: readonly HandlerResult[],
+  previous: Level,
+  isHeld: boolean,
+): Change {
+  return {
+    kind: 'change',
+    ms: Math.floor(sinceWallMs),
+    topic: publication.topic,
+    event: publication.event,
+    task: publication.task,
+    tags: publication.tags,
+    level: publication.level,
+    previous,
+    placeNs: publication.placeNs.toString(),
+    timeNs: publication.timeNs.toString(),
+    message: publication.message.slice(0, mostCharacters),
+    member: isShared ? '' : options.self,
+    isHeld,
+    handlerCount,
+    results,
+  };
+}

@@ -1,0 +1,154 @@
+/** Searches what one member knows. `daemon/compose/history-api.ts` puts the members' answers together. */
+import { historyPageSize, type HistoryOutcome } from '../../base/history-words.ts';
+import { allQueues } from '../delivery/sending.ts';
+import { reasonToDrop } from '../ownership/verdict.ts';
+import { compileMatch, type Match } from '../silences/matching.ts';
+import { unpackMatch, type PackedMatch } from '../silences/packed-match.ts';
+import type { AlertsState } from '../state.ts';
+import { noteFilter } from './filter.ts';
+import { readBlock, type BlockSummary, type LogSnapshot, type ReadRow } from './log.ts';
+import { identityOf, lastResults, mergeChanges, mergeInto, worstOutcome, type Change, type Note } from './notes.ts';
+import { withCounts } from './open-changes.ts';
+import { comparePositions, newestFirst, positionOf, startOf, type Position } from './position.ts';
+import { changeOf, occasionOf, resultOf } from './recording.ts';
+import { mayHave, silenceTerm, termOf } from './terms.ts';
+
+export type Search = {
+  readonly kind: 'history';
+  readonly match: PackedMatch;
+  readonly outcome: HistoryOutcome | null;
+  readonly fromMs: number;
+  readonly before: Position;
+};
+
+export type Found = {
+  readonly kind: 'history';
+  /** Newest first, with one note for each change. */
+  readonly notes: readonly Note[];
+  /** The search has stopped here, and has left out nothing newer. Null if nothing older is left. */
+  readonly reached: Position | null;
+  readonly oldestMs: number | null;
+};
+
+/** More than a page, because the members date a change a little differently. */
+const mostNotes = historyPageSize + 20;
+/** A search reads about this many blocks in one go, so that it doesn't hold up alerts. */
+const mostBlocks = 200;
+
+/** Like the log's snapshot, with the changes that are still on their way to a handler as a part of the tail. */
+export function historySnapshot(state: AlertsState, { match }: Search): LogSnapshot {
+  const { blocks, tail } = state.history.log.snapshot();
+  const isWanted = compileMatch(unpackMatch(match));
+  const waiting: Note[] = [];
+  for (const queue of allQueues(state))
+    for (const { deliveries } of queue.lines.values())
+      for (const delivery of deliveries) {
+        const { publication, pending } = delivery;
+        if (publication.replay !== null || !isWanted({ ...publication, id: publication.event })) continue;
+        if (pending !== null && reasonToDrop(state, pending) !== null) continue;
+        const occasion = occasionOf(state, delivery);
+        const result = { ...resultOf(state, queue, 'waiting'), error: deliveries[0]?.failure?.message ?? null };
+        const open = delivery.isResent ? state.history.open.get(publication)?.change : undefined;
+        if (open !== undefined) waiting.push({ ...open, results: [result] });
+        else if (occasion.previousLevel !== publication.level)
+          waiting.push(changeOf(state, occasion, [result], occasion.previousLevel, false));
+      }
+  return { blocks, tail: [...tail, ...waiting] };
+}
+
+export function searchHistory(state: AlertsState, snapshot: LogSnapshot, search: Search, readRow: ReadRow): Found {
+  const { before, fromMs, outcome } = search;
+  const match = unpackMatch(search.match);
+  const isWanted = noteFilter(match);
+  const cache = new Map<BlockSummary, readonly Note[]>();
+  const read = (block: BlockSummary): readonly Note[] => {
+    if (!cache.has(block)) cache.set(block, readBlock(readRow, block).filter(isWanted));
+    return cache.get(block) ?? [];
+  };
+  const tail = snapshot.tail.filter(isWanted);
+  const found = new Map<string, Note>();
+  const take = (notes: readonly Note[]): void => {
+    for (const note of notes) {
+      const isInTime = note.ms >= fromMs && (note.ms < before.ms || comparePositions(positionOf(note), before) < 0);
+      if (isInTime && mayHaveOutcome(note, outcome)) mergeInto(found, note);
+    }
+  };
+  take(tail);
+  let reached: Position | null = null;
+  for (const block of blocksFor(snapshot, search, match)) {
+    const hasEnough = found.size >= mostNotes && newerThan(found, block.newestMs) >= mostNotes;
+    if (hasEnough || (cache.size >= mostBlocks && block.newestMs + 1 < before.ms)) {
+      reached = startOf(block.newestMs + 1);
+      break;
+    }
+    take(read(block));
+  }
+  const sorted = newestFirst(found.values()).filter(({ position }) => position.ms >= (reached?.ms ?? 0));
+  if (sorted.length > mostNotes) reached = sorted[mostNotes - 1]?.position ?? reached;
+  const notes = sorted
+    .slice(0, mostNotes)
+    .map(({ note }) => (note.kind === 'change' ? whole(state, note, snapshot.blocks, read) : note));
+  const times = [...snapshot.blocks.map(({ oldestMs }) => oldestMs), ...snapshot.tail.map(({ ms }) => ms)];
+  const oldestMs = times.length === 0 ? null : times.reduce((a, b) => Math.min(a, b));
+  return { kind: 'history', notes: withPartsFrom(tail, notes), reached, oldestMs };
+}
+
+/** For a note with all its parts. A change has the outcome of each of its handlers. */
+export function hasOutcome(note: Note, outcome: HistoryOutcome | null): boolean {
+  if (outcome === null || note.kind !== 'change') return outcome === null;
+  const results = outcome === 'waiting' ? lastResults(note) : note.results;
+  return worstOutcome(note) === outcome || results.some((result) => result.outcome === outcome);
+}
+
+function mayHaveOutcome(note: Note, outcome: HistoryOutcome | null): boolean {
+  if (outcome !== 'unknown' || note.kind !== 'change') return hasOutcome(note, outcome);
+  return note.results.length < note.handlerCount;
+}
+
+function newerThan(found: ReadonlyMap<string, Note>, ms: number): number {
+  let count = 0;
+  for (const note of found.values()) if (note.ms > ms && ++count >= mostNotes) break;
+  return count;
+}
+
+/** The blocks that may have an answer, by their newest note. */
+function blocksFor({ blocks }: LogSnapshot, { fromMs, before, outcome }: Search, match: Match): BlockSummary[] {
+  const choices = [
+    ...(['topic', 'id', 'task'] as const).map((field) => ({ field, values: [match[field] || '*'] })),
+    ...Object.entries(match.tags).map(([name, value]) => ({ field: `=${name}`, values: [value] })),
+    ...Object.entries(match['tags-in'] ?? {}).map(([name, values]) => ({ field: `=${name}`, values })),
+    ...(outcome === null || outcome === 'unknown' ? [] : [{ field: 'outcome', values: [outcome] }]),
+  ]
+    .filter(({ values }) => values.every((value) => !value.includes('*')))
+    .map(({ field, values }) => values.map((value) => termOf(field, value)));
+  const mayAnswer = ({ terms }: BlockSummary): boolean =>
+    choices.every((any) => any.some((term) => mayHave(terms, term))) ||
+    (outcome === null && mayHave(terms, silenceTerm));
+  return blocks
+    .filter((block) => block.newestMs >= fromMs && block.oldestMs <= before.ms && mayAnswer(block))
+    .sort((a, b) => b.newestMs - a.newestMs);
+}
+
+/** Adds the parts of a change that a search by outcome has passed over, and the repeats counted so far. */
+function whole(
+  { history, options }: AlertsState,
+  found: Change,
+  blocks: readonly BlockSummary[],
+  read: (block: BlockSummary) => readonly Note[],
+): Change {
+  const [identity, term] = [identityOf(found), termOf('id', found.event)];
+  const open = history.open.get(found);
+  const parts = blocks
+    .filter(({ oldestMs, newestMs, terms }) => oldestMs <= found.ms && found.ms <= newestMs && mayHave(terms, term))
+    .flatMap((block) => read(block).filter((note) => note.kind === 'change' && note.event === found.event));
+  return [...parts, ...(open === undefined ? [] : [withCounts(open, options.self)])].reduce<Change>(
+    (all, part) => (part.kind === 'change' && identityOf(part) === identity ? mergeChanges(all, part) : all),
+    found,
+  );
+}
+
+function withPartsFrom(tail: readonly Note[], notes: readonly Note[]): readonly Note[] {
+  const merged = new Map(notes.map((note) => [identityOf(note), note]));
+  for (const note of tail) if (merged.has(identityOf(note))) mergeInto(merged, note);
+  return [...merged.values()];
+}

@@ -1,0 +1,57 @@
+/** A Bloom filter of the names in a block of notes, so that a search reads only the blocks that may have an answer. */
+import { isAboutSilence, type Note } from './notes.ts';
+
+/** With the 300 or so terms of a block, about one block in a hundred is read in vain. */
+const bitCount = 4096;
+
+/** A term is the hash of a field's name and value. The names of tags start with `=`. */
+export function termOf(field: string, value: string): number {
+  return quickHash(value, quickHash(field));
+}
+
+/** A silence has patterns instead of names, so every search reads its block. */
+export const silenceTerm = termOf('silence', '');
+
+/** Each character holds four bits, as a letter from `a` to `p`. */
+export function termsOf(notes: readonly Note[]): string {
+  const nibbles = new Uint8Array(bitCount / 4);
+  const add = (term: number): void => {
+    for (let round = 0; round < 3; round++) {
+      const bit = bitOf(term, round);
+      nibbles[bit >> 2] = (nibbles[bit >> 2] ?? 0) | (1 << (bit & 3));
+    }
+  };
+  for (const note of notes) {
+    const { topic, task, tags } = note.kind === 'change' ? note : note.match;
+    if (isAboutSilence(note)) add(silenceTerm);
+    add(termOf('topic', topic));
+    add(termOf('task', task));
+    add(termOf('id', note.kind === 'change' ? note.event : note.match.id));
+    for (const name in tags) add(termOf(`=${name}`, tags[name] ?? ''));
+    if (note.kind !== 'change') continue;
+    if (note.handlerCount === 0) add(termOf('outcome', 'no-handler'));
+    for (const { outcome } of note.results) add(termOf('outcome', outcome));
+  }
+  return String.fromCharCode(...nibbles.map((nibble) => 97 + nibble));
+}
+
+export function mayHave(terms: string, term: number): boolean {
+  for (let round = 0; round < 3; round++) {
+    const bit = bitOf(term, round);
+    if (((terms.charCodeAt(bit >> 2) - 97) & (1 << (bit & 3))) === 0) return false;
+  }
+  return true;
+}
+
+const multipliers = [0x9e3779b1, 0x85ebca6b, 0xc2b2ae35] as const;
+
+function bitOf(term: number, round: number): number {
+  return Math.imul(term ^ (term >>> 15), multipliers[round] ?? 1) >>> 20;
+}
+
+/** FNV-1a over UTF-16 code units, because encoding the text would cost more than hashing it. */
+export function quickHash(text: string, seed = 0x811c9dc5): number {
+  let hash = seed;
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  return hash >>> 0;
+}

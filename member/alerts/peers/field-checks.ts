@@ -1,0 +1,26 @@
+/** The kinds of field that several messages between members have in common. */
+import { present } from '../../base/assert.ts';
+import { matching, message, record, text, written, type Check } from '../../base/shape.ts';
+import { isLevel } from '../level.ts';
+import type { PackedMatch } from '../silences/packed-match.ts';
+import { isInt64 } from './wire.ts';
+
+export const number = written('double', (value, at) =>
+  typeof value === 'number' && Number.isFinite(value) ? null : `${at}: expected a number`,
+);
+export const int64 = written('int64', (value, at) =>
+  isInt64(value) ? null : `${at}: expected a 64-bit integer as text`,
+);
+export const level = matching(isLevel, 'OK, INFO, WARNING or CRITICAL');
+export const match = message<PackedMatch>({
+  topic: [1, text],
+  id: [2, text],
+  task: [3, text],
+  tags: [4, record(text)],
+});
+
+/** A field that the rows of earlier versions lack. */
+export function added(check: Check): Check {
+  const wire = present(check.wire, 'the format of an added field');
+  return written(wire, (value, at) => (value === undefined ? null : check(value, at)));
+}

@@ -1,0 +1,31 @@
+/** The words of the alert history, which the member, its API and the command share (rule D42). */
+
+/** What became of a change of level, worst first. `unknown` and `no-handler` apply only to a change as a whole. */
+export const historyOutcomes = [
+  'refused',
+  'given-up',
+  'waiting',
+  'unknown',
+  'held',
+  'accepted',
+  'not-matched',
+  'no-handler',
+] as const;
+
+export type HistoryOutcome = (typeof historyOutcomes)[number];
+
+export const historyActs = [
+  'silenced',
+  'silence-ended',
+  'acknowledged',
+  'acknowledgement-ended',
+  'cleared',
+  'sent-again',
+] as const;
+
+export const historyPageSize = 100;
+
+/** Like `ada`, or `ada (Ada L.)` if the login has also given another name. */
+export function personText({ login, author }: { readonly login: string; readonly author: string }): string {
+  return login === '' || author === '' || login === author ? login || author : `${login} (${author})`;
+}

@@ -1,0 +1,31 @@
+/** Describes what a person does, for the history. */
+import type { Act, NewAct, Person } from '../../alerts/history/notes.ts';
+import { eventState } from '../../alerts/queries.ts';
+import type { SilenceRecord } from '../../alerts/silences/records.ts';
+import type { AlertsState } from '../../alerts/state.ts';
+
+export function actOnAlert(
+  state: AlertsState,
+  kind: Act['kind'],
+  { topic, event }: { readonly topic: string; readonly event: string },
+  { login, author }: Person,
+  subject = '',
+): NewAct {
+  const { task = '', tags = {} } =
+    eventState(state, topic, event)?.origin ?? state.history.open.get({ topic, event })?.change ?? {};
+  return { kind, login, author, match: { topic, id: event, task, tags }, subject, reason: '' };
+}
+
+/** The making or the ending of a silence or an acknowledgement. */
+export function actOnRecord(state: AlertsState, record: SilenceRecord, person: Person): readonly NewAct[] {
+  const { id, silence, acknowledgement, endedMs } = record;
+  if (acknowledgement !== null)
+    return [
+      actOnAlert(state, endedMs === null ? 'acknowledged' : 'acknowledgement-ended', acknowledgement, person, id),
+    ];
+  if (silence === null) return [];
+  const kind = endedMs === null ? 'silenced' : 'silence-ended';
+  return [
+    { kind, login: person.login, author: person.author, match: silence.match, subject: id, reason: silence.reason },
+  ];
+}

@@ -1,0 +1,74 @@
+/** Turns the notes of the history into the API's entries. */
+import { formatRfc3339 } from '../../base/rfc3339.ts';
+import {
+  lastResults,
+  worstOutcome,
+  type Change,
+  type HandlerResult,
+  type Hold,
+  type Note,
+} from '../../alerts/history/notes.ts';
+import { positionOf } from '../../alerts/history/position.ts';
+import { unpackMatch } from '../../alerts/silences/packed-match.ts';
+import type { HistoryChange, HistoryEntry } from '../../api/history.ts';
+import { wallTime } from './firing.ts';
+
+type ShownResult = HistoryChange['handlers'][number];
+
+export function entryOf(note: Note): HistoryEntry {
+  const { placeNs, hash } = positionOf(note);
+  const head = { key: `${placeNs}_${hash}`, time: wallTime(note.ms) };
+  if (note.kind !== 'change') {
+    const { kind, match, member, login, author, subject, reason } = note;
+    return { kind, ...head, ...unpackMatch(match), member, login, author, subject, reason };
+  }
+  const { topic, event: id, task, tags, level, previous, message, member, counts = [] } = note;
+  return {
+    kind: 'change',
+    ...head,
+    'event-time': formatRfc3339(BigInt(note.timeNs)),
+    topic,
+    id,
+    task,
+    tags,
+    level,
+    'previous-level': previous,
+    message,
+    ...(member !== '' && { member }),
+    outcome: worstOutcome(note),
+    handlers: shownResults(note).map(resultOf),
+    repeats: counts.reduce((sum, { passed }) => sum + passed, 0),
+    // Every member that runs the task holds back the same repeats.
+    'held-repeats': counts.reduce((most, { held }) => Math.max(most, held), 0),
+  };
+}
+
+/** Each owner reports that a handler is waiting. The one that has tried knows why. */
+function shownResults(change: Change): readonly HandlerResult[] {
+  const waiting = lastResults(change)
+    .filter(({ outcome }) => outcome === 'waiting')
+    .map((one) => change.results.find((other) => isFailing(other) && other.handler === one.handler) ?? one);
+  const shown = [...change.results.filter(({ outcome }) => outcome !== 'waiting'), ...waiting];
+  return shown.sort((a, b) => (a.handler === b.handler ? 0 : a.handler < b.handler ? -1 : 1));
+}
+
+function isFailing({ outcome, error }: HandlerResult): boolean {
+  return outcome === 'waiting' && typeof error === 'string';
+}
+
+function resultOf({ handler, kind, outcome, ms, member, error, reason, hold }: HandlerResult): ShownResult {
+  return {
+    handler,
+    kind,
+    outcome,
+    time: wallTime(ms),
+    member,
+    ...(typeof error === 'string' && { error }),
+    ...(typeof reason === 'string' && { reason }),
+    ...(hold && { 'held-by': heldBy(hold) }),
+  };
+}
+
+function heldBy({ kind, id, by, reason }: Hold): NonNullable<ShownResult['held-by']> {
+  return kind === 'inhibitor' ? { kind, id, task: by } : { kind, id, author: by, ...(reason !== '' && { reason }) };
+}

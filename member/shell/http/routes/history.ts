@@ -1,0 +1,101 @@
+/** What has happened to alerts, and the way to send one again (http-api.md#history). */
+import { historyOutcomes } from '../../../base/history-words.ts';
+import { err, ok, type Result } from '../../../base/result.ts';
+import { parseRfc3339 } from '../../../base/rfc3339.ts';
+import { text } from '../../../base/shape.ts';
+import { plainJson } from '../../../base/wire-value.ts';
+import type { Person } from '../../../alerts/history/notes.ts';
+import { readPosition, startOf } from '../../../alerts/history/position.ts';
+import type { Search } from '../../../alerts/history/search.ts';
+import { packMatch } from '../../../alerts/silences/packed-match.ts';
+import { readTagTerms } from '../../../alerts/silences/tag-terms.ts';
+import type { HistoryPage } from '../../../api/history.ts';
+import type { OperationError } from '../../../api/operation-error.ts';
+import { basePath, historyPath, sendAgainPath } from '../../../api/paths.ts';
+import type { Query } from '../../network/query.ts';
+import { withoutSecrets } from '../../users/without-secrets.ts';
+import { failure, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import { readJson } from '../json-body.ts';
+import type { Route } from '../router.ts';
+import { authorCheck, exactly, lengthOf, optional } from './silence-request.ts';
+
+export interface HistoryRoutesApi {
+  wallMs(): number;
+  page(search: Search): Promise<HistoryPage>;
+  sendAgain(
+    resend: { readonly topic: string; readonly event: string; readonly handler: string },
+    person: Person,
+  ): Result<void, OperationError>;
+}
+
+export function historyRoutes(api: HistoryRoutesApi): readonly Route[] {
+  return [
+    {
+      method: 'GET',
+      pattern: basePath + historyPath,
+      async handle({ query, hidesSecrets }) {
+        const search = readSearch(query, api.wallMs());
+        if (!search.ok) return failure(400, search.error);
+        const page = await api.page(search.value);
+        return quickJson(hidesSecrets === true ? withoutSecrets(page) : page);
+      },
+    },
+    { method: 'POST', pattern: basePath + sendAgainPath, handle: (exchange) => sendAgain(exchange, api) },
+  ];
+}
+
+/** `u` and `p` are a login. */
+const parameters = ['since', 'until', 'topic', 'id', 'task', 'tag', 'outcome', 'before', 'u', 'p'];
+
+/** A filter that is ignored would give an answer that looks right, so anything doubtful is refused. */
+function readSearch(query: Query, wallMs: number): Result<Search, string> {
+  for (const [name] of query.entries()) {
+    if (!parameters.includes(name))
+      return err(`unknown parameter ${JSON.stringify(name)}; the filters are ${parameters.slice(0, 7).join(', ')}`);
+    if (name !== 'tag' && query.all(name).length > 1) return err(`${name} is given more than once; only tag may be`);
+  }
+  const tags = readTagTerms(query.all('tag'));
+  if (!tags.ok) return err(`invalid tag ${JSON.stringify(tags.error)}: it must be like host=web-01 or host!=web-01`);
+  const outcome = historyOutcomes.find((one) => one === query.get('outcome')) ?? null;
+  if (outcome === null && query.get('outcome') !== '')
+    return err(
+      `invalid outcome ${JSON.stringify(query.get('outcome'))}: it must be one of ${historyOutcomes.join(', ')}`,
+    );
+  const [since, until] = [
+    readTime(query, 'since', wallMs, 0),
+    readTime(query, 'until', wallMs, Number.MAX_SAFE_INTEGER),
+  ];
+  if (!since.ok) return since;
+  if (!until.ok) return until;
+  if (since.value >= until.value) return err('since must be earlier than until');
+  const before = query.get('before') === '' ? startOf(until.value) : readPosition(query.get('before'));
+  if (before === undefined) return err('invalid before: it must be the "next" of an earlier response');
+  const match = packMatch({ topic: query.get('topic'), id: query.get('id'), task: query.get('task'), ...tags.value });
+  return ok({ kind: 'history', match, outcome, fromMs: since.value, before });
+}
+
+function readTime(query: Query, name: string, wallMs: number, otherwise: number): Result<number, string> {
+  const given = query.get(name);
+  if (given === '') return ok(otherwise);
+  const [timeNs, agoNs] = [parseRfc3339(given), lengthOf(given)];
+  if (timeNs !== undefined) return ok(Number(timeNs / 1_000_000n));
+  if (agoNs !== undefined && agoNs >= 0n) return ok(wallMs - Number(agoNs / 1_000_000n));
+  return err(
+    `invalid ${name} ${JSON.stringify(given)}: it must be a time like 2027-01-31T22:00:00Z, or like 12h or 2d for that long ago`,
+  );
+}
+
+const resend = exactly({ topic: text, id: text, handler: text, author: optional(authorCheck) });
+
+async function sendAgain(exchange: Exchange, api: HistoryRoutesApi): Promise<PlainReply> {
+  const body = await readJson(exchange);
+  if (!body.ok) return failure(400, `invalid JSON: ${body.error}`);
+  const given: unknown = plainJson(body.value);
+  const problem = resend(given, 'request');
+  if (problem !== null) return failure(400, problem);
+  // The check above guarantees the type.
+  const { topic, id, handler, author } = given as Record<'topic' | 'id' | 'handler', string> & {
+    author?: string | null;
+  };
+  return replyOf(api.sendAgain({ topic, event: id, handler }, { login: exchange.login ?? '', author: author ?? '' }));
+}
