@@ -4,6 +4,7 @@ import { versionLine } from '../base/version.ts';
 import type { Command } from './client/context.ts';
 import { helpOf, type Program } from './client/program.ts';
 import { ack, clear } from './kapacitor-commands/alerts.ts';
+import { history, sendAgain } from './kapacitor-commands/history.ts';
 import { define, defineTemplate, defineTopicHandler } from './kapacitor-commands/define.ts';
 import { deleteCommand } from './kapacitor-commands/delete.ts';
 import { list } from './kapacitor-commands/list.ts';
@@ -43,6 +44,8 @@ export const kapacitor: Program = {
     silence,
     ack,
     clear,
+    history,
+    'send-again': sendAgain,
     record,
     replay,
     'replay-live': replayLive,

@@ -1,25 +1,15 @@
-/** The commands `silence`, `ack` and `clear` on real members. */
+/** The commands `silence`, `ack`, `clear` and `history` on real members. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { Connection } from '../cli/client/connection.ts';
-import { kapacitor } from '../cli/kapacitor-program.ts';
 import { standIn } from '../shell/autoscale/testing/stand-in.ts';
 import { until } from '../shell/testing/until.ts';
+import { runCommand as run } from '../cli/testing/run-command.ts';
 import { useMembers } from './testing/use-members.ts';
 
 const members = useMembers();
 const alerting = `stream|from().groupBy('host')|alert().id('disk:{{ index .Tags "host" }}:/').crit(lambda: "v" > 0)`;
 const points = (...hosts: string[]): string => hosts.map((host) => `m,host=${host} v=1`).join('\n');
-
-async function run({ url }: { url: string }, line: string): Promise<string> {
-  const connection = new Connection({ url: new URL(url).origin, skipVerify: false, userAgent: 'test' });
-  const [name, ...args] = line.split(' ').map((word) => word.replaceAll('_', ' '));
-  const printed: string[] = [];
-  const context = { connection, out: (text) => printed.push(text), interrupted: new AbortController().signal };
-  await kapacitor.commands[name].run(context, args);
-  return printed.join('');
-}
 
 const firing = async (api) => (await api.get('/alerts/firing')).alerts.toSorted((a, b) => a.id.localeCompare(b.id));
 const fires = (api, count: number) =>
@@ -65,6 +55,10 @@ test.for([
   ['silence ack t a -for 1h', 'ack takes no -for'],
   ['clear t', 'give a topic and the ID'],
   ['clear t a', 'too old'],
+  ['history web-01', 'takes only flags'],
+  ['history -id=', '-id is empty'],
+  ['history', 'keeps no history'],
+  ['send-again t a', 'the ID of a handler'],
 ])('refuses %s without changing anything', async ([line, words]) => {
   const methods: string[] = [];
   const old = await standIn(({ method }) => (methods.push(method), { status: 404, body: '{}' }));
@@ -87,6 +81,33 @@ test('ack stops the repeats until it is undone, and clear sends OK for the named
   await run(api, 'clear t disk:a:/');
   expect(await told(4)).toContain('disk:a:/ OK');
   expect(await firing(api)).toMatchObject([{ id: 'disk:b:/' }]);
+  const { entries } = await api.get('/alerts/history?tag=host=a');
+  expect(entries.map(({ kind }) => kind).filter((kind) => kind !== 'change')).toEqual([
+    'cleared',
+    'acknowledgement-ended',
+    'acknowledged',
+  ]);
+});
+
+test('history refuses a filter that it would ignore, and prints no control characters', async () => {
+  const { api, told } = await startLogging();
+  expect(await run(api, 'history')).toBe('The history is empty.\n');
+  await api.write(points('a\u001b[2J'));
+  await told(1);
+  await expect
+    .poll(() => run(api, 'history -id disk:* -since 1h'))
+    .toMatch(/CRITICAL +t +disk:a \[2J:\/ .*\n {4}h {2}accepted/);
+  expect(await run(api, 'history -until 1h')).toMatch(/^Nothing matches. The history begins on/);
+  for (const [query, words] of [
+    ['host=a', 'unknown parameter "host"'],
+    ['topic=a&topic=b', 'topic is given more than once'],
+    ['tag=host', 'invalid tag'],
+    ['outcome=lost', 'it must be one of refused'],
+    ['since=yesterday', 'invalid since'],
+    ['since=1h&until=2h', 'since must be earlier'],
+    ['before=x', 'invalid before'],
+  ])
+    await expect(api.get(`/alerts/history?${query}`)).rejects.toThrow(words.replaceAll('"', '\\"'));
 });
 
 test("clear ends an inline handler's alert on every member, and names one that it can't reach", async () => {

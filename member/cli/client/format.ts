@@ -43,6 +43,11 @@ export function localDate(rfc3339: string): string {
   return `${day} ${two(date.getHours())}:${two(date.getMinutes())} ${zone?.value ?? ''}`;
 }
 
+/** Like `localDate`, with seconds. */
+export function localSecond(rfc3339: string): string {
+  return localDate(rfc3339).replace(/ \d\d:\d\d/, `$&:${two(new Date(rfc3339).getSeconds())}`);
+}
+
 /** Formats a date like `23 Nov 26 06:41 UTC`, keeping the time zone of the server's timestamp. */
 export function sentDate(rfc3339: string): string {
   const match = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):\d{2}(?:\.\d+)?(Z|[+-]\d{2}:\d{2})$/.exec(rfc3339);

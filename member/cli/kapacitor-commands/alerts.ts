@@ -9,10 +9,8 @@ import { flagsOf, parseFlags, type ParsedFlags } from '../client/flags.ts';
 import { objectOf, objectsOf, textOf, type JsonObject } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
 
-const ackOptions = [
-  option('undo', null, 'takes the acknowledgement back'),
-  option('author', 'NAME', 'default: your user name'),
-];
+export const authorOption = option('author', 'NAME', 'default: your user name');
+const ackOptions = [option('undo', null, 'takes the acknowledgement back'), authorOption];
 
 export const ack: Command = {
   words: '[flags] TOPIC ID...',
@@ -26,23 +24,28 @@ export const ack: Command = {
     for (const alert of alerts) {
       const id = textOf(objectOf(alert['acknowledgement']), 'id');
       if (id === '') warn(`nothing was changed for ${JSON.stringify(alert['id'])}, because it is not acknowledged`);
-      else await context.connection.json('DELETE', `${acknowledgementsPath}/${id}`);
+      else
+        await context.connection.json('DELETE', `${acknowledgementsPath}/${id}`, {
+          query: { author: authorOf(flags) },
+        });
     }
   },
 };
 
 export const clear: Command = {
-  words: 'TOPIC ID...',
+  words: '[flags] TOPIC ID...',
   text: 'Sets alerts to OK, for example those of a retired host.',
   more: [
     'Handlers that have sent an alert send its OK. If the fault goes on, a running task raises the alert again.',
     'If one of the alerts is not firing, nothing is changed. An alert of a handler in a script is cleared on every member.',
   ],
+  options: [authorOption],
   async run({ connection }, args) {
-    const alerts = await namedAlerts(connection, parseFlags(args, {}, { interleaved: true }));
-    await clearOn(connection, alerts);
+    const flags = parseFlags(args, flagsOf([authorOption]), { interleaved: true });
+    const alerts = await namedAlerts(connection, flags);
+    await clearOn(connection, alerts, flags);
     const local = alerts.filter((alert) => alert['local'] === true);
-    if (local.length > 0) await clearOnOthers(connection, local);
+    if (local.length > 0) await clearOnOthers(connection, local, flags);
   },
 };
 
@@ -79,15 +82,15 @@ async function firingOn(connection: Connection): Promise<readonly JsonObject[]> 
   return objectsOf(connection.objectIn(reply, `GET ${firingPath}`)['alerts']);
 }
 
-async function clearOn(connection: Connection, alerts: readonly JsonObject[]): Promise<void> {
+async function clearOn(connection: Connection, alerts: readonly JsonObject[], flags: ParsedFlags): Promise<void> {
   for (const alert of alerts) {
     const [topic, id] = ['topic', 'id'].map((key) => encodeURIComponent(textOf(alert, key)));
-    await connection.json('DELETE', `/alerts/topics/${topic}/events/${id}`);
+    await connection.json('DELETE', `/alerts/topics/${topic}/events/${id}`, { query: { author: authorOf(flags) } });
   }
 }
 
 /** Each member keeps the alerts of its scripts' handlers for itself. */
-async function clearOnOthers(connection: Connection, alerts: readonly JsonObject[]): Promise<void> {
+async function clearOnOthers(connection: Connection, alerts: readonly JsonObject[], flags: ParsedFlags): Promise<void> {
   const cluster = await connection.json('GET', '/cluster');
   const isNamed = ({ topic, id }: JsonObject): boolean =>
     alerts.some((alert) => alert['topic'] === topic && alert['id'] === id);
@@ -96,7 +99,7 @@ async function clearOnOthers(connection: Connection, alerts: readonly JsonObject
     const address = textOf(member, 'api');
     try {
       const other = connection.at(address);
-      await clearOn(other, (await firingOn(other)).filter(isNamed));
+      await clearOn(other, (await firingOn(other)).filter(isNamed), flags);
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       problems.push(`${address} (${error.message})`);

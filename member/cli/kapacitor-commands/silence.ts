@@ -1,6 +1,7 @@
 import { shownEnd } from '../../alerts/silences/schedule.ts';
 import { readTagTerms, tagTermsOf } from '../../alerts/silences/tag-terms.ts';
 import type { SilenceView } from '../../api/silences.ts';
+import { personText } from '../../base/history-words.ts';
 import { option } from '../../base/command-help.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { Command, CommandContext } from '../client/context.ts';
@@ -9,7 +10,7 @@ import { parseFlags, requiredFlag, type ParsedFlags } from '../client/flags.ts';
 import { fitted, localDate, table } from '../client/format.ts';
 import { objectOf, objectsOf, textOf, warningsOf, type JsonObject } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
-import { acknowledge, authorOf } from './alerts.ts';
+import { acknowledge, authorOf, authorOption } from './alerts.ts';
 
 const options = [
   option('topic', 'PATTERN', 'the topic of the alerts; * stands for any text'),
@@ -26,7 +27,7 @@ const options = [
   option('weekly', 'WINDOW', "days and times, as in 'sat,sun 01:00-03:00' or 'mon-fri 18:00-24:00'"),
   option('zone', 'NAME', "the time zone of -weekly, as in Europe/Berlin; default: this computer's"),
   option('reason', 'TEXT', 'why the alerts are silenced'),
-  option('author', 'NAME', 'default: your user name'),
+  authorOption,
   option('replaces', 'ID', 'a silence that ends when this one is made'),
 ];
 
@@ -60,7 +61,9 @@ const actions: Readonly<Record<string, Action>> = {
   async end({ connection }, flags) {
     const [id = ''] = wordsOf(flags, 1, 'give the ID of one silence or acknowledgement');
     const before = await connection.list('/alerts/silences', 'silences', {});
-    await connection.json('DELETE', `/alerts/silences/${encodeURIComponent(id)}`);
+    await connection.json('DELETE', `/alerts/silences/${encodeURIComponent(id)}`, {
+      query: { author: authorOf(flags) },
+    });
     if (before.some((one) => one['id'] === id && one['status'] === 'ended'))
       warn('nothing was changed, because the silence has already ended');
   },
@@ -133,8 +136,9 @@ function rowOf(one: JsonObject): readonly string[] {
   const match = objectOf(one['match']);
   const fields = ['topic', 'id', 'task'].flatMap((name) => (match[name] ? [`${name}:${textOf(match, name)}`] : []));
   const tags = tagTermsOf(match).map((term) => term.join(''));
+  const author = personText({ login: textOf(one, 'login'), author: textOf(one, 'author') });
   const matches = [...fields, ...tags].join(' ');
-  return [textOf(one, 'id'), textOf(one, 'status'), matches, whenOf(one), textOf(one, 'author'), textOf(one, 'reason')];
+  return [textOf(one, 'id'), textOf(one, 'status'), matches, whenOf(one), author, textOf(one, 'reason')];
 }
 
 function whenOf(one: JsonObject): string {

@@ -1,0 +1,49 @@
+/** The history in words, for the command and the window. */
+import { personText } from '../base/history-words.ts';
+import type { HandlerResult, HistoryAct, HistoryChange } from './history.ts';
+
+/** Like `refused: status 400`. It names neither the handler, nor the time and the member. */
+export function resultText({ outcome, error, reason, 'held-by': heldBy }: HandlerResult): string {
+  const details = (...parts: readonly (string | undefined)[]): string =>
+    parts.filter((part) => part !== undefined && part !== '').join(': ');
+  switch (outcome) {
+    case 'held':
+      return heldBy === undefined ? 'held back' : details(`held back by ${holderText(heldBy)}`, heldBy.reason);
+    case 'not-matched':
+      return reason === undefined ? details('not matched', error) : `not sent, because ${reason}`;
+    case 'given-up':
+      return details(reason === undefined ? 'given up' : `given up, because ${reason}`, error);
+    case 'waiting':
+      return error === undefined ? 'waiting' : `failing, and still being tried: ${error}`;
+    default:
+      return details(outcome, error);
+  }
+}
+
+function holderText({ kind, id, author, task }: NonNullable<HandlerResult['held-by']>): string {
+  return kind === 'inhibitor' ? `the alert ${id} of the task ${task}` : `the ${kind} ${id} of ${author}`;
+}
+
+/** What the handlers' results leave unsaid. */
+export function remarksOn({ outcome, repeats, 'held-repeats': held }: HistoryChange): readonly string[] {
+  const times = (count: number): string => (count === 1 ? '1 repeat' : `${count} repeats`);
+  return [
+    ...(outcome === 'no-handler' ? ['not sent, because the topic had no handler'] : []),
+    ...(outcome === 'unknown' ? ['no member that answered knows what each handler did with it'] : []),
+    ...(repeats > 0 ? [times(repeats)] : []),
+    ...(held > 0 ? [`${times(held)} held back`] : []),
+  ];
+}
+
+/** Like `ada ended the silence af07c40ef749`. It does not name the alert, or what the silence matches. */
+export function actText({ kind, login, author, subject }: HistoryAct): string {
+  const deeds = {
+    silenced: `made the silence ${subject}`,
+    'silence-ended': `ended the silence ${subject}`,
+    acknowledged: 'acknowledged the alert',
+    'acknowledgement-ended': 'took the acknowledgement back',
+    cleared: 'cleared the alert',
+    'sent-again': `had the alert sent to ${subject} again`,
+  } as const;
+  return `${personText({ login, author }) || 'somebody'} ${deeds[kind]}`;
+}

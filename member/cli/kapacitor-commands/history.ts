@@ -1,0 +1,96 @@
+/** `history`, which prints what became of alerts, and `send-again`. */
+import { tagTermsOf } from '../../alerts/silences/tag-terms.ts';
+import { actText, remarksOn, resultText } from '../../api/history-text.ts';
+import type { HistoryAct, HistoryChange, HistoryPage } from '../../api/history.ts';
+import { basePath, historyPath, sendAgainPath } from '../../api/paths.ts';
+import { option } from '../../base/command-help.ts';
+import { historyOutcomes } from '../../base/history-words.ts';
+import type { Command } from '../client/context.ts';
+import { badArguments, failed } from '../client/failure.ts';
+import { flagsOf, parseFlags } from '../client/flags.ts';
+import { localSecond } from '../client/format.ts';
+import { warn } from '../client/warn.ts';
+import { authorOf, authorOption } from './alerts.ts';
+
+const filters = [
+  option('since', 'TIME', 'a time in RFC 3339, or how long ago, as in 12h or 2d'),
+  option('until', 'TIME', 'the same, for the end'),
+  option('topic', 'PATTERN', 'the topic of the alerts; * stands for any text'),
+  option('id', 'PATTERN', 'the ID of the alerts'),
+  option('task', 'PATTERN', 'the task that raises the alerts'),
+  option('tag', 'NAME=PATTERN', 'a tag of the alerts; may be repeated, as for a silence'),
+  option('outcome', 'WORD', `what a handler did: ${historyOutcomes.join(', ')}`),
+  option('before', 'PLACE', 'where the previous page has ended'),
+];
+
+export const history: Command = {
+  words: '[flags]',
+  text: 'Lists changes of level, and what each handler did with them.',
+  more: [
+    'It also lists who silenced, acknowledged or cleared. The newest entry comes first, and a page has 100.',
+    'Any member answers for the whole cluster, for the last 30 days.',
+  ],
+  options: [...filters, option('json', null, "prints the member's answer as it is")],
+  async run({ connection, out }, args) {
+    const kinds = Object.fromEntries(filters.map(({ name }) => [name, 'texts'] as const));
+    const flags = parseFlags(args, { ...kinds, json: 'bool' }, { interleaved: true });
+    if (flags.words.length > 0) throw badArguments('history takes only flags, as in -tag host=web-01');
+    const query = Object.fromEntries(flags.texts);
+    const empty = Object.entries(query).find(([, values]) => values.includes(''));
+    // An unset shell variable must not widen the search.
+    if (empty !== undefined) throw badArguments(`-${empty[0]} is empty; give it a value, or leave it out`);
+    const reply = await connection.call({ method: 'GET', path: basePath + historyPath, query });
+    if (reply.status === 404) throw failed('this server keeps no history; members do from version 0.3.0 on');
+    // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
+    const page = connection.objectIn(reply, `GET ${historyPath}`) as unknown as HistoryPage;
+    out(flags.bool.has('json') ? `${JSON.stringify(page, null, 2)}\n` : pageText(page));
+    for (const { member, reason } of page['not-asked'])
+      warn(`what only the member ${page.members[member] ?? member} knows is missing, because ${reason}`);
+  },
+};
+
+export const sendAgain: Command = {
+  words: '[flags] TOPIC ID HANDLER',
+  text: "Gives one handler an alert's current level again.",
+  more: [
+    'Use it after you have repaired a handler that refused the alert. The history then shows what the handler did.',
+  ],
+  options: [authorOption],
+  async run({ connection }, args) {
+    const flags = parseFlags(args, flagsOf([authorOption]), { interleaved: true });
+    const [topic, id, handler] = flags.words;
+    if (flags.words.length !== 3) throw badArguments('give a topic, the ID of an alert and the ID of a handler');
+    await connection.json('POST', sendAgainPath, { json: { topic, id, handler, author: authorOf(flags) } });
+  },
+};
+
+function pageText({ entries, members, next, oldest }: HistoryPage): string {
+  const lines = entries.flatMap((entry) => (entry.kind === 'change' ? changeLines(entry, members) : [actLine(entry)]));
+  if (entries.length === 0)
+    lines.push(
+      oldest === null ? 'The history is empty.' : `Nothing matches. The history begins on ${localSecond(oldest)}.`,
+    );
+  if (next !== null) lines.push(`There is more. For the next page, add: -before ${next}`);
+  // Messages and errors come from data and from receivers, and must not steer the terminal.
+  return lines.map((line) => `${line.replace(/\p{Cc}+/gu, ' ').trimEnd()}\n`).join('');
+}
+
+function changeLines(change: HistoryChange, members: HistoryPage['members']): readonly string[] {
+  const { time, level, topic, id, message, handlers } = change;
+  const width = Math.max(0, ...handlers.map(({ handler }) => handler.length));
+  const results = handlers.map((result) => {
+    const isTry = ['accepted', 'refused', 'given-up'].includes(result.outcome);
+    const when = isTry ? ` (${localSecond(result.time)}, through ${members[result.member] ?? result.member})` : '';
+    return `${result.handler.padEnd(width)}  ${resultText(result)}${when}`;
+  });
+  const head = `${localSecond(time)}  ${level.padEnd(8)}  ${topic}  ${id}  ${message}`;
+  return [head, ...[...results, ...remarksOn(change)].map((line) => `    ${line}`)];
+}
+
+function actLine(act: HistoryAct): string {
+  const { kind, time, topic, id, reason } = act;
+  if (kind !== 'silenced' && kind !== 'silence-ended') return `${localSecond(time)}  ${actText(act)}: ${topic}  ${id}`;
+  const fields = (['topic', 'id', 'task'] as const).flatMap((name) => (act[name] ? [`${name}:${act[name]}`] : []));
+  const matches = [...fields, ...tagTermsOf(act).map((term) => term.join(''))].join(' ');
+  return `${localSecond(time)}  ${actText(act)} for ${matches}: ${reason}`;
+}
