@@ -7,6 +7,7 @@ import { farNs } from '../../alerts/publishing/place.ts';
 import type { Delivery } from '../sim-receiver.ts';
 import { delayPerMemberMs } from '../task-cluster.ts';
 import type { TaskRunReport } from '../task-run.ts';
+import { checkHistory } from './check-history.ts';
 import { drawPlan, type Action, type Plan } from './plan.ts';
 import { play, type Outcome } from './play.ts';
 import { phases, shortWindow } from './scripts.ts';
@@ -50,7 +51,7 @@ export async function runOracle(seed: number): Promise<TaskRunReport> {
     const [told, expected] = [story.told, story.expected].map((all) => all.slice(from).map(describe).join(', '));
     return [`${plan.weather}: ${story.handler} ${story.id} ${problem}\n  told: ${told}\n  right: ${expected}`];
   });
-  return { violations, deliveries: run.cluster.deliveries.length };
+  return { violations: [...violations, ...checkHistory(plan, run.cluster)], deliveries: run.cluster.deliveries.length };
 }
 
 function storiesOf({ cluster, reference }: Run): readonly Story[] {

@@ -1,0 +1,47 @@
+/** Compares a cluster's history with what its receivers have got (invariant 12). */
+import type { HistoryChange } from '../../api/history.ts';
+import { formatRfc3339 } from '../../base/rfc3339.ts';
+import type { Delivery } from '../sim-receiver.ts';
+import type { Plan } from './plan.ts';
+import type { Outcome } from './play.ts';
+
+/** A request may have arrived although its sender went down before it could write a note. */
+const unnotedMs = 1_500;
+
+export function checkHistory(plan: Plan, { history, deliveries, memberNames }: Outcome): readonly string[] {
+  const changes = history.filter((entry) => entry.kind === 'change');
+  const accepted = changes.flatMap((change) =>
+    change.handlers
+      .filter(({ outcome, kind }) => outcome === 'accepted' && kind === 'post')
+      .map(({ handler, member }) => ({
+        change,
+        send: sendOf(change, `${change.topic}/${handler}`, memberNames.get(member)),
+      })),
+  );
+  const sends = deliveries.map(({ event, handler, member }) => sendOf(event, handler, member));
+  const problems: string[] = [];
+  const unclaimed = [...sends];
+  for (const { change, send } of accepted) {
+    if (!unclaimed.includes(send)) problems.push(`has ${send} at ${change.time}, which no receiver has got`);
+    else unclaimed.splice(unclaimed.indexOf(send), 1);
+  }
+  const noted = new Set(accepted.map(({ change, send }) => `${send} ${change['event-time']}`));
+  for (const [index, delivery] of deliveries.entries()) {
+    const { level, previousLevel, timeNs } = delivery.event;
+    const send = `${sends[index]} ${formatRfc3339(timeNs)}`;
+    if (level !== previousLevel && !noted.has(send) && !isBeforeItsEnd(plan, delivery)) problems.push(`lacks ${send}`);
+  }
+  if (new Set(history.map(({ key }) => key)).size < history.length) problems.push('has an entry twice');
+  return problems.map((problem) => `the history ${problem}`);
+}
+
+function sendOf({ id, level }: Pick<HistoryChange, 'id' | 'level'>, handler: string, member = '?'): string {
+  return `${id}=${level} to ${handler} by ${member}`;
+}
+
+function isBeforeItsEnd({ faults }: Plan, { member, atMs }: Delivery): boolean {
+  return faults.some(
+    ({ kind, member: index, from }) =>
+      kind === 'crash' && member === `m${index}` && atMs <= 1000 * from + 1 && atMs > 1000 * from - unnotedMs,
+  );
+}
