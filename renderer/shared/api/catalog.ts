@@ -30,7 +30,7 @@ const wholeTask = [...shortTask, 'type', 'dbrps', 'script', 'vars'];
 const taskList: List<ListedTask> = {
   name: 'tasks',
   short: shortTask,
-  choices: [[...wholeTask, 'template-id'], wholeTask],
+  choices: [[...wholeTask, 'template-id', 'members'], [...wholeTask, 'template-id'], wholeTask],
   page: z.object({ tasks: z.array(listedTask) }),
 };
 const templateList: List<ListedTemplate> = {
@@ -67,7 +67,7 @@ async function readList<T extends { readonly id: string }>(
     const readPage = () =>
       get(`/${name}?offset=${offset}&limit=${pageSize}&script-format=raw${query(usable[0] ?? [])}`, page);
     let read = await readPage();
-    if (!read.ok && read.error.code === 'refused' && usable.length > 1) {
+    while (!read.ok && read.error.code === 'refused' && usable.length > 1) {
       usable = usable.slice(1);
       read = await readPage();
     }

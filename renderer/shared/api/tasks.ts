@@ -27,6 +27,8 @@ export const listedTask = z.object({
   'last-enabled': z.string().optional(),
   /** The lists of Kapacitor 1.5.4 lack it. */
   'template-id': z.string().optional(),
+  /** Patterns for the members on which the task is meant to run. Missing if that is all of them. */
+  members: z.array(z.string()).optional(),
 });
 
 const nodeStats = z.record(z.string(), z.record(z.string(), z.number()));

@@ -34,7 +34,7 @@ export const isSevere = (diagnosis: Diagnosis): boolean => rankOf(diagnosis) < r
 export interface Evidence {
   readonly row: TaskRow;
   readonly facts: TaskFacts;
-  /** The members whose tasks have been read. */
+  /** The members whose tasks have been read, and on which the task is meant to run. */
   readonly members: readonly string[];
   /** The errors that have stopped the task, by member. */
   readonly stops: ReadonlyMap<string, string>;
@@ -133,11 +133,12 @@ function* ofDelivery({ failingHandler, deafTopics }: Evidence): Iterable<Diagnos
 }
 
 function* ofDefinition({
-  row: { model, holders, differing },
+  row: { model, holders, differing: unlike },
   members,
   isEditedSinceLoad,
   now,
 }: Evidence): Iterable<Diagnosis> {
+  const differing = unlike.filter((member) => members.includes(member));
   const missing = members.filter((member) => !holders.includes(member));
   if (differing.length > 0)
     yield { kind: 'differs', text: `${listed(differing)} ${differing.length === 1 ? 'has' : 'have'} another version.` };

@@ -1,5 +1,6 @@
 import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { aHost } from '../../../../electron/contract/testing/states.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
 // This view is lazy-loaded. Importing it here makes it open immediately.
@@ -24,3 +25,18 @@ test.each(['fields=modified', '/alerts/topics'])(
     ]);
   },
 );
+
+test("shows the members' warnings about their differences by name, and says what is unknown", async () => {
+  const { host, pass } = await renderLab('topology', { screen: 'tasks', views: { tasks: 'health' } });
+  const members = aHost().members.map(({ id }, index) => ({ id, api: `10.0.0.${index + 1}:9092` }));
+  const differences = ['owners differ in [smtp] port: one version on 10.0.0.1:9092, another on 10.0.0.2:9092'];
+  const unknown = [{ api: '10.0.0.3:9092', reason: 'it runs an older release' }];
+  host.options.api['GET /cluster'] = () => ({ members, comparison: { differences, unknown } });
+  readAgain();
+  await pass(1_000);
+  const { children } = screen.getByRole('list', { name: 'Differences between members' });
+  expect(Array.from(children, ({ textContent }) => textContent)).toEqual([
+    'Owners differ in [smtp] port: one version on kapacitor-1, another on kapacitor-2.',
+    expect.stringMatching(/^An older release runs on kapacitor-3, so it is unknown/),
+  ]);
+});

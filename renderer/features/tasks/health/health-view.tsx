@@ -23,6 +23,7 @@ import { Segmented } from '../../../ui/segmented.tsx';
 import { NewTaskButton, NoTasks, TaskFacts, TasksUnread } from '../tasks-screen.tsx';
 import { isProblem, problems, type Diagnosis } from './diagnosis.ts';
 import { HealthTable } from './health-table.tsx';
+import { MemberDifferences } from './member-differences.tsx';
 import { useHealth, useOldestReading, type HealthRow } from './use-health.ts';
 
 const parts = {
@@ -82,6 +83,7 @@ export default function HealthView(): ReactElement {
       ) : (
         <div data-region="canvas" className="flex min-h-0 flex-1 flex-col">
           <Summary rows={rows} away={all.filter((name) => !answering.includes(name))} />
+          <MemberDifferences members={members} />
           <Filters rows={rows} members={members} deliveryReadAt={deliveryReadAt} filter={filter} onFilter={setFilter} />
           {shown.length === 0 ? (
             <NoMatches what="tasks" onClear={() => setFilter(noFilter)} />

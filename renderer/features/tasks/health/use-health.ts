@@ -1,6 +1,7 @@
 /** Gathers what the members say about each task, and diagnoses it. */
 import { useMemo } from 'react';
 import { grouped } from '../../../../member/base/grouped.ts';
+import { belongsAt } from '../../../../member/base/placement.ts';
 import type { Firing } from '../../../shared/alerts/firing.ts';
 import { firingLists, useFiring } from '../../../shared/alerts/use-firing.ts';
 import { backlogReport, backlogRows } from '../../../shared/api/backlogs.ts';
@@ -71,6 +72,7 @@ function useRows(
   const rows = useMemo(() => taskRows(new Map(Array.from(catalogs, ([name, { tasks }]) => [name, tasks]))), [catalogs]);
   const { alerts, capable } = useFiring();
   const lastErrors = useLastErrors(figures, capable);
+  const addresses = useAddresses();
   return useMemo(() => {
     if (catalogs.size === 0) return null;
     const firing = alerts !== null && capable.length > 0 ? grouped(alerts, ({ task }) => task) : null;
@@ -94,7 +96,7 @@ function useRows(
       const diagnoses = diagnose({
         row,
         facts,
-        members: read,
+        members: read.filter((name) => belongsAt(model.members ?? [], addresses[name] ?? name)),
         stops: new Map(stops.get(id)?.map(({ member, error }) => [member, error])),
         figures: own,
         lastError: lastErrors[id] ?? null,
@@ -120,7 +122,13 @@ function useRows(
         firing: firing && (firing.get(id) ?? []),
       };
     });
-  }, [alerts, capable, catalogs, delivery, figures, lastErrors, loaded, rows]);
+  }, [addresses, alerts, capable, catalogs, delivery, figures, lastErrors, loaded, rows]);
+}
+
+/** The `host:port` of each member's API, by the member's name. */
+function useAddresses(): Readonly<Record<string, string>> {
+  const members = useHost((host) => host.members);
+  return useStable(Object.fromEntries(members.map(({ name, api }) => [name, api.replace(/^\w+:\/\/|\/.*/g, '')])));
 }
 
 function sourceOf({ id, script, 'template-id': template }: ListedTask, catalog: Catalog | undefined): string {
