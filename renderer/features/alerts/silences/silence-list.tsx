@@ -4,6 +4,7 @@ import { compileMatch, type Match } from '../../../../member/alerts/silences/mat
 import { windowAt, type Window } from '../../../../member/alerts/silences/schedule.ts';
 import { tagTermsOf } from '../../../../member/alerts/silences/tag-terms.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
 import type { Firing } from '../../../shared/alerts/firing.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
@@ -93,20 +94,25 @@ export function SilenceList({ silences, alerts, canChange }: SilenceListProps): 
 
 export function MatchChips({ match }: { readonly match: Match }): ReactElement {
   const { topic, id, task } = match;
-  const tags = tagTermsOf(match).map(([name, operator, value]) => [operator === '=' ? name : `${name} is not`, value]);
+  // An alert must match every chip, so a tag's alternatives share one.
+  const terms = grouped(tagTermsOf(match), ([name, operator]) => (operator === '=' ? name : `${name} is not`));
+  const tags = Array.from(terms, ([name, own]) => [name, own.map(([, , value]) => value).join(' or ')]);
   const fields = [
     ['topic', topic],
     ['ID', id],
     ['task', task],
   ].filter(([, value]) => value !== '');
   return (
-    <>
+    <span className="flex flex-wrap gap-1">
       {[...fields, ...tags].map(([name, value], at) => (
-        <Chip key={at} tone="line" className="mono mr-1">
-          {name} <b className="font-normal text-ink-1">{value}</b>
+        <Chip key={at} tone="line" className="mono max-w-full">
+          {name}{' '}
+          <b title={value} className="truncate font-normal text-ink-1">
+            {value}
+          </b>
         </Chip>
       ))}
-    </>
+    </span>
   );
 }
 

@@ -222,6 +222,7 @@ function MatchFields({ form, errors, alerts, onChange, isFirst }: MatchFieldsPro
       />
       <TextField
         label="ID pattern"
+        className="col-span-full"
         isMono
         placeholder="Any ID"
         value={form.id}
@@ -229,6 +230,7 @@ function MatchFields({ form, errors, alerts, onChange, isFirst }: MatchFieldsPro
       />
       <TextField
         label="Tags"
+        className="col-span-full"
         isMono
         placeholder="dc=fra1, role!=db"
         error={errors.tags}
