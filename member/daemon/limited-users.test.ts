@@ -75,7 +75,15 @@ test('a limited login sees what is firing and failing, but no key from a script,
   expect(JSON.parse(await read('root', 'users/silence')).permissions).toEqual(['silence']);
 
   const silence = { match: { id: 'a' }, for: '1h', reason: 'work', author: 'ada' };
-  expect((await call('read', 'POST', 'alerts/silences', silence)).status).toBe(403);
+  const refusal = async (...request: Parameters<typeof call>) => {
+    const response = await call(...request);
+    return `${response.status} ${(await response.json()).error}`;
+  };
+  expect(await refusal('read', 'POST', 'alerts/silences', silence)).toBe(
+    '403 the login "read" may only read, so nothing was changed; ask an admin for the permission KapacitorSilence',
+  );
   expect((await call('silence', 'POST', 'alerts/silences', silence)).status).toBe(200);
-  expect((await call('silence', 'DELETE', 'alerts/topics/t/events/a')).status).toBe(403);
+  expect(await refusal('silence', 'DELETE', 'alerts/topics/t/events/a')).toBe(
+    '403 the login "silence" may only read, silence and acknowledge, so nothing was changed; ask an admin for the permission KapacitorAPI',
+  );
 });

@@ -54,6 +54,7 @@ export function refusalOf(user: User, method: string, path: string, database: st
   if (method === 'HEAD' || method === 'OPTIONS') return null;
   const area = areaOf(path);
   if (!mayEnter(user, area) && !isWithinLimits(user, method, path)) {
+    if (isLimited(user) && area === 'api') return { status: 403, message: beyondLimits(user, method, path) };
     const message = `user ${user.name} does not have "${privilegeOf(method)}" privilege for API endpoint ${JSON.stringify(path)}`;
     return { status: 403, message };
   }
@@ -87,10 +88,23 @@ const readablePaths = [
 const silencingPaths = [silencesPath, acknowledgementsPath].flatMap((path) => [path, `${path}/`]);
 
 function isWithinLimits(user: User, method: string, path: string): boolean {
-  const isAmong = (paths: readonly string[]): boolean =>
-    paths.some((one) => (one.endsWith('/') ? path.startsWith(basePath + one) : path === basePath + one));
-  if (method === 'GET') return isLimited(user) && isAmong(readablePaths);
-  return has(user, 'KapacitorSilence', '') && isAmong(silencingPaths);
+  if (method === 'GET') return isLimited(user) && isAmong(path, readablePaths);
+  return has(user, 'KapacitorSilence', '') && isAmong(path, silencingPaths);
+}
+
+function isAmong(path: string, paths: readonly string[]): boolean {
+  return paths.some((one) => (one.endsWith('/') ? path.startsWith(basePath + one) : path === basePath + one));
+}
+
+/** The original has no limited logins, so no client expects its wording here. */
+function beyondLimits(user: User, method: string, path: string): string {
+  const allowed = has(user, 'KapacitorSilence', '') ? 'read, silence and acknowledge' : 'read';
+  const limit =
+    method === 'GET'
+      ? 'may not read this, because it could show a secret'
+      : `may only ${allowed}, so nothing was changed`;
+  const needed = method !== 'GET' && isAmong(path, silencingPaths) ? 'KapacitorSilence' : 'KapacitorAPI';
+  return `the login ${JSON.stringify(user.name)} ${limit}; ask an admin for the permission ${needed}`;
 }
 
 /** Even a login that only writes points may read `/metrics`, where a handler's error can quote a secret. */
