@@ -26,7 +26,10 @@ test.each(handlerKinds)('the example of $kind works', (kind) => {
   const environment = { config, endpoints: [], apiUrl: '', memberId: null, zone: utc, inbox: null };
   const handler = valueOf(kind.prepare({ options: null, match: '', ...parse(example.handler) }, environment));
   const event = { ...emptyEvent, id: 'cpu', level: 'CRITICAL', message: 'hot', tags: { host: 'web-01' } };
-  const request = handler.effect.kind === 'send' ? valueOf(handler.render(event, environment)) : handler.effect;
-  expect(request).not.toBeNull();
+  const ofGroup = { ...event, id: 'hosts:by-rack:rack=r1', name: 'hosts', isGroup: true };
+  const requests = [event, ofGroup].map((one) =>
+    handler.effect.kind === 'send' ? valueOf(handler.render(one, environment)) : handler.effect,
+  );
+  expect(requests).not.toContain(null);
   if (example.script !== null) valueOf(definePipeline(example.script));
 });

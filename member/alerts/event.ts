@@ -10,10 +10,12 @@ export interface AlertEvent extends Omit<
   readonly id: string;
   /** The level of the same event ID in the same topic before this event. OK if there was no earlier event. */
   readonly previousLevel: Level;
+  /** True if a `group` handler has made the event. Nobody can choose its ID. */
+  readonly isGroup?: boolean;
 }
 
 export function toAlertEvent(publication: Publication, previousLevel: Level): AlertEvent {
-  return {
+  const event = {
     topic: publication.topic,
     id: publication.event,
     level: publication.level,
@@ -30,6 +32,7 @@ export function toAlertEvent(publication: Publication, previousLevel: Level): Al
     fields: publication.fields,
     recoverable: publication.recoverable,
   };
+  return publication.roster ? { ...event, isGroup: true } : event;
 }
 
 /** An empty event, for testing handlers. */

@@ -1,4 +1,5 @@
 /** `sensu`: sends a check result to Sensu's socket, which responds with `ok`. */
+import { textHash } from '../../alerts/ownership/murmur3.ts';
 import { list, needed, text } from '../../base/config-fields.ts';
 import { err, ok } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
@@ -45,7 +46,9 @@ export const sensu = alertService({
   },
   prepare: ({ source, handlers, metadata }, { zone }) =>
     withTemplates({ source }, zone, (rendered, event, service) => {
-      const { id: name, message: output, level } = event;
+      const { id, message: output, level, isGroup } = event;
+      // A group's ID has characters that Sensu refuses. The hash keeps two groups from getting the same name.
+      const name = isGroup === true ? `${id.replaceAll(/[^\w.-]/g, '_')}-${textHash(id).slice(0, 8)}` : id;
       if (!validName.test(name)) return err(`invalid name ${goQuote(name)} for sensu alert. Must match ^[\\w\\.-]+$`);
       const body = {
         ...metadata,
