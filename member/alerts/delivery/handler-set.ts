@@ -47,6 +47,8 @@ export function addHandler(context: StepContext, spec: HandlerSpec, isInline: bo
   }
   state.handlers.set(spec.topic, [...(state.handlers.get(spec.topic) ?? []), queue]);
   armAggregate(state, queue);
+  // People must be able to give the target topic its handlers before the first group fires.
+  if (queue.prepared.effect.kind === 'group') ensureTopic(state, queue.prepared.effect.topic);
   adoptOldRetries(context, queue);
   followHandler(context, queue);
 }
