@@ -200,6 +200,7 @@ describe('a check for an original', () => {
       { severity: 'warning' },
     ]);
     expect(handlerDifferences({ kind: 'discord', match: '' }, '1.8')).toEqual([]);
+    expect(handlerDifferences({ kind: 'group' }, '1.8')).toMatchObject([{ severity: 'error' }]);
     const later = { kind: 'smtp', match: 'alertDuration() > 5m', options: { 'to-field': ['{{ .Name }}'] } };
     expect(handlerDifferences(later, '1.5')).toMatchObject([{ message: 'Kapacitor 1.5 refuses the option to-field.' }]);
     expect(handlerDifferences(later, '1.8')).toEqual([]);
