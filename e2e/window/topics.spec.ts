@@ -39,6 +39,27 @@ function membersOfLab({ home }: LabWindow): ReturnType<typeof runningMembers> {
   return members;
 }
 
+test('the form points from a summary to a group, and refuses a group that feeds itself', async ({ lab }) => {
+  const { page } = lab;
+  await membersOfLab(lab);
+  await lab.goTo('Topics and handlers');
+  await page.getByRole('button', { name: 'New handler' }).click();
+  await page.getByRole('textbox', { name: 'Name' }).fill('by-rack');
+  await page.getByRole('combobox', { name: 'Type' }).selectOption('aggregate');
+  await page.getByRole('textbox', { name: 'Topic', exact: true }).fill(topic);
+  await page.getByRole('button', { name: 'Use Group' }).click();
+  await page.getByRole('textbox', { name: 'Tags' }).fill('rack');
+  await page.getByRole('button', { name: 'Create handler' }).click();
+  await expect(page.getByText(`This handler would create a loop: ${topic} → ${topic}.`)).toBeVisible();
+  await page.getByRole('textbox', { name: 'Topic', exact: true }).fill('racks');
+  await page.getByRole('button', { name: 'Create handler' }).click();
+  await everywhere(lab, 'by-rack', { by: ['rack'], topic: 'racks' });
+  await page.getByRole('button', { name: 'Delete by-rack' }).click();
+  await everywhere(lab, 'by-rack', null);
+  for (const { api } of await membersOfLab(lab))
+    await fetch(`${api}/kapacitor/v1/alerts/topics/racks`, { method: 'DELETE' });
+});
+
 test('a handler that is created, edited, tested and deleted in the window is the same on every member', async ({
   lab,
 }) => {

@@ -9,6 +9,13 @@ export interface HandlerForm {
   readonly about: (options: JsonObject) => string;
   /** The fields, in the order they appear on the form. */
   readonly fields: readonly FormField[];
+  /** Another kind that many who choose this one really want, and why. */
+  readonly alternative?: Alternative | undefined;
+}
+
+export interface Alternative {
+  readonly kind: string;
+  readonly reason: string;
 }
 
 export interface FormField {
@@ -30,14 +37,16 @@ export interface FormText<O extends Options> {
   /** Describes where the alerts go. Defaults to the title. */
   readonly about?: (options: JsonObject) => string;
   readonly labels: { readonly [Name in keyof O]: Label };
+  readonly alternative?: Alternative;
 }
 
-export function handlerForm<O extends Options>(options: O, { title, about, labels }: FormText<O>): HandlerForm {
+export function handlerForm<O extends Options>(options: O, text: FormText<O>): HandlerForm {
+  const { title, about, labels, alternative } = text;
   const fields = Object.entries<Label>(labels).flatMap(([name, given]): FormField[] => {
     const option = options[name];
     if (option === undefined) return [];
     const { label, help = null, isRare = false } = typeof given === 'string' ? { label: given } : given;
     return [{ name, label, help, isRare, shape: option.shape, isSecret: option.isSecret === true }];
   });
-  return { title, about: about ?? (() => title), fields };
+  return { title, about: about ?? (() => title), fields, alternative };
 }

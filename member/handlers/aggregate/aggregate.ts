@@ -36,6 +36,11 @@ export const aggregate: HandlerKind = {
   form: handlerForm(schema, {
     title: 'Summary',
     about: ({ topic }) => `aggregates into ${textOf(topic)}`,
+    alternative: {
+      kind: 'group',
+      reason:
+        'A summary can be OK while other alerts are still open. A group pages once, and is OK only when all have recovered.',
+    },
     labels: {
       topic: { label: 'Topic', help: 'It gets one event for each interval.' },
       id: 'Event ID',

@@ -41,13 +41,13 @@ export const group: HandlerKind = {
     },
     labels: {
       by: { label: 'Tags', help: 'Alerts with the same values form a group. Without tags, all alerts do.' },
-      topic: { label: 'Topic', help: 'It gets one alert for each group, which is OK once all have recovered.' },
-      wait: { label: 'Wait', help: 'How long a new group collects alerts before it is first sent. Default: 30s.' },
+      topic: { label: 'Topic', help: 'It gets one alert for each group.' },
+      message: { label: 'Message', help: 'Default: the count and the first alerts.' },
+      wait: { label: 'Wait', help: 'The time before the first message. Default: 30s.' },
       interval: {
         label: 'Interval',
-        help: 'The least time between updates. A higher level is sent at once. Default: 5m.',
+        help: 'The least time between updates. Default: 5m.',
       },
-      message: { label: 'Message', help: 'By default, it gives the count and the first alerts.' },
     },
   }),
   script: null,

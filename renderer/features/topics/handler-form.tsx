@@ -32,21 +32,28 @@ const kinds = handlerKinds
 export function HandlerForm({ handler, isNew, events, onSet, onKind }: HandlerFormProps): ReactElement {
   const [isWhole, setWhole] = useState(false);
   const { kind, options } = handler;
-  const fields = handlerKind(kind)?.form.fields ?? [];
+  const { fields = [], alternative } = handlerKind(kind)?.form ?? {};
   const shown = fields.filter(({ name, isRare }) => isWhole || !isRare || options?.[name] !== undefined);
+  const isLastAlone = (shown.length - 1 - shown.findLastIndex(isWide)) % 2 === 1;
   const choices = handlerKind(kind) === undefined ? [{ value: kind, name: kind || 'Choose one' }, ...kinds] : kinds;
   return (
     <div className="grid min-w-0 content-start gap-3 py-3.5 pr-4 pl-5">
       {isNew && <TextField label="Name" value={handler.id} onChange={(id) => onSet(['id'], id)} />}
       <SelectField label="Type" value={kind} options={choices} onChange={onKind} />
+      {alternative && (
+        <div className="grid justify-items-start gap-2 rounded-md bg-grey-soft px-3 py-2.5 text-xs text-ink-2">
+          <p>{alternative.reason}</p>
+          <Button onClick={() => onKind(alternative.kind)}>Use {handlerKind(alternative.kind)?.form.title}</Button>
+        </div>
+      )}
       <div className="grid grid-cols-2 gap-3">
         {shown.map((field, index) => (
           <OptionField
             key={`${kind} ${field.name}`}
             field={field}
             value={options?.[field.name]}
-            // If the number of fields is odd, the last one takes the whole width.
-            className={classes((isWide(field) || (index === shown.length - 1 && index % 2 === 0)) && 'col-span-2')}
+            // A last field that has no neighbour takes the whole width.
+            className={classes((isWide(field) || (index === shown.length - 1 && isLastAlone)) && 'col-span-2')}
             onChange={(value) => onSet(['options', field.name], value)}
           />
         ))}
