@@ -27,7 +27,7 @@ const topicOnly: Readonly<Record<string, string>> = {
     'Only for topics.',
   group:
     'Publishes one alert to another topic for all open alerts that have the same values in some tags. It has their ' +
-    'worst level, and is OK once all have recovered. Only for topics.',
+    'worst level, and is OK once all have recovered. [Sending alerts](../guides/alerts.md#group-a-racks-alerts) has an example. Only for topics.',
   publish: 'Publishes the event to other topics, whose handlers then get it. Only for topics.',
 };
 
