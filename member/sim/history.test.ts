@@ -182,7 +182,7 @@ test('each member has a copy, and names those that it could not ask', async () =
 });
 
 test('the oldest changes go when the history is full, and all go after 30 days', async () => {
-  const { bench, cluster, entries } = await open(1, threshold, { alertLimits: { historyBytes: 200_000 } });
+  const { bench, cluster, entries } = await open(1, threshold, { alertLimits: { historyBytes: 100_000 } });
   const hosts = Array.from({ length: 100 }, (_, index) => `h${index}`);
   for (let second = 0; second < 10; second++)
     await bench.write(
@@ -193,7 +193,7 @@ test('the oldest changes go when the history is full, and all go after 30 days',
     );
   const kept = await entries();
   expect(kept.length).toBeGreaterThan(200);
-  expect(JSON.stringify(kept).length).toBeLessThan(200_000);
+  expect(kept.length).toBeLessThan(600);
   expect(
     kept
       .slice(0, 100)

@@ -5,6 +5,7 @@
 import type { JsonValue, StoreRows } from '../../base/store.ts';
 import { utf8Length } from '../../base/utf8.ts';
 import type { Outgoing } from '../outgoing.ts';
+import { fromStoredBlock, toStoredBlock, type StoredBlock } from './block.ts';
 import { areNotes, isBlockSummary } from './note-reader.ts';
 import { mergeInto, type Note } from './notes.ts';
 import { termsOf } from './terms.ts';
@@ -91,15 +92,16 @@ export class HistoryLog {
     const merged = new Map<string, Note>();
     for (const note of this.#tail) mergeInto(merged, note);
     const notes = [...merged.values()];
+    const block = toStoredBlock(notes);
     const times = notes.map(({ ms }) => ms);
     const summary: BlockSummary = {
       number: this.#nextBlock,
       oldestMs: Math.min(...times),
       newestMs: Math.max(...times),
-      bytes: Math.ceil(utf8Length(JSON.stringify(notes)) / pageBytes) * pageBytes,
+      bytes: Math.ceil(utf8Length(JSON.stringify(block)) / pageBytes) * pageBytes,
       terms: termsOf(notes),
     };
-    out.write('history-blocks', rowKey(summary.number), notes);
+    out.write('history-blocks', rowKey(summary.number), block);
     out.write('history-summaries', rowKey(summary.number), summary);
     for (let row = 0; row < this.#rowCount; row++) out.write('history-tail', rowKey(row), null);
     this.#tail = [];
@@ -128,5 +130,5 @@ export class HistoryLog {
 /** Empty if the block has been deleted since. Checking each note would take longer than the search itself. */
 export function readBlock(readRow: ReadRow, { number }: BlockSummary): readonly Note[] {
   const row = readRow('history-blocks', rowKey(number));
-  return Array.isArray(row) ? (row as readonly Note[]) : [];
+  return row === undefined ? [] : fromStoredBlock(row as StoredBlock);
 }

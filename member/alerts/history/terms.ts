@@ -1,7 +1,7 @@
 /** A Bloom filter of the names in a block of notes, so that a search reads only the blocks that may have an answer. */
 import { isAboutSilence, type Note } from './notes.ts';
 
-/** With the 300 or so terms of a block, about one block in a hundred is read in vain. */
+/** With the 300 or so terms of a block, about one block in 400 is read in vain. */
 const bitCount = 4096;
 
 /** A term is the hash of a field's name and value. The names of tags start with `=`. */
@@ -16,7 +16,7 @@ export const silenceTerm = termOf('silence', '');
 export function termsOf(notes: readonly Note[]): string {
   const nibbles = new Uint8Array(bitCount / 4);
   const add = (term: number): void => {
-    for (let round = 0; round < 3; round++) {
+    for (let round = 0; round < multipliers.length; round++) {
       const bit = bitOf(term, round);
       nibbles[bit >> 2] = (nibbles[bit >> 2] ?? 0) | (1 << (bit & 3));
     }
@@ -36,14 +36,14 @@ export function termsOf(notes: readonly Note[]): string {
 }
 
 export function mayHave(terms: string, term: number): boolean {
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < multipliers.length; round++) {
     const bit = bitOf(term, round);
     if (((terms.charCodeAt(bit >> 2) - 97) & (1 << (bit & 3))) === 0) return false;
   }
   return true;
 }
 
-const multipliers = [0x9e3779b1, 0x85ebca6b, 0xc2b2ae35] as const;
+const multipliers = [0x9e3779b1, 0x85ebca6b, 0xc2b2ae35, 0x27d4eb2f, 0x165667b1] as const;
 
 function bitOf(term: number, round: number): number {
   return Math.imul(term ^ (term >>> 15), multipliers[round] ?? 1) >>> 20;

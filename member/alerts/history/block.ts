@@ -1,0 +1,107 @@
+/** The stored form of a block of notes. Without the names of fields, and with each member's ID once, it is under half as large. */
+import type { HistoryOutcome } from '../../base/history-words.ts';
+import type { Level } from '../publication.ts';
+import type { Act, Change, HandlerResult, Hold, Note, RepeatCount } from './notes.ts';
+
+export type StoredBlock = {
+  readonly members: readonly string[];
+  readonly changes: readonly StoredChange[];
+  readonly acts: readonly Act[];
+};
+
+type StoredChange = readonly [
+  ms: number,
+  topic: string,
+  event: string,
+  task: string,
+  tags: Change['tags'],
+  level: Level,
+  previous: Level,
+  placeNs: string,
+  /** Empty if it is the place. */
+  timeNs: string,
+  message: string,
+  member: number,
+  isHeld: boolean,
+  handlerCount: number,
+  results: readonly StoredResult[],
+  counts: readonly RepeatCount[],
+];
+
+type StoredResult = readonly [
+  handler: string,
+  kind: string,
+  outcome: HistoryOutcome,
+  afterMs: number,
+  member: number,
+  ...details: [] | [error: string | null, reason: string | null, hold: Hold | null],
+];
+
+export function toStoredBlock(notes: readonly Note[]): StoredBlock {
+  const members: string[] = [];
+  const numberOf = (member: string): number =>
+    members.includes(member) ? members.indexOf(member) : members.push(member) - 1;
+  const storedResult = (sinceMs: number, result: HandlerResult): StoredResult => {
+    const { handler, kind, outcome, ms, member, error = null, reason = null, hold = null } = result;
+    const head = [handler, kind, outcome, ms - sinceMs, numberOf(member)] as const;
+    return (error ?? reason ?? hold) === null ? head : [...head, error, reason, hold];
+  };
+  const changes = notes
+    .filter((note) => note.kind === 'change')
+    .map((change): StoredChange => {
+      const {
+        ms,
+        topic,
+        event,
+        task,
+        tags,
+        level,
+        previous,
+        placeNs,
+        message,
+        isHeld,
+        handlerCount,
+        counts = [],
+      } = change;
+      const [timeNs, member] = [change.timeNs === placeNs ? '' : change.timeNs, numberOf(change.member)];
+      const results = change.results.map((result) => storedResult(ms, result));
+      // oxfmt-ignore
+      return [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts];
+    });
+  return { members, changes, acts: notes.filter((note) => note.kind !== 'change') };
+}
+
+export function fromStoredBlock({ members, changes, acts }: StoredBlock): readonly Note[] {
+  const changeOf = (stored: StoredChange): Change => {
+    // oxfmt-ignore
+    const [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts] = stored;
+    return {
+      kind: 'change',
+      ms,
+      topic,
+      event,
+      task,
+      tags,
+      level,
+      previous,
+      placeNs,
+      timeNs: timeNs || placeNs,
+      message,
+      member: members[member] ?? '',
+      isHeld,
+      handlerCount,
+      results: results.map(([handler, kind, outcome, afterMs, by, error = null, reason = null, hold = null]) => ({
+        handler,
+        kind,
+        outcome,
+        ms: ms + afterMs,
+        member: members[by] ?? '',
+        error,
+        reason,
+        hold,
+      })),
+      counts,
+    };
+  };
+  return [...changes.map(changeOf), ...acts];
+}
