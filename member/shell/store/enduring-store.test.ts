@@ -15,6 +15,7 @@ function scene() {
   const store = new EnduringStore(
     {
       rows: () => [],
+      row: (_table, key) => disk.get(key),
       has: (_table, key) => disk.has(key),
       async commit({ writes }) {
         if (state.isFull) return err('cannot write to the store k.db: No space left on device');
@@ -67,4 +68,20 @@ test('waiting data is written before the store is closed', async () => {
   state.isFull = false;
   await store.close();
   expect([...disk]).toEqual([['a', 1]]);
+});
+
+test('the history can be read while the disk is full, and only a part of it waits in memory', async () => {
+  const { disk, lines, state, store } = scene();
+  state.isFull = true;
+  const writes = Array.from({ length: 600 }, (_, index) => ({
+    table: 'history-blocks',
+    key: `${index}`,
+    value: index,
+  }));
+  await store.commit({ durability: 'sync', writes });
+  expect([store.row('history-blocks', '499'), store.row('history-blocks', '500')]).toEqual([499, undefined]);
+  state.isFull = false;
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(disk.size).toBe(500);
+  expect(lines.join()).toContain('a part of the history of alerts was lost');
 });

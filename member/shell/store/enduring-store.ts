@@ -10,6 +10,8 @@ import type { Logger } from '../log/log.ts';
 import type { DurableStore } from './lmdb-store.ts';
 
 const retryMs = 1_000;
+/** The history must not fill the memory while the disk is full, so only this many of its blocks wait for room. */
+const mostOwedBlocks = 500;
 
 /** A write that is not on disk yet. */
 interface Owed {
@@ -23,6 +25,7 @@ export class EnduringStore {
   private readonly logger: Logger;
   /** The latest value of each row that is not on disk yet. */
   private readonly owed = new Map<string, Owed>();
+  private owedBlocks = 0;
   private batches = 0;
   /** Number of batches that the store has not confirmed yet. */
   private underWay = 0;
@@ -103,6 +106,7 @@ export class EnduringStore {
     for (const write of writes) {
       const row = rowOf(write);
       if ((this.owed.get(row)?.batch ?? 0) > batch) continue;
+      if (write.table === 'history-blocks' && write.value !== null && ++this.owedBlocks > mostOwedBlocks) continue;
       // Drops rows that were created and deleted while the disk was full. Otherwise they would pile up in memory.
       if (write.value === null && this.underWay === 0 && !this.store.has(write.table, write.key)) this.owed.delete(row);
       else this.owed.set(row, { write, batch });
@@ -133,6 +137,9 @@ export class EnduringStore {
     this.forget(writes, upTo);
     if (this.owed.size > 0) return this.retry();
     this.failure = undefined;
+    if (this.owedBlocks > mostOwedBlocks)
+      this.logger.error('a part of the history of alerts was lost while the disk was full');
+    this.owedBlocks = 0;
     this.logger.info('saving works again; all changes are saved', ['rows', writes.length]);
   }
 }
