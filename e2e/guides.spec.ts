@@ -108,6 +108,48 @@ test('the guides about one member print what they show', async ({ shell, member 
   await shell.play('telegraf.md', { replace });
 });
 
+/** Defines a handler that writes to a file. */
+async function addLog(shell: GuideShell, topic: string, id: string, match = ''): Promise<void> {
+  const handler = { topic, id, match, kind: 'log', options: { path: join(shell.home, `${id}.log`) } };
+  writeFileSync(join(shell.home, 'handler.json'), JSON.stringify(handler));
+  await shell.prepare('kapacitor define-topic-handler handler.json');
+}
+
+async function addTask(shell: GuideShell, id: string, script: string): Promise<void> {
+  writeFileSync(join(shell.home, 'task.tick'), script);
+  await shell.prepare(`kapacitor define ${id} -tick task.tick -dbrp telegraf.autogen && kapacitor enable ${id}`);
+}
+
+const write = (data: string): string => `curl -f --data-binary '${data}' "$KAPACITOR_URL/write?db=telegraf&rp=autogen"`;
+
+test('alerts.md prints what it shows', async ({ shell, member }) => {
+  shell.variables['KAPACITOR_URL'] = (await member()).api;
+  const busy = `stream|from().measurement('cpu').groupBy('host')|alert().id('cpu:{{ index .Tags "host" }}')`;
+  await addTask(shell, 'cpu_high', `${busy}.crit(lambda: "usage_idle" < 10).topic('cpu-alerts')`);
+  for (const topic of ['cpu-alerts', 'racks']) await addLog(shell, topic, 'pager');
+  await shell.prepare(write('cpu,host=web-01 usage_idle=4'));
+  const sample = join(root, 'resources/samples/dead-rack');
+  await shell.prepare(`kapacitor define ping -tick ${sample}/script.tick && kapacitor enable ping`);
+  await shell.prepare(`sed s/30s/2s/ ${sample}/group.yaml > group.yaml && kapacitor define-topic-handler group.yaml`);
+  await shell.prepare(write(`@${sample}/data.lp`));
+  await shell.play('alerts.md');
+});
+
+test('on-call.md prints what it shows', async ({ shell, member }) => {
+  const [first, second] = await Promise.all([member(), member()]);
+  Object.assign(shell.variables, { KAPACITOR_URL: first.api, USER: 'ops' });
+  const disks = `stream|from().groupBy('host')|alert().id('disk:{{ index .Tags "host" }}:/data').topic('disks')`;
+  const levels = `.warn(lambda: "v" > 80).crit(lambda: "v" > 90).message('{{ index .Fields "v" }}% full')`;
+  await addTask(shell, 'disk_full', disks + levels);
+  await addLog(shell, 'disks', 'chat');
+  await addLog(shell, 'disks', 'pager', 'level() == CRITICAL');
+  await shell.prepare(write('disk,host=db-01 v=85'));
+  await shell.prepare(`kapacitor silence add -tag host=db-01 -tag host=db-02 -for 2d -reason 'new disks'`);
+  await shell.prepare(write('disk,host=db-01 v=97'));
+  const forgetSilence = async (): Promise<void> => void (shell.variables['KAPACITOR_URL'] = second.api);
+  await shell.play('on-call.md', { before: { 1: forgetSilence } });
+});
+
 test('moving.md prints what it shows', async ({ shell, member }) => {
   const [old, next] = await Promise.all([member(), member()]);
   shell.variables['KAPACITOR_URL'] = old.api;
