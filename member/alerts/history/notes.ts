@@ -82,7 +82,7 @@ export function identityOf(note: Note): string {
     return JSON.stringify([note.kind, note.ms, note.member, note.subject, note.match.topic, note.match.id]);
   // A member that judges alone sends the same point again if it is written again.
   const scope = note.member === '' ? '' : `${note.member} ${note.ms}`;
-  return `${note.placeNs} ${note.level} ${note.isHeld} ${scope}\n${note.task}\n${note.topic}\n${note.event}`;
+  return `${note.placeNs} ${note.timeNs} ${note.level} ${note.isHeld} ${scope}\n${note.task}\n${note.topic}\n${note.event}`;
 }
 
 /** Adds a note to those in the map, which are filed by their identity. */
