@@ -3,7 +3,7 @@
  * other, so it can't overtake a newer level or be overtaken by one (rule D42).
  */
 import type { StepContext } from '../context.ts';
-import { ofNoNode } from '../publication.ts';
+import { restatement } from '../publishing/restatement.ts';
 import { seenState } from '../topics/seen.ts';
 
 export function sendAgain(context: StepContext, topic: string, event: string, handler: string): void {
@@ -11,37 +11,11 @@ export function sendAgain(context: StepContext, topic: string, event: string, ha
   const known = state.topics.get(topic);
   const seen = known && seenState(state, known, event);
   if (seen === undefined) return;
-  const { level, timeNs, placeNs, durationNs, message, details, origin } = seen;
-  const { task = '', node = 0, name = '', group = '', via = null } = origin ?? {};
-  // The stored state keeps no data.
-  const tags = origin?.tags ?? state.history.open.get({ topic, event })?.change.tags ?? {};
-  const series = [{ name, tags, columns: ['time'], values: [[timeNs]] }];
+  const { level, origin } = seen;
+  const { task = '', node = 0, name = '', group = '', tags = {}, via = null, roster = null } = origin ?? {};
   const ordinal = `again from ${state.options.self} at ${state.wallMs}.${state.nextDelivery++}`;
-  context.publish(
-    {
-      ...ofNoNode,
-      topic,
-      event,
-      level,
-      timeNs,
-      placeNs,
-      durationNs,
-      message,
-      details,
-      series,
-      name,
-      group,
-      tags,
-      task,
-      node,
-      fields: {},
-      roster: origin?.roster ?? null,
-      recoverable: true,
-      stateChangesOnly: true,
-    },
-    {
-      trail: { ordinal, via: via === null ? [] : [via], cause: 'first-owner', corrects: level, only: handler },
-      previousLevel: level,
-    },
-  );
+  context.publish(restatement(seen, { topic, event, task, node, name, group, tags, recoverable: true, roster }), {
+    trail: { ordinal, via: via === null ? [] : [via], cause: 'first-owner', corrects: level, only: handler },
+    previousLevel: level,
+  });
 }

@@ -6,7 +6,7 @@
  */
 import type { StepContext } from '../context.ts';
 import type { OwnSend } from '../peers/messages.ts';
-import { ofNoNode } from '../publication.ts';
+import { restatement } from '../publishing/restatement.ts';
 import type { AlertsState, Pending, Register } from '../state.ts';
 import { compareRegisters, findHead, mergeRegister, rewriteRegister } from '../topics/topics.ts';
 import { isDropped, laneOf } from './pending.ts';
@@ -94,33 +94,11 @@ function correct(
     (one) => one.source === stored.source && !isDropped(one),
   )?.publication;
   const current = pending !== undefined && pending.placeNs >= stored.placeNs ? pending : stored;
-  const { level, timeNs, placeNs, durationNs, message, details } = current;
   const { name, group, tags, task, recoverable } = overtaken;
   const ordinal = `after ${overtaken.level} from ${context.state.options.self} at ${context.state.wallMs}.${context.state.nextDelivery}`;
-  const series = [{ name, tags, columns: ['time'], values: [[timeNs]] }];
-  context.publish(
-    {
-      ...ofNoNode,
-      topic,
-      event,
-      level,
-      timeNs,
-      placeNs,
-      durationNs,
-      message,
-      details,
-      series,
-      name,
-      group,
-      tags,
-      fields: {},
-      task,
-      recoverable,
-      node: stored.origin?.node ?? 0,
-      isStateOnly: level === 'OK' && !recoverable,
-      stateChangesOnly: true,
-      roster: (current === stored ? stored.origin : pending)?.roster ?? null,
-    },
-    { trail: { ordinal, via: [], cause: 'owner-failed', corrects: overtaken.level }, previousLevel: overtaken.level },
-  );
+  const [node, roster] = [stored.origin?.node ?? 0, (current === stored ? stored.origin : pending)?.roster ?? null];
+  context.publish(restatement(current, { topic, event, task, node, name, group, tags, recoverable, roster }), {
+    trail: { ordinal, via: [], cause: 'owner-failed', corrects: overtaken.level },
+    previousLevel: overtaken.level,
+  });
 }

@@ -1,0 +1,27 @@
+import { ofNoNode, type Publication } from '../publication.ts';
+import type { PlacedState } from '../state.ts';
+
+type Source = Pick<
+  Publication,
+  'topic' | 'event' | 'task' | 'node' | 'name' | 'group' | 'tags' | 'recoverable' | 'roster'
+>;
+
+/** An event that says an alert's level again, in the same place. A stored state keeps no data, so it has no fields. */
+export function restatement(current: PlacedState, source: Source): Publication {
+  const { level, timeNs, placeNs, durationNs, message, details } = current;
+  const { name, tags, recoverable } = source;
+  return {
+    ...ofNoNode,
+    ...source,
+    level,
+    timeNs,
+    placeNs,
+    durationNs,
+    message,
+    details,
+    series: [{ name, tags, columns: ['time'], values: [[timeNs]] }],
+    fields: {},
+    isStateOnly: level === 'OK' && !recoverable,
+    stateChangesOnly: true,
+  };
+}
