@@ -2,11 +2,16 @@
 import { personText } from '../base/history-words.ts';
 import type { HandlerResult, HistoryAct, HistoryChange } from './history.ts';
 
+/** That one of these has accepted an event doesn't mean that anybody was told. */
+const forwardingKinds: ReadonlySet<string> = new Set(['publish', 'group', 'aggregate']);
+
 /** Like `refused: status 400`. It names neither the handler, nor the time and the member. */
-export function resultText({ outcome, error, reason, 'held-by': heldBy }: HandlerResult): string {
+export function resultText({ kind, outcome, error, reason, 'held-by': heldBy }: HandlerResult): string {
   const details = (...parts: readonly (string | undefined)[]): string =>
     parts.filter((part) => part !== undefined && part !== '').join(': ');
   switch (outcome) {
+    case 'accepted':
+      return forwardingKinds.has(kind) ? 'passed on to another topic' : outcome;
     case 'held':
       return heldBy === undefined ? 'held back' : details(`held back by ${holderText(heldBy)}`, heldBy.reason);
     case 'not-matched':

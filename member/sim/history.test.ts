@@ -205,3 +205,23 @@ test('the oldest changes go when the history is full, and all go after 30 days',
   await bench.wait(86_400_000 + 120_000);
   expect(await historyPages(cluster, 0)).toMatchObject([{ entries: [], oldest: null }]);
 });
+
+test.for([1, 3])('with %i members, a group that is sent again keeps its alerts, and still ends', async (count) => {
+  const { bench, cluster, story } = await open(count, threshold.replace("'alerts'", "'hosts'"));
+  const options = { by: [], topic: 'alerts', wait: '1s', interval: '2s' };
+  await cluster.finish(
+    cluster.member(0).handlers.create({ topic: 'hosts', id: 'g', kind: 'group', options, match: '' }),
+  );
+  await bench.feed(5, { a: 9, b: 9 });
+  const [{ id }] = cluster.deliveries.map(({ event }) => event);
+  expect(cluster.member(count - 1).history.sendAgain({ topic: 'alerts', event: id, handler: 'post' }, ada).ok).toBe(
+    true,
+  );
+  await bench.feed(10, { a: 9, b: 9 });
+  await bench.feed(10, { a: 1, b: 1 });
+  expect(cluster.deliveries.map(({ event }) => event.level)).toEqual(['CRITICAL', 'CRITICAL', 'OK']);
+  expect(await story(0, { match: { ...anyAlert, id: 'a' } })).toEqual([
+    'a=CRITICAL | g passed on to another topic',
+    'a=OK | g passed on to another topic',
+  ]);
+});
