@@ -39,7 +39,7 @@ async function startNight() {
     const { id, level, previousLevel } = JSON.parse(body);
     const status = pager.isBroken && id === 'db-01' && path === '/pager' ? 400 : 200;
     // The history counts the updates of a group, like all repeats.
-    if (level !== previousLevel || id === 'db-01') logged.push(`${path.slice(1)} ${id} ${level} ${status}`);
+    if (level !== previousLevel) logged.push(`${path.slice(1)} ${id} ${level} ${status}`);
     return { status, body: status === 200 ? '' : 'invalid routing key' };
   });
   onTestFinished(() => receiver.close());

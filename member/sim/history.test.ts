@@ -76,7 +76,7 @@ describe.for([1, 3])('with %i members', (count) => {
     expect(cluster.member(0).history.sendAgain({ topic: 'alerts', event: 'a', handler: 'pager' }, ada).ok).toBe(true);
     await bench.wait(5_000);
     expect(cluster.deliveries.slice(before)).toMatchObject([
-      { handler: 'alerts/pager', event: { id: 'a', level: 'CRITICAL', tags: { h: 'a' } } },
+      { handler: 'alerts/pager', event: { id: 'a', level: 'CRITICAL', previousLevel: 'OK', tags: { h: 'a' } } },
     ]);
     expect(firing().map(({ delivery }) => delivery)).toEqual(Array(count).fill('delivered'));
     expect(await story(0, { match: { ...anyAlert, id: 'a' } })).toEqual([
@@ -85,6 +85,25 @@ describe.for([1, 3])('with %i members', (count) => {
     ]);
     await bench.write(3, { a: 1 }, undefined, 2_000);
     expect(bench.told().slice(before + 1)).toEqual(['a=OK', 'a=OK']);
+  });
+
+  test('a recovery that was refused can be sent again, also much later', async () => {
+    const { bench, cluster, addHandler, story } = await open(count);
+    await addHandler('pager');
+    await bench.write(1, { a: 9 }, undefined, 2_000);
+    cluster.world.receiver.faults.add(refusing);
+    await bench.write(2, { a: 1 }, undefined, 200_000);
+    cluster.world.receiver.faults.clear();
+    await bench.restart(0);
+    expect(cluster.member(0).history.sendAgain({ topic: 'alerts', event: 'a', handler: 'pager' }, ada).ok).toBe(true);
+    await bench.wait(5_000);
+    expect(cluster.deliveries.slice(3)).toMatchObject([
+      { handler: 'alerts/pager', event: { level: 'OK', previousLevel: 'CRITICAL', tags: { h: 'a' } } },
+    ]);
+    expect((await story(0, { match: { ...anyAlert, tags: { h: 'a' } } })).slice(1)).toEqual([
+      'a=OK | pager refused: status 403 | pager accepted | post accepted',
+      'sent-again by ada',
+    ]);
   });
 
   test('a change that a handler is still trying to send is listed, and Send again is refused meanwhile', async () => {

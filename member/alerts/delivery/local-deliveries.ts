@@ -7,7 +7,7 @@ import type { EventRef } from '../../base/observation.ts';
 import type { StoreRows } from '../../base/store.ts';
 import type { DeliveryStore, StepContext } from '../context.ts';
 import { eventKey, eventRef } from '../event-key.ts';
-import { handlersOf, record, recordOutcome } from '../history/recording.ts';
+import { handlersOf, levelBeforeChange, record, recordOutcome } from '../history/recording.ts';
 import { isStoredDelivery, isStoredRetry, type StoredDelivery } from '../peers/message-reader.ts';
 import type { Publication } from '../publication.ts';
 import { sequenceRowKey } from '../publishing/outbox.ts';
@@ -36,9 +36,10 @@ export const localStore: DeliveryStore = {
 /** Passes an event to each of its topic's handlers whose `match` accepts it. */
 export function dispatch(context: StepContext, publication: Publication, ref: EventRef, origin: Origin): void {
   const { state } = context;
-  const { previousLevel, trail } = origin;
+  const { trail } = origin;
   const queues = handlersOf(state, publication);
   const isResent = trail.only !== undefined;
+  const previousLevel = isResent ? levelBeforeChange(state, publication) : origin.previousLevel;
   const sinceWallMs = state.wallMs;
   const occasion = { publication, previousLevel, sinceWallMs, isShared: false, handlerCount: queues.length, isResent };
   if (queues.length === 0) record(context, occasion, []);

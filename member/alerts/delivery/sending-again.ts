@@ -12,7 +12,9 @@ export function sendAgain(context: StepContext, topic: string, event: string, ha
   const seen = known && seenState(state, known, event);
   if (seen === undefined) return;
   const { level, origin } = seen;
-  const { task = '', node = 0, name = '', group = '', tags = {}, via = null, roster = null } = origin ?? {};
+  const { task = '', node = 0, name = '', group = '', via = null, roster = null } = origin ?? {};
+  // The state of a recovered alert keeps no tags.
+  const { tags = origin?.tags ?? {} } = state.history.open.get({ topic, event })?.change ?? {};
   const ordinal = `again from ${state.options.self} at ${state.wallMs}.${state.nextDelivery++}`;
   context.publish(restatement(seen, { topic, event, task, node, name, group, tags, recoverable: true, roster }), {
     trail: { ordinal, via: via === null ? [] : [via], cause: 'first-owner', corrects: level, only: handler },

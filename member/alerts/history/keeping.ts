@@ -6,7 +6,7 @@ import { queueNote } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
 import { shownState } from '../topics/seen.ts';
 import { historyLastsMs, readBlock, type ReadRow } from './log.ts';
-import { identityOf, type Change, type NewAct, type Note } from './notes.ts';
+import { identityOf, worstOutcome, type Change, type NewAct, type Note } from './notes.ts';
 import { withCounts, type Open } from './open-changes.ts';
 
 type Step = Pick<StepContext, 'state' | 'out'>;
@@ -80,7 +80,11 @@ function isOutdated(state: AlertsState, { topic, event, level, placeNs }: Change
 export function tendHistory(step: Step): void {
   const { state, out } = step;
   const { log, open } = state.history;
-  const isOver = ({ topic, event, level, ms }: Change): boolean => {
+  const isOver = (change: Change): boolean => {
+    const { topic, event, level, ms } = change;
+    // Somebody may want to send such a recovery again.
+    if (level === 'OK' && ['refused', 'given-up'].includes(worstOutcome(change)))
+      return ageMs(state, ms) > historyLastsMs;
     const known = state.topics.get(topic);
     const shown = known === undefined ? state.closedInline.get(topic)?.get(event) : shownState(state, known, event);
     // A member that doesn't own the topic may hear of an alert only when all handlers have got it.

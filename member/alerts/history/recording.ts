@@ -48,6 +48,12 @@ export function occasionOf(
   };
 }
 
+/** A receiver may act only on a change, so an alert that is sent again looks like the change that it has missed. */
+export function levelBeforeChange({ history }: AlertsState, publication: Publication): Level {
+  const change = history.open.get(publication)?.change;
+  return change?.level === publication.level ? change.previous : publication.level;
+}
+
 export function handlersOf({ handlers }: AlertsState, { topic }: Publication): readonly HandlerQueue[] {
   return handlers.get(topic) ?? [];
 }
@@ -73,7 +79,7 @@ export function recordDelivery(
 /** Opens a change whose first attempt has failed, so that its repeats have something to be counted with. */
 export function recordDelay(context: StepContext, delivery: Delivery): void {
   const occasion = occasionOf(context.state, delivery);
-  if (occasion.previousLevel !== delivery.publication.level) record(context, occasion, []);
+  if (occasion.previousLevel !== delivery.publication.level && !delivery.isResent) record(context, occasion, []);
 }
 
 export function recordOutcome(
@@ -138,7 +144,7 @@ export function record(
   // A state-only event that is not OK only moves the head of its source on.
   if (publication.replay !== null || (publication.isStateOnly && level !== 'OK')) return;
   const write = (previous: Level): void => writeNote(context, changeOf(state, occasion, results, previous, isHeld));
-  if (level !== previousLevel) return write(previousLevel);
+  if (level !== previousLevel && occasion.isResent !== true) return write(previousLevel);
   const open = state.history.open.get(publication);
   if (open === undefined) {
     // The alert is older than this member's history. Its first repeat stands in for the change.

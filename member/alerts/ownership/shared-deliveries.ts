@@ -7,6 +7,7 @@ import type { DeliveryStore, StepContext } from '../context.ts';
 import { addDelivery, holdsPlace, overtakes, type Delivery, type HandlerQueue } from '../delivery/delivery.ts';
 import { unqueue } from '../delivery/finishing.ts';
 import { judgeMatch } from '../delivery/matching.ts';
+import { levelBeforeChange } from '../history/recording.ts';
 import type { Sends } from '../peers/messages.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { complete, finishStraggler, noteSend } from './completing.ts';
@@ -29,7 +30,7 @@ export const sharedStore: DeliveryStore = {
     if (delivery.tries > 0) return { kind: 'send', previousLevel: delivery.previousLevel ?? 'OK' };
     if (trail.only !== undefined)
       return delivery.isResent
-        ? { kind: 'send', previousLevel: publication.level }
+        ? { kind: 'send', previousLevel: levelBeforeChange(state, publication) }
         : { kind: 'unmatched', error: null };
     // Other topics have recognized the overtaken attempt as a duplicate, so they need no correction.
     if (trail.corrects !== undefined && queue.prepared.effect.kind !== 'send')

@@ -53,14 +53,15 @@ export const sendAgain: Command = {
   words: '[flags] TOPIC ID HANDLER',
   text: "Gives one handler an alert's current level again.",
   more: [
-    'Use it after you have repaired a handler that refused the alert. The history then shows what the handler did.',
+    'Use it after you have repaired a handler that refused an alert or its recovery. The history then shows what the handler did.',
   ],
   options: [authorOption],
-  async run({ connection }, args) {
+  async run({ connection, out }, args) {
     const flags = parseFlags(args, flagsOf([authorOption]), { interleaved: true });
     const [topic, id, handler] = flags.words;
     if (flags.words.length !== 3) throw badArguments('give a topic, the ID of an alert and the ID of a handler');
     await connection.json('POST', sendAgainPath, { json: { topic, id, handler, author: authorOf(flags) } });
+    out('Queued. The command history, with -id, shows whether the receiver accepts it.\n');
   },
 };
 

@@ -12,7 +12,7 @@ export function actOnAlert(
   subject = '',
 ): NewAct {
   const { task = '', tags = {} } =
-    eventState(state, topic, event)?.origin ?? state.history.open.get({ topic, event })?.change ?? {};
+    state.history.open.get({ topic, event })?.change ?? eventState(state, topic, event)?.origin ?? {};
   return { kind, login, author, match: { topic, id: event, task, tags }, subject, reason: '' };
 }
 

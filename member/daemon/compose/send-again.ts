@@ -23,8 +23,8 @@ export function sendAgain(alerts: AlertsLink, resend: Resend, person: Person): R
 
 function refusalOf(state: AlertsState, { topic, event, handler }: Resend): OperationError | null {
   const [theTopic, theHandler] = [`the topic ${JSON.stringify(topic)}`, `handler ${JSON.stringify(handler)}`];
-  const level = eventState(state, topic, event)?.level ?? 'OK';
-  if (level === 'OK') return { status: 404, message: `no alert ${JSON.stringify(event)} is firing in ${theTopic}` };
+  const level = eventState(state, topic, event)?.level;
+  if (level === undefined) return { status: 404, message: `${theTopic} has no alert ${JSON.stringify(event)}` };
   const queue = state.handlers.get(topic)?.find(({ spec }) => spec.id === handler);
   if (queue === undefined) return { status: 404, message: `${theTopic} has no ${theHandler}` };
   if (queue.prepared.effect.kind !== 'send')
