@@ -2,6 +2,7 @@
 import type { HandlerSpec } from '../../alerts/event.ts';
 import type { ProjectRequest } from '../../api/project.ts';
 import { ownOf } from '../../base/own-members.ts';
+import { isObject } from '../../base/shape.ts';
 import { isWireList, isWireObject, plainJson, type WireObject, type WireValue } from '../../base/wire-value.ts';
 import { prepareForCore } from '../../handlers/handlers.ts';
 import { hideSecrets } from '../../base/hide-secrets.ts';
@@ -99,4 +100,19 @@ export function readHandler(
 function refusalOf(topic: string, body: WireObject): string | undefined {
   const spec = readSpec(topic, body);
   return spec.ok ? handlerRefusal(spec.value) : spec.error;
+}
+
+/** Warns if a `publish`, `group` or `aggregate` handler feeds a topic that has no handler. */
+export function withUnhandledTargets(file: CheckedFile, handledTopics: readonly string[] | undefined): CheckedFile {
+  const { kind, options } = file.definition?.body ?? {};
+  if (handledTopics === undefined || !isObject(options)) return file;
+  const targets =
+    kind === 'publish' ? options['topics'] : kind === 'group' || kind === 'aggregate' ? [options['topic']] : [];
+  const unhandled = [targets].flat().filter((topic) => typeof topic === 'string' && !handledTopics.includes(topic));
+  const findings = unhandled.map((topic) => {
+    const from = Math.max(0, file.text.lastIndexOf(String(topic)));
+    const message = `Nobody is told, because the topic ${String(topic)} has no handlers. Add one, or use another topic.`;
+    return { severity: 'warning', rule: 'unhandled-topic', from, to: from + 1, message } as const;
+  });
+  return { ...file, findings: [...file.findings, ...findings] };
 }

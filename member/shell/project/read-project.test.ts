@@ -88,6 +88,18 @@ it("checks a script with the project's handlers and the types in its tests", () 
   ]);
 });
 
+it('warns of a group or a publish handler whose target has no handler', () => {
+  const dir = project({
+    'handlers/group.yaml': 'topic: hosts\nid: g\nkind: group\noptions: { by: [rack], topic: racks }\n',
+    'handlers/publish.yaml': 'topic: hosts\nid: p\nkind: publish\noptions: { topics: [chat, nowhere] }\n',
+    'handlers/chat.yaml': 'topic: chat\nid: c\nkind: log\noptions: { path: /a }\n',
+  });
+  expect(checkFiles(filesBelow(dir).found, {}).flatMap(({ findings }) => findings)).toMatchObject([
+    { rule: 'unhandled-topic', message: expect.stringContaining('the topic racks has no handlers') },
+    { rule: 'unhandled-topic', message: expect.stringContaining('the topic nowhere has no handlers') },
+  ]);
+});
+
 it('tests drafts and current tasks instead of the saved scripts', async () => {
   const dir = project(files);
   const passed = async (current) => (await testsIn(dir, current)).map(({ result }) => hasPassed(result));

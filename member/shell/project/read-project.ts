@@ -10,7 +10,7 @@ import type { CheckOptions } from '../../pipeline/check/finding.ts';
 import { readScriptTest } from '../../tasks/script-tests/script-test.ts';
 import { noEnvironment, readEnvironment, type Environment } from './project-settings.ts';
 import { projectSources, type ListOptions } from './project-sources.ts';
-import { readHandler } from './read-handler.ts';
+import { readHandler, withUnhandledTargets } from './read-handler.ts';
 import { declaredBy, readTask, readTemplate, Scripts, unknownVar } from './read-task.ts';
 import { broken, fileOf, findingIn, idOf, isScript, stemOf, type CheckedFile, type Source } from './source-file.ts';
 
@@ -38,7 +38,7 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
   const tests = of('test').map((source) => readTest(source, (uses) => stampOf(dir, uses) + dataStamp));
   const handlers = of('handler').map((source) => readHandler(source, environment, options));
   const knowsHandlers = handlers.length > 0 && handlers.every(({ definition }) => definition !== null);
-  const handled = knowsHandlers
+  const handled: Pick<CheckOptions, 'handledTopics'> = knowsHandlers
     ? { handledTopics: handlers.map(({ definition }) => definition?.name.topic ?? '') }
     : {};
   const checkOf = ({ path }: Source): CheckOptions => {
@@ -50,7 +50,7 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
   const files = [
     ...scripts.templates.filter(isWanted).map((source) => readTemplate(source, checkOf(source))),
     ...scripts.tasks.filter(isWanted).map((source) => readTask(source, scripts, environment, checkOf(source))),
-    ...handlers,
+    ...handlers.map((file) => withUnhandledTargets(file, handled.handledTopics)),
     ...tests,
     ...(chosen.length > 0 ? chosen : environments)
       .filter(isWanted)
