@@ -37,6 +37,7 @@ test.for([
   [{ by: [''] }, 'a tag name must not be empty'],
   [{ by: ['*'] }, 'must name each tag instead of "*"'],
   [{ wait: '-1s' }, 'invalid group wait -1s, must not be negative'],
+  [{ wait: 30 }, 'invalid group time 30ns, write it with a unit, as in "30s"'],
   [{ interval: 0 }, 'invalid group interval 0s, must be greater than 0'],
   [{ message: '{{ .Count' }, 'unclosed action'],
   [{ message: '{{ range .Alerts }}{{ .Nope }}{{ end }}' }, "can't evaluate field Nope"],

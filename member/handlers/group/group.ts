@@ -62,6 +62,9 @@ function problemOf(source: string, { by, topic, wait, interval }: ReadOptions<ty
     return `a group handler can't use ${goQuote(own)}, which is a task's own topic: name a topic with .topic()`;
   if (by.includes('')) return 'invalid group option "by", a tag name must not be empty';
   if (by.includes('*')) return 'invalid group option "by", must name each tag instead of "*"';
+  // A bare number counts nanoseconds, as in all handlers.
+  const bare = [wait, interval].find((ns) => ns > 0n && ns < 1_000_000n);
+  if (bare !== undefined) return `invalid group time ${formatGoDuration(bare)}, write it with a unit, as in "30s"`;
   if (wait < 0n) return `invalid group wait ${formatGoDuration(wait)}, must not be negative`;
   return interval > 0n ? null : `invalid group interval ${formatGoDuration(interval)}, must be greater than 0`;
 }
