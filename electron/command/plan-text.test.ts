@@ -32,3 +32,15 @@ test('keeps scripts and messages text in Markdown', () => {
   expect(text).toContain(String.raw`- Error: \<b\>\*a\*\</b\> \# \_b\_`);
   expect(text).toContain('On all 2 members:\n\n````diff\n-x\n+```\n+# y\n````');
 });
+
+test('warns that a handler with a new topic leaves the old one behind', () => {
+  const pager = { kind: 'handler', id: 'pager' };
+  const extras = [pager, { ...pager, id: 'chat' }].map((one) => ({
+    ...one,
+    topic: 'hosts',
+    members: ['a'],
+    spared: null,
+  }));
+  const text = planText({ ...plan({ ...pager, topic: 'racks', state: 'new', diffs: [] }), extras }, false);
+  expect(text.match(/Warning.*/g)).toEqual([expect.stringContaining('the handler hosts/pager stays')]);
+});

@@ -54,6 +54,7 @@ export function planText(plan: ShownPlan, isMarkdown: boolean): string {
   const changeLines = (change: ShownChange): readonly string[] => [
     style.heading(titleOf(change)),
     ...change.checks.filter(({ result }) => result !== 'good').map((check) => style.item(checkText(check))),
+    ...movedFrom(change, extras).map(style.item),
     ...change.diffs.map(({ members: some, before, after }) =>
       style.diff(`${before === '' ? 'Missing on' : 'On'} ${where(some)}:`, diffLines(change, before, after)),
     ),
@@ -70,6 +71,13 @@ export function planText(plan: ShownPlan, isMarkdown: boolean): string {
     ...(extras.length === 0 ? [] : [style.heading('Only in the cluster, and left as it is:'), ...extraLines]),
     ...(isMarkdown ? [] : ['', summary]),
   ].join('\n');
+}
+
+/** A handler's topic is a part of its name, so a file with a changed topic adds a handler, and moves none. */
+function movedFrom({ kind, state, id }: ShownChange, extras: ShownPlan['extras']): readonly string[] {
+  return extras
+    .filter((extra) => kind === 'handler' && state === 'new' && extra.kind === kind && extra.id === id)
+    .map((extra) => `Warning: the ${changeName(extra)} stays, and goes on sending. If you meant to move it, prune it.`);
 }
 
 function titleOf(change: ShownChange): string {

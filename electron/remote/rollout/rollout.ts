@@ -134,7 +134,7 @@ export class Rollout {
       if (!applied.ok) return `The handlers were not changed: ${applied.error}`;
     }
     if (steps.length > 0)
-      this.tell(`The cluster has ${steps.length === 1 ? 'the handler' : `${steps.length} handlers`}.`);
+      this.tell(`Changed ${steps.length === 1 ? '1 handler' : `${steps.length} handlers`} in the cluster.`);
     return null;
   }
 
