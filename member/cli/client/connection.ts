@@ -110,7 +110,7 @@ export class Connection {
       const request = send(url, options, resolve);
       request.on('error', (error) => {
         if (signal?.aborted !== true)
-          reject(failed(`cannot reach ${this.#url.protocol}//${this.#url.host}: ${reason(error)}`));
+          reject(failed(`cannot reach ${this.#url.protocol}//${this.#url.host}: ${reason(error, isSecure)}`));
       });
       request.end(body ?? undefined);
     });
@@ -160,9 +160,12 @@ function parseUrl(text: string): URL {
 }
 
 /** If connecting to several addresses fails, Node puts the causes into an AggregateError without a message. */
-function reason(error: Error): string {
+function reason(error: Error, isSecure: boolean): string {
   if (error instanceof AggregateError) {
     return [...new Set(error.errors.map(errorText))].join('; ');
   }
-  return error.message;
+  // That is how a server with HTTPS answers plain HTTP.
+  return error.message === 'socket hang up' && !isSecure
+    ? `${error.message}; if the member uses HTTPS, set KAPACITOR_URL to its https:// address`
+    : error.message;
 }
