@@ -2,11 +2,13 @@
  * `npm run sim -- --seed N [--trace]` runs one seed. `--seeds A..B [--state FILE]` runs many seeds. With a state file,
  * it resumes where an earlier run left off. `--short` makes runs as short as in the unit tests. `--tasks` runs real
  * tasks through an incident instead, and `--silences` through silences, splits and crashes. `--oracle` compares a
- * cluster with a standalone member. The exit status is 1 if an invariant was violated.
+ * cluster with a standalone member, and `--groups` checks a `group` handler. The exit status is 1 if an
+ * invariant was violated.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { RunLength } from './drawn-options.ts';
+import { runGroups } from './groups/judge.ts';
 import { runOracle } from './oracle/judge.ts';
 import { failureText, runSeed } from './random-run.ts';
 import { runSilences } from './silence-run.ts';
@@ -23,7 +25,7 @@ interface Asked {
 }
 
 const usage =
-  'usage: npm run sim -- --seed N | --seeds A..B [--short] [--tasks | --silences | --oracle] [--trace] [--state FILE]';
+  'usage: npm run sim -- --seed N | --seeds A..B [--short] [--tasks | --silences | --oracle | --groups] [--trace] [--state FILE]';
 
 const options = {
   seed: { type: 'string' },
@@ -33,12 +35,13 @@ const options = {
   tasks: { type: 'boolean', default: false },
   silences: { type: 'boolean', default: false },
   oracle: { type: 'boolean', default: false },
+  groups: { type: 'boolean', default: false },
   trace: { type: 'boolean', default: false },
 } as const;
 
 function parse(args: string[]): Asked | undefined {
   try {
-    const { seed, seeds, state, short, tasks, silences, oracle, trace } = parseArgs({ args, options }).values;
+    const { seed, seeds, state, short, tasks, silences, oracle, groups, trace } = parseArgs({ args, options }).values;
     const range = /^(\d+)\.\.(\d+)$/.exec(seed === undefined ? seeds : `${seed}..${seed}`);
     if (range === null) return undefined;
     const [from, to] = [Number(range[1]), Number(range[2])];
@@ -48,7 +51,7 @@ function parse(args: string[]): Asked | undefined {
           from,
           to,
           isTraced: trace,
-          runWithTasks: oracle ? runOracle : silences ? runSilences : tasks ? runTasks : undefined,
+          runWithTasks: groups ? runGroups : oracle ? runOracle : silences ? runSilences : tasks ? runTasks : undefined,
           length: short ? 'short' : 'long',
           stateFile: state,
         };

@@ -159,3 +159,70 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
     seed: 185,
   },
 ];
+
+/** Each breaks one promise of a `group` handler (rule D39). */
+export const groupBugs: readonly PlantedBug[] = [
+  {
+    name: 'a group ends while an alert that is held back is open',
+    file: 'alerts/groups/difference.ts',
+    right: 'isAbove(heldLevel, lastLevel) ? lastLevel : heldLevel',
+    wrong: '"OK"',
+    seed: 1,
+  },
+  {
+    name: 'a silenced alert opens a group',
+    file: 'alerts/groups/grouping.ts',
+    right: ' || isSilenced(topic) || isSilenced(via)',
+    wrong: '',
+    seed: 8,
+  },
+  {
+    name: 'an inhibited alert opens a group',
+    file: 'alerts/groups/grouping.ts',
+    right: 'standing.isInhibited || ',
+    wrong: '',
+    seed: 3,
+  },
+  {
+    name: 'a new group does not wait',
+    file: 'alerts/groups/grouping.ts',
+    right: 'sinceMs + waitMs',
+    wrong: 'sinceMs',
+    seed: 1,
+  },
+  {
+    name: 'updates ignore the interval',
+    file: 'alerts/groups/grouping.ts',
+    right: 'head.seenMs) + intervalMs',
+    wrong: 'head.seenMs)',
+    seed: 1,
+  },
+  {
+    name: 'a stale alert hides a live one',
+    file: 'alerts/groups/grouping.ts',
+    right: 'hasRisen({ level: last.level, alerts: listed }, alerts)',
+    wrong: 'isAbove(worstLevel(alerts), last.level)',
+    seed: 3,
+  },
+  {
+    name: 'an alert that joins leaves the group acknowledged',
+    file: 'alerts/silences/gate.ts',
+    right: ' && !hasGroupGrown(context.state, publication)',
+    wrong: '',
+    seed: 3,
+  },
+  {
+    name: 'no other owner takes over a group',
+    file: 'alerts/groups/turn.ts',
+    right: '.includes(state.options.self)',
+    wrong: '[0] === state.options.self',
+    seed: 2,
+  },
+  {
+    name: 'a group is heard from a member that has not seen its last event',
+    file: 'alerts/groups/group-event.ts',
+    right: "kind: 'repeat',",
+    wrong: 'kind: null,',
+    seed: 30,
+  },
+];

@@ -1,9 +1,9 @@
 /** One page for one cause: what the receiver of a `group` handler's topic is told (rule D39). */
 import { describe, expect, test } from 'vitest';
-import type { HandlerSpec } from '../alerts/event.ts';
-import { isolate, silenceFor } from './silence-run.ts';
-import type { WorldSettings } from './sim-world.ts';
-import { TaskBench } from './testing/task-bench.ts';
+import type { HandlerSpec } from '../../alerts/event.ts';
+import { isolate, silenceFor } from '../silence-run.ts';
+import type { WorldSettings } from '../sim-world.ts';
+import { TaskBench } from '../testing/task-bench.ts';
 
 const alertOf = (measurement: string, topic: string): string =>
   `stream|from().measurement('${measurement}').groupBy(*)|alert().warn(lambda: "v" > 3).crit(lambda: "v" > 5)` +

@@ -1,0 +1,161 @@
+/**
+ * Checks what the receiver of a `group` handler was told against the truth about the hosts (rule D39). It reads only
+ * the events that the receiver accepted, and shares no code with the handler.
+ */
+import { levelRank } from '../../alerts/level.ts';
+import type { TaskRunReport } from '../task-run.ts';
+import { groupOf, intervalSeconds, playNight, racks, waitSeconds, type HostTruth, type Night } from './play.ts';
+
+type Message = Night['messages'][number];
+
+/** How many seconds the receiver may be behind the truth. A failover takes several delays, and a split more. */
+const slackIn = { calm: 2, 'slow-receiver': 10, 'one-fault': 16, splits: 24 } as const;
+/** How long it takes members to agree that an alert is stale. */
+const staleSeconds = 12;
+
+export async function runGroups(seed: number): Promise<TaskRunReport> {
+  const night = await playNight(seed);
+  const violations = racks.flatMap((rack) => {
+    const judge = new RackJudge(night, rack);
+    const found = judge.violations();
+    return found.length === 0 ? [] : [`${rack}, ${night.weather}: ${found[0]}\n${judge.story()}`];
+  });
+  return { deliveries: night.messages.length, violations };
+}
+
+const isOpen = ({ level }: HostTruth): boolean => level !== 'OK';
+const isLive = (host: HostTruth): boolean => isOpen(host) && !host.isHeld && !host.isStale;
+const rankOf = (message: Message | undefined): number => levelRank(message?.event.level ?? 'OK');
+const names = (message: Message | undefined, { id }: HostTruth): boolean =>
+  message?.event.message.includes(id) === true;
+
+class RackJudge {
+  readonly #night: Night;
+  readonly #rack: string;
+  readonly #slack: number;
+  readonly #messages: readonly Message[];
+
+  constructor(night: Night, rack: string) {
+    this.#night = night;
+    this.#rack = rack;
+    this.#slack = slackIn[night.weather];
+    this.#messages = night.messages.filter(({ event }) => event.id === groupOf(rack));
+  }
+
+  violations(): readonly string[] {
+    const said = this.#messages.map((message, index) => {
+      const problem = this.#falsehood(message) ?? this.#noise(message, this.#messages[index - 1]);
+      return problem && `at ${message.at.toFixed(1)} s, ${problem}`;
+    });
+    const unsaid = this.#night.truth.map((_, second) => {
+      const problem = this.#omission(second);
+      return problem && `at ${second} s, ${problem}`;
+    });
+    return [...said, ...unsaid].filter((problem) => problem !== null);
+  }
+
+  /** The changes of the truth, the acknowledgements and the messages, in order. */
+  story(): string {
+    const { truth, acknowledged, losses } = this.#night;
+    const mark = (host: HostTruth): string =>
+      `${host.id}=${host.level}${host.isHeld ? ' (held)' : ''}${host.isStale ? ' (stale)' : ''}`;
+    const states = truth.map((_, second) => this.#hostsAt(second).filter(isOpen).map(mark).join(', '));
+    const lines = [
+      ...states.flatMap((text, at) => (text === states[at - 1] ? [] : [{ at, text: text || 'all OK' }])),
+      ...acknowledged.filter(({ rack }) => rack === this.#rack).map(({ at }) => ({ at, text: 'acknowledged' })),
+      ...losses.map((at) => ({ at, text: 'a member is lost' })),
+      ...this.#messages.map(({ at, event }) => ({ at, text: `  -> ${event.message}` })),
+    ];
+    return lines
+      .sort((a, b) => a.at - b.at)
+      .map(({ at, text }) => `${at.toFixed(1).padStart(7)} ${text}`)
+      .join('\n');
+  }
+
+  #hostsAt(second: number): readonly HostTruth[] {
+    return this.#night.truth[second]?.filter(({ rack }) => rack === this.#rack) ?? [];
+  }
+
+  /** The rack in each of the last seconds. */
+  #past(at: number, seconds: number): readonly (readonly HostTruth[])[] {
+    const first = Math.floor(at - seconds);
+    return Array.from({ length: Math.floor(at) - first + 1 }, (_, index) => this.#hostsAt(first + index));
+  }
+
+  #wasAcknowledged(from: number, to: number): boolean {
+    return this.#night.acknowledged.some(({ rack, at }) => rack === this.#rack && from <= at && at <= to);
+  }
+
+  #falsehood(message: Message): string | null {
+    const recent = this.#past(message.at, this.#slack);
+    if (rankOf(message) === 0) return recent.some((hosts) => !hosts.some(isOpen)) ? null : 'the OK is false';
+    if (message.event.message.includes('Only stale') && !recent.flat().some(({ isStale }) => isStale))
+      return 'no alert is stale';
+    // An alert that is held back keeps the level that it had, even if it has recovered.
+    const possible = recent.flat().filter((host) => host.isHeld || levelRank(host.level) >= rankOf(message));
+    return possible.length > 0 ? null : 'no host has this level';
+  }
+
+  /** A message that was not owed, or not yet. */
+  #noise(message: Message, before: Message | undefined): string | null {
+    const { weather, losses } = this.#night;
+    const { at, event } = message;
+    // One side of a split may not have heard the other side's OK, and goes on with the group that it knows.
+    if (weather === 'splits' && event.previousLevel !== 'OK' && before !== undefined) return null;
+    if (rankOf(before) === 0 && rankOf(message) > 0) return this.#falseStart(message);
+    if (before === undefined) return 'a group that was never sent is OK';
+    const mayBeDoubled = losses.some((lost) => before.at - 0.1 <= lost && lost <= before.at + 0.1);
+    if (weather === 'splits' || mayBeDoubled) return null;
+    const since = this.#past(at, at - before.at + this.#slack);
+    const hadQuiet = since.flat().some((host) => host.isHeld || host.isStale);
+    const isSame = event.message === before.event.message && event.details === before.event.details;
+    const isSteady = new Set(since.map((hosts) => hosts.map(({ level }) => level).join())).size === 1;
+    if (isSame && (!hadQuiet || isSteady) && !this.#wasAcknowledged(0, at)) return 'the message is a repeat';
+    if (rankOf(message) > rankOf(before) || (hadQuiet && rankOf(message) > 0)) return null;
+    const apartSeconds = Number(event.timeNs - before.event.timeNs) / 1e9;
+    if (apartSeconds < intervalSeconds - 0.01) return `only ${apartSeconds} s have passed since the last message`;
+    const isAcknowledged = rankOf(message) === rankOf(before) && this.#wasAcknowledged(before.at + 1, at - this.#slack);
+    const hasJoined = since.some((hosts, index) =>
+      hosts.some((host, which) => isOpen(host) && index > 0 && since[index - 1]?.[which]?.level === 'OK'),
+    );
+    return isAcknowledged && !hasJoined ? 'the group is acknowledged, and no alert has joined' : null;
+  }
+
+  #falseStart({ at }: Message): string | null {
+    const recent = this.#past(at, this.#slack).flat();
+    if (!recent.some((host) => isOpen(host) && !host.isHeld)) return 'only alerts that are held back are open';
+    const early = this.#past(at - waitSeconds + 1, this.#slack).flat();
+    return early.some((host) => isOpen(host) || host.isHeld) ? null : 'the group has not waited';
+  }
+
+  /** What the receiver should know by this second, and doesn't. */
+  #omission(second: number): string | null {
+    const last = this.#messages.findLast(({ at }) => at <= second);
+    const lasting = (seconds: number, isSo: (host: HostTruth) => boolean): readonly HostTruth[] => {
+      const past = this.#past(second, seconds + this.#slack);
+      return this.#hostsAt(second).filter((_, which) => past.every(({ [which]: host }) => host && isSo(host)));
+    };
+    const isStaleOnly = last?.event.message.includes('Only stale') === true;
+    for (const rank of [1, 2, 3]) {
+      const [high] = lasting(
+        rankOf(last) === 0 ? waitSeconds : 0,
+        (one) => isLive(one) && levelRank(one.level) >= rank,
+      );
+      if (high !== undefined && rankOf(last) < rank) return `the level of ${high.id} has not been sent`;
+      if (high !== undefined && isStaleOnly) return `a stale alert hides ${high.id}`;
+    }
+    const settled = intervalSeconds + waitSeconds;
+    const unnamed = lasting(settled, isLive).find((host) => !names(last, host));
+    if (unnamed !== undefined) return `${unnamed.id} has not been named`;
+    const recovered = lasting(settled, (host) => !isOpen(host) && !host.isHeld);
+    const { length } = this.#hostsAt(second);
+    if (recovered.length === length && rankOf(last) > 0) return 'the OK has not been sent';
+    if (this.#wasAcknowledged((last?.at ?? 0) - this.#slack, second)) return null;
+    const gone = recovered.find((host) => names(last, host));
+    if (gone !== undefined) return `the recovery of ${gone.id} has not been sent`;
+    const stale = lasting(settled + staleSeconds, (host) => isOpen(host) && host.isStale);
+    return stale.length > 0 && recovered.length + stale.length === length && !isStaleOnly
+      ? 'the message does not say that only stale alerts remain'
+      : null;
+  }
+}

@@ -1,0 +1,217 @@
+/**
+ * Two racks fail and recover while three members lag, stop, crash, freeze, split or lose their disk. People silence
+ * hosts, acknowledge groups and delete a task, and other alerts inhibit hosts. This records the truth of each second.
+ */
+import { levels, type Level } from '../../alerts/publication.ts';
+import { isolate, silenceFor } from '../silence-run.ts';
+import type { Delivery } from '../sim-receiver.ts';
+import { TaskCluster } from '../task-cluster.ts';
+
+export const racks = ['r1', 'r2'] as const;
+export const [waitSeconds, intervalSeconds] = [8, 40];
+export const groupOf = (rack: string): string => `hosts:racks:rack=${rack}`;
+
+/** Each has one member at a time. Only after a split may both sides speak. */
+const faultsIn = {
+  calm: [],
+  'slow-receiver': [],
+  'one-fault': ['lag', 'stop', 'crash', 'freeze', 'empty-disk'],
+  splits: ['split', 'crash', 'lag'],
+} as const;
+export type Weather = keyof typeof faultsIn;
+type Fault = (typeof faultsIn)[Weather][number];
+
+export interface HostTruth {
+  readonly id: string;
+  readonly rack: string;
+  readonly level: Level;
+  readonly isHeld: boolean;
+  /** Its task was deleted, so its level stays. */
+  readonly isStale: boolean;
+}
+
+export interface Night {
+  readonly weather: Weather;
+  /** The hosts in each second. All other times are in seconds since the first one. */
+  readonly truth: readonly (readonly HostTruth[])[];
+  readonly messages: readonly { readonly at: number; readonly event: Delivery['event'] }[];
+  readonly acknowledged: readonly { readonly at: number; readonly rack: string }[];
+  /** When a member crashed or froze. It may have sent an event that it could not report (rule D25). */
+  readonly losses: readonly number[];
+}
+
+interface Host {
+  readonly id: string;
+  readonly rack: string;
+  /** The task `old` is deleted during the night. */
+  readonly task: 'm' | 'old';
+  rank: number;
+  silencedUntil: number;
+  inhibitedUntil: number;
+}
+
+const members = [0, 1, 2];
+const ada = { login: '', author: 'ada' };
+const [stormSeconds, calmSeconds] = [400, 130];
+
+export async function playNight(seed: number): Promise<Night> {
+  const cluster = await TaskCluster.open(members.length, seed, { redundancy: 2 + (seed % 2) });
+  const options = { by: ['rack'], topic: 'alerts', wait: `${waitSeconds}s`, interval: `${intervalSeconds}s` };
+  const handler = { topic: 'hosts', id: 'racks', kind: 'group', options, match: '' };
+  await cluster.finish(cluster.member(0).handlers.create(handler));
+  const alertOf = (name: string, topic: string): string =>
+    `stream|from().measurement('${name}').groupBy('h', 'rack')|alert().info(lambda: "v" > 0).warn(lambda: "v" > 1)` +
+    `.crit(lambda: "v" > 2).id('{{ index .Tags "h" }}').topic('${topic}')`;
+  cluster.define('p', `${alertOf('p', 'parents')}.stateChangesOnly().inhibit('child', 'h')`);
+  cluster.define('m', `${alertOf('m', 'hosts')}.category('child')${seed % 5 === 0 ? '' : '.stateChangesOnly()'}`);
+  cluster.define('old', `${alertOf('old', 'hosts')}.stateChangesOnly()`);
+  await cluster.world.run(2_000);
+  const weathers: readonly Weather[] = ['slow-receiver', 'one-fault', 'splits', 'calm', 'one-fault', 'splits'];
+  const weather = weathers[seed % weathers.length] ?? 'calm';
+  // An event then takes longer than the next owner of the source topic waits.
+  if (weather === 'slow-receiver') cluster.world.receiver.behaviour = { minMs: 3_000, jitterMs: 0, failureRate: 0 };
+  return new NightPlayer(cluster, weather).play();
+}
+
+class NightPlayer {
+  readonly #cluster: TaskCluster;
+  readonly #weather: Weather;
+  readonly #startMs: number;
+  readonly #hosts: Host[];
+  readonly #acknowledged: { at: number; rack: string }[] = [];
+  readonly #losses: number[] = [];
+  readonly #backlogs = members.map((): string[] => []);
+  #fault: { readonly kind: Fault; readonly member: number; readonly until: number } | null = null;
+  #nextFaultAt = 10;
+  #isOldDeleted = false;
+
+  constructor(cluster: TaskCluster, weather: Weather) {
+    this.#cluster = cluster;
+    this.#weather = weather;
+    this.#startMs = cluster.world.nowMs;
+    const host = (id: string, rack: string, task: Host['task']): Host => {
+      return { id, rack, task, rank: 0, silencedUntil: 0, inhibitedUntil: 0 };
+    };
+    const live = racks.flatMap((rack) => ['a', 'b', 'c'].map((name) => host(`${rack}${name}`, rack, 'm')));
+    this.#hosts = [...live, host('r2old', 'r2', 'old')];
+  }
+
+  get #now(): number {
+    return (this.#cluster.world.nowMs - this.#startMs) / 1000;
+  }
+
+  async play(): Promise<Night> {
+    const cluster = this.#cluster;
+    const truth: (readonly HostTruth[])[] = [];
+    while (this.#now < stormSeconds + calmSeconds) {
+      await this.#changeFault();
+      const second = Math.floor(this.#now);
+      // The data has paused while a member was starting or joining.
+      while (truth.length < second) truth.push(this.#truth(truth.length));
+      if (second < stormSeconds) this.#changeHosts(second);
+      if (second < stormSeconds) this.#act(second);
+      this.#write(second);
+      truth[second] = this.#truth(second);
+      await cluster.world.run(1000 * (second + 1 - this.#now) + 1);
+    }
+    const messages = cluster.deliveries.map(({ atMs, event }) => ({ at: (atMs - this.#startMs) / 1000, event }));
+    return { weather: this.#weather, truth, messages, acknowledged: this.#acknowledged, losses: this.#losses };
+  }
+
+  #truth(second: number): readonly HostTruth[] {
+    return this.#hosts.map(({ id, rack, task, rank, silencedUntil, inhibitedUntil }) => ({
+      id,
+      rack,
+      level: levels[rank] ?? 'OK',
+      isHeld: second < Math.max(silencedUntil, inhibitedUntil),
+      isStale: task === 'old' && this.#isOldDeleted,
+    }));
+  }
+
+  /** Most of the time a rack is healthy, so that its groups begin and end. */
+  #changeHosts(second: number): void {
+    const { world } = this.#cluster;
+    const failing: readonly string[] = racks.filter(() => world.chance(0.008));
+    for (const host of this.#hosts) {
+      const mayChange = host.task === 'm' ? true : !this.#isOldDeleted && second > stormSeconds / 2;
+      if (!mayChange) continue;
+      if (failing.includes(host.rack) || world.chance(0.004)) host.rank = world.pick([1, 2, 3, 3]) ?? 0;
+      else if (world.chance(0.04)) host.rank = 0;
+    }
+  }
+
+  /** People use a member that works. */
+  #act(second: number): void {
+    const cluster = this.#cluster;
+    const { world } = cluster;
+    const { silences } = cluster.member(members.find((index) => index !== this.#fault?.member) ?? 0);
+    const host = world.pick(this.#hosts.filter(({ task }) => task === 'm'));
+    const seconds = world.pick([20, 50, 90]) ?? 0;
+    if (host === undefined || this.#fault?.kind === 'split') return;
+    // People silence hosts that have just failed, and the alert about a rack's switch often follows those of its hosts.
+    const isHolding = world.chance(host.rank > 0 ? 0.06 : 0.01);
+    const held = world.chance(0.3)
+      ? [host]
+      : this.#hosts.filter(({ rack, task }) => rack === host.rack && task === 'm');
+    if (isHolding && world.chance(0.5)) for (const one of held) one.inhibitedUntil = second + seconds;
+    else if (isHolding)
+      for (const one of held) {
+        world.track(silences.add(silenceFor(cluster, { id: one.id }, seconds), ada), () => undefined);
+        one.silencedUntil = Math.max(one.silencedUntil, second + seconds);
+      }
+    else if (world.chance(0.02)) {
+      world.track(silences.acknowledge([{ topic: 'alerts', id: groupOf(host.rack) }], ada), (ids) => {
+        if (ids.length > 0) this.#acknowledged.push({ at: second, rack: host.rack });
+      });
+    } else if (this.#fault === null && !this.#isOldDeleted && this.#hasOldFired(second)) {
+      cluster.delete('old');
+      this.#isOldDeleted = true;
+    }
+  }
+
+  #hasOldFired(second: number): boolean {
+    const isOpen = this.#hosts.some(({ task, rank }) => task === 'old' && rank > 0);
+    const shown = this.#cluster.member(0).topics.event('hosts', 'r2old')?.level;
+    const isPublished = this.#hosts.some(({ task, rank }) => task === 'old' && levels[rank] === shown);
+    return isOpen && isPublished && second % 5 === 0;
+  }
+
+  #write(second: number): void {
+    const cluster = this.#cluster;
+    const lineOf = (name: string, { id, rack }: Host, value: number): string =>
+      `${name},h=${id},rack=${rack} v=${value} ${cluster.wallSeconds}`;
+    const writes = [
+      this.#hosts.map((host) => lineOf('p', host, second < host.inhibitedUntil ? 3 : 0)).join('\n'),
+      this.#hosts.map((host) => lineOf(host.task, host, host.rank)).join('\n'),
+    ];
+    for (const [member, backlog] of this.#backlogs.entries()) {
+      const fault = this.#fault?.member === member ? this.#fault.kind : null;
+      if (fault !== 'crash') backlog.push(...writes);
+      if (fault !== null && fault !== 'split') continue;
+      for (const lines of backlog.splice(0)) cluster.write(lines, [member]);
+    }
+  }
+
+  async #changeFault(): Promise<void> {
+    const cluster = this.#cluster;
+    const { world } = cluster;
+    if (this.#fault !== null) {
+      const { kind, member, until } = this.#fault;
+      if (this.#now < until) return;
+      if (kind === 'stop' || kind === 'crash') await cluster.start(member);
+      if (kind === 'freeze') cluster.process(member).thaw();
+      world.network.healAll();
+      this.#fault = null;
+      this.#nextFaultAt = this.#now + world.between(15, 40);
+      return;
+    }
+    const [kind, member] = [world.pick<Fault>(faultsIn[this.#weather]), world.pick(members) ?? 0];
+    if (kind === undefined || this.#now < this.#nextFaultAt || this.#now > stormSeconds) return;
+    if (kind !== 'lag' && kind !== 'stop') this.#losses.push(this.#now);
+    this.#fault = { kind, member, until: this.#now + (kind === 'empty-disk' ? 0 : world.between(3, 50)) };
+    if (kind === 'stop' || kind === 'crash') cluster[kind](member);
+    if (kind === 'freeze') cluster.process(member).freeze();
+    if (kind === 'split') isolate(cluster, member);
+    if (kind === 'empty-disk') await cluster.replace(member);
+  }
+}
