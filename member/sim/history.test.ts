@@ -244,3 +244,11 @@ test.for([1, 3])('with %i members, a group that is sent again keeps its alerts, 
     'a=OK | g passed on to another topic',
   ]);
 });
+
+test.for(['running', 'crashed'])("Firing shows a %s member's own outcome of an inline handler", async (how) => {
+  const { bench, cluster, firing } = await open(3, threshold.replace(".topic('alerts')", ".post('http://pager')"));
+  cluster.world.receiver.faults.add({ ...refusing, handler: null, member: 'm1' });
+  await bench.write(1, { a: 9 }, undefined, 10_000);
+  if (how === 'crashed') await bench.restart(1, 'crash');
+  expect(firing().map(({ delivery }) => delivery)).toEqual(['delivered', 'failing', 'delivered']);
+});

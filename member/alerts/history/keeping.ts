@@ -20,7 +20,7 @@ export function restoreHistory(state: AlertsState, tables: RestoredTables, readR
   const firstUnsaved = open.restore(tables['history-open'] ?? []);
   const { blocks, tail } = log.snapshot();
   const takeAll = (notes: readonly Note[]): void => {
-    for (const note of notes) if (note.kind === 'change') open.take(null, filed(state, note));
+    for (const note of notes) if (concernsSelf(state, note)) open.take(null, filed(state, note));
   };
   for (const block of blocks) if (block.number >= firstUnsaved) takeAll(readBlock(readRow, block));
   takeAll(tail);
@@ -41,7 +41,12 @@ export function keepNote(step: Step, given: Note): void {
   const { state, out } = step;
   const note = given.kind === 'change' ? filed(state, given) : given;
   state.history.log.append(out, note);
-  if (note.kind === 'change' && !isOutdated(state, note)) closeAll(step, state.history.open.take(out, note));
+  if (concernsSelf(state, note) && !isOutdated(state, note)) closeAll(step, state.history.open.take(out, note));
+}
+
+/** An alert that another member keeps for itself has the same name as this member's, but its own outcomes. */
+function concernsSelf({ options }: AlertsState, note: Note): note is Change {
+  return note.kind === 'change' && (note.member === '' || note.member === options.self);
 }
 
 function share(state: AlertsState, note: Note): void {
