@@ -14,7 +14,7 @@ import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { openSilence } from './silence-draft.ts';
-import { scheduleOf, statusText, timesText } from './silence-words.ts';
+import { makerOf, scheduleOf, statusText, timesText } from './silence-words.ts';
 
 type Row =
   | { readonly key: string; readonly silence: SilenceView }
@@ -125,14 +125,14 @@ function SilenceCells({
 }): ReactElement {
   const { isSlim } = useFrame();
   const now = useNow(1000);
-  const { reason, author, match, status, weekly } = silence;
+  const { reason, match, status, weekly } = silence;
   const count = useMemo(() => matching(alerts, match).length, [alerts, match]);
   return (
     <>
       <Cell title={reason} className="py-1.5 leading-[22px]">
         <span className="block truncate">
           <span className={status === 'ended' ? 'text-ink-2' : 'font-[550]'}>{reason}</span>{' '}
-          <span className="text-xs text-ink-2">by {author}</span>
+          <span className="text-xs text-ink-2">by {makerOf(silence)}</span>
         </span>
         <MatchChips match={match} />
       </Cell>

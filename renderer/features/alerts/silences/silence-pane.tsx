@@ -21,7 +21,7 @@ import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
-import { useAuthor } from './silence-draft.ts';
+import { byAuthor, useAuthor } from './silence-draft.ts';
 import { MatchChips, matching } from './silence-list.tsx';
 import {
   commandWords,
@@ -32,7 +32,7 @@ import {
   type FormErrors,
   type SilenceForm,
 } from './silence-request.ts';
-import { statusText, timesText } from './silence-words.ts';
+import { makerOf, statusText, timesText } from './silence-words.ts';
 import { OnceFields, WeeklyFields } from './when-fields.tsx';
 
 interface PaneProps {
@@ -49,7 +49,7 @@ export function SilencePane(props: PaneProps): ReactElement {
   const { silence, onClose } = props;
   const { isNarrow } = useFrame();
   const canChange = useCanChange();
-  const title = isSaved(silence) ? `Silence by ${silence.author}` : 'New silence';
+  const title = isSaved(silence) ? `Silence by ${makerOf(silence)}` : 'New silence';
   return (
     <aside
       data-region="inspector"
@@ -104,7 +104,11 @@ function Form({ silence, alerts, member, onClose }: PaneProps): ReactElement {
   };
   const end = (id: string): Promise<void> =>
     send(
-      { method: 'DELETE', path: `${silencesPath}/${id}`, command: kapacitorCommand(address, 'silence', 'end', id) },
+      {
+        method: 'DELETE',
+        path: byAuthor(`${silencesPath}/${id}`, author),
+        command: kapacitorCommand(address, 'silence', 'end', id),
+      },
       'The silence has ended.',
     );
   const onKeyDown = (event: KeyboardEvent): void => {

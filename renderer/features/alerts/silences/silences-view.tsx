@@ -116,8 +116,17 @@ export default function SilencesView(): ReactElement {
   );
 }
 
-function textOf({ reason, author, match }: SilenceView): string {
-  return [reason, author, match.topic, match.id, match.task, ...tagTermsOf(match).map((term) => term.join(''))]
+function textOf({ reason, author, login, 'ended-by': endedBy, match }: SilenceView): string {
+  return [
+    reason,
+    author,
+    login,
+    endedBy,
+    match.topic,
+    match.id,
+    match.task,
+    ...tagTermsOf(match).map((term) => term.join('')),
+  ]
     .join(' ')
     .toLowerCase();
 }
