@@ -85,10 +85,10 @@ const shots = {
   ],
   'topology-lost': ['scene=topology&still&lost', (page) => page.waitForTimeout(400)],
   alerts: ['scene=topology&still&screen=alerts&alert=taken'],
-  'alerts-normal': ['scene=topology&still&screen=alerts', openTab(/^Events/)],
+  'alerts-normal': ['scene=topology&still&screen=alerts', openTab(/^Traces/)],
   'alerts-inline': ['scene=topology&still&screen=alerts&alert=inline'],
   'alerts-pending': ['scene=failover&still&screen=alerts&alert=held'],
-  'alerts-empty': ['scene=empty&still&screen=alerts', openTab(/^Events/)],
+  'alerts-empty': ['scene=empty&still&screen=alerts', openTab(/^Traces/)],
   tasks: [
     'scene=topology&still&screen=tasks',
     async (page) => {

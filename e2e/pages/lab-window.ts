@@ -67,7 +67,7 @@ export class LabWindow {
     await this.sidebar.getByRole('link', { name: screen, exact: true }).click();
     await expect(this.page.getByRole('main', { name: screen, exact: true })).toBeVisible();
     // A screen reopens with the view that was last shown.
-    if (screen === 'Alerts') await this.page.getByRole('tab', { name: /^Events/ }).click();
+    if (screen === 'Alerts') await this.page.getByRole('tab', { name: /^Traces/ }).click();
     if (screen === 'Tasks') await this.page.getByRole('tab', { name: 'Scripts' }).click();
   }
 

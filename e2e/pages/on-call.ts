@@ -1,4 +1,4 @@
-/** The screens that somebody on call uses: Firing, Silences and the health of the tasks. */
+/** The screens that somebody on call uses: Firing, Events, Silences and the health of the tasks. */
 import type { Locator, Page } from '@playwright/test';
 import type { Estate } from '../fixtures/estate.ts';
 import { connect } from './connect-wizard.ts';
@@ -9,6 +9,9 @@ export class OnCall {
   readonly firing: Locator;
   readonly search: Locator;
   readonly inspector: Locator;
+  readonly history: Locator;
+  readonly historySearch: Locator;
+  readonly entry: Locator;
   readonly silences: Locator;
   readonly health: Locator;
   private readonly page: Page;
@@ -20,6 +23,9 @@ export class OnCall {
     this.firing = page.getByRole('treegrid', { name: 'Firing alerts' });
     this.search = page.getByLabel('Search ID, message or tag=value');
     this.inspector = page.getByRole('complementary', { name: 'Firing alert' });
+    this.history = page.getByRole('grid', { name: 'History' }).getByRole('rowgroup').getByRole('row');
+    this.historySearch = page.getByLabel('Search ID or tag=value');
+    this.entry = page.getByRole('complementary', { name: 'History entry' });
     this.silences = page.getByRole('grid', { name: 'Silences' });
     this.health = page.getByRole('grid', { name: 'Task health' });
   }

@@ -5,6 +5,7 @@
 import { expect, test } from '../fixtures/window-test.ts';
 import { taskRuns } from '../fixtures/member-api.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
+import { OnCall } from '../pages/on-call.ts';
 
 test('web-03 runs hot: one event, handled once by the first owner; the other members dropped it or were told', async ({
   lab,
@@ -28,6 +29,15 @@ test('web-03 runs hot: one event, handled once by the first owner; the other mem
   }).toPass({ timeout: 15_000 });
   await lab.runFromPalette('cool web-03', 'Let web-03 cool down');
   await lab.alerts.choose('OK', 'cpu_high:web-03');
+
+  await test.step('the history has the change too, and leads to its trace', async () => {
+    const onCall = new OnCall(lab.page);
+    await onCall.view('Events').click();
+    await onCall.history.filter({ hasText: 'CRITICAL cpu_high:web-03' }).first().click();
+    await expect(onCall.entry).toContainText(/delivered at .*Sent by kapacitor-\d/);
+    await onCall.entry.getByRole('button', { name: 'Show trace' }).click();
+    await expect(lab.alerts.events('CRITICAL', 'cpu_high:web-03').first()).toHaveAttribute('aria-selected', 'true');
+  });
 });
 
 test('a test alert is sent to its topic and delivered once', async ({ lab }) => {

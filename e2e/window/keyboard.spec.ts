@@ -30,7 +30,7 @@ test('a script is written, defined on all members, and its alert is found', asyn
   await expect(tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
 
   await keys.runFromPalette('hot web-04', 'Make web-04 run hot');
-  await open(page, keys, 2, /^Events/);
+  await open(page, keys, 2, /^Traces/);
   const event = alerts.events('CRITICAL', `${id}:web-04`).first();
   await expect(event).toBeVisible({ timeout: 30_000 });
   // An earlier test may have left an older alert selected.

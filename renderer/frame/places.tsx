@@ -19,7 +19,7 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import { lazy, type ReactElement, type ReactNode } from 'react';
-import { AlertsScreen } from '../features/alerts/alerts-screen.tsx';
+import { TracesView } from '../features/alerts/traces/traces-view.tsx';
 import { CommandsPane } from '../features/commands/commands-pane.tsx';
 import { LogsPane, LogsTools } from '../features/logs/logs-pane.tsx';
 import { ScenariosScreen } from '../features/scenarios/scenarios-screen.tsx';
@@ -40,6 +40,7 @@ const OptionsView = lazy(() => import('../features/configuration/options-view.ts
 const WhatIfView = lazy(() => import('../features/configuration/what-if/what-if-view.tsx'));
 const TasksScreen = lazy(() => import('../features/tasks/tasks-screen.tsx'));
 const FiringView = lazy(() => import('../features/alerts/firing/firing-view.tsx'));
+const HistoryView = lazy(() => import('../features/alerts/history/history-view.tsx'));
 const SilencesView = lazy(() => import('../features/alerts/silences/silences-view.tsx'));
 const HealthView = lazy(() => import('../features/tasks/health/health-view.tsx'));
 const ProjectScreen = lazy(() => import('../features/tasks/project/project-screen.tsx'));
@@ -77,7 +78,7 @@ export interface ScreenView {
   readonly only?: ClusterKind;
   /** True if the view is left out while history is shown. */
   readonly isLive?: boolean;
-  /** True if the view is left out for InfluxData's Kapacitor. */
+  /** True if the view is left out for InfluxData's Kapacitor, except while history is shown. */
   readonly needsOurs?: boolean;
 }
 
@@ -102,8 +103,9 @@ const screens: readonly ScreenPlace[] = [
     icon: Bell,
     body: [
       { id: 'firing', name: 'Firing', body: <FiringView />, isLive: true },
-      { id: 'events', name: 'Events', body: <AlertsScreen /> },
+      { id: 'events', name: 'Events', body: <HistoryView />, isLive: true },
       { id: 'silences', name: 'Silences', body: <SilencesView />, isLive: true, needsOurs: true },
+      { id: 'traces', name: 'Traces', body: <TracesView />, needsOurs: true },
       { id: 'inbox', name: 'Inbox', body: <InboxView />, only: 'labs' },
     ],
   },
@@ -186,7 +188,7 @@ export function viewsOf({ body }: ScreenPlace): readonly ScreenView[] {
 
 /** The screen without the views that make no sense at the moment. */
 export function withUsableViews(screen: ScreenPlace, isPast: boolean, areOriginals: boolean): ScreenPlace {
-  const isUsable = ({ isLive, needsOurs }: ScreenView): boolean => !(isPast && isLive) && !(areOriginals && needsOurs);
+  const isUsable = ({ isLive, needsOurs }: ScreenView): boolean => !(isPast ? isLive : areOriginals && needsOurs);
   return viewsOf(screen).every(isUsable) ? screen : { ...screen, body: viewsOf(screen).filter(isUsable) };
 }
 

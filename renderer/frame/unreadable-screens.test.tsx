@@ -1,6 +1,7 @@
 import { fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 // These views are lazy-loaded. Importing them here makes them open immediately.
+import '../features/alerts/history/history-view.tsx';
 import '../features/configuration/what-if/what-if-view.tsx';
 import '../features/differences/differences-view.tsx';
 import '../features/inbox/inbox-view.tsx';
@@ -9,6 +10,7 @@ import '../features/topics/topics-screen.tsx';
 import { renderLab } from '../testing/render-lab.tsx';
 
 test.each([
+  ['alerts', 'events', 'The history could not be read.'],
   ['alerts', 'inbox', 'The inbox could not be read.'],
   ['configuration', 'what-if', 'The settings could not be read.'],
   ['tasks', 'recordings', 'The recordings could not be read.'],

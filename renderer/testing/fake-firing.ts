@@ -1,9 +1,14 @@
-/** What the members say is firing, for tests and demo scenes. It follows from the newest event of each alert. */
+/** What the members say is firing and has happened, for tests and demo scenes. Both follow from the lab's events. */
+import { handlerResults } from '../../electron/contract/handler-results.ts';
 import type { HostState } from '../../electron/contract/state.ts';
+import { compileMatch } from '../../member/alerts/silences/matching.ts';
+import { readTagTerms } from '../../member/alerts/silences/tag-terms.ts';
 import type { FiringAlert } from '../../member/api/firing.ts';
+import type { HistoryChange, HistoryPage } from '../../member/api/history.ts';
 import type { FakeAnswers } from './fake-api.ts';
 
-export function fakeFiring({ alerts }: HostState): FakeAnswers {
+export function fakeFiring(state: HostState): FakeAnswers {
+  const { alerts } = state;
   const firing = (): readonly FiringAlert[] =>
     [...new Map(alerts.toReversed().map((alert) => [`${alert.topic} ${alert.event}`, alert])).values()].flatMap(
       ({ topic, event: id, level, at, task, facts }) =>
@@ -22,6 +27,48 @@ export function fakeFiring({ alerts }: HostState): FakeAnswers {
     );
   return {
     'GET /alerts/firing': () => ({ alerts: firing() }),
+    'GET /alerts/history': ({ query }) => history(state, query),
+    'POST /alerts/send-again': () => undefined,
     'GET /alerts/silences': () => ({ silences: [], warnings: [] }),
+  };
+}
+
+/** It has one page, and ignores the times of a search. */
+function history({ alerts, members }: HostState, query: URLSearchParams): HistoryPage {
+  const all = alerts.map((alert, index): HistoryChange => {
+    const { key, topic, event: id, level, at, task, facts } = alert;
+    const time = new Date(at).toISOString();
+    const handlers = handlerResults(alert).flatMap(({ handler, acceptedBy }) =>
+      acceptedBy.map((member) => ({ handler, kind: 'post', outcome: 'accepted' as const, time, member })),
+    );
+    return {
+      kind: 'change',
+      key,
+      time,
+      'event-time': time,
+      topic,
+      id,
+      task,
+      tags: facts?.tags ?? {},
+      level,
+      'previous-level': alerts.slice(index + 1).find(({ event }) => event === id)?.level ?? 'OK',
+      message: `${id} is ${level}`,
+      outcome: handlers.length > 0 ? 'accepted' : 'unknown',
+      handlers,
+      repeats: 0,
+      'held-repeats': 0,
+    };
+  });
+  const [topic = '', id = '', task = '', outcome] = ['topic', 'id', 'task', 'outcome'].map(
+    (name) => query.get(name) ?? '',
+  );
+  const tags = readTagTerms(query.getAll('tag'));
+  const isWanted = compileMatch({ topic, id, task, ...(tags.ok ? tags.value : { tags: {} }) });
+  return {
+    entries: all.filter((change) => isWanted(change) && (outcome === '' || change.outcome === outcome)),
+    next: null,
+    oldest: all.at(-1)?.time ?? null,
+    members: Object.fromEntries(members.map((member) => [member.id ?? member.name, member.api])),
+    'not-asked': [],
   };
 }

@@ -71,7 +71,7 @@ steps:
       one, this alert would come later.
     notes: >-
       This is the trade-off to take home. The default of Kapacitor is 10 s; this lab uses {delay}, so that nobody has to
-      wait. Open the alert on the Alerts screen to see its whole life, member by member.
+      wait. Open the alert in Alerts, view Traces, to see its whole life, member by member.
     do:
       - wait: { is: delivered, event: 'cpu_high:web-03', level: CRITICAL, by: ['{second}'] }
         limit: 10s

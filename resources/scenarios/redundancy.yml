@@ -50,7 +50,7 @@ steps:
       {first} returns, gets the alert from the others, and delivers it. An alert about a server that ran hot a while ago
       is better than none, but not by much. The OK follows.
     notes: >-
-      Look at the time between event and delivery on the Alerts screen. It is the length of the outage, whatever you set
+      Look at the time between event and delivery in Alerts, view Traces. It is the length of the outage, whatever you set
       as delay-per-member.
     do:
       - start: '{first}'

@@ -42,7 +42,7 @@ steps:
       to none.
     notes: >-
       This is the price of never losing an alert. Alert services such as PagerDuty merge the two, because they have the
-      same ID. The lab notes the cause beside the second delivery: see the Alerts screen.
+      same ID. The lab notes the cause beside the second delivery: see Alerts, view Traces.
     do:
       - incident: { host: web-03, kind: hot }
       - wait: { is: delivered, event: 'cpu_high:web-03', level: CRITICAL, by: ['{first}', '{second}'] }

@@ -120,10 +120,14 @@ export function isAlike(a: HandlerResult, b: HandlerResult): boolean {
 }
 
 /** One result for each handler: that it has accepted the level, or else the last one that says more than "held back". */
-export function lastResults({ results }: Change): readonly HandlerResult[] {
-  const weightOf = ({ outcome }: HandlerResult): number =>
+export function lastResults<Result extends Pick<HandlerResult, 'handler' | 'outcome'>>({
+  results,
+}: {
+  readonly results: readonly Result[];
+}): readonly Result[] {
+  const weightOf = ({ outcome }: Result): number =>
     outcome === 'accepted' ? 3 : outcome === 'held' || outcome === 'not-matched' ? 0 : outcome === 'waiting' ? 1 : 2;
-  const last = new Map<string, HandlerResult>();
+  const last = new Map<string, Result>();
   for (const result of results)
     if (weightOf(result) >= weightOf(last.get(result.handler) ?? result)) last.set(result.handler, result);
   return [...last.values()];

@@ -118,7 +118,7 @@ export function paletteSources(lab: LabHandle, tabs: ClusterTabs): Sources {
   return { host: presentHost(store.getState()), selection, topic, actions: actionsOf(lab), tabs, replay };
 }
 
-/** The palette lists only the newest alerts. The Alerts screen has the rest. */
+/** The palette lists only the newest alerts. The view Traces has the rest. */
 const alertRows = 20;
 
 export function paletteEntries(sources: Sources): readonly PaletteEntry[] {

@@ -87,12 +87,12 @@ export function useTopics(): readonly TopicOwners[] {
 export function useAlertViewCounts(): Readonly<Record<string, number | null>> {
   const { alerts, capable } = useFiring();
   const [silences] = useValues(silenceLists, capable.slice(0, 1)).values();
-  const events = useHost((host) => (host.connection === null ? host.alerts.length : null));
+  const traces = useHost((host) => (host.connection === null ? host.alerts.length : null));
   const inbox = useHost((host) => host.lab.deliveries);
   return {
     firing: alerts?.length ?? null,
     silences: silences?.silences.filter(({ status }) => status === 'active').length ?? null,
     // For a remote cluster, the app only has the events that it happened to see.
-    ...(events === null ? {} : { events, inbox }),
+    ...(traces === null ? {} : { traces, inbox }),
   };
 }

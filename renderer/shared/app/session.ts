@@ -196,7 +196,7 @@ export function openLog(member: string | null): void {
 
 export function openAlert(alertKey: string): void {
   session.setState({ alertKey });
-  goTo('alerts', 'events');
+  goTo('alerts', 'traces');
 }
 
 export function openTask(task: string): void {

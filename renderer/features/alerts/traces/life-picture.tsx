@@ -1,20 +1,20 @@
 import { Zap } from 'lucide-react';
 import { useMemo, useRef, type ReactElement } from 'react';
-import type { AlertRecord } from '../../../electron/contract/state.ts';
-import { useWorld } from '../../shared/app/lab-context.tsx';
-import { startOf } from '../../../electron/contract/alert-times.ts';
+import type { AlertRecord } from '../../../../electron/contract/state.ts';
+import { useWorld } from '../../../shared/app/lab-context.tsx';
+import { startOf } from '../../../../electron/contract/alert-times.ts';
 import {
   lifeOfAlert,
   type BarLook,
   type LifeMark,
   type LifePicture as Picture,
-} from '../../state/layout/life-of-alert.ts';
-import { clock, offset } from '../../state/selectors/words.ts';
-import { PictureDefs, SeverityGlyph } from '../../ui/glyphs.tsx';
-import { Icon } from '../../ui/icon.tsx';
-import { useNow } from '../../ui/use-now.ts';
-import { useSize } from '../../ui/use-size.ts';
-import { lastTimeOf } from '../../../electron/contract/handler-results.ts';
+} from '../../../state/layout/life-of-alert.ts';
+import { clock, offset } from '../../../state/selectors/words.ts';
+import { PictureDefs, SeverityGlyph } from '../../../ui/glyphs.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { useNow } from '../../../ui/use-now.ts';
+import { useSize } from '../../../ui/use-size.ts';
+import { lastTimeOf } from '../../../../electron/contract/handler-results.ts';
 
 /** One alert's timeline across members, drawn to scale. The table below gives the same information as text. */
 export function LifePicture({ alert }: { readonly alert: AlertRecord }): ReactElement {

@@ -1,30 +1,31 @@
+/** The events that the app has seen, each with its way through the members. It also works for the past and for films. */
 import { Bell, ChevronDown, Clock, Flame, SearchX, Send, Split } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
-import type { AlertRecord, LevelName } from '../../../electron/contract/state.ts';
-import { useAlertViewCounts } from '../../shared/alerts/use-firing.ts';
-import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useHost, useIsLab, useIsPast, useLacks, useWorld } from '../../shared/app/lab-context.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { goTo, session, useSession } from '../../shared/app/session.ts';
-import { useActions } from '../../shared/app/use-actions.tsx';
-import { useHeldList } from '../../shared/screen/use-held-list.ts';
-import { countAlerts, filterAlerts, type AlertCounts, type AlertFilter } from '../../state/selectors/alerts.ts';
-import { age, counted, figure } from '../../state/selectors/words.ts';
-import { Button } from '../../ui/button.tsx';
-import { Chip } from '../../ui/chip.tsx';
-import { classes } from '../../ui/class-names.ts';
-import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import { Icon } from '../../ui/icon.tsx';
-import { ButtonMenu } from '../../ui/menu.tsx';
-import { EmptyPanel } from '../../ui/panels.tsx';
-import { SearchField } from '../../ui/search-field.tsx';
-import { Segmented } from '../../ui/segmented.tsx';
-import { Spoken } from '../../ui/spoken.tsx';
-import { useNow } from '../../ui/use-now.ts';
+import type { AlertRecord, LevelName } from '../../../../electron/contract/state.ts';
+import { useAlertViewCounts } from '../../../shared/alerts/use-firing.ts';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { useHost, useIsLab, useIsPast, useLacks, useWorld } from '../../../shared/app/lab-context.tsx';
+import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { session, useSession } from '../../../shared/app/session.ts';
+import { useActions } from '../../../shared/app/use-actions.tsx';
+import { useHeldList } from '../../../shared/screen/use-held-list.ts';
+import { countAlerts, filterAlerts, type AlertCounts, type AlertFilter } from '../../../state/selectors/alerts.ts';
+import { age, counted, figure } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Chip } from '../../../ui/chip.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { SeverityGlyph } from '../../../ui/glyphs.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { ButtonMenu } from '../../../ui/menu.tsx';
+import { EmptyPanel } from '../../../ui/panels.tsx';
+import { SearchField } from '../../../ui/search-field.tsx';
+import { Segmented } from '../../../ui/segmented.tsx';
+import { Spoken } from '../../../ui/spoken.tsx';
+import { useNow } from '../../../ui/use-now.ts';
 import { AlertDetail } from './alert-detail.tsx';
 import { AlertList } from './alert-list.tsx';
 
-export function AlertsScreen(): ReactElement {
+export function TracesView(): ReactElement {
   const alerts = useHost((host) => host.alerts);
   const [filter, setFilter] = useState<AlertFilter>({ level: null, topic: null, text: '' });
   const counts = useMemo(() => countAlerts(alerts), [alerts]);
@@ -296,16 +297,7 @@ function NoAlerts(): ReactElement {
   const host = useHost(
     (state) => state.data.hosts.find((each) => each.host === 'web-03')?.host ?? state.data.hosts[0]?.host ?? null,
   );
-  if (lacksAlerts)
-    return (
-      <EmptyPanel
-        icon={Bell}
-        title="These members don't report single events"
-        action={<Button onClick={() => goTo('alerts', 'firing')}>Show what is firing</Button>}
-      >
-        InfluxData’s Kapacitor lists the current state of each alert, but not its history.
-      </EmptyPanel>
-    );
+  if (lacksAlerts) return <EmptyPanel icon={Bell} title="These members don't report single events" />;
   return (
     <div data-region="canvas" className="min-h-0 flex-1">
       <EmptyPanel
@@ -322,7 +314,7 @@ function NoAlerts(): ReactElement {
       >
         {isLab
           ? 'Increase the load on one host and watch what the cluster does.'
-          : 'Events appear here as the cluster raises them. Firing lists the alerts that are already open.'}
+          : 'While the app is open, it traces events through the members here. Firing lists the alerts that are already open.'}
       </EmptyPanel>
     </div>
   );

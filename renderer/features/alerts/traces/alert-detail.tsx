@@ -1,28 +1,28 @@
 import { Check, Copy, History, SquareTerminal, Zap } from 'lucide-react';
 import { Fragment, useState, type ReactElement } from 'react';
-import { startOf } from '../../../electron/contract/alert-times.ts';
-import { filmMs } from '../../../electron/contract/film.ts';
-import type { AlertRecord } from '../../../electron/contract/state.ts';
-import { useIsLab, useLab, useWorld } from '../../shared/app/lab-context.tsx';
-import { Sentence } from '../../shared/text/sentence.tsx';
-import { goTo, select, session } from '../../shared/app/session.ts';
-import { usePresent } from '../../shared/history/use-present.ts';
+import { startOf } from '../../../../electron/contract/alert-times.ts';
+import { filmMs } from '../../../../electron/contract/film.ts';
+import type { AlertRecord } from '../../../../electron/contract/state.ts';
+import { useIsLab, useLab, useWorld } from '../../../shared/app/lab-context.tsx';
+import { Sentence } from '../../../shared/text/sentence.tsx';
+import { goTo, select, session } from '../../../shared/app/session.ts';
+import { usePresent } from '../../../shared/history/use-present.ts';
 import {
   alertAsText,
   alertRows,
   alertSentence,
   type AlertRow,
   type OutcomeTone,
-} from '../../state/selectors/alerts.ts';
-import { showTopicCommand } from '../../state/selectors/commands.ts';
-import { zone } from '../../state/selectors/words.ts';
-import { Button } from '../../ui/button.tsx';
-import { Chip, SeverityChip, type ChipTone } from '../../ui/chip.tsx';
-import { copyText } from '../../ui/clipboard.ts';
-import { CopyButton } from '../../ui/copy-button.tsx';
-import { Icon } from '../../ui/icon.tsx';
+} from '../../../state/selectors/alerts.ts';
+import { showTopicCommand } from '../../../state/selectors/commands.ts';
+import { zone } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Chip, SeverityChip, type ChipTone } from '../../../ui/chip.tsx';
+import { copyText } from '../../../ui/clipboard.ts';
+import { CopyButton } from '../../../ui/copy-button.tsx';
+import { Icon } from '../../../ui/icon.tsx';
 import { LifePicture } from './life-picture.tsx';
-import { classes } from '../../ui/class-names.ts';
+import { classes } from '../../../ui/class-names.ts';
 
 export function AlertDetail({ alert }: { readonly alert: AlertRecord }): ReactElement | null {
   const host = useWorld((world) => world.host);

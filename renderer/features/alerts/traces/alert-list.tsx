@@ -1,17 +1,17 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowUp } from 'lucide-react';
 import { Fragment, useRef, type KeyboardEvent, type ReactElement } from 'react';
-import { startOf } from '../../../electron/contract/alert-times.ts';
-import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
-import { handledBy, hasFailed, outcomeText } from '../../state/selectors/alerts.ts';
-import { Time } from '../../shared/text/time.tsx';
-import { clock, dayAndTime } from '../../state/selectors/words.ts';
-import { wallNow } from '../../ui/clock.ts';
-import { classes } from '../../ui/class-names.ts';
-import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import { Icon } from '../../ui/icon.tsx';
-import { Spoken } from '../../ui/spoken.tsx';
-import { isRetried } from '../../../electron/contract/handler-results.ts';
+import { startOf } from '../../../../electron/contract/alert-times.ts';
+import type { AlertRecord, HostState } from '../../../../electron/contract/state.ts';
+import { handledBy, hasFailed, outcomeText } from '../../../state/selectors/alerts.ts';
+import { Time } from '../../../shared/text/time.tsx';
+import { clock, dayAndTime } from '../../../state/selectors/words.ts';
+import { wallNow } from '../../../ui/clock.ts';
+import { classes } from '../../../ui/class-names.ts';
+import { SeverityGlyph } from '../../../ui/glyphs.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { Spoken } from '../../../ui/spoken.tsx';
+import { isRetried } from '../../../../electron/contract/handler-results.ts';
 
 const rowPx = 57;
 const startTime = (at: number): string => dayAndTime(at, wallNow(), 1);

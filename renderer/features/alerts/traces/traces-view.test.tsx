@@ -1,6 +1,6 @@
 import { act, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
-import { renderLab } from '../../testing/render-lab.tsx';
+import { renderLab } from '../../../testing/render-lab.tsx';
 
 const list = () => screen.getByRole('listbox', { name: 'Alert events' });
 const options = () =>
@@ -19,10 +19,10 @@ const table = () =>
 
 describe('given ten events within a quarter of an hour', () => {
   test('the header counts deliveries, duplicates and losses', async () => {
-    await renderLab('topology', { screen: 'alerts', views: { alerts: 'events' } });
+    await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
     const banner = screen.getByRole('heading', { name: 'Alerts' }).parentElement;
     for (const fact of [
-      'Events 10',
+      'Traces 10',
       '9 delivered once',
       '1 of them after a takeover',
       '1 inline',
@@ -33,7 +33,7 @@ describe('given ten events within a quarter of an hour', () => {
   });
 
   test('selects the newest event; its sentence, picture and table agree', async () => {
-    await renderLab('topology', { screen: 'alerts', views: { alerts: 'events' } });
+    await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
     expect(options()[0]).toBe('OK cpu_high:web-03');
     expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toBe(
       'Delivered once, by kapacitor-2, 38 ms after the event. ',
@@ -51,7 +51,7 @@ describe('given ten events within a quarter of an hour', () => {
   });
 
   test('names the silent owner of an event that another owner took over', async () => {
-    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'events' } });
+    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
     await user.click(within(list()).getByRole('option', { name: /^CRITICAL cpu_high:web-03/ }));
     expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toBe(
       'Delivered once, by kapacitor-3, 2.03 s after the event. The first owner, kapacitor-2, did not respond.',
@@ -60,7 +60,7 @@ describe('given ten events within a quarter of an hour', () => {
   });
 
   test('shows one delivery per member for inline handlers', async () => {
-    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'events' } });
+    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
     const option = within(list()).getByRole('option', { name: /^CRITICAL cpu_inline:web-05/ });
     expect(option.textContent).toContain('delivered 3 times');
     await user.click(option);
@@ -70,7 +70,7 @@ describe('given ten events within a quarter of an hour', () => {
   });
 
   test('arrow keys move through the list', async () => {
-    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'events' } });
+    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
     act(() => list().focus());
     await user.keyboard('{ArrowDown}');
     expect(within(list()).getByRole('option', { selected: true }).textContent).toContain('took over');
@@ -79,7 +79,7 @@ describe('given ten events within a quarter of an hour', () => {
   });
 
   test('filters by severity, topic and text; an empty result says so and offers to clear the filter', async () => {
-    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'events' } });
+    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
     await user.click(screen.getByRole('radio', { name: 'CRITICAL' }));
     expect(options()).toEqual(['CRITICAL cpu_high:web-03', 'CRITICAL cpu_inline:web-05']);
     await user.type(screen.getByRole('searchbox', { name: 'Filter by ID or member' }), 'no such thing');
@@ -89,7 +89,7 @@ describe('given ten events within a quarter of an hour', () => {
   });
 
   test('Copy as text copies the sentence and the table', async () => {
-    const { user, pass } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'events' } });
+    const { user, pass } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
     const written = vi.fn<(text: string) => Promise<void>>(async () => undefined);
     vi.stubGlobal('navigator', { userAgent: '', clipboard: { writeText: written } });
     await user.click(screen.getByRole('button', { name: 'Copy as text' }));
@@ -106,7 +106,7 @@ describe('given ten events within a quarter of an hour', () => {
 });
 
 test('an unfinished event names the member that holds it, and then becomes a delivery', async () => {
-  const { pass } = await renderLab('failover', { screen: 'alerts', views: { alerts: 'events' } });
+  const { pass } = await renderLab('failover', { screen: 'alerts', views: { alerts: 'traces' } });
   expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toBe(
     'Not delivered yet. The first owner, kapacitor-2, did not respond: you crashed it two seconds earlier.',
   );
@@ -117,7 +117,7 @@ test('an unfinished event names the member that holds it, and then becomes a del
 });
 
 test('an empty list offers a way to raise an alert', async () => {
-  const { user, pass } = await renderLab('empty', { screen: 'alerts', views: { alerts: 'events' } });
+  const { user, pass } = await renderLab('empty', { screen: 'alerts', views: { alerts: 'traces' } });
   expect(screen.getByText('No alerts yet')).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Make web-03 run hot' }));
   await pass(2_000);
@@ -125,7 +125,7 @@ test('an empty list offers a way to raise an alert', async () => {
 });
 
 test('the moment of an alert shows that alert, not the time before it', async () => {
-  const { user, pass } = await renderLab('empty', { screen: 'alerts', views: { alerts: 'events' } });
+  const { user, pass } = await renderLab('empty', { screen: 'alerts', views: { alerts: 'traces' } });
   await user.click(screen.getByRole('button', { name: 'Make web-03 run hot' }));
   await pass(2_000);
   await user.click(screen.getByRole('button', { name: 'Show this moment' }));
@@ -136,7 +136,7 @@ test('the moment of an alert shows that alert, not the time before it', async ()
 });
 
 test('sends a test alert from the selected member', async () => {
-  const { user, pass, host } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'events' } });
+  const { user, pass, host } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
   await user.click(screen.getByRole('button', { name: 'Send test alert' }));
   await user.click(screen.getByRole('menuitem', { name: 'From kapacitor-3' }));
   await pass(300);

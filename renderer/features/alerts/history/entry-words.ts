@@ -1,0 +1,74 @@
+/** How the entries of the history are shown. The sentences are those of `kapacitor history`. */
+import { BellOff, Check, CircleHelp, CircleX, Hourglass, Minus, UserX, type LucideIcon } from 'lucide-react';
+import { lastResults } from '../../../../member/alerts/history/notes.ts';
+import { tagTermsOf } from '../../../../member/alerts/silences/tag-terms.ts';
+import { remarksOn, resultText } from '../../../../member/api/history-text.ts';
+import type { HandlerResult, HistoryAct, HistoryChange, HistoryEntry } from '../../../../member/api/history.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import { historyOutcomes, type HistoryOutcome } from '../../../../member/base/history-words.ts';
+import { capital, dayAndTime } from '../../../state/selectors/words.ts';
+
+const bad = 'font-[550] text-dead';
+
+export const outcomeLooks: Readonly<Record<HistoryOutcome, { name: string; icon: LucideIcon; ink: string }>> = {
+  refused: { name: 'Refused', icon: CircleX, ink: bad },
+  'given-up': { name: 'Given up', icon: CircleX, ink: bad },
+  waiting: { name: 'Waiting', icon: Hourglass, ink: 'text-suspect' },
+  unknown: { name: 'Unknown', icon: CircleHelp, ink: 'text-ink-2' },
+  held: { name: 'Held back', icon: BellOff, ink: 'text-ink-1' },
+  accepted: { name: 'Accepted', icon: Check, ink: 'text-ink-2' },
+  'not-matched': { name: 'Not matched', icon: Minus, ink: 'text-ink-2' },
+  'no-handler': { name: 'No handler', icon: UserX, ink: 'text-suspect' },
+};
+
+/** A handler of such a kind has no receiver. */
+export const passesOn = (kind: string): boolean => ['publish', 'aggregate', 'group'].includes(kind);
+
+export function handlerText(result: HandlerResult): string {
+  return result.outcome === 'accepted' && passesOn(result.kind) ? 'passed on to another topic' : resultText(result);
+}
+
+/** All that became of a change in one line, worst first. Handlers that fared alike are named together. */
+export function changeSummary(change: HistoryChange): string {
+  const rank = ({ outcome }: HandlerResult): number => historyOutcomes.indexOf(outcome);
+  const results = lastResults({ results: change.handlers }).toSorted((a, b) => rank(a) - rank(b));
+  const parts = Array.from(
+    grouped(results, handlerText),
+    ([text, own]) => `${own.map(({ handler }) => handler).join(', ')}: ${text}`,
+  );
+  return [...remarksOn({ ...change, repeats: 0, 'held-repeats': 0 }).map(capital), ...parts].join(' · ');
+}
+
+export const isAboutSilence = ({ kind }: HistoryEntry): boolean => kind === 'silenced' || kind === 'silence-ended';
+
+/** The alert's ID, or what the silence matches. */
+export function actSubject(act: HistoryAct): string {
+  if (!isAboutSilence(act)) return act.id;
+  const fields = (['topic', 'id', 'task'] as const).flatMap((name) => (act[name] ? [`${name}:${act[name]}`] : []));
+  return [...fields, ...tagTermsOf(act).map((term) => term.join(''))].join(' ');
+}
+
+export const hasGivenUp = ({ outcome }: Pick<HandlerResult, 'outcome'>): boolean =>
+  outcome === 'refused' || outcome === 'given-up';
+
+/** One result in the details of an alert: a few words, and the sentences below them. `member` is the one that it names. */
+export function resultWords(result: HandlerResult, member: string, now: number): { text: string; note: string } {
+  const { outcome, kind, time, error, reason } = result;
+  const at = dayAndTime(Date.parse(time), now);
+  // The error has a box of its own.
+  const why = `${capital(resultText({ ...result, error: undefined })).replace(/\.$/, '')}.`;
+  switch (outcome) {
+    case 'accepted':
+      return passesOn(kind)
+        ? { text: `passed on at ${at}`, note: 'Look at the topic that it feeds.' }
+        : { text: `delivered at ${at}`, note: `Sent by ${member}.` };
+    case 'refused':
+      return { text: `refused at ${at}`, note: `Tried by ${member}. A refusal is not retried.` };
+    case 'given-up':
+      return { text: `given up at ${at}`, note: `${reason === undefined ? '' : `${why} `}It was queued on ${member}.` };
+    case 'waiting':
+      return { text: error === undefined ? 'being sent' : 'still trying', note: `It is queued on ${member}.` };
+    default:
+      return { text: outcomeLooks[outcome].name.toLowerCase(), note: (result['held-by'] ?? reason) ? why : '' };
+  }
+}

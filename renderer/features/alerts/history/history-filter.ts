@@ -1,0 +1,64 @@
+/** Turns what a person has typed and chosen into a search of the history. This module has no side effects. */
+import { historyPath } from '../../../../member/api/paths.ts';
+import type { HistoryOutcome } from '../../../../member/base/history-words.ts';
+import { err, ok, type Result } from '../../../../member/base/result.ts';
+
+export interface HistoryFilter {
+  /** Tags like `host=db-01`, and parts of an alert's ID. */
+  readonly text: string;
+  readonly topic: string;
+  readonly task: string;
+  readonly outcome: HistoryOutcome | null;
+  /** How far back to search, like `24h`, or the two ends in milliseconds. */
+  readonly time: string | { readonly from: number; readonly to: number };
+}
+
+export const wholeHistory = '30d';
+
+export const freshFilter: HistoryFilter = { text: '', topic: '', task: '', outcome: null, time: '24h' };
+
+/** The parameters of `GET /alerts/history`, which are also the flags of `kapacitor history`. */
+export type Search = readonly (readonly [name: string, value: string])[];
+
+const quotedPart = /"((?:[^"\\]|\\.)*)"?/gs;
+const termsOf = (text: string): readonly string[] => text.match(/(?:[^\s"]|"(?:[^"\\]|\\.)*"?)+/gs) ?? [];
+const unquoted = (term: string): string =>
+  term.replace(quotedPart, (_all, text: string) => text.replace(/\\(.)/gs, '$1'));
+
+/** The text that finds exactly this name. */
+export const quoted = (name: string): string => `"${name.replace(/["\\]/g, '\\$&')}"`;
+
+/** A name in quotes must match as a whole. Other words may occur anywhere in it. */
+function patternOf(terms: readonly string[]): string {
+  if (terms.length === 1 && /^".*"$/s.test(terms.join(''))) return unquoted(terms.join(''));
+  return terms.length === 0 ? '' : `*${terms.map(unquoted).join('*')}*`;
+}
+
+/** A default alert ID, like `cpu:host=web-01`, is no tag. */
+const isTag = (term: string): boolean => /^[^=:"]+=/.test(term);
+
+export function searchOf({ text, topic, task, outcome, time }: HistoryFilter): Result<Search, string> {
+  const terms = termsOf(text);
+  const tags = terms.filter(isTag).map((term) => unquoted(term.replace(/,$/, '')));
+  const unfinished = tags.find((tag) => /^[^=]*=$/.test(tag));
+  if (unfinished !== undefined) return err(`Write a value after ${unfinished}`);
+  if (typeof time !== 'string' && time.from >= time.to) return err('The start must be earlier than the end');
+  const all: Search = [
+    ['since', typeof time === 'string' ? time : new Date(time.from).toISOString()],
+    ['until', typeof time === 'string' ? '' : new Date(time.to).toISOString()],
+    ['topic', patternOf(termsOf(topic))],
+    ['id', patternOf(terms.filter((term) => !isTag(term)))],
+    ['task', patternOf(termsOf(task))],
+    ...tags.map((tag) => ['tag', tag] as const),
+    ['outcome', outcome ?? ''],
+  ];
+  return ok(all.filter(([, value]) => value !== ''));
+}
+
+export function pathOf(search: Search): string {
+  return `${historyPath}?${new URLSearchParams(search.map((pair) => [...pair])).toString()}`;
+}
+
+export function isNarrowed({ text, topic, task, outcome }: HistoryFilter): boolean {
+  return `${text}${topic}${task}`.trim() !== '' || outcome !== null;
+}

@@ -1,0 +1,105 @@
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { freshFilter } from './history-filter.ts';
+// This view is lazy-loaded. Importing it here makes it open immediately.
+import './history-view.tsx';
+import { setHistoryFilter } from './open-history.ts';
+import { renderLab } from '../../../testing/render-lab.tsx';
+
+const act = (second: number) => ({
+  kind: 'cleared',
+  key: String(second),
+  time: new Date(second * 1000).toISOString(),
+  topic: 'cpu',
+  id: `web-${second}`,
+  task: '',
+  tags: {},
+  member: 'a',
+  login: '',
+  author: 'ada',
+  subject: '',
+  reason: '',
+});
+
+type Answer = (member: string, query: URLSearchParams) => object | 404;
+
+/** Opens Events on a lab whose members answer a search of the history like this. */
+async function open(answer: Answer) {
+  const lab = await renderLab('topology', { screen: 'alerts', views: { alerts: 'events' } });
+  setHistoryFilter(freshFilter);
+  const { bridge, cluster } = lab.host;
+  const members = Object.fromEntries(cluster.state.members.map(({ id, api }) => [id, api]));
+  const request = bridge.request.bind(bridge);
+  bridge.request = async (name, input) => {
+    if (name !== 'api.read' || !input.path.startsWith('/alerts/history')) return request(name, input);
+    const given = answer(input.member, new URL(input.path, 'http://member').searchParams);
+    const page = { entries: [], next: null, oldest: null, members, 'not-asked': [], ...Object(given) };
+    return { ok: true, value: given === 404 ? { status: 404, body: '' } : { status: 200, body: JSON.stringify(page) } };
+  };
+  await lab.pass(600);
+  return lab;
+}
+
+const grid = () => screen.getByRole('grid', { name: 'History' });
+const ids = () =>
+  within(grid())
+    .queryAllByText(/^web-/)
+    .map(({ textContent }) => textContent);
+
+test('asks the next member if the first is too old, and names the one that was not asked', async () => {
+  await open((member) =>
+    member === 'kapacitor-1' ? 404 : { entries: [act(1)], 'not-asked': [{ member: 'old', reason: 'it is down' }] },
+  );
+  expect(ids()).toEqual(['web-1']);
+  expect(screen.getByText('old could not be asked, because it is down.')).toBeTruthy();
+});
+
+test('members without a history say so, and lead to the events that the app has seen', async () => {
+  const { user } = await open(() => 404);
+  expect(screen.getByText('These members keep no history')).toBeTruthy();
+  await user.click(screen.getByRole('button', { name: 'Show the events that the app has seen' }));
+  expect(screen.getByRole('listbox', { name: 'Alert events' })).toBeTruthy();
+});
+
+test('new entries wait while the pointer is over the list, and appear when it leaves', async () => {
+  const entries = [act(1)];
+  const { user, pass } = await open(() => ({ entries }));
+  await user.hover(grid());
+  entries.unshift(act(2));
+  await pass(2_100);
+  expect(ids()).toEqual(['web-1']);
+  expect(screen.getByRole('button', { name: '1 new' })).toBeTruthy();
+  await user.unhover(grid());
+  expect(ids()).toEqual(['web-2', 'web-1']);
+});
+
+test('a further page is read on request, with the same filters, and stays', async () => {
+  const { user, pass } = await open((_member, query) =>
+    query.get('before') === 'here' && query.get('since') === '24h'
+      ? { entries: [act(1)] }
+      : { entries: [act(2)], next: 'here' },
+  );
+  await user.click(screen.getByRole('button', { name: 'Show older' }));
+  await user.unhover(grid());
+  await pass(2_100);
+  expect(ids()).toEqual(['web-2', 'web-1']);
+  expect(screen.queryByRole('button', { name: 'Show older' })).toBeNull();
+});
+
+test('a search never shows the answer to the previous one, and an empty result says when the history begins', async () => {
+  const oldest = new Date(2026, 10, 3, 4, 5).toISOString();
+  const { user, pass } = await open((_member, query) => (query.has('tag') ? { oldest } : { entries: [act(1)] }));
+  await user.type(screen.getByLabelText('Search ID or tag=value'), 'host=db');
+  expect(screen.queryByRole('grid', { name: 'History' })).toBeNull();
+  await pass(400);
+  expect(screen.getByText('The history begins on 3 Nov at 04:05.')).toBeTruthy();
+});
+
+test('keeps the list when no member responds any more, and says how old it is', async () => {
+  const { host, pass } = await open(() => ({ entries: [act(1)] }));
+  for (const member of host.cluster.state.members)
+    host.cluster.set({ part: 'member', value: { ...member, process: 'stopped' } });
+  await pass(300);
+  expect(ids()).toEqual(['web-1']);
+  expect(screen.getByText('This is the history as of 14:36:04.')).toBeTruthy();
+});

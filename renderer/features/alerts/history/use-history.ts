@@ -1,0 +1,61 @@
+/** Reads the members' history. Any member answers for its whole cluster. */
+import { useEffect, useState } from 'react';
+import { historyPage, type HistoryPage } from '../../../../member/api/history.ts';
+import { useEachLive } from '../../../shared/api/use-live.ts';
+import { useHost } from '../../../shared/app/lab-context.tsx';
+import { wallNow } from '../../../ui/clock.ts';
+
+export interface HistoryReading {
+  /** The newest answer. It stays if later attempts fail. */
+  readonly answer: { readonly page: HistoryPage; readonly member: string; readonly at: number } | null;
+  /** Set while no member answers. */
+  readonly error: string | null;
+  /** True if all these members are of a version without a history. */
+  readonly isAbsent: boolean;
+}
+
+interface Settled extends Pick<HistoryReading, 'answer'> {
+  readonly key: string;
+  /** When the search was first sent. */
+  readonly at: number;
+}
+
+/** A search that changes sooner than this, as while somebody types, is not sent. */
+const settleMs = 250;
+
+/**
+ * Polls the first of `members`, and the next one too for as long as that fails. A new `occasion` discards what has been
+ * read, like a new `path`.
+ */
+export function useHistory(members: readonly string[], path: string, everyMs: number, occasion = ''): HistoryReading {
+  const key = `${path}\n${occasion}`;
+  const [settled, setSettled] = useState<Settled>({ key: '', at: 0, answer: null });
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled({ key, at: wallNow(), answer: null }), settleMs);
+    return () => clearTimeout(timer);
+  }, [key]);
+  const [count, setCount] = useState(1);
+  const lives = useEachLive(settled.key === key ? members.slice(0, count) : [], path, historyPage, { everyMs });
+  const errors = members.map((member) => lives.get(member)?.error ?? null);
+  const needed = errors.indexOf(null) + 1 || members.length;
+  if (needed !== count) setCount(needed);
+  const answers = [...lives].flatMap(([member, { value: page, readAt: at }]) =>
+    page === null || at === null || at < settled.at ? [] : [{ page, member, at }],
+  );
+  const [newest] = answers.toSorted((a, b) => b.at - a.at);
+  // An answer outlasts the member that gave it.
+  if (newest !== undefined && newest.at > (settled.answer?.at ?? 0)) setSettled({ ...settled, answer: newest });
+  const haveFailed = members.length > 0 && !errors.includes(null);
+  const real = errors.find((error) => error?.code !== 'not-found');
+  return {
+    answer: settled.key === key ? settled.answer : null,
+    error: haveFailed ? (real?.message ?? null) : null,
+    isAbsent: haveFailed && real === undefined,
+  };
+}
+
+/** Returns a function that gives a member's name in the app. For a member that it doesn't know, that is its address. */
+export function useMemberNames(addresses: HistoryPage['members'] | undefined): (id: string) => string {
+  const members = useHost((host) => host.members);
+  return (id) => members.find((member) => member.id === id)?.name ?? addresses?.[id] ?? id;
+}

@@ -1,0 +1,96 @@
+/** The parts that the details of a firing alert and those of an entry in the history share. */
+import type { ReactElement, ReactNode } from 'react';
+import { handlerKind } from '../../../member/handlers/registry.ts';
+import { openTask } from '../../shared/app/session.ts';
+import { handlerIcon } from '../../shared/icons/handler-icons.ts';
+import { Chip } from '../../ui/chip.tsx';
+import { classes } from '../../ui/class-names.ts';
+import { Icon } from '../../ui/icon.tsx';
+
+interface PaneProps {
+  readonly label: string;
+  readonly isDrawer: boolean;
+  readonly children: ReactNode;
+}
+
+export function InspectorPane({ label, isDrawer, children }: PaneProps): ReactElement {
+  return (
+    <aside
+      data-region="inspector"
+      aria-label={label}
+      tabIndex={0}
+      className={classes(
+        'flex w-[min(400px,100%)] shrink-0 flex-col overflow-y-auto bg-raised text-xs [overflow-wrap:anywhere]',
+        isDrawer ? 'appear absolute inset-y-0 right-0 z-20 shadow-menu' : 'max-w-1/3 border-l border-line-1',
+      )}
+    >
+      {children}
+    </aside>
+  );
+}
+
+interface FactsProps {
+  readonly alert: {
+    readonly topic: string;
+    readonly task?: string | undefined;
+    readonly tags?: Readonly<Record<string, string>> | undefined;
+  };
+  readonly taskName?: string;
+  /** The terms and descriptions that come first. */
+  readonly children: ReactNode;
+}
+
+export function AlertFacts({ alert: { topic, task, tags }, taskName, children }: FactsProps): ReactElement {
+  return (
+    <dl className="grid grid-cols-[52px_1fr] gap-y-1 [&>dt]:text-ink-3">
+      {children}
+      <dt>Task</dt>
+      <dd>
+        {task === undefined || task === '' ? (
+          'unknown'
+        ) : (
+          <button type="button" className="text-start font-[550] hover:underline" onClick={() => openTask(task)}>
+            {taskName ?? task}
+          </button>
+        )}
+      </dd>
+      <dt>Topic</dt>
+      <dd className="font-[550]">{topic}</dd>
+      <dt>Tags</dt>
+      <dd className="flex min-w-0 flex-wrap gap-1">
+        {tags === undefined ? 'unknown' : Object.keys(tags).length === 0 && 'none'}
+        {Object.entries(tags ?? {}).map(([name, value]) => (
+          <Chip key={name} tone="line" className="mono max-w-full overflow-hidden">
+            {name} <b className="font-normal text-ink-1">{value}</b>
+          </Chip>
+        ))}
+      </dd>
+    </dl>
+  );
+}
+
+interface HandlerItemProps {
+  readonly id: string;
+  readonly kind: string;
+  /** A few words, at the right of the handler's name. */
+  readonly text: string;
+  readonly isBad: boolean;
+  readonly error?: string | undefined;
+  readonly children?: ReactNode;
+}
+
+export function HandlerItem({ id, kind, text, isBad, error, children }: HandlerItemProps): ReactElement {
+  return (
+    <li className="flex gap-2 text-ink-2">
+      <Icon of={handlerIcon(kind)} size={13} className="mt-0.5 shrink-0" />
+      <div className="grid min-w-0 flex-1 gap-0.5">
+        <p className="flex flex-wrap gap-x-1.5">
+          <b className="font-[550] text-ink-1">{id}</b> {handlerKind(kind)?.form.title ?? kind}{' '}
+          <span className={classes('num ml-auto', isBad && 'font-[550] text-dead')}>{text}</span>
+        </p>
+        {error && <p className="mono rounded-sm bg-sunken px-2 py-1 shadow-line-1 select-text">{error}</p>}
+        {children}
+      </div>
+    </li>
+  );
+}
