@@ -7,10 +7,12 @@ export type FiringLevel = FiringAlert['level'];
 
 /** A row shows the first of these that applies. */
 export type AlertState =
+  | 'given-up'
   | 'failing'
   | 'stale'
   | 'silenced'
   | 'acknowledged'
+  | 'forwarded'
   | Exclude<FiringAlert['delivery'], 'failing'>;
 
 export interface Firing extends FiringAlert {
@@ -19,23 +21,38 @@ export interface Firing extends FiringAlert {
   readonly state: AlertState;
   /** The level on each member that lists the alert. */
   readonly levels: Readonly<Record<string, FiringLevel>>;
-  /** The member whose report is shown. */
+  /** The member whose report of the delivery is shown. */
   readonly member: string;
 }
 
-/** Only the member that sends knows of a failure, and only a topic's owners know that an event is waiting. */
-const deliveries: readonly FiringAlert['delivery'][] = ['failing', 'waiting', 'delivered', 'no-handler', 'unknown'];
-
-function isWorse(a: FiringAlert, b: FiringAlert): boolean {
-  const more = severity[a.level] - severity[b.level];
-  return more === 0 ? deliveries.indexOf(a.delivery) < deliveries.indexOf(b.delivery) : more > 0;
+export function deliveryState({ delivery, failure, forwarded }: FiringAlert): AlertState {
+  if (failure?.['given-up'] === true) return 'given-up';
+  return forwarded === true ? 'forwarded' : delivery;
 }
 
-function stateOf({ delivery, stale, silence, acknowledgement }: FiringAlert): AlertState {
-  if (delivery === 'failing') return delivery;
+const worstFirst: readonly AlertState[] = ['given-up', 'failing', 'waiting', 'no-handler', 'forwarded', 'delivered'];
+
+/**
+ * Members that share an alert report on the same messages, so one that knows wins over one that doesn't. If each member
+ * sends its own, "unknown" is worse than "delivered".
+ */
+function deliveryRank(alert: FiringAlert): number {
+  if (deliveryState(alert) !== 'unknown') return worstFirst.indexOf(deliveryState(alert));
+  return alert.local === true ? worstFirst.indexOf('waiting') + 0.5 : worstFirst.length;
+}
+
+/** A member that lists a lower level of a shared alert is behind, and reports on an earlier message. */
+function isWorse(a: FiringAlert, b: FiringAlert): boolean {
+  const [higher, worse] = [severity[a.level] - severity[b.level], deliveryRank(b) - deliveryRank(a)];
+  return (a.local === true ? worse || higher : higher || worse) > 0;
+}
+
+function stateOf(alert: FiringAlert): AlertState {
+  const { delivery, stale, silence, acknowledgement } = alert;
+  if (delivery === 'failing') return deliveryState(alert);
   if (stale === true) return 'stale';
   if (silence !== undefined) return 'silenced';
-  return acknowledgement === undefined ? delivery : 'acknowledged';
+  return acknowledgement === undefined ? deliveryState(alert) : 'acknowledged';
 }
 
 const isAttended = ({ state }: Firing): boolean =>
@@ -43,23 +60,29 @@ const isAttended = ({ state }: Firing): boolean =>
 
 /** An alert fires if any member says so. Sorted by failing delivery, level, unattended first, and then newest first. */
 export function mergeFiring(lists: ReadonlyMap<string, Pick<MemberFiring, 'alerts'>>): readonly Firing[] {
-  const found = new Map<string, { alert: FiringAlert; member: string; readonly levels: Record<string, FiringLevel> }>();
+  const found = new Map<
+    string,
+    { alert: FiringAlert; highest: FiringAlert; member: string; readonly levels: Record<string, FiringLevel> }
+  >();
   for (const [member, { alerts }] of lists)
     for (const alert of alerts) {
       const key = firingKey(alert);
       const known = found.get(key);
-      if (known === undefined) found.set(key, { alert, member, levels: { [member]: alert.level } });
+      if (known === undefined) found.set(key, { alert, highest: alert, member, levels: { [member]: alert.level } });
       else {
         known.levels[member] = alert.level;
         if (isWorse(alert, known.alert)) Object.assign(known, { alert, member });
+        if (severity[alert.level] > severity[known.highest.level]) known.highest = alert;
       }
     }
-  const all = Array.from(found, ([key, { alert, member, levels }]): Firing =>
-    Object.assign({ key, sinceMs: Date.parse(alert.since), state: stateOf(alert), levels, member }, alert),
-  );
+  const all = Array.from(found, ([key, { alert, highest, member, levels }]): Firing => {
+    const { level, message } = highest.level === alert.level ? alert : highest;
+    const own = { key, sinceMs: Date.parse(alert.since), state: stateOf(alert), levels, member };
+    return Object.assign(own, alert, { level, message });
+  });
   return all.sort(
     (a, b) =>
-      Number(b.state === 'failing') - Number(a.state === 'failing') ||
+      Number(b.delivery === 'failing') - Number(a.delivery === 'failing') ||
       severity[b.level] - severity[a.level] ||
       Number(isAttended(a)) - Number(isAttended(b)) ||
       b.sinceMs - a.sinceMs ||

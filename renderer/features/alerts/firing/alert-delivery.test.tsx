@@ -15,3 +15,30 @@ test('lists the handlers of the chosen alert, without a request for every alert 
   await lab.pass(4_500);
   expect(screen.getByRole('list', { name: 'Handlers' }).textContent).toContain('mail-lead Mail unknown');
 });
+
+test('Send again shows why the member has refused it', async () => {
+  const lab = await renderLab('topics', { screen: 'alerts', views: { alerts: 'firing' } });
+  const { bridge } = lab.host;
+  const request = bridge.request.bind(bridge);
+  const failure = { handler: 'pager', error: '400', since: '2026-11-25T00:00:00Z', attempts: 1, 'given-up': true };
+  const alert = {
+    topic: 'cpu',
+    id: 'web',
+    level: 'CRITICAL',
+    message: '',
+    since: failure.since,
+    delivery: 'failing',
+    failure,
+  };
+  const answers = {
+    '/alerts/firing': { status: 200, body: JSON.stringify({ alerts: [alert] }) },
+    '/alerts/send-again': { status: 409, body: '{"error": "a member runs an earlier version"}' },
+  };
+  bridge.request = async (name, input) =>
+    input?.path in answers ? { ok: true, value: answers[input.path] } : request(name, input);
+  await lab.pass(3_000);
+  await lab.user.click(screen.getByRole('button', { name: 'Send again to pager' }));
+  await lab.pass(50);
+  expect(screen.getByText('Could not send web to pager again.')).toBeTruthy();
+  expect(screen.getByText('a member runs an earlier version')).toBeTruthy();
+});

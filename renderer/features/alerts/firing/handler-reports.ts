@@ -1,80 +1,71 @@
-/** What each handler has done with a firing alert's current level. The members' state wins over their events. */
-import { handlerResults, type HandlerResult } from '../../../../electron/contract/handler-results.ts';
-import type { AlertRecord } from '../../../../electron/contract/state.ts';
+/** What each handler has done with a firing alert's current level. This module has no side effects. */
 import type { HandlerSpec } from '../../../../member/alerts/event.ts';
+import { lastResults } from '../../../../member/alerts/history/notes.ts';
+import type { HandlerResult } from '../../../../member/api/history.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import type { HistoryOutcome } from '../../../../member/base/history-words.ts';
 import type { Firing } from '../../../shared/alerts/firing.ts';
-import { contextOf, matcherOf } from '../../../shared/alerts/handler-match.ts';
-import { dropReasonText } from '../../../state/selectors/retries.ts';
-import { capital, coarseAge, dayAndTime, listed, timesWord } from '../../../state/selectors/words.ts';
-import { isCurrent } from './level-history.ts';
+import { coarseAge, timesWord } from '../../../state/selectors/words.ts';
+import { hasGivenUp, resultWords } from '../history/entry-words.ts';
+import { isCurrent, type Change } from './level-history.ts';
 
-interface Outcome {
-  readonly state: 'delivered' | 'failing' | 'unmatched' | 'unknown';
+export interface HandlerReport {
+  readonly id: string;
+  /** Empty if it is unknown. */
+  readonly kind: string;
+  /** The member that has dealt with it. */
+  readonly member: string;
+  readonly outcome: HistoryOutcome;
+  readonly isFailing: boolean;
   readonly text: string;
-  readonly error?: string;
+  readonly error?: string | undefined;
   readonly note?: string;
 }
 
-interface HandlerReport extends Outcome {
-  readonly id: string;
-  /** Empty if the topic doesn't list the handler, as with one in a script. */
-  readonly kind: string;
+/** The last result of each handler. If each member keeps the alert for itself, a handler has one for each member. */
+function currentResults(changes: readonly Change[], alert: Firing): readonly HandlerResult[] {
+  const byMember = grouped(changes, ({ member = '' }) => member);
+  // What members did before they formed a cluster is outdated by what they did together.
+  const lists = [...byMember].filter(([member]) => member === '' || alert.local === true || !byMember.has(''));
+  return lists.flatMap(([member, own]) => {
+    const listed = { ...alert, level: alert.levels[member] ?? alert.level };
+    const start = own.findLastIndex((change) => change['previous-level'] !== change.level);
+    const run = own.slice(Math.max(0, start));
+    return run.every((change) => isCurrent(change, listed))
+      ? lastResults({ results: run.flatMap(({ handlers }) => handlers) })
+      : [];
+  });
 }
 
-const unknown: Outcome = { state: 'unknown', text: 'unknown' };
-
-/** Failing handlers come first. `events` are those of this alert, oldest first. */
+/** Failing handlers come first. A failure that the members list wins over `changes`, which may be seconds older. */
 export function handlerReports(
   alert: Firing,
   handlers: readonly HandlerSpec[],
-  events: readonly AlertRecord[],
+  changes: readonly Change[],
   now: number,
 ): readonly HandlerReport[] {
-  const { failure, member } = alert;
-  const current = events.slice(events.findLastIndex((event) => !isCurrent(event, alert)) + 1);
-  const results = current.flatMap(handlerResults).filter(({ state }) => state !== 'merged');
-  const ids = new Set([...handlers.map(({ id }) => id), ...results.map(({ handler }) => handler)]);
-  if (failure !== undefined) ids.add(failure.handler);
-  return Array.from(ids, (id): HandlerReport => {
-    const { kind = '', match = '' } = handlers.find((handler) => handler.id === id) ?? {};
-    if (failure?.handler === id) {
-      const text = `retrying for ${coarseAge(now - Date.parse(failure.since))}`;
-      const note = `${member} has tried ${timesWord(failure.attempts)}.`;
-      return { id, kind, state: 'failing', text, error: failure.error, note };
-    }
-    const result = results.findLast(({ handler }) => handler === id);
-    if (result !== undefined) return { id, kind, ...outcomeOf(result, kind, alert, now) };
-    return {
-      id,
-      kind,
-      ...(excludes(match, current.at(-1)) ? { state: 'unmatched', text: 'does not match' } : unknown),
-    };
-  }).sort((a, b) => Number(b.state === 'failing') - Number(a.state === 'failing'));
-}
-
-function outcomeOf(
-  { acceptedAt, acceptedBy, reason, error }: HandlerResult,
-  kind: string,
-  alert: Firing,
-  now: number,
-): Outcome {
-  if (acceptedAt !== null) {
-    const verb = ['publish', 'aggregate', 'group'].includes(kind) ? 'passed on' : 'delivered';
-    const sent = { state: 'delivered', text: `${verb} at ${dayAndTime(acceptedAt, now)}` } as const;
-    // Each member sends a local alert for itself, and this is the result of only one.
-    return alert.local === true ? sent : { ...sent, note: `Sent by ${listed([...new Set(acceptedBy)])}.` };
-  }
-  if (reason !== null) return { state: 'failing', text: 'gave up', error, note: `${capital(dropReasonText[reason])}.` };
-  // The members name only the first handler that fails, and the app may have missed a later attempt of another one.
-  return alert.delivery === 'failing' ? { state: 'failing', text: 'an attempt failed', error } : unknown;
-}
-
-/** False if the answer depends on what members don't report: the event's fields, or whether its level has changed. */
-function excludes(match: string, event: AlertRecord | undefined): boolean {
-  const matcher = matcherOf(match);
-  return [true, false].every((changed) => {
-    const context = event === undefined ? null : contextOf(event, changed);
-    const result = matcher.ok && context !== null ? matcher.value(context) : undefined;
-    return result?.ok === true && !result.value;
+  const { failure, member, local } = alert;
+  const kindOf = (id: string): string => handlers.find((handler) => handler.id === id)?.kind ?? '';
+  const reportOf = (result: HandlerResult): HandlerReport => ({
+    ...result,
+    ...resultWords(result, result.member, now),
+    id: result.handler,
+    isFailing: hasGivenUp(result) || (result.outcome === 'waiting' && result.error !== undefined),
   });
+  const results = currentResults(changes, alert);
+  const failed = results.find((one) => one.handler === failure?.handler && (local !== true || one.member === member));
+  const reports = results.filter((result) => result !== failed).map(reportOf);
+  if (failure !== undefined) {
+    const { handler: id, error, since, attempts } = failure;
+    const known = { id, kind: failed?.kind ?? kindOf(id), member, error, isFailing: true };
+    const text = `retrying for ${coarseAge(now - Date.parse(since))}`;
+    if (failure['given-up'] !== true)
+      reports.unshift({ ...known, outcome: 'waiting', text, note: `${member} has tried ${timesWord(attempts)}.` });
+    else if (failed !== undefined && hasGivenUp(failed)) reports.unshift(reportOf(failed));
+    else reports.unshift({ ...known, outcome: 'given-up', text: 'given up' });
+  }
+  for (const { id, kind } of handlers)
+    if (!reports.some((report) => report.id === id))
+      reports.push({ id, kind, member, outcome: 'unknown', isFailing: false, text: 'unknown' });
+  return reports.sort((a, b) => Number(b.isFailing) - Number(a.isFailing));
 }

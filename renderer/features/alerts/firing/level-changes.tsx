@@ -1,6 +1,5 @@
 /** A firing alert's levels: the last hour as a bar, and the latest changes as a list. */
 import type { ReactElement } from 'react';
-import type { AlertRecord } from '../../../../electron/contract/state.ts';
 import type { Firing } from '../../../shared/alerts/firing.ts';
 import { firingLists } from '../../../shared/alerts/use-firing.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
@@ -11,33 +10,45 @@ import { dayAndTime, figure, hourMinute } from '../../../state/selectors/words.t
 import { classes } from '../../../ui/class-names.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { useNow } from '../../../ui/use-now.ts';
+import { openHistoryOf } from '../history/open-history.ts';
 import { levelSpans, type LevelSpan } from './level-history.ts';
 import { longAge } from './state-words.ts';
+import type { AlertPast } from './use-alert-past.ts';
 
 const hourMs = 3_600_000;
 const looks = { OK: 'h-0.5 bg-ok', INFO: 'h-1.5 bg-info', WARNING: 'h-2 bg-suspect', CRITICAL: 'h-3 bg-critical' };
 
 export function LevelChanges({
   alert,
-  events,
+  past: { changes, keeper, error },
 }: {
   readonly alert: Firing;
-  readonly events: readonly AlertRecord[];
+  readonly past: AlertPast;
 }): ReactElement {
   const oneIn = useHost((host) => host.connection?.eventsOneIn ?? 1);
+  const trace = useHost(
+    (host) => host.alerts.find((one) => one.topic === alert.topic && one.event === alert.id)?.key ?? '',
+  );
   const now = useNow(1000);
   // The current level is known only up to the member's last answer.
   const readAt = useLives(firingLists, [alert.member]).get(alert.member)?.readAt ?? 0;
-  const newest = events.at(-1);
-  if (newest === undefined || oneIn > 1)
+  const spans = levelSpans(changes ?? [], alert, readAt);
+  const isSampled = keeper === null && oneIn > 1;
+  if (changes === null || spans.length === 0 || isSampled) {
+    const reason = (): string => {
+      if (changes === null) return error === null ? 'Reading the history' : 'The history could not be read.';
+      if (keeper !== null) return 'The history has no change of this alert’s level.';
+      const seen = isSampled ? `follows only one in ${figure(oneIn)} events` : 'has seen none of its events';
+      return `The members keep no history of it, and the app ${seen}.`;
+    };
     return (
       <Section title="Level changes" note="unknown" className="text-ink-2">
-        {oneIn > 1 ? `The app follows only one in ${figure(oneIn)} events.` : 'The app has no events for this alert.'}
+        {reason()}
       </Section>
     );
-  const spans = levelSpans(events, alert, readAt);
+  }
   return (
-    <Section title="Level changes" note="as seen by the app">
+    <Section title="Level changes" note={keeper === null ? 'as seen by the app' : undefined}>
       <LevelBar spans={spans} now={now} />
       <ul aria-label="Level changes" className="mt-1.5 grid gap-1">
         {spans
@@ -53,8 +64,12 @@ export function LevelChanges({
             </li>
           ))}
       </ul>
-      <button type="button" className="mt-1.5 h-6 font-[550] hover:underline" onClick={() => openAlert(newest.key)}>
-        Show in Events
+      <button
+        type="button"
+        className="mt-1.5 h-6 font-[550] hover:underline"
+        onClick={() => (keeper === null ? openAlert(trace) : openHistoryOf(alert))}
+      >
+        Show in {keeper === null ? 'Traces' : 'Events'}
       </button>
     </Section>
   );

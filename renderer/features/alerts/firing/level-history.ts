@@ -1,48 +1,47 @@
-/** An alert's past levels. The members keep no history, so it comes from the events that the app has seen. */
-import type { AlertRecord, LevelName } from '../../../../electron/contract/state.ts';
+/** A firing alert's changes of level, and the stretches of time between them. This module has no side effects. */
+import type { HistoryChange } from '../../../../member/api/history.ts';
 import type { Firing } from '../../../shared/alerts/firing.ts';
 
+type Level = HistoryChange['level'];
+
+/** Members are given by their names in the app. */
+export interface Change extends Pick<HistoryChange, 'level' | 'time' | 'event-time' | 'member' | 'handlers'> {
+  /** Null if it is unknown. */
+  readonly 'previous-level': Level | null;
+}
+
 export interface LevelSpan {
-  readonly level: LevelName;
+  readonly level: Level;
   readonly from: number;
   /** The last time at which the alert is known to have had this level. */
   readonly to: number;
   readonly end: 'changed' | 'ongoing' | 'unknown';
 }
 
-/** The alert's events, oldest first. */
-export function eventsOf(all: readonly AlertRecord[], { topic, id }: Firing): readonly AlertRecord[] {
-  return all
-    .filter((one) => one.topic === topic && one.event === id)
-    .reverse()
-    .sort((a, b) => a.at - b.at);
+/** Whether the change belongs to the incident and the level that the members list now. */
+export function isCurrent(change: Change, alert: Firing): boolean {
+  return change.level === alert.level && Date.parse(change['event-time']) >= alert.sinceMs;
 }
 
-/** Whether the event belongs to the incident and the level that the members list now. */
-export function isCurrent({ level, at }: AlertRecord, alert: Firing): boolean {
-  return level === alert.level && at >= alert.sinceMs;
+/** False if a change between the two is missing. What follows a level that was held back names the last one sent. */
+function follows(before: Change, next: Change): boolean {
+  return next['previous-level'] === before.level || before.handlers.some(({ outcome }) => outcome === 'held');
 }
 
-/** An event says when its alert left OK. If that doesn't fit the event before it, the app has missed a change. */
-function follows(before: AlertRecord, { at, facts }: AlertRecord): boolean {
-  if (facts === null) return true;
-  const durationMs = Math.ceil(Number(facts.duration) / 1e6);
-  return before.level === 'OK' ? durationMs === 0 : at - durationMs <= before.at;
-}
-
-/** Oldest first, like `events`. The level is unknown wherever there is no span. */
-export function levelSpans(events: readonly AlertRecord[], alert: Firing, now: number): readonly LevelSpan[] {
+/** Oldest first, like `all`. The level is unknown wherever there is no span. */
+export function levelSpans(all: readonly Change[], alert: Firing, now: number): readonly LevelSpan[] {
+  const changes = all.filter(({ member = alert.member }) => member === alert.member);
   const spans: LevelSpan[] = [];
   let from: number | null = null;
-  for (const [index, event] of events.entries()) {
-    const { level, at } = event;
-    const next = events[index + 1];
-    const lasts = next === undefined ? isCurrent(event, alert) : follows(event, next);
+  for (const [index, change] of changes.entries()) {
+    const [level, at] = [change.level, Date.parse(change.time)];
+    const next = changes[index + 1];
+    const lasts = next === undefined ? isCurrent(change, alert) : follows(change, next);
     from ??= at;
     if (!lasts) spans.push({ level, from, to: at, end: 'unknown' });
     else if (next === undefined) spans.push({ level, from, to: Math.max(at, now), end: 'ongoing' });
     else if (next.level === level) continue;
-    else spans.push({ level, from, to: next.at, end: 'changed' });
+    else spans.push({ level, from, to: Date.parse(next.time), end: 'changed' });
     from = null;
   }
   return spans;

@@ -3,7 +3,9 @@ import {
   BellOff,
   Check,
   CircleHelp,
+  CircleX,
   ClockAlert,
+  Forward,
   Hourglass,
   RefreshCw,
   UserCheck,
@@ -15,12 +17,14 @@ import { age, coarseAge, dayAndTime, figure } from '../../../state/selectors/wor
 import { stateFilters } from './firing-rows.ts';
 
 export const stateLooks: Readonly<Record<AlertState, readonly [icon: LucideIcon, ink: string]>> = {
+  'given-up': [CircleX, 'font-[550] text-dead'],
   failing: [RefreshCw, 'font-[550] text-dead'],
   stale: [ClockAlert, 'text-suspect'],
   silenced: [BellOff, 'text-ink-2'],
   acknowledged: [UserCheck, 'text-ink-2'],
   'no-handler': [UserX, 'text-suspect'],
   waiting: [Hourglass, 'text-ink-2'],
+  forwarded: [Forward, 'text-ink-2'],
   unknown: [CircleHelp, 'text-ink-2'],
   delivered: [Check, 'text-ink-2'],
 };
@@ -29,6 +33,7 @@ export const stateLooks: Readonly<Record<AlertState, readonly [icon: LucideIcon,
 export const minuteOf = (time: string, now: number): string => dayAndTime(Date.parse(time), now).slice(0, -3);
 
 export function stateText({ state, failure, silence, acknowledgement }: Firing, now: number): string {
+  if (state === 'given-up' && failure !== undefined) return `${failure.handler}: failed, no more retries`;
   if (state === 'failing' && failure !== undefined)
     return `${failure.handler}: retrying for ${coarseAge(now - Date.parse(failure.since))}`;
   if (state === 'silenced' && silence !== undefined) return `Silenced until ${minuteOf(silence.until, now)}`;
@@ -36,7 +41,8 @@ export function stateText({ state, failure, silence, acknowledgement }: Firing, 
     return `Acknowledged by ${acknowledgement.author} at ${minuteOf(acknowledgement.time, now)}`;
   const words: Partial<Record<AlertState, string>> = {
     stale: 'Stale: nothing can end it',
-    'no-handler': 'No handler',
+    'no-handler': 'No handler gets it',
+    forwarded: 'Passed on to another topic',
     waiting: 'Being sent',
     delivered: 'Delivered',
   };

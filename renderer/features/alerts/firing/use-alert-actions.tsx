@@ -1,8 +1,8 @@
 /** Acknowledges, silences and clears alerts. */
-import { CircleX, Eraser, UserCheck } from 'lucide-react';
+import { CircleX, Eraser, Send, UserCheck } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
-import { acknowledgementsPath } from '../../../../member/api/paths.ts';
+import { acknowledgementsPath, sendAgainPath } from '../../../../member/api/paths.ts';
 import { acknowledgementList } from '../../../../member/api/silences.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import type { Firing } from '../../../shared/alerts/firing.ts';
@@ -14,13 +14,15 @@ import { counted, listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
-import { matchFor, openSilence, useAuthor } from '../silences/silence-draft.ts';
+import { byAuthor, matchFor, openSilence, useAuthor } from '../silences/silence-draft.ts';
 
 export interface AlertActions {
   /** Takes the acknowledgement back if all of these alerts have one. */
   readonly acknowledge: (alerts: readonly Firing[]) => Promise<void>;
   readonly silence: (alerts: readonly Firing[]) => void;
   readonly clear: (alerts: readonly Firing[]) => void;
+  /** Gives one handler the alert's current level again. The request goes to `member`. */
+  readonly sendAgain: (alert: Firing, handler: string, member: string) => Promise<void>;
   /** The caller must render this. */
   readonly dialog: ReactElement | null;
 }
@@ -38,6 +40,28 @@ function succeeded(answers: readonly Answer[], title: string): boolean {
   return failed === undefined;
 }
 
+function useSendAgain(author: string): AlertActions['sendAgain'] {
+  const api = useMemberApi();
+  const members = useHost((host) => host.members);
+  return async ({ topic, id }, handler, member) => {
+    const command = kapacitorCommand(
+      members.find(({ name }) => name === member),
+      'send-again',
+      topic,
+      id,
+      handler,
+    );
+    const json = { topic, id, handler, author };
+    const answer = await api.change(member, { method: 'POST', path: sendAgainPath, json, command });
+    if (succeeded([answer], `Could not send ${id} to ${handler} again.`))
+      showNote({
+        title: `Queued ${id} for ${handler}.`,
+        text: 'The alert’s details show whether it arrives.',
+        icon: Send,
+      });
+  };
+}
+
 /** `capable` are the members that have these operations. On any other, a request to clear would wipe the topic. */
 export function useAlertActions(capable: readonly string[]): AlertActions {
   const [api, author] = [useMemberApi(), useAuthor()];
@@ -48,7 +72,7 @@ export function useAlertActions(capable: readonly string[]): AlertActions {
   const takeBack = async (member: string, ids: readonly string[]): Promise<void> => {
     const changes = ids.map((id) => ({
       method: 'DELETE' as const,
-      path: `${acknowledgementsPath}/${id}`,
+      path: byAuthor(`${acknowledgementsPath}/${id}`, author),
       command: kapacitorCommand(addressOf(member), 'silence', 'end', id),
     }));
     succeeded([await api.change(member, ...changes)], 'Could not take the acknowledgement back.');
@@ -104,7 +128,7 @@ export function useAlertActions(capable: readonly string[]): AlertActions {
       grouped(targets, ({ member }) => member),
       ([member, own]) => {
         const changes = own.map(({ alert: { topic, id } }) => {
-          const path = `/alerts/topics/${encodeURIComponent(topic)}/events/${encodeURIComponent(id)}`;
+          const path = byAuthor(`/alerts/topics/${encodeURIComponent(topic)}/events/${encodeURIComponent(id)}`, author);
           const url = `${withoutSecret(addressOf(member)?.api ?? '')}/kapacitor/v1${path}`;
           return { method: 'DELETE' as const, path, command: commandLine(curl, '-X', 'DELETE', url) };
         });
@@ -116,6 +140,7 @@ export function useAlertActions(capable: readonly string[]): AlertActions {
   };
   return {
     acknowledge,
+    sendAgain: useSendAgain(author),
     silence: (alerts) => openSilence({ match: matchFor(alerts) }),
     clear: setClearing,
     dialog: clearing && (

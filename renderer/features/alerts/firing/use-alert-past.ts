@@ -1,0 +1,61 @@
+/** What has happened to one firing alert, and the handlers of its topic. */
+import { useState } from 'react';
+import type { Firing } from '../../../shared/alerts/firing.ts';
+import { useHandlers, type TopicHandlers } from '../../../shared/api/topics.ts';
+import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
+import { useNow } from '../../../ui/use-now.ts';
+import { pathOf } from '../history/history-filter.ts';
+import { useHistory, useMemberNames } from '../history/use-history.ts';
+import { isCurrent, type Change } from './level-history.ts';
+import { seenChanges } from './seen-changes.ts';
+
+/** These reads share the member's budget with the list of alerts. Handlers rarely change. */
+const everyMs = { handlers: 10_000, history: 4_000 };
+/** A first read bypasses that budget, and in a busy cluster the alert that is shown changes by itself. */
+const nextTopicAfterMs = 3_000;
+
+export interface AlertPast {
+  /** Oldest first. Null until the history has been read. */
+  readonly changes: readonly Change[] | null;
+  /** The member whose history this is. Null if the changes are only those that the app has seen. */
+  readonly keeper: string | null;
+  readonly notAsked: readonly string[];
+  readonly error: string | null;
+  readonly topic: TopicHandlers | undefined;
+}
+
+/** `members` may be asked if the alert's own member keeps no history. */
+export function useAlertPast(alert: Firing, members: readonly string[]): AlertPast {
+  const { member, topic, id, level, since, local } = alert;
+  const now = useNow(1000);
+  const [asked, setAsked] = useState({ member, topic, at: now });
+  if ((asked.member !== member || asked.topic !== topic) && Math.abs(now - asked.at) >= nextTopicAfterMs)
+    setAsked({ member, topic, at: now });
+  const areOriginals = useLacks('alerts');
+  const read = useHandlers(areOriginals ? null : asked.member, [asked.topic], everyMs.handlers).get(topic);
+  const others = local === true ? [] : members.filter((other) => other !== member);
+  const path = pathOf(Object.entries({ topic, id }));
+  // What was read before the level changed would describe an earlier message.
+  const history = useHistory(areOriginals ? [] : [member, ...others], path, everyMs.history, `${level} ${since}`);
+  const { answer, error } = history;
+  const nameOf = useMemberNames(answer?.page.members);
+  const changes = answer?.page.entries.toReversed().flatMap((entry) =>
+    // An ID with a star also finds other alerts.
+    entry.kind === 'change' && entry.topic === topic && entry.id === id
+      ? {
+          ...entry,
+          member: entry.member === undefined ? undefined : nameOf(entry.member),
+          handlers: entry.handlers.map((result) => ({ ...result, member: nameOf(result.member) })),
+        }
+      : [],
+  );
+  const notAsked = answer?.page['not-asked'].map((one) => nameOf(one.member)) ?? [];
+  const hasNone = history.isAbsent || areOriginals;
+  // During an upgrade, the history lacks what the older members have sent.
+  const hasGap = notAsked.length > 0 && changes?.some((change) => isCurrent(change, alert)) === false;
+  const events = useHost((host) => (hasNone || hasGap ? host.alerts : null));
+  const seen = seenChanges(events ?? [], alert, read?.handlers ?? []);
+  if (hasNone || seen.some((change) => isCurrent(change, alert)))
+    return { changes: seen, keeper: null, notAsked, error, topic: read };
+  return { changes: changes ?? null, keeper: answer?.member ?? null, notAsked, error, topic: read };
+}
