@@ -5,7 +5,10 @@
  *     PICTURES=1 npx playwright test --project=pictures -g manual     the manual's pictures, in resources/screenshots/
  *     PICTURES=1 npx playwright test --project=pictures -g themes     every screen in both themes, in .cache/pictures/
  */
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { removeHome, type AppHost } from '../fixtures/app-host.ts';
@@ -95,7 +98,7 @@ test('a lab, for the manual', async ({ fresh }) => {
   await isCalm(lab);
   await closeIfOpen(page, 'Close dock');
   await openTakeover(lab);
-  await takeForManual(page, 'events');
+  await takeForManual(page, 'traces');
 
   await lab.goTo('Tasks');
   await lab.tasks.choose('cpu_high');
@@ -118,13 +121,41 @@ test('a connection, for the manual', async ({ fresh }) => {
     await expect(onCall.firing).toContainText('cpu_high:web-05');
     await onCall.firing.getByText('cpu_high:web-03').first().click();
     await expect(onCall.inspector).toContainText('cpu_high:web-03');
+    await expect(onCall.inspector).toContainText('delivered at');
     await takeForManual(page, 'firing');
     await reviewRollout(page);
     await takeForManual(page, 'rollout');
+    await badNight(remote, onCall);
+    await takeForManual(page, 'events');
   } finally {
     await remote.stop();
   }
 });
+
+/** One host is silenced, and the pager refuses the alert of another. Opens the refusal in Events. */
+async function badNight(remote: Awaited<ReturnType<typeof startLab>>, onCall: OnCall): Promise<void> {
+  const api = remote.ready.members[0]?.api ?? '';
+  const pager = createServer((request, response) => {
+    request.resume().on('end', () => response.writeHead(400).end('Invalid routing key'));
+  });
+  await once(pager.listen(0, '127.0.0.1'), 'listening');
+  const post = async (path: string, json: unknown): Promise<void> =>
+    expect((await fetch(`${api}/kapacitor/v1/alerts${path}`, { method: 'POST', body: JSON.stringify(json) })).ok).toBe(
+      true,
+    );
+  try {
+    const url = `http://127.0.0.1:${(pager.address() as AddressInfo).port}/`;
+    await post('/topics/cpu-alerts/handlers', { id: 'pager', kind: 'post', options: { url } });
+    await post('/silences', { match: { tags: { host: 'web-04' } }, for: '2h', reason: 'new disks', author: 'ops' });
+    for (const host of ['web-04', 'web-01']) await fault(remote, 'incident', host, 'hot');
+    await onCall.open('Alerts', 'Events');
+    await expect(onCall.history.filter({ hasText: 'held back' })).toHaveCount(1);
+    await expect(onCall.history.filter({ hasText: 'refused' })).toHaveCount(1);
+    await onCall.history.filter({ hasText: 'refused' }).click();
+  } finally {
+    pager.close().closeAllConnections();
+  }
+}
 
 /** Copies `prod-eu` into a lab, changes a threshold there, and opens the review of that change. */
 async function reviewRollout(page: Page): Promise<void> {
