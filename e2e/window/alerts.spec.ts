@@ -3,6 +3,7 @@
  * delivered, which member handled it, and which member was on standby.
  */
 import { expect, test } from '../fixtures/window-test.ts';
+import { withHugeText } from '../fixtures/huge-text.ts';
 import { taskRuns } from '../fixtures/member-api.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
 import { OnCall } from '../pages/on-call.ts';
@@ -48,6 +49,7 @@ test('a test alert is sent to its topic and delivered once', async ({ lab }) => 
   await expect(lab.note('Test alert sent.')).toBeVisible();
   const newest = lab.alerts.list.getByRole('option').first();
   await expect(newest).toContainText('delivered once');
+  await withHugeText(lab.page);
 });
 
 test('each member that runs the inline example delivers its alert: three deliveries', async ({ lab }) => {

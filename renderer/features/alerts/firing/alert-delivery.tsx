@@ -1,13 +1,14 @@
 /** What has become of a firing alert's messages: as a whole, and at each handler. */
 import { Send, Snowflake } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { forwardingKinds } from '../../../../member/api/history-text.ts';
 import { deliveryState, type Firing } from '../../../shared/alerts/firing.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { useNow } from '../../../ui/use-now.ts';
-import { hasGivenUp, passesOn } from '../history/entry-words.ts';
+import { hasGivenUp } from '../history/entry-words.ts';
 import { HandlerItem } from '../inspector-pane.tsx';
 import { handlerReports, type HandlerReport } from './handler-reports.ts';
 import { minuteOf, stateLooks, stateText } from './state-words.ts';
@@ -38,7 +39,7 @@ export function AlertDelivery({ alert, past, actions }: DeliveryProps): ReactEle
     actions !== null &&
     keeper !== null &&
     hasGivenUp(report) &&
-    !passesOn(report.kind) && (
+    !forwardingKinds.has(report.kind) && (
       <Button
         icon={Send}
         className="mt-1 justify-self-start"

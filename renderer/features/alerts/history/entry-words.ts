@@ -2,7 +2,7 @@
 import { BellOff, Check, CircleHelp, CircleX, Hourglass, Minus, UserX, type LucideIcon } from 'lucide-react';
 import { lastResults } from '../../../../member/alerts/history/notes.ts';
 import { tagTermsOf } from '../../../../member/alerts/silences/tag-terms.ts';
-import { remarksOn, resultText } from '../../../../member/api/history-text.ts';
+import { forwardingKinds, remarksOn, resultText } from '../../../../member/api/history-text.ts';
 import type { HandlerResult, HistoryAct, HistoryChange, HistoryEntry } from '../../../../member/api/history.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { historyOutcomes, type HistoryOutcome } from '../../../../member/base/history-words.ts';
@@ -21,19 +21,12 @@ export const outcomeLooks: Readonly<Record<HistoryOutcome, { name: string; icon:
   'no-handler': { name: 'No handler', icon: UserX, ink: 'text-suspect' },
 };
 
-/** A handler of such a kind has no receiver. */
-export const passesOn = (kind: string): boolean => ['publish', 'aggregate', 'group'].includes(kind);
-
-export function handlerText(result: HandlerResult): string {
-  return result.outcome === 'accepted' && passesOn(result.kind) ? 'passed on to another topic' : resultText(result);
-}
-
 /** All that became of a change in one line, worst first. Handlers that fared alike are named together. */
 export function changeSummary(change: HistoryChange): string {
   const rank = ({ outcome }: HandlerResult): number => historyOutcomes.indexOf(outcome);
   const results = lastResults({ results: change.handlers }).toSorted((a, b) => rank(a) - rank(b));
   const parts = Array.from(
-    grouped(results, handlerText),
+    grouped(results, resultText),
     ([text, own]) => `${own.map(({ handler }) => handler).join(', ')}: ${text}`,
   );
   return [...remarksOn({ ...change, repeats: 0, 'held-repeats': 0 }).map(capital), ...parts].join(' · ');
@@ -59,7 +52,7 @@ export function resultWords(result: HandlerResult, member: string, now: number):
   const why = `${capital(resultText({ ...result, error: undefined })).replace(/\.$/, '')}.`;
   switch (outcome) {
     case 'accepted':
-      return passesOn(kind)
+      return forwardingKinds.has(kind)
         ? { text: `passed on at ${at}`, note: 'Look at the topic that it feeds.' }
         : { text: `delivered at ${at}`, note: `Sent by ${member}.` };
     case 'refused':
