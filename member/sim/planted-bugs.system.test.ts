@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { expect, onTestFinished, test } from 'vitest';
-import { groupBugs, plantedBugs, rulesSwitchedOff, type PlantedBug } from './testing/planted-bugs.ts';
+import { groupBugs, historyBugs, plantedBugs, rulesSwitchedOff, type PlantedBug } from './testing/planted-bugs.ts';
 
 async function simulatorWith(entry: string, { file, right, wrong }: PlantedBug) {
   const path = join(import.meta.dirname, '..', file);
@@ -45,10 +45,14 @@ test.for(plantedBugs)('within 300 seeds, the simulator finds that $name', { time
   expect(await firstFindingSeed(bug, (seed) => runSeed(seed, 'short'))).toBeLessThanOrEqual(300);
 });
 
-test.for(rulesSwitchedOff)('within 300 seeds, the oracle finds that $name', { timeout: 900_000 }, async (bug) => {
-  const { runOracle } = await simulatorWith('oracle/judge.ts', bug);
-  expect(await firstFindingSeed(bug, runOracle)).toBeLessThanOrEqual(300);
-});
+test.for([...rulesSwitchedOff, ...historyBugs])(
+  'within 300 seeds, the oracle finds that $name',
+  { timeout: 900_000 },
+  async (bug) => {
+    const { runOracle } = await simulatorWith('oracle/judge.ts', bug);
+    expect(await firstFindingSeed(bug, runOracle)).toBeLessThanOrEqual(300);
+  },
+);
 
 test.for(groupBugs)('within 300 seeds, the check of groups finds that $name', { timeout: 900_000 }, async (bug) => {
   const { runGroups } = await simulatorWith('groups/judge.ts', bug);

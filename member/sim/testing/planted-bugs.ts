@@ -18,7 +18,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/owning.ts',
     right: 'rank > 0 || pending.askFirst !== null',
     wrong: 'rank > 0 || pending.askFirst === "same-level"',
-    seed: 44,
+    seed: 29,
   },
   {
     name: 'an outbox entry is dropped after one acknowledgement',
@@ -39,7 +39,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'cluster/membership-keeper.ts',
     right: 'memberships.every((membership) => acks.includes(membership))',
     wrong: 'acks.length > 1',
-    seed: 29,
+    seed: 20,
   },
   {
     name: 'a failed attempt counts as delivered',
@@ -81,7 +81,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/corrections.ts',
     right: 'context.publish(',
     wrong: 'Array.of(',
-    seed: 31,
+    seed: 9,
   },
 ];
 
@@ -157,6 +157,24 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
     right: 'limit + periodOf(recall)',
     wrong: 'limit',
     seed: 185,
+  },
+];
+
+/** Each makes the history differ from what the receivers have got (rule D42). */
+export const historyBugs: readonly PlantedBug[] = [
+  {
+    name: 'the history takes a failed attempt for a send',
+    file: 'alerts/history/recording.ts',
+    right: 'delivery.isResent) record(context, occasion, []);',
+    wrong: "delivery.isResent) record(context, occasion, [resultOf(context.state, delivery.line.queue, 'accepted')]);",
+    seed: 6,
+  },
+  {
+    name: "the history keeps only one handler's result",
+    file: 'alerts/history/notes.ts',
+    right: 'const results = [...a.results];',
+    wrong: 'if (b.results.length > 0) return b; const results = [...a.results];',
+    seed: 1,
   },
 ];
 
