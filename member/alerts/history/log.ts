@@ -7,7 +7,7 @@ import { utf8Length } from '../../base/utf8.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { fromStoredBlock, toStoredBlock, type StoredBlock } from './block.ts';
 import { areNotes, isBlockSummary } from './note-reader.ts';
-import { mergeInto, type Note } from './notes.ts';
+import { isAboutSilence, mergeInto, type Note } from './notes.ts';
 import { termsOf } from './terms.ts';
 
 export const historyLastsMs = 30 * 86_400_000;
@@ -25,6 +25,8 @@ export type BlockSummary = {
   readonly bytes: number;
   /** See `terms.ts`. */
   readonly terms: string;
+  /** A silence has patterns instead of names, so every search reads its block. */
+  readonly hasSilence: boolean;
 };
 
 export type ReadRow = (table: string, key: string) => JsonValue | undefined;
@@ -100,6 +102,7 @@ export class HistoryLog {
       newestMs: Math.max(...times),
       bytes: Math.ceil(utf8Length(JSON.stringify(block)) / pageBytes) * pageBytes,
       terms: termsOf(notes),
+      hasSilence: notes.some(isAboutSilence),
     };
     out.write('history-blocks', rowKey(summary.number), block);
     out.write('history-summaries', rowKey(summary.number), summary);

@@ -70,7 +70,14 @@ export const searchAnswer = message<Omit<Found, 'kind'>>({
   oldestMs: [3, nullable(number)],
 });
 
-const summary = shape({ number: count, oldestMs: number, newestMs: number, bytes: number, terms: text });
+const summary = shape({
+  number: count,
+  oldestMs: number,
+  newestMs: number,
+  bytes: number,
+  terms: text,
+  hasSilence: flag,
+});
 const open = shape({ change, passed: count, held: count, countedNs: int64 });
 
 export const areNotes = (value: unknown): value is readonly Note[] => list(note)(value, 'row') === null;

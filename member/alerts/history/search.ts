@@ -11,7 +11,7 @@ import { identityOf, lastResults, mergeChanges, mergeInto, worstOutcome, type Ch
 import { withCounts } from './open-changes.ts';
 import { comparePositions, newestFirst, positionOf, startOf, type Position } from './position.ts';
 import { changeOf, occasionOf, resultOf } from './recording.ts';
-import { mayHave, silenceTerm, termOf } from './terms.ts';
+import { mayHave, termOf } from './terms.ts';
 
 export type Search = {
   readonly kind: 'history';
@@ -85,9 +85,10 @@ export function searchHistory(state: AlertsState, snapshot: LogSnapshot, search:
   }
   const sorted = newestFirst(found.values()).filter(({ position }) => position.ms >= (reached?.ms ?? 0));
   if (sorted.length > mostNotes) reached = sorted[mostNotes - 1]?.position ?? reached;
+  const passedOver = outcome === null ? [] : snapshot.blocks;
   const notes = sorted
     .slice(0, mostNotes)
-    .map(({ note }) => (note.kind === 'change' ? whole(state, note, snapshot.blocks, read) : note));
+    .map(({ note }) => (note.kind === 'change' ? whole(state, note, passedOver, read) : note));
   const times = [...snapshot.blocks.map(({ oldestMs }) => oldestMs), ...snapshot.tail.map(({ ms }) => ms)];
   const oldestMs = times.length === 0 ? null : times.reduce((a, b) => Math.min(a, b));
   return { kind: 'history', notes: withPartsFrom(tail, notes), reached, oldestMs };
@@ -121,9 +122,8 @@ function blocksFor({ blocks }: LogSnapshot, { fromMs, before, outcome }: Search,
   ]
     .filter(({ values }) => values.every((value) => !value.includes('*')))
     .map(({ field, values }) => values.map((value) => termOf(field, value)));
-  const mayAnswer = ({ terms }: BlockSummary): boolean =>
-    choices.every((any) => any.some((term) => mayHave(terms, term))) ||
-    (outcome === null && mayHave(terms, silenceTerm));
+  const mayAnswer = ({ terms, hasSilence }: BlockSummary): boolean =>
+    choices.every((any) => any.some((term) => mayHave(terms, term))) || (outcome === null && hasSilence);
   return blocks
     .filter((block) => block.newestMs >= fromMs && block.oldestMs <= before.ms && mayAnswer(block))
     .sort((a, b) => b.newestMs - a.newestMs);

@@ -1,5 +1,5 @@
 /** A Bloom filter of the names in a block of notes, so that a search reads only the blocks that may have an answer. */
-import { isAboutSilence, type Note } from './notes.ts';
+import type { Note } from './notes.ts';
 
 /** With the 300 or so terms of a block, about one block in 400 is read in vain. */
 const bitCount = 4096;
@@ -8,9 +8,6 @@ const bitCount = 4096;
 export function termOf(field: string, value: string): number {
   return quickHash(value, quickHash(field));
 }
-
-/** A silence has patterns instead of names, so every search reads its block. */
-export const silenceTerm = termOf('silence', '');
 
 /** Each character holds four bits, as a letter from `a` to `p`. */
 export function termsOf(notes: readonly Note[]): string {
@@ -23,7 +20,6 @@ export function termsOf(notes: readonly Note[]): string {
   };
   for (const note of notes) {
     const { topic, task, tags } = note.kind === 'change' ? note : note.match;
-    if (isAboutSilence(note)) add(silenceTerm);
     add(termOf('topic', topic));
     add(termOf('task', task));
     add(termOf('id', note.kind === 'change' ? note.event : note.match.id));
