@@ -6,10 +6,8 @@
 import { statSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { join } from 'node:path';
-import type { ClusterTopics } from '../member/api/cluster-routes.ts';
 import type { HistoryPage } from '../member/api/history.ts';
 import { MemberApi } from '../member/daemon/testing/member-api.ts';
-import { until } from '../member/shell/testing/until.ts';
 import { startMember } from './fixtures/member-process.ts';
 
 const [changes = 1_000_000, hosts = 10_000, sizeMb = 500] = process.argv.slice(2).map(Number);
@@ -20,7 +18,8 @@ const script = `stream|from().groupBy('dc', 'host', 'rack')|alert().id('cpu:{{ i
 const member = await startMember({ toml: `[[influxdb]]\nenabled = false\n[alert]\nhistory-size-mb = ${sizeMb}\n` });
 const api = new MemberApi(`${member.api}/kapacitor/v1`);
 try {
-  await api.post('/alerts/topics/cpu/handlers', { id: 'log', kind: 'log', options: { path: devNull } });
+  // Sending a million alerts would take most of the time, and the history is as large without it.
+  await api.post('/alerts/topics/cpu/handlers', { id: 'log', kind: 'log', options: { path: devNull }, match: 'FALSE' });
   await api.define({ id: 'cpu_high', script });
   for (let first = 0; first < changes; first += batch) await writeChanges(first);
   const storeMb = statSync(join(member.dir, 'data/kapacitor.db')).size / 1e6;
@@ -34,15 +33,13 @@ try {
   await member.stop();
 }
 
-/** Each point changes its host's level. Resolves once the handler has all of them. */
+/** Each point changes its host's level. */
 async function writeChanges(first: number): Promise<void> {
   const lines = Array.from({ length: Math.min(batch, changes - first) }, (_, index) => {
     const [host, round] = [(first + index) % hosts, Math.floor((first + index) / hosts)];
     return `cpu,dc=fra1,host=web-${host},rack=r${host % 40} v=${round % 2 === 0 ? 97 : 12} ${1_700_000_000 + round}000000000`;
   });
   await api.write(lines.join('\n'));
-  const isDone = ({ backlogs = [] }: ClusterTopics): boolean => backlogs.length === 0;
-  await until(() => api.get<ClusterTopics>('/cluster/topics'), isDone);
 }
 
 async function timeSearch(name: string, queryOf: (run: number) => string, runs = 21): Promise<void> {
