@@ -78,6 +78,9 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
     reason: 'new disks',
     author: 'ada',
   });
+  // A member that gets the point before the silence sends the alert.
+  for (const one of estate.members)
+    await expect.poll(() => one.call('GET', '/alerts/silences')).toMatchObject({ silences: [{ author: 'ada' }] });
   pager.refuses = (request) => request.endsWith(':web-2');
   await estate.write([1, 2, 3].map((host) => pointOf(0, host, 99)));
   await expect.poll(() => history('outcome=refused')).toHaveLength(1);
