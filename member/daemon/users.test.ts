@@ -25,6 +25,8 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/alerts/acknowledgements': 'api',
   '/kapacitor/v1/alerts/acknowledgements/': 'api',
   '/kapacitor/v1/alerts/firing': 'api',
+  '/kapacitor/v1/alerts/history': 'api',
+  '/kapacitor/v1/alerts/send-again': 'api',
   '/kapacitor/v1/alerts/silences': 'api',
   '/kapacitor/v1/alerts/silences/': 'api',
   '/kapacitor/v1/alerts/topics': 'api',
@@ -83,7 +85,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
 };
 
 const reading = [
-  ...['firing', 'silences', 'topics', 'topics/'].map((path) => `alerts/${path}`),
+  ...['firing', 'history', 'silences', 'topics', 'topics/'].map((path) => `alerts/${path}`),
   ...['', '/loaded', '/observations', '/topics', '/traffic'].map((path) => `cluster${path}`),
   'debug/vars',
   'tasks',
