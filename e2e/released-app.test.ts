@@ -14,7 +14,7 @@ import { type Plan, storedPlan } from '../electron/lab/plan/plan.ts';
 import { readProfile } from '../electron/lab/profile/profile-file.ts';
 import { readScenario } from '../electron/lab/scenarios/scenario-file.ts';
 import { ConnectionBook } from '../electron/remote/connection-book.ts';
-import { readCopy } from '../electron/remote/rollout/copy-record.ts';
+import { readCopy } from '../electron/deploy/lab/copy-record.ts';
 import { encryptedSecrets } from '../electron/remote/secrets/encrypted-secrets.ts';
 import { DesktopSettings } from '../electron/window/desktop-settings.ts';
 import type { Result } from '../member/base/result.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { nearest } from '../../member/config/nearest.ts';
 import { readSetting } from '../contract/config-command.ts';
-import { KapacitorApi } from '../definitions/kapacitor-api.ts';
+import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { labHome } from '../lab/folder/lab-files.ts';
 import { isLabName } from '../lab/folder/lab-folder.ts';
 import { parseMemberSetting, type MemberSetting } from '../lab/plan/member-setting.ts';

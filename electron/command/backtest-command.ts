@@ -14,11 +14,11 @@ import {
   type BacktestSummary,
   type PerVersion,
 } from '../contract/backtest-summary.ts';
-import { taskSchema } from '../definitions/definitions.ts';
-import { KapacitorApi } from '../definitions/kapacitor-api.ts';
+import { taskSchema } from '../deploy/server/definitions.ts';
+import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { followBacktest } from '../host/backtests.ts';
 import type { Programs } from '../lab/processes/programs.ts';
-import { readProjectOnce } from '../lab/project/project-reader.ts';
+import { readProjectOnce } from '../deploy/folder/project-reader.ts';
 import { readTaskVersion } from '../remote/read-connection.ts';
 import { taskOfConnection } from './connection-commands.ts';
 import { readGivenFile } from './given-file.ts';

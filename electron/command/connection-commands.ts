@@ -25,7 +25,7 @@ import { refuse, showProgress, type Output } from './output.ts';
 import { ask } from './questions.ts';
 import { changeName, chosenChanges, tellChange } from './rollout-review.ts';
 import { startDetached } from './up.ts';
-import type { Definitions } from '../definitions/definitions.ts';
+import type { Definitions } from '../deploy/server/definitions.ts';
 import { readConnection, readDeployedTask } from '../remote/read-connection.ts';
 
 interface Surroundings {

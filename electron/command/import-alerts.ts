@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { CarriedAlert } from '../../member/api/carried-alerts.ts';
 import { carriedAlertsPath, firingPath } from '../../member/api/paths.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { KapacitorApi, Query } from '../definitions/kapacitor-api.ts';
+import type { KapacitorApi, Query } from '../deploy/server/kapacitor-api.ts';
 
 export interface Carried {
   /** An alert counts once for each of its topics. */

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { fakeKapacitor, type FakeKapacitor } from '../definitions/testing/fake-kapacitor.ts';
+import { fakeKapacitor, type FakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { parseCommand } from './arguments.ts';
 import type { EventLine } from './event-lines.ts';
 import { runImport } from './import-command.ts';

@@ -4,11 +4,11 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import type { CopyResult } from '../contract/connections.ts';
-import { copyDefinitions, type Target } from '../definitions/copy.ts';
-import { withFluxTasks } from '../definitions/flux-tasks.ts';
-import { readDefinitions, type Definitions } from '../definitions/definitions.ts';
-import { KapacitorApi } from '../definitions/kapacitor-api.ts';
-import { withoutSecrets } from '../definitions/secrets.ts';
+import { copyDefinitions, type Target } from '../deploy/write/copy.ts';
+import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
+import { readDefinitions, type Definitions } from '../deploy/server/definitions.ts';
+import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { withoutSecrets } from '../deploy/secrets.ts';
 import type { ImportTarget } from '../contract/requests.ts';
 import { leftBehind, readServices, usedIn } from '../remote/alert-services.ts';
 import type { ImportCommand } from './arguments.ts';

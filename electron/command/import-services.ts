@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { Result } from '../../member/base/result.ts';
 import type { CopyResult } from '../contract/connections.ts';
-import { failed, type Target } from '../definitions/copy.ts';
+import { failed, type Target } from '../deploy/write/copy.ts';
 import { copyService, leftBehind, usedIn, type Services } from '../remote/alert-services.ts';
 
 export interface ImportedServices {

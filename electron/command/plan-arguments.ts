@@ -1,6 +1,6 @@
 /** Parses `kapacitor-lab plan` and `apply`. Has no side effects. */
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { PlanOrder } from '../remote/rollout/plan.ts';
+import type { PlanOrder } from '../deploy/plan.ts';
 
 export interface PlanCommand extends PlanOrder {
   readonly kind: 'plan' | 'apply';

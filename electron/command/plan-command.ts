@@ -7,14 +7,14 @@ import { hideSecrets } from '../../member/base/hide-secrets.ts';
 import { ok } from '../../member/base/result.ts';
 import { StateStore } from '../clusters/state-store.ts';
 import { canRollOut, oldFileName, type DefinitionName } from '../contract/connections.ts';
-import type { Audit } from '../definitions/kapacitor-api.ts';
-import { placeholder } from '../definitions/secrets.ts';
+import type { Audit } from '../deploy/server/kapacitor-api.ts';
+import { placeholder } from '../deploy/secrets.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { reachAllMembers, type AllMembers } from '../remote/all-members.ts';
 import { changeLog, type Mask } from '../remote/change-log.ts';
-import { isHandler, isTask, keyOfName, type Definition } from '../remote/rollout/definition.ts';
-import type { Change } from '../remote/rollout/merge.ts';
+import { isHandler, isTask, keyOfName, type Definition } from '../deploy/definition.ts';
+import type { Change } from '../deploy/lab/merge.ts';
 import {
   preparePlan,
   readPlanSource,
@@ -22,9 +22,9 @@ import {
   secretsIn,
   type Plan,
   type PlanSource,
-} from '../remote/rollout/plan.ts';
-import { shownChange } from '../remote/rollout/review.ts';
-import { Rollout } from '../remote/rollout/rollout.ts';
+} from '../deploy/plan.ts';
+import { shownChange } from '../deploy/review.ts';
+import { Rollout } from '../deploy/write/rollout.ts';
 import { refuse, showProgress, type Output } from './output.ts';
 import type { PlanCommand } from './plan-arguments.ts';
 import { targetOf, type Target } from './plan-target.ts';

@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Answer, LabBridge } from '../contract/bridge.ts';
 import type { ExportResult, ProjectState } from '../contract/project.ts';
 import { connectControl } from '../host/control/control-client.ts';
-import { exportProject } from '../lab/project/export-project.ts';
+import { exportProject } from '../deploy/folder/export-project.ts';
 import { labDir, type ClientSurroundings } from './clients.ts';
 import { definitionsOfConnection } from './connection-commands.ts';
 import { refuse, type Output } from './output.ts';

@@ -15,7 +15,7 @@ import type { UpCommand } from './arguments.ts';
 import { EventLines, labFacts, type EventLine } from './event-lines.ts';
 import { humanLine, membersTable, planText } from './human.ts';
 import type { Output } from './output.ts';
-import { folderStamp, fullPath } from '../lab/project/project-folder.ts';
+import { folderStamp, fullPath } from '../deploy/folder/project-folder.ts';
 import { fileText, projectText } from './project-text.ts';
 
 export interface UpSurroundings {

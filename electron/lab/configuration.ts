@@ -7,7 +7,7 @@ import { memberState } from '../clusters/member-state.ts';
 import { configCommand } from '../contract/config-command.ts';
 import type { AppliedConfig, ConfigCheck, MemberConfigFile } from '../contract/configuration.ts';
 import { labFiles, savePlan, writeWhole } from './folder/lab-files.ts';
-import { readSections } from '../definitions/overrides.ts';
+import { readSections } from '../deploy/server/overrides.ts';
 import { clientOf, clusterSettingsIn, showPlan, type LabContext } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
 import { lockedValues } from './plan/member-config.ts';

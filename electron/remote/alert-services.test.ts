@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { aConnection } from '../contract/testing/states.ts';
-import { KapacitorApi } from '../definitions/kapacitor-api.ts';
-import { fakeKapacitor } from '../definitions/testing/fake-kapacitor.ts';
+import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { fakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { copyService, usedIn } from './alert-services.ts';
 import { contentsOf } from './copy-to-lab.ts';
 import { readConnection } from './read-connection.ts';

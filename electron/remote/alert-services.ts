@@ -16,10 +16,10 @@ import {
   sections,
   type ShownSections,
 } from '../../member/config/config.ts';
-import { failed, together, type Copied, type Target } from '../definitions/copy.ts';
-import type { KapacitorApi } from '../definitions/kapacitor-api.ts';
-import { namesFile, readSections } from '../definitions/overrides.ts';
-import { cleanText, placeholder, placeholderFor } from '../definitions/secrets.ts';
+import { failed, together, type Copied, type Target } from '../deploy/write/copy.ts';
+import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { namesFile, readSections } from '../deploy/server/overrides.ts';
+import { cleanText, placeholder, placeholderFor } from '../deploy/secrets.ts';
 
 /** A section such as `[smtp]`, or one element of a section such as `[[slack]]`. */
 export interface AlertService {

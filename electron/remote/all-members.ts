@@ -1,7 +1,7 @@
 /** Connects to every member of a remote cluster, for a command that must not overlook one. */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { Audit } from '../definitions/kapacitor-api.ts';
+import type { Audit } from '../deploy/server/kapacitor-api.ts';
 import { realNetwork } from './probe/probe-network.ts';
 import { RemoteCluster, type RemoteOptions } from './remote-cluster.ts';
 import type { ReachedMember } from './remote-comparison.ts';

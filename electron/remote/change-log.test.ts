@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { aConnection } from '../contract/testing/states.ts';
-import { KapacitorApi } from '../definitions/kapacitor-api.ts';
-import { fakeKapacitor } from '../definitions/testing/fake-kapacitor.ts';
+import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { fakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { changeLog } from './change-log.ts';
 
 it('records the old and the new definition, without secrets', async () => {

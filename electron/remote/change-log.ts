@@ -5,10 +5,10 @@ import { wholeTasksPath } from '../../member/api/paths.ts';
 import { formatVersions } from '../../member/base/format-version.ts';
 import { isObject } from '../../member/base/shape.ts';
 import type { ConnectionSettings, DefinitionName } from '../contract/connections.ts';
-import { handlerSchema, taskSchema, templateSchema } from '../definitions/definitions.ts';
-import type { Audit, KapacitorApi, SentChange } from '../definitions/kapacitor-api.ts';
-import { cleanText } from '../definitions/secrets.ts';
-import { cleaned, type Definition } from './rollout/definition.ts';
+import { handlerSchema, taskSchema, templateSchema } from '../deploy/server/definitions.ts';
+import type { Audit, KapacitorApi, SentChange } from '../deploy/server/kapacitor-api.ts';
+import { cleanText } from '../deploy/secrets.ts';
+import { cleaned, type Definition } from '../deploy/definition.ts';
 
 interface Target {
   readonly member: string;

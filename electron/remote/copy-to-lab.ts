@@ -5,17 +5,17 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ClusterContents, CopyName, CopyResult } from '../contract/connections.ts';
 import type { LabPlan } from '../contract/state.ts';
-import type { TaskDefinition } from '../definitions/definitions.ts';
+import type { TaskDefinition } from '../deploy/server/definitions.ts';
 import { samplePlace } from '../lab/data/generator.ts';
 import { readPlan } from '../lab/folder/lab-files.ts';
 import { connectControl } from '../host/control/control-client.ts';
-import { copyDefinitions, type Target } from '../definitions/copy.ts';
-import { KapacitorApi } from '../definitions/kapacitor-api.ts';
-import { withoutSecrets } from '../definitions/secrets.ts';
+import { copyDefinitions, type Target } from '../deploy/write/copy.ts';
+import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { withoutSecrets } from '../deploy/secrets.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
 import { copyService, leftBehind, usedIn, type AlertService } from './alert-services.ts';
 import type { ClusterSetup, LongWork } from './read-connection.ts';
-import { recordCopy } from './rollout/copy-record.ts';
+import { recordCopy } from '../deploy/lab/copy-record.ts';
 
 const servicesOf = ({ services }: ClusterSetup): readonly AlertService[] => usedIn(services);
 const configName = (id: string): CopyName => ({ kind: 'config', id, topic: null });

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { StateStore } from '../clusters/state-store.ts';
 import { aConnection } from '../contract/testing/states.ts';
-import { fakeKapacitor } from '../definitions/testing/fake-kapacitor.ts';
+import { fakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { realNetwork } from './probe/probe-network.ts';
 import { readConnection } from './read-connection.ts';

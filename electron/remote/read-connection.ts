@@ -4,9 +4,9 @@
 import type { ScriptVersion } from '../../member/api/backtest.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
-import { withFluxTasks } from '../definitions/flux-tasks.ts';
-import { readDefinitions, taskSchema, type Definitions } from '../definitions/definitions.ts';
-import { KapacitorApi } from '../definitions/kapacitor-api.ts';
+import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
+import { readDefinitions, taskSchema, type Definitions } from '../deploy/server/definitions.ts';
+import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { accessTo, settingsFor } from './access.ts';
 import { readServices, type Services } from './alert-services.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';

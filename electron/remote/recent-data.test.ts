@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { present } from '../../member/base/assert.ts';
-import { KapacitorApi } from '../definitions/kapacitor-api.ts';
+import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { recentElsewhere } from './recent-data.ts';
 
 let server: Server;

@@ -2,8 +2,8 @@
 import { err, type Result } from '../../member/base/result.ts';
 import type { RecentWrite } from '../contract/requests.ts';
 import { recentInInflux } from '../lab/data/influx-recent.ts';
-import { readSections } from '../definitions/overrides.ts';
-import type { KapacitorApi } from '../definitions/kapacitor-api.ts';
+import { readSections } from '../deploy/server/overrides.ts';
+import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 
 /**
  * Reads recent points from the InfluxDB that a remote member uses. Fails if that InfluxDB needs a login, because the

@@ -13,7 +13,7 @@ import { withClusterView } from '../clusters/member-views.ts';
 import type { StateStore } from '../clusters/state-store.ts';
 import type { ConnectionSecrets, ConnectionSettings, ProbeReport } from '../contract/connections.ts';
 import type { ConnectionState, LabMember } from '../contract/state.ts';
-import { KapacitorApi, type Audit } from '../definitions/kapacitor-api.ts';
+import { KapacitorApi, type Audit } from '../deploy/server/kapacitor-api.ts';
 import { accessTo, settingsFor, type Detour } from './access.ts';
 import { ForeignTopics } from './foreign-topics.ts';
 import { nameFor } from './member-names.ts';

@@ -4,9 +4,9 @@ import { withOverrides } from '../../member/config/config.ts';
 import { itemName, itemsToAlign } from '../contract/alignment.ts';
 import type { AlignedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
 import type { RequestInput } from '../contract/requests.ts';
-import { comparisonOf, copyItems, type MemberContent, type ReadContent } from '../definitions/compare.ts';
-import type { KapacitorApi } from '../definitions/kapacitor-api.ts';
-import { readSections, setOverride } from '../definitions/overrides.ts';
+import { comparisonOf, copyItems, type MemberContent, type ReadContent } from '../deploy/align.ts';
+import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { readSections, setOverride } from '../deploy/server/overrides.ts';
 import { readMember, type LongWork } from './read-connection.ts';
 
 export interface ReachedMember {

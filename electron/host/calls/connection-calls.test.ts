@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { aConnection } from '../../contract/testing/states.ts';
-import { fakeKapacitor } from '../../definitions/testing/fake-kapacitor.ts';
+import { fakeKapacitor } from '../../deploy/testing/fake-kapacitor.ts';
 import { ConnectionBook } from '../../remote/connection-book.ts';
 import { memorySecrets } from '../../remote/secrets/memory-secrets.ts';
 import { connectionCalls } from './connection-calls.ts';

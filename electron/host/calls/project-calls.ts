@@ -5,15 +5,15 @@ import { errorText } from '../../../member/base/error-text.ts';
 import { loadFolders } from '../../../member/base/project-files.ts';
 import type { Result } from '../../../member/base/result.ts';
 import type { ExportResult, ProjectState } from '../../contract/project.ts';
-import { readDefinitions } from '../../definitions/definitions.ts';
-import { KapacitorApi } from '../../definitions/kapacitor-api.ts';
+import { readDefinitions } from '../../deploy/server/definitions.ts';
+import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
 import { ownerUrl, runningMembers } from '../../lab/lab-context.ts';
 import type { Lab } from '../../lab/lab.ts';
-import { exportProject, type ExportedTests } from '../../lab/project/export-project.ts';
-import { listFolder, writeProjectFile } from '../../lab/project/project-folder.ts';
+import { exportProject, type ExportedTests } from '../../deploy/folder/export-project.ts';
+import { listFolder, writeProjectFile } from '../../deploy/folder/project-folder.ts';
 import { HostFailure, valueOf } from '../host-failure.ts';
 import type { CallGroup } from './call-group.ts';
-import { readProjectOnce } from '../../lab/project/project-reader.ts';
+import { readProjectOnce } from '../../deploy/folder/project-reader.ts';
 
 export function projectCalls(lab: Lab): CallGroup<'project'> {
   const { project } = lab;

@@ -8,7 +8,7 @@ import { requests, testResult } from '../../contract/requests.ts';
 import { writeWhole } from '../../lab/folder/lab-files.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { outputOf } from '../../lab/processes/run-program.ts';
-import { placeIn } from '../../lab/project/project-folder.ts';
+import { placeIn } from '../../deploy/folder/project-folder.ts';
 import { HostFailure } from '../host-failure.ts';
 import type { CallGroup } from './call-group.ts';
 

@@ -8,18 +8,18 @@ import { decode, encode } from '../../contract/codec.ts';
 import type { ConnectionSettings } from '../../contract/connections.ts';
 import { requests } from '../../contract/requests.ts';
 import { aConnection } from '../../contract/testing/states.ts';
-import { KapacitorApi } from '../../definitions/kapacitor-api.ts';
-import { fakeKapacitor } from '../../definitions/testing/fake-kapacitor.ts';
+import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
+import { fakeKapacitor } from '../../deploy/testing/fake-kapacitor.ts';
 import { readMember } from '../../remote/read-connection.ts';
-import { healthOf } from '../../remote/rollout/health.ts';
-import { changesOf } from '../../remote/rollout/merge.ts';
-import { prepareRollout } from '../../remote/rollout/prepare.ts';
-import { shownChange } from '../../remote/rollout/review.ts';
+import { healthOf } from '../../deploy/write/health.ts';
+import { changesOf } from '../../deploy/lab/merge.ts';
+import { prepareRollout } from '../../deploy/prepare.ts';
+import { shownChange } from '../../deploy/review.ts';
 import { someMember, type SomeMember } from '../../remote/testing/some-member.ts';
 import { ConnectionGateway } from './connection-gateway.ts';
 
 // Tests replace `prepareRollout`, because the real one needs a running lab.
-vi.mock('../../remote/rollout/prepare.ts', { spy: true });
+vi.mock('../../deploy/prepare.ts', { spy: true });
 
 let folder = '';
 let member: SomeMember;

@@ -9,10 +9,10 @@ import type { LabFolder } from '../../lab/folder/lab-folder.ts';
 import type { Programs } from '../../lab/processes/programs.ts';
 import type { LongWork } from '../../remote/read-connection.ts';
 import type { RemoteMembers } from '../../remote/remote-comparison.ts';
-import { lastRolloutFile, readLastRollout } from '../../remote/rollout/last-rollout.ts';
-import { prepareRollout, prepareUndo } from '../../remote/rollout/prepare.ts';
-import { reviewedChanges, shownChange } from '../../remote/rollout/review.ts';
-import { Rollout, type RolloutMember } from '../../remote/rollout/rollout.ts';
+import { lastRolloutFile, readLastRollout } from '../../deploy/lab/last-rollout.ts';
+import { prepareRollout, prepareUndo } from '../../deploy/prepare.ts';
+import { reviewedChanges, shownChange } from '../../deploy/review.ts';
+import { Rollout, type RolloutMember } from '../../deploy/write/rollout.ts';
 import { HostFailure } from '../host-failure.ts';
 
 /**

@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { parseYamlWith } from '../../../member/base/text-checks.ts';
 import { hosts, incident } from '../../contract/sample-data.ts';
 import { linkFault } from '../../contract/state.ts';
-import { handlerSchema, issueOf, taskSchema, templateSchema } from '../../definitions/definitions.ts';
+import { handlerSchema, issueOf, taskSchema, templateSchema } from '../../deploy/server/definitions.ts';
 import { planSchema } from '../plan/plan.ts';
 
 const { redundancy, delayPerMemberMs } = planSchema.shape;

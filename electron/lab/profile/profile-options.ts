@@ -15,8 +15,8 @@ import {
   type ExplainedValues,
   type Field,
 } from '../../../member/config/config.ts';
-import { namesFile } from '../../definitions/overrides.ts';
-import { placeholderFor, valueWithoutSecrets } from '../../definitions/secrets.ts';
+import { namesFile } from '../../deploy/server/overrides.ts';
+import { placeholderFor, valueWithoutSecrets } from '../../deploy/secrets.ts';
 import type { Profile } from './profile-file.ts';
 
 type Options = Profile['members'][number]['options'];

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
-import { cleanText } from '../../definitions/secrets.ts';
+import { cleanText } from '../../deploy/secrets.ts';
 
 export function reportText(state: HostState, facts: TroubleFacts, now: Date): string {
   const { lab, members, processes, faults, topics, data, commands } = state;

@@ -2,9 +2,9 @@
 import { readdir, stat } from 'node:fs/promises';
 import { release } from 'node:os';
 import type { TroubleFacts } from '../../contract/requests.ts';
-import { readDefinitions } from '../../definitions/definitions.ts';
-import { KapacitorApi } from '../../definitions/kapacitor-api.ts';
-import { withoutSecrets } from '../../definitions/secrets.ts';
+import { readDefinitions } from '../../deploy/server/definitions.ts';
+import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
+import { withoutSecrets } from '../../deploy/secrets.ts';
 import { clientOf, ownerUrl } from '../lab-context.ts';
 import { journalLimitBytes } from '../folder/journal.ts';
 import { labFiles } from '../folder/lab-files.ts';

@@ -1,0 +1,123 @@
+/** Compares the members' definitions, and copies tasks and templates from one member to another. */
+import { ok, type Result } from '../../member/base/result.ts';
+import { cellsOf } from '../contract/alignment.ts';
+import type { AlignedItem, ComparedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
+import { copyDefinitions } from './write/copy.ts';
+import type { Definitions, TaskDefinition } from './server/definitions.ts';
+import type { KapacitorApi } from './server/kapacitor-api.ts';
+
+export interface MemberContent {
+  readonly name: string;
+  readonly definitions: Definitions;
+  /** The options by path. Null if the member does not expose them. */
+  readonly values: Readonly<Record<string, ConfigValue>> | null;
+  /** Whether the option is expected to differ between members, as a member's address does. */
+  readonly isOwn: (path: string) => boolean;
+}
+
+export interface ReadContent {
+  readonly name: string;
+  /** The member's content, or an error that says why the member can't be compared. */
+  readonly content: Result<MemberContent, string>;
+}
+
+/** `sharesHandlers` means that the members form a cluster, in which all of them have the same handlers. */
+export function comparisonOf(read: readonly ReadContent[], sharesHandlers = true): Comparison {
+  const contents = read.flatMap(({ content }) => (content.ok ? [content.value] : []));
+  const unread = read.flatMap(({ name, content }) => (content.ok ? [] : [{ member: name, reason: content.error }]));
+  const texts = contents.map((content) => ({ content, own: textsOf(content) }));
+  const names = new Set(texts.flatMap(({ own }) => [...own.keys()]));
+  const items = [...names].map((name): ComparedItem => {
+    const slash = name.indexOf('/');
+    const id = name.slice(slash + 1);
+    const isOption = name.startsWith('option/');
+    const readable = texts.filter(({ content }) => !isOption || content.values !== null);
+    return {
+      kind: name.slice(0, slash) as ComparedItem['kind'],
+      id,
+      isShared: sharesHandlers && name.startsWith('handler/'),
+      isOwn: isOption && contents.some(({ isOwn }) => isOwn(id)),
+      texts: Object.fromEntries(readable.map(({ content, own }) => [content.name, own.get(name) ?? null])),
+    };
+  });
+  // There are hundreds of options and nearly all of them match, so matching options are counted but not listed.
+  const isShown = (item: ComparedItem): boolean =>
+    item.kind !== 'option' || item.isOwn || Object.values(cellsOf(item)).some((cell) => cell !== 'same');
+  return { items: items.filter(isShown), equalOptions: items.filter((item) => !isShown(item)).length, unread };
+}
+
+/**
+ * The text of each item, by item name, such as `task/cpu_high`. Trailing spaces are insignificant, so they are removed.
+ */
+function textsOf({ definitions, values }: MemberContent): ReadonlyMap<string, string> {
+  const { tasks, templates, handlers } = definitions;
+  const lines = (...parts: readonly string[]): string =>
+    parts
+      .join('\n')
+      .replace(/[ \t]+$/gm, '')
+      .trimEnd();
+  return new Map([
+    ...tasks.map((task) => [`task/${task.id}`, lines(...taskFacts(task), task.script)] as const),
+    ...templates.map(({ id, type, script }) => [`template/${id}`, lines(`type: ${type}`, '', script)] as const),
+    ...handlers.map(
+      ({ topic, id, kind, match, options }) =>
+        [
+          `handler/${topic}/${id}`,
+          lines(`kind: ${kind}`, `match: ${match}`, JSON.stringify(options, null, 2)),
+        ] as const,
+    ),
+    ...Object.entries(values ?? {}).map(([path, { text }]) => [`option/${path}`, text] as const),
+  ]);
+}
+
+export function taskFacts(task: TaskDefinition): readonly string[] {
+  const reads = task.dbrps.map(({ db, rp }) => `${db}.${rp}`).sort();
+  return [
+    `status: ${task.status}`,
+    `reads: ${reads.join(', ')}`,
+    ...(task['template-id'] === '' ? [] : [`template: ${task['template-id']}`]),
+    ...(task.members === undefined ? [] : [`members: ${task.members.join(', ')}`]),
+    ...Object.entries(task.vars)
+      .toSorted(([a], [b]) => (a < b ? -1 : 1))
+      .map(([name, { value }]) => `var ${name}: ${JSON.stringify(value)}`),
+    '',
+  ];
+}
+
+interface Copy {
+  readonly items: readonly ComparedItem[];
+  readonly own: MemberContent;
+  readonly model: MemberContent;
+  /** The API client for the member being changed. */
+  readonly api: KapacitorApi;
+}
+
+/**
+ * Copies the items from the reference member (`model`) to the member being changed (`own`). If the copy is aborted, the
+ * error says why.
+ */
+export async function copyItems({ items, own, model, api }: Copy): Promise<Result<AlignedItem[], string>> {
+  const isWanted = (kind: ComparedItem['kind'], id: string): boolean =>
+    items.some((item) => item.kind === kind && item.id === id);
+  const { definitions } = model;
+  const tasks = definitions.tasks.filter(({ id }) => isWanted('task', id));
+  const aligned: AlignedItem[] = [];
+  const copied = await copyDefinitions(
+    {
+      templates: definitions.templates.filter(({ id }) => isWanted('template', id)),
+      tasks,
+      handlers: definitions.handlers.filter(({ topic, id }) => isWanted('handler', `${topic}/${id}`)),
+      unreadable: [],
+    },
+    {
+      targets: [{ name: own.name, api }],
+      replaces: true,
+      isLab: true,
+      signal: new AbortController().signal,
+      onItem: ({ kind, id, topic, reason }) =>
+        aligned.push({ kind, id: topic === null ? id : `${topic}/${id}`, error: reason }),
+    },
+  );
+  if (!copied.ok) return copied;
+  return ok(aligned);
+}

@@ -1,0 +1,110 @@
+/**
+ * Checks changed tasks and templates before a rollout: whether their scripts compile, and whether the cluster already
+ * uses the databases that they read. It changes nothing in the cluster and has no side effects.
+ */
+import { z } from 'zod';
+import type { LoadedDefinition } from '../../../member/api/loaded.ts';
+import { isSameName, type RolloutCheck } from '../../contract/connections.ts';
+import type { Definitions, TaskDefinition } from '../server/definitions.ts';
+import { withoutSecrets } from '../secrets.ts';
+import type { Change, Step } from '../lab/merge.ts';
+
+/** One entry in the input of the `check-scripts` program, which compiles each script. */
+interface ScriptToCheck {
+  readonly script: string;
+  readonly vars: object;
+  readonly isTemplate: boolean;
+}
+
+/**
+ * Returns the changed script to compile as a check, or null if the change has no script. Secrets are masked, because a
+ * compile error may quote the script.
+ */
+export function scriptOf({ kind, wanted }: Pick<Change & Step, 'kind' | 'wanted'>): ScriptToCheck | null {
+  if (wanted === null || !('script' in wanted)) return null;
+  const { script } = wanted;
+  const { templates, tasks } = withoutSecrets({
+    templates: [{ id: '', type: '', script }],
+    tasks: 'dbrps' in wanted ? [wanted] : [],
+    handlers: [],
+    unreadable: [],
+  }).definitions;
+  return { script: templates[0]?.script ?? '', vars: tasks[0]?.vars ?? {}, isTemplate: kind === 'template' };
+}
+
+/**
+ * Checks whether the cluster already uses the databases that a changed task reads. `received` lists the databases and
+ * retention policies that the members have received points from, such as `telegraf.autogen`. It is null if the members
+ * don't report them. `read` comes from `placesReadBy`.
+ */
+export function databaseChecks(
+  { wanted }: Pick<Step, 'wanted'>,
+  read: ReadonlySet<string>,
+  received: ReadonlySet<string> | null,
+): readonly RolloutCheck[] {
+  if (wanted === null || !('dbrps' in wanted)) return [];
+  return placesOf(wanted).map((place) => {
+    if (read.has(place) || received?.has(place) === true)
+      return { of: 'database', result: 'good', text: `The cluster already reads ${place}.` };
+    const points =
+      received === null ? 'the members do not show what they receive' : 'its members receive no points for it';
+    return {
+      of: 'database',
+      result: 'unknown',
+      text: `${place} may not exist in the cluster: no task there reads it, and ${points}.`,
+    };
+  });
+}
+
+/**
+ * Warns if a member's `[load]` folder would undo the change. `loaded` has what each member's folder owns, or null if the
+ * member doesn't say.
+ */
+export function loadChecks(
+  change: Change,
+  loaded: ReadonlyMap<string, readonly LoadedDefinition[] | null>,
+): readonly RolloutCheck[] {
+  const holders = change.steps.filter(({ had }) => had !== null).map(({ member }) => member);
+  const owning = holders.filter((member) => loaded.get(member)?.some((one) => isSameName(one, change)));
+  const silent = holders.filter((member) => loaded.get(member) === null);
+  const effect = 'the next reload or restart undoes this change. Change the file there too.';
+  if (owning.length > 0)
+    return [
+      { of: 'load', result: 'note', text: `It comes from the [load] folder on ${owning.join(', ')}, so ${effect}` },
+    ];
+  if (silent.length === 0) return [];
+  const text = `It is unknown whether it comes from the [load] folder on ${silent.join(', ')}. If it does, ${effect}`;
+  return [{ of: 'load', result: 'unknown', text }];
+}
+
+const placesOf = ({ dbrps }: TaskDefinition): readonly string[] => dbrps.map(({ db, rp }) => `${db}.${rp}`);
+
+export function placesReadBy(cluster: readonly Definitions[]): ReadonlySet<string> {
+  const enabled = cluster.flatMap(({ tasks }) => tasks).filter(({ status }) => status === 'enabled');
+  return new Set(enabled.flatMap(placesOf));
+}
+
+const statistics = z.object({
+  kapacitor: z.record(
+    z.string(),
+    z.object({ name: z.string(), tags: z.record(z.string(), z.string()), values: z.unknown().optional() }),
+  ),
+});
+const ingress = z.object({ points_received: z.number() });
+
+/**
+ * Parses a `/debug/vars` response. Returns how many points each database and retention policy has received. They are
+ * written like `telegraf.autogen`. Null if the response has an unexpected format.
+ */
+export function receivedPoints(answer: unknown): ReadonlyMap<string, number> | null {
+  const read = statistics.safeParse(answer);
+  if (!read.success) return null;
+  const points = new Map<string, number>();
+  for (const { name, tags, values } of Object.values(read.data.kapacitor)) {
+    // Only statistics tagged `task_master=main` count live data. The others come from replays of recordings.
+    if (name !== 'ingress' || tags['task_master'] !== 'main') continue;
+    const place = `${tags['database']}.${tags['retention_policy']}`;
+    points.set(place, (points.get(place) ?? 0) + (ingress.safeParse(values).data?.points_received ?? 0));
+  }
+  return points;
+}

@@ -1,0 +1,189 @@
+/** Runs the pre-rollout checks. Only GET requests are sent to the cluster. */
+import { execFile } from 'node:child_process';
+import { z } from 'zod';
+import { loadedList, type LoadedDefinition } from '../../../member/api/loaded.ts';
+import { loadedPath } from '../../../member/api/paths.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
+import { childEnvironment } from '../../lab/processes/child-environment.ts';
+import { recentElsewhere } from '../../remote/recent-data.ts';
+import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
+import { cleaned, isTask } from '../definition.ts';
+import { withChecks, withDependentsBlocked, type Change, type Step } from '../lab/merge.ts';
+import type { RolloutMember } from '../write/rollout.ts';
+import { riskOf } from '../write/requests.ts';
+
+type Member = Pick<RolloutMember, 'name' | 'api' | 'before'>;
+
+/**
+ * Adds the check results to each change. `program` is the path of a helper that compiles the scripts in a child
+ * process, because this process does not include the TICKscript engine.
+ */
+export async function checkChanges(
+  changes: readonly Change[],
+  members: readonly Member[],
+  program: string,
+): Promise<Result<readonly Change[], string>> {
+  // The same change can result in a different script or different variables on each member. Compile each distinct
+  // version once.
+  const versions = changes.flatMap((change) => {
+    const distinct = new Map(change.steps.map(({ wanted }) => [JSON.stringify(wanted), wanted]));
+    return [...distinct.values()].map((wanted) => ({ change, kind: change.kind, wanted }));
+  });
+  const scripts = versions.map(scriptOf);
+  const compiled = await compile(program, scripts);
+  if (!compiled.ok) return compiled;
+  const differences = await checkForOriginal(versions, members, program);
+  if (!differences.ok) return differences;
+  const received = await receivedBy(members);
+  const read = placesReadBy(members.map(({ before }) => before));
+  const found = new Map(changes.map((change): [Change, RolloutCheck[]] => [change, []]));
+  for (const [index, version] of versions.entries())
+    found
+      .get(version.change)
+      ?.push(
+        ...(compiled.value[index] ?? []),
+        ...(differences.value[index] ?? []),
+        ...databaseChecks(version, read, received),
+      );
+  const tried = await tryOnRecentData(changes, members, program);
+  if (!tried.ok) return tried;
+  const loaded = new Map(
+    await Promise.all(members.map(async (member) => [member.name, await loadedBy(member)] as const)),
+  );
+  const checked = changes.map((change) =>
+    withChecks(change, [
+      ...(found.get(change) ?? []),
+      ...(tried.value.get(change) ?? []),
+      ...loadChecks(change, loaded),
+    ]),
+  );
+  return ok(withDependentsBlocked(checked));
+}
+
+/** Names what the original Kapacitor would refuse or do differently. Gives no checks for a cluster of our members. */
+async function checkForOriginal(
+  versions: readonly Pick<Change & Step, 'kind' | 'wanted'>[],
+  members: readonly Member[],
+  program: string,
+): Promise<Result<readonly (readonly RolloutCheck[])[], string>> {
+  const subjects = versions.map(({ kind, wanted }) =>
+    wanted !== null && 'match' in wanted
+      ? { kind: wanted.kind, match: wanted.match, options: wanted.options }
+      : scriptOf({ kind, wanted }),
+  );
+  const given = subjects.filter((subject) => subject !== null);
+  const checks = subjects.map((): RolloutCheck[] => []);
+  for (const release of new Set(given.length === 0 ? [] : await Promise.all(members.map(releaseOf)))) {
+    const answer = release === null ? ok([]) : await runChecker([program, '--for', release], given);
+    if (!answer.ok) return answer;
+    for (const [at, check] of answer.value.entries())
+      checks[subjects.indexOf(given[at] ?? null)]?.push({ of: 'original', ...check });
+  }
+  return ok(checks);
+}
+
+/** Null for one of our members. An original that hides its version counts as 1.5, which refuses the most. */
+async function releaseOf({ api }: Member): Promise<'1.5' | '1.8' | null> {
+  const own = await api.call('GET', '/cluster');
+  if (!own.ok || own.value.status !== 404) return null;
+  const answer = await api.call('GET', '/debug/vars');
+  const { data } = z
+    .object({ version: z.string() })
+    .safeParse(answer.ok && answer.value.body.ok ? answer.value.body.value : null);
+  return /^v?1\.([6-9]|\d\d)/.test(data?.version ?? '') ? '1.8' : '1.5';
+}
+
+const recentSeconds = 120;
+
+/** Tries each changed stream task on the points in the cluster's InfluxDB, if those can be read. */
+async function tryOnRecentData(
+  changes: readonly Change[],
+  [first]: readonly Member[],
+  program: string,
+): Promise<Result<ReadonlyMap<Change, readonly RolloutCheck[]>, string>> {
+  const tasks = changes.flatMap((change) => {
+    const [step] = change.steps;
+    const { had, wanted } = step ?? { had: null, wanted: null };
+    if (step === undefined || !isTask(wanted) || wanted.type !== 'stream' || riskOf(step) === 'disables') return [];
+    return [{ change, before: isTask(had) ? cleaned(had) : null, after: cleaned(wanted) }];
+  });
+  if (first === undefined || tasks.length === 0) return ok(new Map());
+  const recent = await recentElsewhere(first.api, recentSeconds);
+  if (!recent.ok) {
+    const text = `It was not tried on the cluster's data, because ${recent.error}.`;
+    return ok(new Map(tasks.map(({ change }) => [change, [{ of: 'data', result: 'unknown', text }]])));
+  }
+  const writes = recent.value.map(({ db, rp, lines }) => ({ place: { db, rp }, points: lines }));
+  const results = await runChecker([program, '--trials'], {
+    writes,
+    trials: tasks.map(({ before, after }) => ({ before, after })),
+  });
+  if (!results.ok) return results;
+  return ok(
+    new Map(
+      tasks.map(({ change }, at) => [change, results.value.slice(at, at + 1).map((one) => ({ of: 'data', ...one }))]),
+    ),
+  );
+}
+
+/** Null if the member doesn't say, like an original. */
+export async function loadedBy({ api }: Member): Promise<readonly LoadedDefinition[] | null> {
+  const answer = await api.call('GET', loadedPath);
+  return loadedList.safeParse(answer.ok && answer.value.body.ok ? answer.value.body.value : null).data?.loaded ?? null;
+}
+
+const compileLimitMs = 60_000;
+const answerSchema = z.array(rolloutCheck.omit({ of: true }));
+
+/**
+ * Compiles the scripts in a child process. Returns one list of check results per script, in the same order. The list is
+ * empty for a null script.
+ */
+async function compile(
+  program: string,
+  scripts: readonly ReturnType<typeof scriptOf>[],
+): Promise<Result<readonly (readonly RolloutCheck[])[], string>> {
+  const given = scripts.filter((script) => script !== null);
+  const answer = given.length === 0 ? ok([]) : await runChecker([program], given);
+  if (!answer.ok) return answer;
+  const results = answer.value.values();
+  return ok(
+    scripts.map((script) => {
+      const result = script === null ? undefined : results.next().value;
+      return result === undefined ? [] : [{ of: 'script', ...result }];
+    }),
+  );
+}
+
+function runChecker(args: readonly string[], input: unknown): Promise<Result<z.infer<typeof answerSchema>, string>> {
+  const options = { env: childEnvironment(), maxBuffer: 64 << 20, timeout: compileLimitMs, windowsHide: true };
+  return new Promise((resolve) => {
+    const child = execFile(process.execPath, args, options, (error, stdout, stderr) =>
+      resolve(
+        error === null
+          ? ok(answerSchema.parse(JSON.parse(stdout)))
+          : err(`the scripts could not be checked: ${stderr.trim() || error.message}`),
+      ),
+    );
+    // Writing fails if the program exits before reading all its input. Ignore that error, because the `execFile`
+    // callback above reports the cause.
+    child.stdin?.on('error', () => undefined);
+    child.stdin?.end(JSON.stringify(input));
+  });
+}
+
+/**
+ * The `database.retention-policy` pairs for which any member has received points. Null if no member exposes its
+ * statistics.
+ */
+async function receivedBy(members: readonly Member[]): Promise<ReadonlySet<string> | null> {
+  const read = await Promise.all(
+    members.map(async ({ api }) => {
+      const answer = await api.call('GET', '/debug/vars');
+      return answer.ok && answer.value.body.ok ? receivedPoints(answer.value.body.value) : null;
+    }),
+  );
+  const known = read.filter((places) => places !== null);
+  return known.length === 0 ? null : new Set(known.flatMap((points) => [...points.keys()]));
+}

@@ -1,0 +1,140 @@
+/** Writes a cluster's definitions as a folder that `[load]` and *Open folder* accept. Secrets are left out. */
+import fs from 'node:fs';
+import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, join, posix } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { parseDocument, stringify } from 'yaml';
+import type { ProjectFile } from '../../../member/api/project.ts';
+import { errorText } from '../../../member/base/error-text.ts';
+import { testEnding } from '../../../member/base/project-files.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import type { ExportResult } from '../../contract/project.ts';
+import type { Definitions, TaskDefinition } from '../server/definitions.ts';
+import { declaresDatabases } from '../items.ts';
+import { valueWithoutSecrets, withoutSecrets } from '../secrets.ts';
+import { fullPath, placeIn } from './project-folder.ts';
+
+type Files = Map<string, string | Buffer>;
+
+/** The tests to export with the definitions, and the folder that their paths are relative to. */
+export interface ExportedTests {
+  readonly dir: string;
+  readonly files: readonly ProjectFile[];
+}
+
+/** `[load]` only takes a script that names its databases, so they are written above one that doesn't. */
+export function scriptWithDatabases({ script, dbrps }: Pick<TaskDefinition, 'script' | 'dbrps'>): string {
+  if (declaresDatabases(script)) return script;
+  const name = (text: string): string => `"${text.replaceAll('"', '\\"')}"`;
+  return `${dbrps.map(({ db, rp }) => `dbrp ${name(db)}.${name(rp)}\n`).join('')}\n${script}`;
+}
+
+const yaml = (value: object): string => stringify(value, { lineWidth: 0 });
+
+function addTask(files: Files, task: TaskDefinition, notes: string[]): void {
+  const { id, script, dbrps, members } = task;
+  const folder = task.status === 'enabled' ? 'tasks' : 'disabled';
+  if (folder === 'disabled') notes.push(`${id} is disabled, so it is in the folder disabled, which is not loaded.`);
+  const vars = Object.fromEntries(Object.entries(task.vars).map(([name, { type, value }]) => [name, { type, value }]));
+  const values = { ...(Object.keys(vars).length === 0 ? {} : { vars }), ...(members === undefined ? {} : { members }) };
+  // `[load]` defines a script before it reads the values, so a variable without a default needs a template.
+  const needsTemplate = task['template-id'] === '' && /^\s*var\s+\w+\s+[a-z]+\s*$/m.test(script);
+  const template = needsTemplate
+    ? posix.basename(freePath(files, `templates/${id}`, '.tick'), '.tick')
+    : task['template-id'];
+  if (needsTemplate) files.set(`templates/${template}.tick`, script);
+  if (template !== '')
+    files.set(
+      `${folder}/${id}.yaml`,
+      yaml({ 'template-id': template, ...(declaresDatabases(script) ? {} : { dbrps }), ...values }),
+    );
+  else files.set(`${folder}/${id}.tick`, scriptWithDatabases(task));
+  if (template === '' && Object.keys(values).length > 0) files.set(`${folder}/${id}.yaml`, yaml(values));
+}
+
+function freePath(files: Files, stem: string, ending: string): string {
+  const taken = new Set([...files.keys()].map((path) => path.toLowerCase()));
+  let path = stem + ending;
+  for (let count = 2; taken.has(path.toLowerCase()); count++) path = `${stem}-${count}${ending}`;
+  return path;
+}
+
+/** Puts each test beside its script, with its data. Files from different subfolders may have the same name. */
+async function addTests(files: Files, tests: ExportedTests, onSecret: (place: string) => void): Promise<void> {
+  for (const {
+    path,
+    text,
+    uses: [script = '', ...data],
+  } of tests.files.filter(({ kind }) => kind === 'test')) {
+    const stem = posix.basename(script).replace(/\.[^.]*$/, '');
+    const tested = [script, `tasks/${stem}.tick`, `tasks/${stem}.yaml`].find((candidate) => files.has(candidate));
+    if (tested === undefined) continue;
+    const folder = posix.dirname(tested);
+    const other = data.find((file) => !/\.(lp|csv|txt|[sb]rpl|query\d+\.json)$/i.test(file));
+    if (other !== undefined) throw new Error(`${path} uses ${other}, which is not named like a test's data`);
+    const test = parseDocument(text);
+    const { vars }: { readonly vars?: Readonly<Record<string, { value?: unknown } | null>> } = test.toJS();
+    for (const [name, variable] of Object.entries(vars ?? {}))
+      if (variable?.value !== undefined)
+        test.setIn(
+          ['vars', name, 'value'],
+          valueWithoutSecrets(name, variable.value, () => onSecret(`${path}: ${name}`)),
+        );
+    const names: string[] = [];
+    for (const file of data) {
+      const content = fs.readFileSync(await placeIn(tests.dir, file));
+      const [, name = '', ending = ''] = /^(.*?)((?:\.query\d+)?\.[^.]*)$/.exec(posix.basename(file)) ?? [];
+      const same = `${folder}/${name}${ending}`;
+      const place = isDeepStrictEqual(files.get(same), content) ? same : freePath(files, `${folder}/${name}`, ending);
+      files.set(place, content);
+      names.push(posix.basename(place));
+    }
+    test.set('script', posix.basename(tested));
+    test.set('data', names);
+    const [ending = ''] = testEnding.exec(path) ?? [];
+    files.set(freePath(files, `${folder}/${posix.basename(path, ending)}`, ending), test.toString({ lineWidth: 0 }));
+  }
+}
+
+/** Never overwrites anything. The folder may exist, as a new git checkout does, but must not have a project yet. */
+export async function exportProject(
+  all: Definitions,
+  wanted: string,
+  tests: ExportedTests | null,
+): Promise<Result<ExportResult, string>> {
+  const { definitions, removed } = withoutSecrets(all);
+  const [dir, secrets] = [fullPath(wanted), [...removed]];
+  const files: Files = new Map();
+  const notes = all.unreadable.map(({ kind, id, reason }) => `The ${kind} ${id} was left out: ${reason}`);
+  for (const { id, script } of definitions.templates) files.set(`templates/${id}.tick`, script);
+  for (const task of definitions.tasks) addTask(files, task, notes);
+  for (const { topic, id, kind, match, options } of definitions.handlers) {
+    const path = freePath(files, `handlers/${`${topic}-${id}`.replace(/[^\w-]+/g, '_')}`, '.yaml');
+    files.set(
+      path,
+      yaml({ topic, id, kind, ...(match === '' ? {} : { match }), ...(options === null ? {} : { options }) }),
+    );
+  }
+  // IDs come from a server, which may be anybody's.
+  const odd = [...files.keys()].find((path) => !/^\w+\/[\p{L}\p{N}_.-]+$/u.test(path));
+  if (odd !== undefined) return err(`${JSON.stringify(odd)} can't be the name of a file, so nothing was exported`);
+  if (files.size === 0) return err('there are no tasks, templates or handlers to export');
+  const folders = new Set([...files.keys()].map((path) => posix.dirname(path)));
+  const taken = [...folders].find((folder) => fs.existsSync(join(dir, folder)));
+  if (taken !== undefined)
+    return err(`${join(dir, taken)} exists already, and an export overwrites nothing; choose another folder`);
+  const part = join(dir, `.export-${process.pid}`);
+  try {
+    if (tests !== null) await addTests(files, tests, (place) => secrets.push(place));
+    for (const [path, content] of files) {
+      await mkdir(dirname(join(part, path)), { recursive: true });
+      await writeFile(join(part, path), content, { flag: 'wx' });
+    }
+    for (const folder of folders) await rename(join(part, folder), join(dir, folder));
+    return ok({ dir, files: [...files.keys()].sort(), secrets, notes });
+  } catch (error) {
+    return err(`the export to ${dir} failed: ${errorText(error)}`);
+  } finally {
+    if (fs.existsSync(part)) await rm(part, { recursive: true });
+  }
+}

@@ -1,0 +1,69 @@
+/** Finds the definitions that only the cluster has, and decides which of them may be deleted. Has no side effects. */
+import { matchesAny } from '../../../member/base/placement.ts';
+import type { LoadedDefinition } from '../../../member/api/loaded.ts';
+import type { IgnoredFile, Project } from '../../../member/api/project.ts';
+import { settingsFile } from '../../../member/base/project-files.ts';
+import type { DefinitionName } from '../../contract/connections.ts';
+import { isHandler, isTask, keyOfName, listOf, nameOf, type Definition } from '../definition.ts';
+import type { Change } from '../lab/merge.ts';
+import { belongsOn, type ComparedMember, type ProjectEntry } from './project-changes.ts';
+
+export interface Extra extends DefinitionName {
+  readonly held: readonly { readonly member: string; readonly had: Definition }[];
+  /** Why `--prune` leaves it alone. Null if it doesn't. */
+  readonly spared: string | null;
+}
+
+/** `loaded` has what the `[load]` folder of any member owns. */
+export function extrasOf(
+  entries: readonly ProjectEntry[],
+  { ignored, prune }: Pick<Project, 'ignored' | 'prune'>,
+  members: readonly ComparedMember[],
+  loaded: readonly LoadedDefinition[],
+): readonly Extra[] {
+  const own = new Map(entries.map((entry) => [keyOfName(nameOf(entry.own)), entry]));
+  const loadedKeys = new Set(loaded.map(keyOfName));
+  const reasonFor = (name: DefinitionName): string | null => {
+    if (own.has(keyOfName(name))) return 'its file names other members';
+    if (loadedKeys.has(keyOfName(name))) return 'it comes from [load]';
+    const file = ignored.find((one) => mayDefine(one, name));
+    if (file !== undefined) return `it ${file.defines?.id === null ? 'may have' : 'has'} the file ${file.path}`;
+    const ids = name.topic === null ? [name.id] : [name.id, `${name.topic}/${name.id}`];
+    return matchesAny(prune, ids) ? null : `no pattern under prune in ${settingsFile} fits it`;
+  };
+  const extras = new Map<string, Extra>();
+  for (const member of members)
+    for (const had of listOf(member.before)) {
+      const name = nameOf(had);
+      const key = keyOfName(name);
+      const entry = own.get(key);
+      if (entry !== undefined && belongsOn(entry, member)) continue;
+      const known = extras.get(key) ?? { ...name, held: [], spared: reasonFor(name) };
+      extras.set(key, { ...known, held: [...known.held, { member: member.name, had }] });
+    }
+  return withUsedTemplatesSpared([...extras.values()]);
+}
+
+function mayDefine({ defines }: IgnoredFile, { kind, id }: DefinitionName): boolean {
+  return defines !== null && defines.isHandler === (kind === 'handler') && (defines.id ?? id) === id;
+}
+
+function withUsedTemplatesSpared(extras: readonly Extra[]): readonly Extra[] {
+  const staying = extras.flatMap(({ spared, held }) => (spared === null ? [] : held.map(({ had }) => had)));
+  const users = new Map(staying.filter(isTask).map((task) => [task['template-id'], task.id]));
+  return extras.map((extra) =>
+    extra.kind === 'template' && extra.spared === null && users.has(extra.id)
+      ? { ...extra, spared: `the task ${users.get(extra.id)} uses it` }
+      : extra,
+  );
+}
+
+/** No file says any more which of a handler's options came from the environment, so all of them are masked. */
+export function removalOf({ kind, id, topic, held }: Extra): Change {
+  const steps = held.map(({ member, had }) => ({
+    member,
+    had: isHandler(had) ? { ...had, secretOptions: Object.keys(had.options ?? {}) } : had,
+    wanted: null,
+  }));
+  return { kind, id, topic, state: 'removed', inLab: null, steps, needs: [], checks: [], isAlsoChangedThere: false };
+}

@@ -1,0 +1,74 @@
+/** Gives one member the definitions of a project, and remembers what it has, so that only changes are sent. */
+import type { ProjectDefinition } from '../../../member/api/project.ts';
+import { copyDefinitions } from '../write/copy.ts';
+import type { KapacitorApi } from '../server/kapacitor-api.ts';
+import { definitionsOf, itemOf, type Definition } from '../definition.ts';
+
+export const keyOf = ({ name }: ProjectDefinition): string => JSON.stringify([name.kind, name.topic, name.id]);
+
+/** The program that reads a project gives each body in the form of its kind. */
+export const definitionOf = ({ body }: ProjectDefinition): Definition => body as Definition;
+
+const limitMs = 30_000;
+
+export class MemberSync {
+  /** The last attempt for each definition, by key. */
+  private readonly sent = new Map<string, { readonly text: string; readonly error: string | null }>();
+  /** Definitions that the member is known not to have. */
+  private readonly removed = new Set<string>();
+
+  /** Null if the member has this version. Undefined if it has not been sent. */
+  errorOf(definition: ProjectDefinition): string | null | undefined {
+    const last = this.sent.get(keyOf(definition));
+    return last?.text === JSON.stringify(definition) ? last.error : undefined;
+  }
+
+  lacks(definition: ProjectDefinition): boolean {
+    return this.removed.has(keyOf(definition));
+  }
+
+  /** Makes the next `define` send everything again that has failed, or with `isAll` everything. */
+  forget(isAll: boolean): void {
+    for (const [key, { error }] of this.sent) if (isAll || error !== null) this.sent.delete(key);
+  }
+
+  /** `earlier` is the last version that worked. It is put back if the member can't run the new one. */
+  async define(
+    api: KapacitorApi,
+    definition: ProjectDefinition,
+    earlier: ProjectDefinition | undefined,
+  ): Promise<void> {
+    if (this.errorOf(definition) !== undefined) return;
+    const text = JSON.stringify(definition);
+    this.removed.delete(keyOf(definition));
+    let error = await send(api, definition);
+    if (error !== null && earlier !== undefined && JSON.stringify(earlier) !== text) {
+      const lost = await send(api, earlier);
+      if (lost !== null && lost !== error) error += `; the earlier version does not run either: ${lost}`;
+    }
+    this.sent.set(keyOf(definition), {
+      text,
+      error: error?.replace(/^copied, but it does not run/, 'it does not start') ?? null,
+    });
+  }
+
+  async remove(api: KapacitorApi, definition: ProjectDefinition): Promise<void> {
+    if (this.lacks(definition)) return;
+    this.sent.delete(keyOf(definition));
+    const answer = await api.call('DELETE', itemOf(definitionOf(definition)).path);
+    if (answer.ok && (answer.value.body.ok || answer.value.status === 404)) this.removed.add(keyOf(definition));
+  }
+}
+
+/** Returns why the member does not have the definition, or null. */
+async function send(api: KapacitorApi, definition: ProjectDefinition): Promise<string | null> {
+  let refusal: string | null = null;
+  const copied = await copyDefinitions(definitionsOf([definitionOf(definition)]), {
+    targets: [{ name: '', api }],
+    replaces: true,
+    isLab: true,
+    signal: AbortSignal.timeout(limitMs),
+    onItem: ({ reason }) => (refusal = reason),
+  });
+  return copied.ok ? refusal : copied.error;
+}

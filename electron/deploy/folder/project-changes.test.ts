@@ -1,0 +1,137 @@
+import { describe, expect, it } from 'vitest';
+import { definitionsOf, fileOf } from '../definition.ts';
+import { projectChanges, projectEntries } from './project-changes.ts';
+import { requestsOf } from '../write/requests.ts';
+import { shownChange } from '../review.ts';
+
+const script = (token, limit) => `stream|from()\n|alert().crit(lambda: "v" > ${limit})\n.alerta().token('${token}')\n`;
+const task = (part) => ({
+  id: 'a',
+  'template-id': '',
+  type: 'stream',
+  dbrps: [{ db: 'd', rp: 'r' }],
+  script: 'stream|from()\n',
+  status: 'enabled',
+  vars: {},
+  ...part,
+});
+const handler = (options) => ({ id: 'h', topic: 't', kind: 'post', match: '', options });
+const cluster = (...lists) =>
+  lists.map((list, at) => ({
+    name: `m${at + 1}`,
+    api: { shown: `http://m${at + 1}.example.com:9092` },
+    before: definitionsOf(list),
+  }));
+const stepsOf = (changes) => changes.flatMap(({ steps }) => steps.map(({ member, wanted }) => [member, wanted]));
+const textsOf = (changes) => changes.flatMap(({ checks }) => checks.map(({ result, text }) => `${result}: ${text}`));
+
+describe.each(['rollout', 'plan'])('a %s of a project', (mode) => {
+  const deployed = task({
+    script: script('s3cr3t', 1),
+    vars: { wait: { type: 'duration', value: 60e9, description: '' } },
+  });
+  const members = cluster([deployed, task({ id: 'other' })]);
+  const exported = (limit) => ({
+    own: task({
+      script: `dbrp "d"."r"\n\n${script('removed', limit)}`,
+      vars: { wait: { type: 'duration', value: '1m' } },
+    }),
+  });
+
+  it("tells a member a task's members, and removes them again", () => {
+    const placed = task({ members: ['m1'] });
+    expect(stepsOf(projectChanges([{ own: task(), members: ['m1'] }], cluster([task()], []), mode))).toEqual([
+      ['m1', placed],
+    ]);
+    expect(projectChanges([{ own: task(), members: ['m1'] }], cluster([placed], []), mode)).toEqual([]);
+    const [{ steps }] = projectChanges([{ own: task() }], cluster([placed]), mode);
+    expect(requestsOf(steps)[0].json.members).toEqual([]);
+  });
+
+  it("finds no change on a member that can't store a task's members", () => {
+    const old = cluster([task()]).map((one) => ({ ...one, before: { ...one.before, ignoresMembers: true } }));
+    expect(projectChanges([{ own: task(), members: ['m1'] }], old, mode)).toEqual([]);
+  });
+
+  it('finds no change in an unchanged export, and deletes nothing', () => {
+    expect(projectChanges([exported(1)], members, mode)).toEqual([]);
+  });
+
+  it("sends an edit with the member's secret, and a new task", () => {
+    const changes = projectChanges([exported(2), { own: task({ id: 'b' }) }], members, mode);
+    expect(changes.map(({ id, state, checks }) => [id, state, checks])).toEqual([
+      ['a', 'changed', []],
+      ['b', 'new', []],
+    ]);
+    expect(changes[0].steps[0].wanted).toEqual({ ...deployed, script: script('s3cr3t', 2) });
+  });
+
+  it('overwrites drift on the second member, and adds the task to the third', () => {
+    const drifted = task({ script: '// by hand\nstream|from()\n', vars: { x: { type: 'int', value: 1 } } });
+    const changes = projectChanges([{ own: task() }], cluster([task()], [drifted], []), mode);
+    expect([stepsOf(changes), textsOf(changes)]).toEqual([
+      [
+        ['m2', task()],
+        ['m3', task()],
+      ],
+      [],
+    ]);
+  });
+
+  it('blocks a placeholder for which a member has no secret', () => {
+    expect(textsOf(projectChanges([exported(1)], cluster([deployed], []), mode))).toEqual([
+      expect.stringMatching(/^error: On m2, it would lack a secret/),
+    ]);
+  });
+
+  it('sends a task only to the members that it names, and blocks it if there are none', () => {
+    const changesFor = (...patterns) => projectChanges([{ own: task(), members: patterns }], cluster([], [], []), mode);
+    expect(stepsOf(changesFor('m1', 'm3.*:9092')).map(([member]) => member)).toEqual(['m1', 'm3']);
+    expect(textsOf(changesFor('m4'))).toEqual(['error: No member fits its members: m4.']);
+  });
+
+  it('ignores line endings, empty options and a database that no file names', () => {
+    const own = task({ script: 'stream|from()\r\n', dbrps: [{ db: 'telegraf', rp: 'autogen' }] });
+    const there = cluster([task(), handler(null)]);
+    expect(projectChanges([{ own, guessesDatabase: true }, { own: handler({}) }], there, mode)).toEqual([]);
+    expect(stepsOf(projectChanges([{ own }], there, mode))).toEqual([['m1', task({ dbrps: own.dbrps })]]);
+  });
+});
+
+it('enables a disabled task in a plan, but not in a rollout', () => {
+  const members = cluster([task({ status: 'disabled' })]);
+  expect(stepsOf(projectChanges([{ own: task() }], members, 'plan'))).toEqual([['m1', task()]]);
+  expect(projectChanges([{ own: task() }], members, 'rollout')).toEqual([]);
+});
+
+it('plans to repair a task that no longer matches its template', () => {
+  const template = { id: 'tpl', type: 'stream', script: 'stream|from()\n' };
+  const own = task({ 'template-id': 'tpl' });
+  const changes = projectChanges([{ own: template }, { own }], cluster([template, { ...own, script: 'old' }]), 'plan');
+  expect([stepsOf(changes), textsOf(changes)]).toEqual([[['m1', own]], [expect.stringMatching(/^note: On m1, a no/)]]);
+});
+
+it('masks both sides of an option from the environment, and an option that the file no longer has', () => {
+  const own = handler({ url: 'http://pager/new-one', token: 'new-two', timeout: '5s' });
+  const members = cluster([handler({ url: 'http://pager/old-one', token: 'old-two', endpoint: 'old-three' })]);
+  const [change] = projectChanges([{ own, variableOptions: ['url', 'token'] }], members, 'plan');
+  expect(change.steps[0].wanted.options).toEqual(own.options);
+  const shown = JSON.stringify([shownChange(change), fileOf(change.steps[0].had)]);
+  expect(shown).not.toMatch(/new-|old-/);
+  expect(shown).toContain('5s');
+  expect(textsOf([change])).toEqual(['note: The secret option url changes.', 'note: The secret option token changes.']);
+});
+
+it('warns that a rollout does not fill in a variable, and hides the secret that it would replace', () => {
+  const entry = { own: handler({ url: '${URL}' }), variableOptions: ['url'] };
+  const [change] = projectChanges([entry], cluster([handler({ url: 'http://pager/old-one' })]), 'rollout');
+  expect(change.checks).toMatchObject([{ isWarning: true, text: expect.stringContaining('sends as it is') }]);
+  expect(JSON.stringify(shownChange(change))).not.toContain('old-one');
+});
+
+it('refuses a project with broken files, and names each', () => {
+  const broken = (path) => ({ path, kind: 'task', error: 'line 1: wrong' });
+  expect(projectEntries([broken('a.tick'), broken('b.tick')]).error).toBe(
+    'correct a.tick first: line 1: wrong\ncorrect b.tick first: line 1: wrong',
+  );
+});

@@ -1,0 +1,104 @@
+/** Reads and writes the files of a project folder. */
+import fs from 'node:fs';
+import { mkdir, readdir, realpath } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { errorText } from '../../../member/base/error-text.ts';
+import {
+  isFlatPath,
+  isProjectPath,
+  pathsBelow,
+  testEnding,
+  unloadedFolderOf,
+} from '../../../member/base/project-files.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import type { FolderListing } from '../../contract/project.ts';
+import { writeWhole } from '../../lab/folder/lab-files.ts';
+import { savedText } from '../../lab/folder/saved-file.ts';
+
+/** `~` stands for the user's home folder, as in a shell. */
+export function fullPath(dir: string): string {
+  return resolve(dir.replace(/^~(?=$|[\\/])/, () => homedir()));
+}
+
+/**
+ * A text that changes whenever one of the project's files does, or the data of a test. Comparing it is more reliable
+ * than the system's file events, which miss folders that git replaces, network drives and editors that save by renaming.
+ */
+export function folderStamp(dir: string): Result<string, string> {
+  try {
+    const paths = pathsBelow(fs, dir).filter((path) => /\.(tick|ya?ml|json|lp|csv|txt|[sb]rpl)$/i.test(path));
+    const stamps = paths.map((path) => {
+      const found = fs.statSync(join(dir, path), { throwIfNoEntry: false });
+      return `${path} ${found?.ino} ${found?.size} ${found?.mtimeMs} ${found?.ctimeMs}`;
+    });
+    return ok(stamps.join('\n'));
+  } catch (error) {
+    return err(
+      fs.existsSync(dir) ? `${dir} can't be read as a folder: ${errorText(error)}` : `there is no folder ${dir}`,
+    );
+  }
+}
+
+export const withPlainEndings = (text: string): string => text.replaceAll('\r\n', '\n');
+
+/**
+ * Writes a file, unless its text on disk is not `base`. Null stands for a file that doesn't exist.
+ * @returns what is on disk afterwards.
+ * @throws if the path is not that of a project's file, or the file can't be written.
+ */
+export async function writeProjectFile(
+  dir: string,
+  path: string,
+  text: string,
+  base: string | null,
+): Promise<string | null> {
+  if (!isProjectPath(path)) throw new Error(`${path} is not a script, definition, handler or test of a project`);
+  const file = await placeIn(dir, path);
+  const onDisk = savedText(file);
+  if ((onDisk === null ? null : withPlainEndings(onDisk)) !== base)
+    return onDisk === null ? null : withPlainEndings(onDisk);
+  const mode = onDisk === null ? 0o644 : fs.statSync(file).mode & 0o777;
+  await writeWhole(file, onDisk?.includes('\r\n') === true ? text.replaceAll('\n', '\r\n') : text, mode);
+  return text;
+}
+
+/**
+ * Creates the folder for a file, and returns where the file really is.
+ * @throws if a link leads out of the project.
+ */
+export async function placeIn(dir: string, path: string): Promise<string> {
+  const root = await realpath(dir);
+  const file = join(root, path);
+  if (!file.startsWith(join(root, '/'))) throw new Error(`${path} is outside the project`);
+  await mkdir(dirname(file), { recursive: true });
+  const real = fs.existsSync(file)
+    ? await realpath(file)
+    : join(await realpath(dirname(file)), file.slice(dirname(file).length));
+  if (!real.startsWith(join(root, '/'))) throw new Error(`${path} is a link to something outside the project`);
+  return real;
+}
+
+/** The user passes through large folders on the way to a project. */
+const browsedFolders = 200;
+
+function isDefinitionOrTest(path: string): boolean {
+  const isLoaded = unloadedFolderOf(path) === undefined && (path.endsWith('.tick') || isFlatPath(path));
+  return isProjectPath(path) && (isLoaded || testEnding.test(path));
+}
+
+/** For choosing a folder in the window. */
+export async function listFolder(wanted: string | null): Promise<FolderListing> {
+  const dir = wanted === null ? homedir() : fullPath(wanted);
+  const entries = await readdir(dir, { withFileTypes: true });
+  const names = entries.filter((entry) => entry.isDirectory() && !entry.name.startsWith('.')).map(({ name }) => name);
+  return {
+    dir,
+    parent: dirname(dir) === dir ? null : dirname(dir),
+    folders: names
+      .sort((a, b) => a.localeCompare(b))
+      .slice(0, 500)
+      .map((name) => ({ name, dir: join(dir, name) })),
+    files: pathsBelow(fs, dir, browsedFolders).filter(isDefinitionOrTest).length,
+  };
+}

@@ -1,0 +1,104 @@
+/**
+ * Keeps a cluster's last rollout on disk, so that it can be undone later. The file has no secrets. Undoing merges the
+ * old versions into what each member has now, so members keep their secrets and any later change is noticed.
+ */
+import { mkdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { z } from 'zod';
+import { formatVersions } from '../../../member/base/format-version.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { definitionName, isSameName } from '../../contract/connections.ts';
+import type { Definitions } from '../server/definitions.ts';
+import { writeWhole } from '../../lab/folder/lab-files.ts';
+import { savedJson } from '../../lab/folder/saved-file.ts';
+import { definitionSchema } from './copy-record.ts';
+import { cleaned, definitionsOf, named, type Definition } from '../definition.ts';
+import { changesOf, withChecks, type Change } from './merge.ts';
+import { hostsWithLogin } from './placeholders.ts';
+
+const version = definitionSchema.nullable();
+const lastRollout = z.object({
+  lab: z.string(),
+  at: z.number(),
+  /** See `CopyRecord`. */
+  logins: z.array(z.string()),
+  changes: z.array(
+    definitionName.extend({
+      /** What the lab's record of the copy held before. */
+      copied: version,
+      steps: z.array(z.object({ url: z.string(), had: version, wanted: version })),
+    }),
+  ),
+});
+
+export type LastRollout = z.infer<typeof lastRollout>;
+
+/** A member's name can depend on the order in which members were found, so the file uses its address. */
+interface Member {
+  readonly name: string;
+  readonly api: { readonly shown: string };
+  readonly before: Definitions;
+}
+
+export const lastRolloutFile = (home: string, connection: string): string =>
+  join(home, '.rollouts', `${encodeURIComponent(connection)}.json`);
+
+export function lastRolloutOf(
+  source: { readonly lab: string; readonly at: number; readonly copied: readonly Definition[] },
+  changes: readonly Change[],
+  members: readonly Member[],
+): LastRollout {
+  const urls = new Map(members.map(({ name, api }) => [name, api.shown]));
+  return {
+    lab: source.lab,
+    at: source.at,
+    logins: [...hostsWithLogin(changes.flatMap(({ steps }) => steps.flatMap(({ had }) => had ?? [])))],
+    changes: changes.map(({ kind, id, topic, steps }) => ({
+      kind,
+      id,
+      topic,
+      copied: named(source.copied, { kind, id, topic }),
+      steps: steps.map(({ member, had, wanted }) => ({
+        url: urls.get(member) ?? '',
+        had: had && cleaned(had),
+        wanted: wanted && cleaned(wanted),
+      })),
+    })),
+  };
+}
+
+export async function saveLastRollout(file: string, last: LastRollout): Promise<void> {
+  await mkdir(dirname(file), { recursive: true, mode: 0o700 });
+  await writeWhole(file, `${JSON.stringify({ version: formatVersions.lastRollout, ...last })}\n`);
+}
+
+/** Null if nothing has been rolled out yet. */
+export function readLastRollout(file: string): Result<LastRollout | null, string> {
+  const json = savedJson(file, 'lastRollout', Infinity);
+  if (!json.ok) return err(json.error.message);
+  if (json.value === undefined) return ok(null);
+  const read = lastRollout.safeParse(json.value);
+  return read.success ? ok(read.data) : err(`${file} can't be read`);
+}
+
+/** The changes that take the rollout back. `inLab` is what the lab's record of the copy gets back. */
+export function undoChanges({ changes, logins }: LastRollout, members: readonly Member[]): readonly Change[] {
+  const each = members.flatMap((member) => {
+    const steps = changes.flatMap((change) => change.steps.filter(({ url }) => url === member.api.shown));
+    const all = (side: 'had' | 'wanted') => definitionsOf(steps.flatMap((step) => step[side] ?? []));
+    return changesOf({ copied: all('wanted'), lab: all('had'), members: [member], logins });
+  });
+  return changes.flatMap((change) => {
+    const own = each.filter((one) => isSameName(one, change));
+    const [first] = own;
+    if (first === undefined) return [];
+    const steps = own.flatMap((one) => one.steps);
+    const isAlsoChangedThere = own.some((one) => one.isAlsoChangedThere);
+    return [
+      withChecks(
+        { ...first, inLab: change.copied, steps, isAlsoChangedThere },
+        own.flatMap(({ checks }) => checks),
+      ),
+    ];
+  });
+}

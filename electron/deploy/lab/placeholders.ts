@@ -1,0 +1,51 @@
+/**
+ * Finds the places where `withoutSecrets` removed a secret from a lab's definitions, so that incomplete definitions are
+ * never rolled out. This module has no side effects.
+ */
+import { placeholder } from '../secrets.ts';
+import type { Definition } from '../definition.ts';
+
+/**
+ * Matches `removed`, the placeholder for a removed secret, but only in places where a secret could appear. Elsewhere,
+ * such as in a sentence or a comparison, it is just an ordinary word.
+ */
+const placeholders = new RegExp(
+  String.raw`^${placeholder}$|(?<![=!]=\s*)'${placeholder}'|(?:=|bearer |authorization: *\w+ +|"\s*:\s*"|https?://[^\s'"]*)\b${placeholder}\b`,
+  'gi',
+);
+const urls = /\w:\/\/([^\s'"\\/]*@)?([^\s'"\\/?#]+)/gi;
+
+function matchesIn(value: unknown, pattern: RegExp): readonly RegExpExecArray[] {
+  if (typeof value === 'string') return [...value.matchAll(pattern)];
+  return typeof value === 'object' && value !== null
+    ? Object.values(value).flatMap((one) => matchesIn(one, pattern))
+    : [];
+}
+
+/**
+ * Returns the host of each URL in these definitions that contains `user:password@`. Copying definitions into a lab
+ * removes these credentials without leaving a placeholder.
+ */
+export function hostsWithLogin(definitions: readonly Definition[]): readonly string[] {
+  return [
+    ...new Set(matchesIn(definitions, urls).flatMap(([, login, host = '']) => (login === undefined ? [] : [host]))),
+  ];
+}
+
+/**
+ * Returns a message if `wanted` is missing a secret, otherwise null. Ignores secrets that are also missing from the
+ * member's current version (`had`).
+ */
+export function missingSecret(
+  had: Definition | null,
+  wanted: Definition | null,
+  hosts: readonly string[],
+): string | null {
+  const advice = 'Enter it in the lab, or make this change in the cluster.';
+  if (matchesIn(wanted, placeholders).length > matchesIn(had, placeholders).length)
+    return `It has the placeholder "${placeholder}" instead of a secret that was not copied. ${advice}`;
+  const withoutLogin = (one: Definition | null, host: string): number =>
+    matchesIn(one, urls).filter(([, login, name]) => login === undefined && name === host).length;
+  const host = hosts.find((name) => withoutLogin(wanted, name) > withoutLogin(had, name));
+  return host === undefined ? null : `Its URL for ${host} lacks the login, which was not copied. ${advice}`;
+}

@@ -1,0 +1,214 @@
+/**
+ * Prepares a rollout from a lab to a cluster. It compares three versions of the definitions: those originally copied
+ * from the cluster, those now in the lab, and those now on the cluster's members.
+ */
+import { existsSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import { ignoredLines } from '../../member/api/ignored-lines.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import type { Definitions } from './server/definitions.ts';
+import { KapacitorApi } from './server/kapacitor-api.ts';
+import { replacesWhole } from './write/task-update.ts';
+import { readSamples, type Samples } from '../lab/data/samples.ts';
+import { ownerUrl } from '../lab/lab-context.ts';
+import { readPlan } from '../lab/folder/lab-files.ts';
+import type { LabFolder } from '../lab/folder/lab-folder.ts';
+import { inboxUrl } from '../lab/plan/member-config.ts';
+import type { Programs } from '../lab/processes/programs.ts';
+import { readMember, type LongWork } from '../remote/read-connection.ts';
+import type { ReachedMember } from '../remote/remote-comparison.ts';
+import { readCopy, recordRollout, type CopyRecord } from './lab/copy-record.ts';
+import { affectedTasks, cleaned, definitionsOf, isSame, isTask, listOf, named, nameOf } from './definition.ts';
+import { healthOf } from './write/health.ts';
+import { lastRolloutOf, readLastRollout, saveLastRollout, undoChanges } from './lab/last-rollout.ts';
+import { changesOf, type Change, type Step } from './lab/merge.ts';
+import type { RolloutMember, RolloutOptions } from './write/rollout.ts';
+import { checkChanges } from './checks/run-checks.ts';
+import { readProjectOnce } from './folder/project-reader.ts';
+import { readProjectRecord } from './folder/project-record.ts';
+import { projectChanges, projectEntries } from './folder/project-changes.ts';
+
+export interface CheckedRollout {
+  readonly members: readonly RolloutMember[];
+  readonly changes: readonly Change[];
+}
+
+interface Prepared extends CheckedRollout {
+  readonly record: RolloutOptions['record'];
+  /** The lines that name the files of a project that were left out. */
+  readonly ignored?: readonly string[];
+}
+
+interface Source {
+  readonly lab: LabFolder;
+  readonly programs: Pick<Programs, 'resources' | 'checkScripts' | 'scriptFiles'>;
+  readonly connection: string;
+  /** Where the cluster's last rollout is kept. */
+  readonly lastFile: string;
+  readonly work?: LongWork | undefined;
+  /** See `ProjectRequest`. */
+  readonly isFlat: boolean;
+}
+
+/** The lab must be running, in this process or in another one. */
+export async function prepareRollout(
+  source: Source,
+  reached: readonly ReachedMember[],
+): Promise<Result<Prepared, string>> {
+  const { lab, connection, lastFile } = source;
+  const project = readProjectRecord(lab.dir);
+  if (!project.ok) return project;
+  if (project.value.dir !== null) return prepareProject(source, reached, project.value.dir);
+  const record = await readCopy(lab.dir, connection);
+  if (!record.ok) return record;
+  const now = await labDefinitions(source, record.value);
+  if (!now.ok) return now;
+  const { copied, logins } = record.value;
+  return prepare(source, reached, {
+    changesFor: (members) => changesOf({ copied: definitionsOf(copied), lab: now.value, members, logins }),
+    async record(done, members) {
+      await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied }, done, members));
+      return recordRollout(lab.dir, connection, done);
+    },
+  });
+}
+
+/** If the lab follows a folder, the saved files are rolled out, whatever its members have. */
+async function prepareProject(
+  source: Source,
+  reached: readonly ReachedMember[],
+  dir: string,
+): Promise<Result<Prepared, string>> {
+  const { lab, programs, lastFile, isFlat } = source;
+  const read = await readProjectOnce(programs.scriptFiles, { dir, isFlat });
+  if (!read.ok) return read;
+  const project = projectEntries(read.value.files);
+  if (!project.ok) return project;
+  const prepared = await prepare(source, reached, {
+    changesFor: (members) => projectChanges(project.value, members, 'rollout'),
+    record: async (done, members) =>
+      ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members))),
+  });
+  return prepared.ok ? ok({ ...prepared.value, ignored: ignoredLines(read.value.ignored) }) : prepared;
+}
+
+/** Prepares a rollout that takes the last one back. The lab need not be running, and may be gone. */
+export async function prepareUndo(
+  source: Source,
+  reached: readonly ReachedMember[],
+): Promise<Result<Prepared, string>> {
+  const { lab, connection, lastFile } = source;
+  const read = readLastRollout(lastFile);
+  if (!read.ok) return read;
+  const last = read.value;
+  if (last === null) return err(`nothing has been rolled out to ${connection} from this computer`);
+  if (last.lab !== lab.name)
+    return err(`the last rollout to ${connection} came from ${last.lab}, not from ${lab.name}`);
+  const project = readProjectRecord(lab.dir);
+  const hasRecord = existsSync(lab.dir) && !(project.ok && project.value.dir !== null);
+  return prepare(source, reached, {
+    changesFor: (members) => undoChanges(last, members),
+    record: async (done) => (hasRecord ? recordRollout(lab.dir, connection, done) : ok(undefined)),
+  });
+}
+
+export type ReadMember = ReachedMember & { readonly before: Definitions };
+
+interface Direction {
+  readonly changesFor: (members: readonly ReadMember[]) => readonly Change[];
+  readonly record: (done: readonly Change[], members: readonly ReadMember[]) => Promise<Result<void, string>>;
+}
+
+async function prepare(
+  { programs, work }: Source,
+  reached: readonly ReachedMember[],
+  { changesFor, record }: Direction,
+): Promise<Result<Prepared, string>> {
+  const read = await readMembers(reached, work);
+  if (!read.ok) return read;
+  work?.onProgress('Checking the changes');
+  const checked = await checkedRollout(changesFor(read.value), read.value, programs);
+  return checked.ok ? ok({ ...checked.value, record: (done) => record(done, read.value) }) : checked;
+}
+
+export async function readMembers(
+  reached: readonly ReachedMember[],
+  work: LongWork | undefined,
+): Promise<Result<readonly ReadMember[], string>> {
+  const read: ReadMember[] = [];
+  for (const { name, api } of reached) {
+    const before = await readMember({ name, api }, work);
+    if (!before.ok) return err(`${name}: ${before.error}`);
+    read.push({ name, api, before: before.value });
+  }
+  return read.length === 0 ? err('no member of this cluster is responding') : ok(read);
+}
+
+/** Checks the changes, and notes how the members are doing without them. */
+export async function checkedRollout(
+  changes: readonly Change[],
+  read: readonly ReadMember[],
+  programs: Pick<Programs, 'checkScripts'>,
+): Promise<Result<CheckedRollout, string>> {
+  const checked = await checkChanges(await withReplacements(changes, read), read, programs.checkScripts);
+  if (!checked.ok) return checked;
+  const steps = checked.value.flatMap((change) => change.steps);
+  const members = await Promise.all(
+    read.map(async (member): Promise<RolloutMember> => {
+      const health = healthOf(member.name, member.api, Date.now);
+      const earlierTasks = (await health.tasks(affectedTasks(steps, member.before))) ?? new Map();
+      return { ...member, health, earlier: await health.counts(), earlierTasks };
+    }),
+  );
+  return ok({ members, changes: checked.value });
+}
+
+/** Finds the steps for which a member can replace a task whole, so that it need not be deleted. */
+async function withReplacements(changes: readonly Change[], members: readonly ReadMember[]): Promise<Change[]> {
+  const asked = async (step: Step): Promise<Step> => {
+    const { had, wanted } = step;
+    const api = members.find(({ name }) => name === step.member)?.api;
+    const canReplace = api !== undefined && isTask(had) && isTask(wanted) && (await replacesWhole(api, had, wanted));
+    return canReplace ? { ...step, canReplace } : step;
+  };
+  const all: Change[] = [];
+  for (const change of changes) all.push({ ...change, steps: await Promise.all(change.steps.map(asked)) });
+  return all;
+}
+
+async function labDefinitions(
+  { lab, programs, work }: Source,
+  record: CopyRecord,
+): Promise<Result<Definitions, string>> {
+  const plan = await readPlan(lab.dir);
+  if (!plan.ok) return plan;
+  let all: Result<Definitions, string> | null = null;
+  for (const { api: port } of plan.value?.members ?? []) {
+    const api = plan.value === null ? null : KapacitorApi.at(ownerUrl(plan.value, port));
+    if (api?.ok === true) all = await readMember({ name: lab.name, api: api.value }, work);
+    if (all?.ok === true) break;
+  }
+  if (plan.value === null || all?.ok !== true)
+    return err(`start ${lab.name} first, because the changes are read from its members`);
+  const samples = await readSamples(programs.resources, inboxUrl(plan.value));
+  return ok(withoutLabsOwn(all.value, record, samples));
+}
+
+/**
+ * Leaves out two kinds of definitions that belong to the lab and must not be rolled out. The first is samples that were
+ * not copied from the cluster. The second is definitions that merely share a name with one in the cluster, unless the
+ * user has edited them since the last copy.
+ */
+export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
+  const kept = listOf(lab).flatMap((one) => {
+    const name = nameOf(one);
+    const before = named(copied, name);
+    const handler = samples.handlers.find(({ id, topic }) => id === name.id && topic === name.topic);
+    // At startup, the lab may change its sample handler to post to the lab's inbox. That does not count as a change by
+    // the user.
+    if (before !== null) return 'options' in one && isDeepStrictEqual(one.options, handler?.options) ? [before] : [one];
+    const isSample = handler !== undefined || (isTask(one) && samples.tasks.some(({ id }) => id === one.id));
+    return isSample || isSame(named(unrelated, name), cleaned(one)) ? [] : [one];
+  });
+  return { ...definitionsOf(kept), unreadable: lab.unreadable };
+}

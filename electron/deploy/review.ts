@@ -1,0 +1,64 @@
+/** Prepares changes for the user to review, and checks that a rollout applies exactly what was reviewed. */
+import { createHmac, randomBytes } from 'node:crypto';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import { isSameName, type RolloutChange } from '../contract/connections.ts';
+import type { RequestInput } from '../contract/requests.ts';
+import type { TaskDefinition } from './server/definitions.ts';
+import { cleaned, isTask, loadFileOf, textOf } from './definition.ts';
+import type { Change } from './lab/merge.ts';
+import { requestsFor, riskOf } from './write/requests.ts';
+
+/**
+ * A change's fingerprint is a hash of data that includes secrets. Without this random key, somebody could guess a
+ * password and check the guess against the fingerprint.
+ */
+const key = randomBytes(32);
+
+function fingerprintOf({ steps, checks }: Change): string {
+  const notes = checks.filter(({ result }) => result === 'note');
+  return createHmac('sha256', key)
+    .update(JSON.stringify([steps, notes]))
+    .digest('hex');
+}
+
+export function shownChange(change: Change): RolloutChange {
+  const { steps, inLab: _inLab, ...shown } = change;
+  const diffs: RolloutChange['diffs'] = [];
+  const stopsFirst = change.needs.some(({ kind }) => kind === 'template');
+  for (const step of steps) {
+    const { member, had, wanted } = step;
+    const [before, after] = [textOf(had), textOf(wanted)];
+    const same = diffs.find((diff) => diff.before === before && diff.after === after);
+    const commands = requestsFor(step, stopsFirst).map(({ command }) => [...command]);
+    if (same === undefined) diffs.push({ members: [member], before, after, commands });
+    else same.members.push(member);
+  }
+  const { had = null, wanted = null } = steps[0] ?? {};
+  const version = ({ script, dbrps, vars }: TaskDefinition) => ({ script, dbrps, vars });
+  const versions =
+    isTask(had) && isTask(wanted) ? { before: version(cleaned(had)), after: version(cleaned(wanted)) } : null;
+  const risk = steps.map(riskOf).find((one) => one !== null) ?? null;
+  const loadFile = wanted !== null && change.checks.some(({ of }) => of === 'load') ? loadFileOf(wanted) : null;
+  return { ...shown, diffs, versions, risk, loadFile, fingerprint: fingerprintOf(change) };
+}
+
+/**
+ * Finds the `items` that the user reviewed among the freshly computed `changes`. Returns an error if one has changed
+ * since the review, fails a check, or depends on an item that was not selected.
+ */
+export function reviewedChanges(
+  changes: readonly Change[],
+  items: RequestInput<'rollout.start'>['items'],
+): Result<readonly Change[], string> {
+  for (const item of items) {
+    const change = changes.find((one) => isSameName(one, item));
+    if (change === undefined || fingerprintOf(change) !== item.fingerprint)
+      return err(`${item.id} has changed in the lab or the cluster since you compared them; compare again`);
+    const problem = change.checks.find(({ result }) => result === 'error');
+    if (problem !== undefined) return err(`${item.id}: ${problem.text}`);
+    const missing = change.needs.find((name) => !items.some((one) => isSameName(one, name)));
+    if (missing !== undefined)
+      return err(`${item.id} can only be rolled out with the ${missing.kind} ${missing.id}; choose both`);
+  }
+  return ok(changes.filter((change) => items.some((item) => isSameName(item, change))));
+}

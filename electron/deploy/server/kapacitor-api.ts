@@ -1,0 +1,85 @@
+/**
+ * A client for the HTTP API of any Kapacitor server, including 1.5.4. Accepts URLs in the same format as KAPACITOR_URL.
+ */
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { httpCall, jsonOf, type Access, type HttpCall } from '../../clusters/http-call.ts';
+
+export type Query = Readonly<Record<string, string | readonly string[]>>;
+
+export interface ApiCall {
+  readonly query?: Query;
+  readonly json?: unknown;
+}
+
+export interface ApiAnswer {
+  readonly status: number;
+  /** The JSON from a successful response, or the server's error message. */
+  readonly body: Result<unknown, string>;
+}
+
+export interface SentChange {
+  readonly method: string;
+  readonly path: string;
+  readonly json: unknown;
+}
+
+/** Called before each request other than GET. The function that it returns gets the request's error, or null. */
+export type Audit = (api: KapacitorApi, change: SentChange) => Promise<(error: string | null) => Promise<void>>;
+
+type ApiAccess = Access &
+  Pick<HttpCall, 'skipVerify'> & {
+    readonly audit?: Audit;
+  };
+
+const limitMs = 15_000;
+
+export class KapacitorApi {
+  /** The URL without credentials. Only this form may be printed or saved. */
+  readonly shown: string;
+  private readonly url: URL;
+  private readonly access: ApiAccess;
+
+  private constructor(url: URL, access: ApiAccess) {
+    this.url = url;
+    this.access = access;
+    this.shown = `${url.protocol}//${url.host}${url.pathname.replace(/\/$/, '')}`;
+  }
+
+  /**
+   * Credentials are part of the URL, as userinfo or as the parameters `u` and `p`. The error omits the URL, so it can't
+   * leak a password.
+   */
+  static at(text: string, access: ApiAccess = {}): Result<KapacitorApi, string> {
+    const url = URL.canParse(text) ? new URL(text) : null;
+    return url !== null && /^https?:$/.test(url.protocol) && url.host !== ''
+      ? ok(new KapacitorApi(url, access))
+      : err('must be an http or https URL, as in http://localhost:9092');
+  }
+
+  /**
+   * Returns the response, whatever its status. If there is no response, a one-line error names the server and the
+   * cause.
+   */
+  async call(
+    method: NonNullable<HttpCall['method']>,
+    path: string,
+    call: ApiCall = {},
+  ): Promise<Result<ApiAnswer, string>> {
+    const url = new URL(this.url);
+    url.pathname = `${url.pathname.replace(/\/$/, '')}/kapacitor/v1${path}`;
+    for (const [name, value] of Object.entries(call.query ?? {}))
+      for (const one of [value].flat()) url.searchParams.append(name, one);
+    const { audit, ...access } = this.access;
+    const ended = method === 'GET' ? undefined : await audit?.(this, { method, path, json: call.json });
+    const answer = await httpCall(url.href, {
+      method,
+      timeoutMs: limitMs,
+      ...access,
+      ...(call.json === undefined ? {} : { body: JSON.stringify(call.json) }),
+    });
+    const body = answer.ok ? jsonOf(answer.value) : answer;
+    await ended?.(body.ok ? null : body.error);
+    if (!answer.ok) return err(`cannot reach ${this.shown}: ${answer.error}`);
+    return ok({ status: answer.value.status, body });
+  }
+}

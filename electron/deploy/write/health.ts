@@ -1,0 +1,108 @@
+/** Checks whether a member is still healthy after a change. Only the tasks that the change affects are read. */
+import { z } from 'zod';
+import { countsIn } from '../../contract/member-counts.ts';
+import { taskCounts, taskStats } from '../../contract/task-counts.ts';
+import type { KapacitorApi, Query } from '../server/kapacitor-api.ts';
+import { receivedPoints } from '../checks/checks.ts';
+import type { MemberCounts } from './figures.ts';
+import { isUnproven, noPast, pastOf, verdict, type TaskPast, type TaskReading } from './judge.ts';
+
+export type Readings = ReadonlyMap<string, TaskReading>;
+
+/** `unproven` has the tasks that have had no work, so that their health is unknown. */
+export type Judgement =
+  | { readonly kind: 'fine'; readonly unproven: readonly string[] }
+  | { readonly kind: 'silent' }
+  | { readonly kind: 'problem'; readonly text: string };
+
+export interface Health {
+  /** The tasks with these IDs that the member has. Null if it does not respond. */
+  readonly tasks: (ids: ReadonlySet<string>) => Promise<Readings | null>;
+  /** Call this just before the change. The function that it returns judges what has happened since. */
+  readonly watch: (ids: ReadonlySet<string>, earlier: Readings) => Promise<(isOver: boolean) => Promise<Judgement>>;
+  /** Null if the member does not respond or does not expose its statistics. */
+  readonly counts: () => Promise<MemberCounts | null>;
+}
+
+const listedTask = z.object({
+  id: z.string(),
+  error: z.string().default(''),
+  stats: taskStats,
+  dbrps: z.array(z.object({ db: z.string(), rp: z.string() })).nullish(),
+  'last-enabled': z.string().default(''),
+  'last-errors': z.record(z.string(), z.object({ error: z.string() })).nullish(),
+});
+const taskList = z.object({ tasks: z.array(listedTask) });
+
+const silentLimitMs = 10_000;
+/** With more changed tasks than this, one list of all tasks is cheaper than a request for each. */
+const mostSingleReads = 10;
+const everything = '1000000';
+
+/** `now` returns the wall-clock time in milliseconds. */
+export function healthOf(name: string, api: KapacitorApi, now: () => number): Health {
+  const read = async <T>(path: string, schema: z.ZodType<T>, query: Query = {}): Promise<T | null> => {
+    const answer = await api.call('GET', path, { query });
+    if (!answer.ok || !answer.value.body.ok) return null;
+    return schema.safeParse(answer.value.body.value).data ?? null;
+  };
+  const listed = async (ids: ReadonlySet<string>): Promise<readonly z.infer<typeof listedTask>[] | null> => {
+    const isLong = ids.size > mostSingleReads;
+    // The short list only shows that the member responds.
+    const query = isLong
+      ? { fields: ['error', 'stats', 'last-enabled', 'dbrps'], limit: everything }
+      : { fields: 'id', limit: '1' };
+    const list = await read('/tasks', taskList, query);
+    if (list === null || isLong) return list?.tasks.filter(({ id }) => ids.has(id)) ?? null;
+    const each = await Promise.all(Array.from(ids, (id) => read(`/tasks/${encodeURIComponent(id)}`, listedTask)));
+    return each.filter((task) => task !== null);
+  };
+  const tasks: Health['tasks'] = async (ids) => {
+    const all = await listed(ids);
+    return all && new Map(all.map((task) => [task.id, readingOf(task, now())]));
+  };
+  const received = async () => receivedPoints(await read('/debug/vars', z.unknown()));
+  return {
+    tasks,
+    async watch(ids, earlier) {
+      const pasts = new Map<string, TaskPast>();
+      for (const [id, last] of (await tasks(ids)) ?? []) pasts.set(id, pastOf(earlier.get(id), last));
+      const before = await received();
+      const startedAt = now();
+      let answeredAt = startedAt;
+      return async (isOver) => {
+        const readings = await tasks(ids);
+        if (readings === null)
+          return now() - answeredAt < silentLimitMs
+            ? { kind: 'silent' }
+            : { kind: 'problem', text: `${name} has not responded for ${silentLimitMs / 1_000} s.` };
+        answeredAt = now();
+        const unproven = [...readings].flatMap(([id, reading]) => (isUnproven(reading) ? [id] : []));
+        const after = isOver && unproven.length > 0 ? await received() : null;
+        const hasTraffic = (place: string): boolean => (after?.get(place) ?? 0) > (before?.get(place) ?? 0);
+        for (const [id, reading] of readings) {
+          const expectsInput = isOver && (before === null || after === null || reading.places.some(hasTraffic));
+          const problem = verdict(id, pasts.get(id) ?? noPast, reading, { ms: answeredAt - startedAt, expectsInput });
+          if (problem !== null) return { kind: 'problem', text: `${name} ${problem}.` };
+        }
+        return { kind: 'fine', unproven };
+      };
+    },
+    async counts() {
+      const [list, statistics] = await Promise.all([
+        read('/tasks', taskList, { fields: 'error', limit: everything }),
+        read('/debug/vars', z.unknown()),
+      ]);
+      const counts = countsIn(statistics);
+      if (list === null || counts === null) return null;
+      return { at: now(), ...counts, failingTasks: list.tasks.filter(({ error }) => error !== '').length };
+    },
+  };
+}
+
+function readingOf(task: z.infer<typeof listedTask>, at: number): TaskReading {
+  const counts = taskCounts(task.stats);
+  const lastError = task['last-errors']?.[counts?.worstNode ?? '']?.error ?? null;
+  const places = (task.dbrps ?? []).map(({ db, rp }) => `${db}.${rp}`);
+  return { at, places, error: task.error, enabledAt: Date.parse(task['last-enabled']) || 0, counts, lastError };
+}

@@ -1,0 +1,85 @@
+/**
+ * Turns the steps of a rollout into requests. The review shows the same requests as commands, so what is shown is what
+ * is sent. This module has no side effects.
+ */
+import type { RolloutChange } from '../../contract/connections.ts';
+import { isBeyondPatch, switchRequest } from '../../contract/task-requests.ts';
+import type { Body } from '../items.ts';
+import { updateRequests } from './task-update.ts';
+import { isTask, itemOf, nameOf, type Definition } from '../definition.ts';
+import type { Step } from '../lab/merge.ts';
+
+export interface StepRequest {
+  readonly id: string;
+  readonly method: 'POST' | 'PATCH' | 'PUT' | 'DELETE';
+  readonly path: string;
+  readonly json?: Body;
+  /** The arguments of the `kapacitor` command that sends this request. */
+  readonly command: readonly string[];
+  readonly phase: (typeof phases)[number];
+}
+
+/**
+ * A member refuses a template that an enabled task can't run, so changed tasks stop first. Handlers exist before a task
+ * sends its first alert. A handler or template is deleted only after its replacement is in place.
+ */
+const phases = ['stop', 'template', 'handler', 'task', 'delete'] as const;
+
+export function requestsOf(steps: readonly Step[]): readonly StepRequest[] {
+  const templates = new Set(
+    steps.flatMap(({ wanted }) => (wanted !== null && nameOf(wanted).kind === 'template' ? [wanted.id] : [])),
+  );
+  return steps
+    .flatMap((step) => requestsFor(step, isTask(step.had) && templates.has(step.had['template-id'])))
+    .toSorted((a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase));
+}
+
+/** `stopsFirst` is true if the task's template changes too. */
+export function requestsFor({ had, wanted, canReplace = false }: Step, stopsFirst: boolean): readonly StepRequest[] {
+  if (wanted === null) return had === null ? [] : [deletion(had)];
+  if (!isTask(wanted)) return [definition(wanted, had === null)];
+  const { id } = wanted;
+  const old = isTask(had) ? had : null;
+  const stop = stopsFirst && old?.status === 'enabled' ? [switchRequest(id, 'disabled')] : [];
+  const rest = updateRequests(
+    old !== null && stop.length > 0 ? { ...old, status: 'disabled' } : old,
+    wanted,
+    canReplace,
+  );
+  const commands = {
+    define: ['define', id, '-file', `${id}.json`, '-no-reload'],
+    replace: ['define', id, '-file', `${id}.json`, '-replace'],
+    enable: ['enable', id],
+    disable: ['disable', id],
+    delete: ['delete', 'tasks', id],
+  };
+  return [...stop, ...rest].map(({ does, ...request }, index) => ({
+    ...request,
+    id,
+    command: commands[does],
+    phase: index < stop.length ? 'stop' : 'task',
+  }));
+}
+
+export function riskOf({ had, wanted, canReplace }: Step): RolloutChange['risk'] {
+  if (wanted === null) return 'deletes';
+  if (!isTask(had) || !isTask(wanted)) return null;
+  if (had.status === 'enabled' && wanted.status === 'disabled') return 'disables';
+  return isBeyondPatch(had, wanted) && canReplace !== true ? 'recreates' : null;
+}
+
+function deletion(one: Definition): StepRequest {
+  const { kind, id, topic } = nameOf(one);
+  const command = topic === null ? ['delete', `${kind}s`, id] : ['delete', 'topic-handlers', topic, id];
+  return { id, method: 'DELETE', path: itemOf(one).path, command, phase: kind === 'task' ? 'stop' : 'delete' };
+}
+
+/** Creates or updates a template or a handler. */
+function definition(one: Definition, isNew: boolean): StepRequest {
+  const { kind, id } = nameOf(one);
+  const { path, collection, body: json } = itemOf(one);
+  const isHandler = kind === 'handler';
+  const command = isHandler ? ['define-topic-handler', `${id}.json`] : ['define-template', id, '-tick', `${id}.tick`];
+  const method = isNew ? 'POST' : isHandler ? 'PUT' : 'PATCH';
+  return { id, method, path: isNew ? collection : path, json, command, phase: kind };
+}

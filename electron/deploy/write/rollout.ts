@@ -1,0 +1,277 @@
+/**
+ * Applies changes to a cluster member by member. Each member must stay healthy for a while before the next one is
+ * changed. If a member becomes unhealthy or the user requests a rollback, all changed members are restored in reverse
+ * order. Handlers belong to the whole cluster, so they are changed on all members at once: new ones first, so that they
+ * get a new task's first alert, and the others last.
+ */
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import type { RolloutState } from '../../contract/connections.ts';
+import type { Definitions } from '../server/definitions.ts';
+import type { KapacitorApi } from '../server/kapacitor-api.ts';
+import { affectedTasks, fileOf, nameOf } from '../definition.ts';
+import { figuresBetween, type MemberCounts } from './figures.ts';
+import type { Health, Judgement, Readings } from './health.ts';
+import type { Change, Step } from '../lab/merge.ts';
+import { openSteps, undoSteps, writeSteps } from './write-steps.ts';
+
+export interface RolloutMember {
+  readonly name: string;
+  readonly api: KapacitorApi;
+  /** The member's definitions before the change. */
+  readonly before: Definitions;
+  readonly health: Health;
+  /** The member's point and alert counters, read some time before the rollout to establish its baseline load. */
+  readonly earlier: MemberCounts | null;
+  /** The tasks that will change, read at the same time. */
+  readonly earlierTasks: Readings;
+}
+
+export interface RolloutOptions {
+  readonly lab: string;
+  readonly members: readonly RolloutMember[];
+  readonly changes: readonly Change[];
+  /** True if changing a handler on one member changes it on all members. Kapacitor 1.5.4 does not share handlers. */
+  readonly sharesHandlers: boolean;
+  /** How long a member must stay healthy before the next one is changed. */
+  readonly watchMs: number;
+  readonly now: () => number;
+  readonly wait: (ms: number) => Promise<void>;
+  /** Records that these changes were applied to the cluster, as the baseline for the next comparison. */
+  readonly record: (changes: readonly Change[]) => Promise<Result<void, string>>;
+  readonly onState: (state: RolloutState) => void;
+}
+
+const lookEveryMs = 1_000;
+/**
+ * How often to read a member's statistics. They are read less often than its health, because the response is large if
+ * the member has many tasks.
+ */
+const countEveryMs = 5_000;
+const mostNamed = 10;
+
+type MemberState = RolloutState['members'][number];
+
+export class Rollout {
+  state: RolloutState;
+  private readonly options: RolloutOptions;
+  private isPaused = false;
+  private isSkipped = false;
+  private backReason: string | null = null;
+  /** The steps for shared handlers that may have been sent. */
+  private readonly sentShared: Step[] = [];
+
+  constructor(options: RolloutOptions) {
+    this.options = options;
+    const { lab, members, changes } = options;
+    this.state = {
+      lab,
+      startedAt: options.now(),
+      status: 'running',
+      members: members.map(({ name }) => ({
+        name,
+        state: 'waiting',
+        healthyAt: null,
+        figures: { before: null, now: null },
+      })),
+      items: changes.map(({ kind, id, topic, steps }) => ({
+        kind,
+        id,
+        topic,
+        skipped: members.map(({ name }) => name).filter((name) => !steps.some(({ member }) => member === name)),
+      })),
+      log: [],
+      reason: null,
+      oldFiles: [],
+    };
+  }
+
+  /** Pauses or resumes the rollout. A pause takes effect before the next member is changed. */
+  pause(isPaused: boolean): void {
+    this.isPaused = isPaused;
+    if (/^(running|paused)$/.test(this.state.status)) this.show({ status: isPaused ? 'paused' : 'running' });
+  }
+
+  /** Continues with the next member immediately. */
+  skipWait(): void {
+    this.isSkipped = true;
+  }
+
+  rollBack(reason = 'You cancelled the rollout.'): void {
+    this.backReason ??= reason;
+  }
+
+  async run(): Promise<void> {
+    const { members, changes, record } = this.options;
+    const shared = this.changes(true).flatMap(({ steps }) => steps.slice(0, 1));
+    const done: RolloutMember[] = [];
+    await Promise.all(members.map((member) => this.measure(member, 'before', member.earlier)));
+    const early = await this.changeShared(shared.filter(({ had }) => had === null));
+    if (early !== null) return this.restore(done, early);
+    for (const member of members) {
+      const own = this.stepsOf(member);
+      if (own.length === 0 && shared.length === 0) this.mark(member.name, 'skipped');
+      const failure = own.length === 0 ? null : await this.changeMember(member, own, done);
+      if (failure !== null) return this.restore(done, failure);
+    }
+    const late = (await this.changeShared(shared.filter(({ had }) => had !== null))) ?? this.backReason;
+    if (late !== null) return this.restore(done, late);
+    for (const { name, state } of this.state.members) if (state === 'waiting') this.mark(name, 'changed');
+    const recorded = await record(changes).catch((error: unknown) => err(String(error)));
+    if (!recorded.ok)
+      this.tell(`This rollout could not be recorded, so copy the cluster again before the next one: ${recorded.error}`);
+    this.show({ status: 'done' });
+  }
+
+  /** Sends each step to the member that it was worked out for. Returns the reason for a rollback, or null. */
+  private async changeShared(steps: readonly Step[]): Promise<string | null> {
+    for (const member of this.options.members) {
+      const own = steps.filter((step) => step.member === member.name);
+      if (own.length === 0) continue;
+      const open = await this.awaitTurn(member, own);
+      if (!open.ok) return open.error;
+      this.sentShared.push(...own);
+      const applied = await writeSteps(member.api, open.value);
+      if (!applied.ok) return `The handlers were not changed: ${applied.error}`;
+    }
+    if (steps.length > 0)
+      this.tell(`Changed ${steps.length === 1 ? '1 handler' : `${steps.length} handlers`} in the cluster.`);
+    return null;
+  }
+
+  /** Waits while the rollout is paused. Returns the steps that the member still needs, or why it must not be changed. */
+  private async awaitTurn(
+    { name, api }: RolloutMember,
+    steps: readonly Step[],
+  ): Promise<Result<readonly Step[], string>> {
+    while (this.isPaused && this.backReason === null) await this.options.wait(lookEveryMs);
+    if (this.backReason !== null) return err(this.backReason);
+    const open = await openSteps(api, steps);
+    return open.ok ? ok(open.value) : err(`The rollout stopped at ${name}: ${open.error}.`);
+  }
+
+  /** Applies the changes to one member. Returns the reason why all members must be rolled back, or null on success. */
+  private async changeMember(
+    member: RolloutMember,
+    own: readonly Step[],
+    done: RolloutMember[],
+  ): Promise<string | null> {
+    const open = await this.awaitTurn(member, own);
+    if (!open.ok) return open.error;
+    this.mark(member.name, 'changing');
+    const judge = await member.health.watch(affectedTasks(own, member.before), member.earlierTasks);
+    // From this point on, the member may be partially changed, so a rollback must include it.
+    done.push(member);
+    const applied = await writeSteps(member.api, open.value);
+    if (!applied.ok) return `${member.name} did not accept the changes: ${applied.error}`;
+    this.tell(`${member.name} has the changes.`);
+    return this.watch(member, judge);
+  }
+
+  private async watch(member: RolloutMember, judge: (isOver: boolean) => Promise<Judgement>): Promise<string | null> {
+    const { now, wait, watchMs } = this.options;
+    const healthyAt = now() + watchMs;
+    this.isSkipped = false;
+    this.mark(member.name, 'watched', healthyAt);
+    const changed = await member.health.counts();
+    let measuredAt = now();
+    // Only a judgement that was asked for as the last one ends the watch, because it alone notices a lack of input.
+    for (;;) {
+      if (now() < healthyAt && !this.isSkipped) await wait(lookEveryMs);
+      if (this.backReason !== null) return this.backReason;
+      const isOver = now() >= healthyAt || this.isSkipped;
+      const judgement = await judge(isOver);
+      if (judgement.kind === 'problem') return judgement.text;
+      if (now() - measuredAt >= countEveryMs) {
+        measuredAt = now();
+        await this.measure(member, 'now', changed);
+      }
+      if (isOver && judgement.kind === 'fine') return this.pass(member.name, judgement.unproven);
+      if (isOver) await wait(lookEveryMs);
+    }
+  }
+
+  private pass(name: string, unproven: readonly string[]): null {
+    this.showMember(name, () => ({ state: 'done', healthyAt: null, unproven: [...unproven] }));
+    if (unproven.length === 0) return null;
+    const more = unproven.length > mostNamed ? ` and ${unproven.length - mostNamed} more` : '';
+    const tasks = `${unproven.slice(0, mostNamed).join(', ')}${more}`;
+    this.tell(`On ${name}, the health of ${tasks} is unknown, because no points came or no window closed.`);
+    return null;
+  }
+
+  private async measure({ name, health }: RolloutMember, when: 'before' | 'now', first: MemberCounts | null) {
+    const last = await health.counts();
+    if (last !== null)
+      this.showMember(name, ({ figures }) => ({ figures: { ...figures, [when]: figuresBetween(first, last) } }));
+  }
+
+  /**
+   * Restores the old definitions on every changed member. If that fails for one member, the others are still restored.
+   * The rollout then ends as `stuck` and lists the members that could not be restored.
+   */
+  private async restore(done: readonly RolloutMember[], reason: string): Promise<void> {
+    this.show({ status: 'rolling-back', reason });
+    this.tell(reason);
+    const stuck: string[] = [];
+    const oldFiles: RolloutState['oldFiles'] = [];
+    for (const { name, api } of this.options.members) {
+      const sent = this.sentShared.filter(({ member }) => member === name);
+      const handlers = await undoSteps(api, sent);
+      if (handlers.ok) continue;
+      this.tell(`The handlers were not restored: ${handlers.error}`);
+      stuck.push('the handlers');
+      oldFiles.push(...oldFilesOf(null, sent));
+    }
+    for (const member of done.toReversed()) {
+      const restored = await undoSteps(member.api, this.stepsOf(member));
+      this.mark(member.name, restored.ok ? 'restored' : 'failed');
+      this.tell(
+        restored.ok ? `${member.name} has been restored.` : `${member.name} was not restored: ${restored.error}`,
+      );
+      if (restored.ok) continue;
+      stuck.push(member.name);
+      oldFiles.push(...oldFilesOf(member.name, this.stepsOf(member)));
+    }
+    if (stuck.length === 0) this.show({ status: 'rolled-back' });
+    else this.show({ status: 'stuck', reason: `${reason} Still changed: ${stuck.join(', ')}.`, oldFiles });
+  }
+
+  private stepsOf({ name }: RolloutMember): readonly Step[] {
+    return this.changes(false).flatMap(({ steps }) => steps.filter(({ member }) => member === name));
+  }
+
+  /**
+   * If `areShared` is true, returns the changes that the cluster itself propagates to all members. Otherwise returns
+   * those that must be made on each member.
+   */
+  private changes(areShared: boolean): readonly Change[] {
+    const { changes, sharesHandlers } = this.options;
+    return changes.filter(({ kind }) => (sharesHandlers && kind === 'handler') === areShared);
+  }
+
+  private mark(name: string, state: MemberState['state'], healthyAt: number | null = null): void {
+    this.showMember(name, () => ({ state, healthyAt }));
+  }
+
+  private showMember(name: string, part: (member: MemberState) => Partial<MemberState>): void {
+    this.show({
+      members: this.state.members.map((member) => (member.name === name ? { ...member, ...part(member) } : member)),
+    });
+  }
+
+  private tell(text: string): void {
+    this.show({ log: [...this.state.log, { at: this.options.now(), text }] });
+  }
+
+  private show(part: Partial<RolloutState>): void {
+    this.state = { ...this.state, ...part };
+    this.options.onState(this.state);
+  }
+}
+
+function oldFilesOf(member: string | null, steps: readonly Step[]): RolloutState['oldFiles'] {
+  return steps.flatMap(({ had, wanted }) => {
+    const definition = had ?? wanted;
+    return definition === null ? [] : [{ ...nameOf(definition), member, text: had && fileOf(had) }];
+  });
+}
