@@ -28,7 +28,9 @@ try {
   await timeSearch("one host's day", (run) => `since=1d&tag=host=web-${run}`);
   await timeSearch('a host without changes', (run) => `tag=host=db-${run}`);
   await timeSearch('an outcome that never occurred', () => 'outcome=refused');
-  await timeSearch('a pattern that matches nothing', () => 'id=*none', 3);
+  await timeSearch('a word that few IDs contain', (run) => `id=*${hosts - 1 - run}*`);
+  await timeSearch('a word that no ID contains', () => 'id=*none*');
+  await timeSearch('two words that no ID contains in this order', () => 'id=*web*cpu*');
 } finally {
   await member.stop();
 }
@@ -42,7 +44,8 @@ async function writeChanges(first: number): Promise<void> {
   await api.write(lines.join('\n'));
 }
 
-async function timeSearch(name: string, queryOf: (run: number) => string, runs = 21): Promise<void> {
+async function timeSearch(name: string, queryOf: (run: number) => string): Promise<void> {
+  const runs = 21;
   const timesMs: number[] = [];
   let count = 0;
   for (let run = 0; run < runs; run++) {

@@ -64,6 +64,7 @@ export type AlertsTable =
   | 'alert-retries'
   | 'alert-leaps'
   | 'history-blocks'
+  | 'history-names'
   | 'history-summaries'
   | 'history-tail'
   | 'history-open';

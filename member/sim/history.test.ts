@@ -1,5 +1,6 @@
 /** The history of alerts (rule D42), judged against what the receivers have got. */
 import { describe, expect, test } from 'vitest';
+import { startOf } from '../alerts/history/position.ts';
 import { remarksOn, resultText } from '../api/history-text.ts';
 import { historyPages } from './read-history.ts';
 import { isolate, silenceFor } from './silence-run.ts';
@@ -198,6 +199,18 @@ test('each member has a copy, and names those that it could not ask', async () =
   const [page] = await historyPages(cluster, asked);
   expect(page['not-asked'].map(({ member }) => member).sort()).toEqual(ids.sort());
   expect(await story(asked)).toEqual(['a=CRITICAL | post accepted']);
+});
+
+test('a search stops when its client has left', async () => {
+  const { cluster } = await open(1);
+  const search = {
+    kind: 'history',
+    match: anyAlert,
+    outcome: null,
+    fromMs: 0,
+    before: startOf(Number.MAX_SAFE_INTEGER),
+  };
+  expect(await cluster.member(0).history.page(search, () => true)).toBeNull();
 });
 
 test('the oldest changes go when the history is full, and all go after 30 days', async () => {

@@ -21,7 +21,10 @@ export async function historyPages(
   const pages: HistoryPage[] = [];
   for (let search: Search | undefined = { ...everything, ...filter }; search !== undefined;) {
     const count = pages.length;
-    cluster.world.track(cluster.member(index).history.page(search), (page) => pages.push(page));
+    cluster.world.track(
+      cluster.member(index).history.page(search, () => false),
+      (page) => pages.push(present(page, 'a page')),
+    );
     // A search goes on between the steps of the world, so it needs many short runs.
     for (let step = 0; step < 10_000 && pages.length === count; step++) await cluster.world.run(5);
     const before = readPosition(present(pages[count], 'an answer from the history').next ?? '');

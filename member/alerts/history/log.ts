@@ -8,12 +8,12 @@ import type { Outgoing } from '../outgoing.ts';
 import { fromStoredBlock, toStoredBlock, type StoredBlock } from './block.ts';
 import { areNotes, isBlockSummary } from './note-reader.ts';
 import { isAboutSilence, mergeInto, type Note } from './notes.ts';
-import { termsOf } from './terms.ts';
+import { namesOf, termsOf, type BlockNames } from './terms.ts';
 
 export const historyLastsMs = 30 * 86_400_000;
 
 const blockNotes = 128;
-/** The store keeps a block in whole pages. */
+/** The store keeps a large row in whole pages. */
 const pageBytes = 4096;
 /** The rest of the size is left for the summaries, and for the gaps that deleted blocks leave in the store's file. */
 const shareOfBlocks = 0.8;
@@ -38,6 +38,11 @@ export interface LogSnapshot {
 }
 
 const rowKey = (number: number): string => String(number).padStart(12, '0');
+
+function storedBytes(row: JsonValue): number {
+  const bytes = utf8Length(JSON.stringify(row));
+  return bytes < pageBytes / 2 ? bytes : Math.ceil(bytes / pageBytes) * pageBytes;
+}
 
 export class HistoryLog {
   readonly #limitBytes: number;
@@ -95,16 +100,18 @@ export class HistoryLog {
     for (const note of this.#tail) mergeInto(merged, note);
     const notes = [...merged.values()];
     const block = toStoredBlock(notes);
+    const names = namesOf(notes);
     const times = notes.map(({ ms }) => ms);
     const summary: BlockSummary = {
       number: this.#nextBlock,
       oldestMs: Math.min(...times),
       newestMs: Math.max(...times),
-      bytes: Math.ceil(utf8Length(JSON.stringify(block)) / pageBytes) * pageBytes,
+      bytes: storedBytes(block) + storedBytes(names),
       terms: termsOf(notes),
       hasSilence: notes.some(isAboutSilence),
     };
     out.write('history-blocks', rowKey(summary.number), block);
+    out.write('history-names', rowKey(summary.number), names);
     out.write('history-summaries', rowKey(summary.number), summary);
     for (let row = 0; row < this.#rowCount; row++) out.write('history-tail', rowKey(row), null);
     this.#tail = [];
@@ -125,6 +132,7 @@ export class HistoryLog {
       this.#blocks.shift();
       this.#bytes -= oldest.bytes;
       out.write('history-blocks', rowKey(oldest.number), null);
+      out.write('history-names', rowKey(oldest.number), null);
       out.write('history-summaries', rowKey(oldest.number), null);
     }
   }
@@ -134,4 +142,9 @@ export class HistoryLog {
 export function readBlock(readRow: ReadRow, { number }: BlockSummary): readonly Note[] {
   const row = readRow('history-blocks', rowKey(number));
   return row === undefined ? [] : fromStoredBlock(row as StoredBlock);
+}
+
+/** Undefined if the block has no such list, as after a full disk. A search must then read the block itself. */
+export function readNames(readRow: ReadRow, { number }: BlockSummary): BlockNames | undefined {
+  return readRow('history-names', rowKey(number)) as BlockNames | undefined;
 }

@@ -8,6 +8,7 @@ import { fromStoredBlock, toStoredBlock } from './block.ts';
 import { noteFilter } from './filter.ts';
 import { startOf } from './position.ts';
 import { historySnapshot, searchHistory } from './search.ts';
+import { namesFilter, namesOf } from './terms.ts';
 
 const matchOf = (...tags) => ({ topic: '', id: '', task: '', ...readTagTerms(tags).value });
 const result = {
@@ -98,19 +99,23 @@ function filledLog() {
   return { state, all, rows: new Map(batch.writes.map(({ table, key, value }) => [`${table}/${key}`, value])) };
 }
 
-test('a search finds each change once, whole and in order, and reads few blocks for one host', () => {
-  const { state, all, rows } = filledLog();
-  const read = (filter) => {
+function reader({ state, rows }) {
+  return (filter) => {
     const [found, blocks] = [[], []];
     for (let before = startOf(1e9); before !== null;) {
       const search = { match: matchOf(), outcome: null, fromMs: 0, ...filter, before };
-      const row = (table, key) => (blocks.push(key), rows.get(`${table}/${key}`));
+      const row = (table, key) => (table === 'history-blocks' && blocks.push(key), rows.get(`${table}/${key}`));
       const { notes, reached } = searchHistory(state, historySnapshot(state, search), search, row);
       found.push(...notes.map(({ placeNs, results }) => `${placeNs} ${results.length}`));
       before = reached;
     }
     return { found: found.toReversed(), blocks };
   };
+}
+
+test('a search finds each change once, whole and in order, and reads few blocks for one host', () => {
+  const log = filledLog();
+  const [{ all }, read] = [log, reader(log)];
   const where = (isWanted) => all.filter(isWanted).map(({ placeNs }) => `${placeNs} 2`);
   const host = read({ match: matchOf('host=h7') });
   expect(host.found).toEqual(where(({ event }) => event === 'h7'));
@@ -118,4 +123,22 @@ test('a search finds each change once, whole and in order, and reads few blocks 
   expect(read({ outcome: 'refused' }).found).toEqual(where(({ outcome }) => outcome === 'refused'));
   expect(read({ match: matchOf('host=*99') }).found).toEqual(where(({ event }) => event.endsWith('99')));
   expect(read({ fromMs: 4_900 }).found).toEqual(where(({ ms }) => ms >= 4_900));
+});
+
+test('a search for a pattern reads only the blocks that have an answer, or that have no list of names', () => {
+  const log = filledLog();
+  const read = reader(log);
+  const word = (id) => read({ match: { ...matchOf(), id } });
+  const wanted = log.all.filter(({ event }) => event.includes('1234')).map(({ placeNs }) => `${placeNs} 2`);
+  expect(wanted.length).toBeGreaterThan(5);
+  expect(word('*1234*').found).toEqual(wanted);
+  expect(word('*1234*').blocks.length).toBeLessThanOrEqual(2 * wanted.length);
+  for (const id of ['*db*', '*1*h*', '1*']) expect(word(id)).toEqual({ found: [], blocks: [] });
+  expect(read({ match: matchOf('rack=*') })).toEqual({ found: [], blocks: [] });
+  for (const key of log.rows.keys()) if (key.startsWith('history-names/')) log.rows.delete(key);
+  expect(word('*1234*').found).toEqual(wanted);
+});
+
+test.for(['*a|b*', 'a|*', '*|b', 'a*b'])('the pattern %s finds a name with the separator in it', (source) => {
+  expect(namesFilter('id', source)(namesOf([change, { ...change, event: 'a|b' }]))).toBe(true);
 });

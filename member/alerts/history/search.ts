@@ -6,12 +6,12 @@ import { compileMatch, type Match } from '../silences/matching.ts';
 import { unpackMatch, type PackedMatch } from '../silences/packed-match.ts';
 import type { AlertsState } from '../state.ts';
 import { noteFilter } from './filter.ts';
-import { readBlock, type BlockSummary, type LogSnapshot, type ReadRow } from './log.ts';
+import { readBlock, readNames, type BlockSummary, type LogSnapshot, type ReadRow } from './log.ts';
 import { identityOf, lastResults, mergeChanges, mergeInto, worstOutcome, type Change, type Note } from './notes.ts';
 import { withCounts } from './open-changes.ts';
 import { comparePositions, newestFirst, positionOf, startOf, type Position } from './position.ts';
 import { changeOf, occasionOf, resultOf } from './recording.ts';
-import { mayHave, termOf } from './terms.ts';
+import { mayHave, namesFilter, termOf } from './terms.ts';
 
 export type Search = {
   readonly kind: 'history';
@@ -34,6 +34,8 @@ export type Found = {
 const mostNotes = historyPageSize + 20;
 /** A search reads about this many blocks in one go, so that it doesn't hold up alerts. */
 const mostBlocks = 200;
+/** What reading a block's names costs, compared with reading the block. */
+const namesCost = 0.05;
 
 /** Like the log's snapshot, with the changes that are still on their way to a handler as a part of the tail. */
 export function historySnapshot(state: AlertsState, { match }: Search): LogSnapshot {
@@ -75,13 +77,16 @@ export function searchHistory(state: AlertsState, snapshot: LogSnapshot, search:
   };
   take(tail);
   let reached: Position | null = null;
+  const mayMatch = patternFilter(match, outcome, readRow);
+  let passedCount = 0;
   for (const block of blocksFor(snapshot, search, match)) {
     const hasEnough = found.size >= mostNotes && newerThan(found, block.newestMs) >= mostNotes;
-    if (hasEnough || (cache.size >= mostBlocks && block.newestMs + 1 < before.ms)) {
+    if (hasEnough || (cache.size + passedCount * namesCost >= mostBlocks && block.newestMs + 1 < before.ms)) {
       reached = startOf(block.newestMs + 1);
       break;
     }
-    take(read(block));
+    if (mayMatch(block)) take(read(block));
+    else passedCount++;
   }
   const sorted = newestFirst(found.values()).filter(({ position }) => position.ms >= (reached?.ms ?? 0));
   if (sorted.length > mostNotes) reached = sorted[mostNotes - 1]?.position ?? reached;
@@ -112,16 +117,44 @@ function newerThan(found: ReadonlyMap<string, Note>, ms: number): number {
   return count;
 }
 
-/** The blocks that may have an answer, by their newest note. */
-function blocksFor({ blocks }: LogSnapshot, { fromMs, before, outcome }: Search, match: Match): BlockSummary[] {
-  const choices = [
-    ...(['topic', 'id', 'task'] as const).map((field) => ({ field, values: [match[field] || '*'] })),
+/** An answer has one of these values in this field. */
+interface Choice {
+  readonly field: string;
+  readonly values: readonly string[];
+}
+
+function choicesOf(match: Match): readonly Choice[] {
+  return [
+    ...(['topic', 'id', 'task'] as const).flatMap((field) => (match[field] ? { field, values: [match[field]] } : [])),
     ...Object.entries(match.tags).map(([name, value]) => ({ field: `=${name}`, values: [value] })),
     ...Object.entries(match['tags-in'] ?? {}).map(([name, values]) => ({ field: `=${name}`, values })),
+  ];
+}
+
+const hasPattern = ({ values }: Choice): boolean => values.some((value) => value.includes('*'));
+
+/** Tells whether a block may have an answer, as far as the search's patterns go. */
+function patternFilter(
+  match: Match,
+  outcome: HistoryOutcome | null,
+  readRow: ReadRow,
+): (block: BlockSummary) => boolean {
+  const choices = choicesOf(match)
+    .filter(hasPattern)
+    .map(({ field, values }) => values.map((value) => namesFilter(field, value)));
+  return (block) => {
+    if (choices.length === 0 || (outcome === null && block.hasSilence)) return true;
+    const names = readNames(readRow, block);
+    return names === undefined || choices.every((any) => any.some((isAmong) => isAmong(names)));
+  };
+}
+
+/** The blocks that may have an answer, as far as whole names go, by their newest note. */
+function blocksFor({ blocks }: LogSnapshot, { fromMs, before, outcome }: Search, match: Match): BlockSummary[] {
+  const choices = [
+    ...choicesOf(match).filter((choice) => !hasPattern(choice)),
     ...(outcome === null || outcome === 'unknown' ? [] : [{ field: 'outcome', values: [outcome] }]),
-  ]
-    .filter(({ values }) => values.every((value) => !value.includes('*')))
-    .map(({ field, values }) => values.map((value) => termOf(field, value)));
+  ].map(({ field, values }) => values.map((value) => termOf(field, value)));
   const mayAnswer = ({ terms, hasSilence }: BlockSummary): boolean =>
     choices.every((any) => any.some((term) => mayHave(terms, term))) || (outcome === null && hasSilence);
   return blocks

@@ -1,4 +1,8 @@
-/** A Bloom filter of the names in a block of notes, so that a search reads only the blocks that may have an answer. */
+/**
+ * Two indexes of the names in a block of notes, so that a search reads only the blocks that may have an answer. A Bloom
+ * filter in memory finds whole names. A list in the store, about a tenth of the block's size, finds patterns.
+ */
+import { pattern } from '../silences/matching.ts';
 import type { Note } from './notes.ts';
 
 /** With the 300 or so terms of a block, about one block in 400 is read in vain. */
@@ -19,16 +23,41 @@ export function termsOf(notes: readonly Note[]): string {
     }
   };
   for (const note of notes) {
-    const { topic, task, tags } = note.kind === 'change' ? note : note.match;
-    add(termOf('topic', topic));
-    add(termOf('task', task));
-    add(termOf('id', note.kind === 'change' ? note.event : note.match.id));
-    for (const name in tags) add(termOf(`=${name}`, tags[name] ?? ''));
+    forEachName(note, (field, value) => add(termOf(field, value)));
     if (note.kind !== 'change') continue;
     if (note.handlerCount === 0) add(termOf('outcome', 'no-handler'));
     for (const { outcome } of note.results) add(termOf('outcome', outcome));
   }
   return String.fromCharCode(...nibbles.map((nibble) => 97 + nibble));
+}
+
+function forEachName(note: Note, take: (field: string, value: string) => void): void {
+  const { topic, task, tags } = note.kind === 'change' ? note : note.match;
+  take('topic', topic);
+  take('task', task);
+  take('id', note.kind === 'change' ? note.event : note.match.id);
+  for (const name in tags) take(`=${name}`, tags[name] ?? '');
+}
+
+/** The values of each field, joined by `|`. One long text is parsed and searched much faster than a list. */
+export type BlockNames = { readonly [field: string]: string };
+
+/** Names and patterns are changed alike, so a pattern still finds every name that it matches. */
+const withoutBars = (text: string): string => (text.includes('|') ? text.replaceAll('|', ' ') : text);
+
+export function namesOf(notes: readonly Note[]): BlockNames {
+  const fields = new Map<string, Set<string>>();
+  const take = (field: string, value: string): void =>
+    void fields.set(field, (fields.get(field) ?? new Set<string>()).add(withoutBars(value)));
+  for (const note of notes) forEachName(note, take);
+  return Object.fromEntries(Array.from(fields, ([field, values]) => [field, [...values].join('|')]));
+}
+
+/** Tells whether a block may have a value of this field that matches the pattern. */
+export function namesFilter(field: string, source: string): (names: BlockNames) => boolean {
+  const [parts, matches] = [withoutBars(source).split('*'), pattern(withoutBars(source))];
+  return ({ [field]: values }) =>
+    values !== undefined && parts.every((part) => values.includes(part)) && values.split('|').some(matches);
 }
 
 export function mayHave(terms: string, term: number): boolean {

@@ -39,8 +39,8 @@ export class HistoryApi {
     return Math.floor(this.#clock.wallMs());
   }
 
-  /** One page. Members search a stretch at a time, so a rare answer may take several rounds. */
-  async page(given: Search): Promise<HistoryPage> {
+  /** One page. Members search a stretch at a time, so a rare answer may take several rounds. Null if the client has left. */
+  async page(given: Search, hasLeft: () => boolean): Promise<HistoryPage | null> {
     const fromMs = Math.max(given.fromMs, this.wallMs() - historyLastsMs);
     const members = this.#peers.list();
     const problems = new Map(members.flatMap(({ id, problem }) => (problem === null ? [] : [[id, problem] as const])));
@@ -49,6 +49,7 @@ export class HistoryApi {
     let reached: Position | null = given.before;
     let found: ReturnType<typeof newestFirst> = [];
     while (reached !== null && found.length <= historyPageSize) {
+      if (hasLeft()) return null;
       const search: Search = { ...given, fromMs, before: reached };
       const asked = members.filter(({ id }) => !problems.has(id));
       const answers = await Promise.all(asked.map(({ id }) => this.#ask(id, search)));

@@ -313,6 +313,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
     query,
     hidesSecrets,
     login: user?.name,
+    hasLeft: () => request.socket.destroyed,
     header: (name) => {
       const value = request.headers[name];
       return Array.isArray(value) ? value.join(', ') : value;

@@ -16,6 +16,8 @@ export interface Exchange {
   readonly hidesSecrets?: boolean;
   /** The user who has logged in, if the member has logins. */
   readonly login?: string | undefined;
+  /** True once the client has closed its connection, so that long work can stop. */
+  readonly hasLeft: () => boolean;
   header(name: string): string | undefined;
   /** The complete body, decompressed if it is gzip. Rejects with a `BodyError` if the body exceeds the limit. */
   body(limitBytes?: number): Promise<Buffer>;

@@ -21,7 +21,8 @@ import { authorCheck, exactly, lengthOf, optional } from './silence-request.ts';
 
 export interface HistoryRoutesApi {
   wallMs(): number;
-  page(search: Search): Promise<HistoryPage>;
+  /** Null if the search has stopped because nobody waits for it. */
+  page(search: Search, hasLeft: () => boolean): Promise<HistoryPage | null>;
   sendAgain(
     resend: { readonly topic: string; readonly event: string; readonly handler: string },
     person: Person,
@@ -33,10 +34,11 @@ export function historyRoutes(api: HistoryRoutesApi): readonly Route[] {
     {
       method: 'GET',
       pattern: basePath + historyPath,
-      async handle({ query, hidesSecrets }) {
+      async handle({ query, hidesSecrets, hasLeft }) {
         const search = readSearch(query, api.wallMs());
         if (!search.ok) return failure(400, search.error);
-        const page = await api.page(search.value);
+        const page = await api.page(search.value, hasLeft);
+        if (page === null) return failure(408, 'the client has closed the connection');
         return quickJson(hidesSecrets === true ? withoutSecrets(page) : page);
       },
     },
