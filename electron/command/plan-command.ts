@@ -14,7 +14,7 @@ import type { Programs } from '../lab/processes/programs.ts';
 import { reachAllMembers, type AllMembers } from '../remote/all-members.ts';
 import { changeLog, type Mask } from '../remote/change-log.ts';
 import { isHandler, isTask, keyOfName, type Definition } from '../deploy/definition.ts';
-import type { Change } from '../deploy/lab/merge.ts';
+import type { Change } from '../deploy/change.ts';
 import {
   preparePlan,
   readPlanSource,

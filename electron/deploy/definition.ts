@@ -94,3 +94,8 @@ export function loadFileOf(definition: Definition): { readonly name: string; rea
   const own = 'dbrps' in itemOf(one).body ? { dbrps } : {};
   return { name: `${id}.json`, text: JSON.stringify({ 'template-id': template, ...own, vars }, null, 2) };
 }
+
+/** A task that uses a template is sent without its script. */
+export function asSent(one: Definition | null): Definition | null {
+  return isTask(one) && one['template-id'] !== '' ? { ...one, script: '' } : one;
+}

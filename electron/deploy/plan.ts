@@ -7,8 +7,8 @@ import { readProjectOnce } from './folder/project-reader.ts';
 import type { LongWork } from '../remote/read-connection.ts';
 import type { ReachedMember } from '../remote/remote-comparison.ts';
 import { isHandler } from './definition.ts';
-import { extrasOf, removalOf, type Extra } from './folder/extras.ts';
-import type { Change } from './lab/merge.ts';
+import { extrasOf, type Extra } from './folder/extras.ts';
+import type { Change } from './change.ts';
 import { checkedRollout, readMembers, type CheckedRollout, type ReadMember } from './prepare.ts';
 import { projectChanges, projectEntries, type ProjectEntry } from './folder/project-changes.ts';
 import { loadedBy } from './checks/run-checks.ts';
@@ -85,7 +85,7 @@ async function compare({ entries, project, prunes }: PlanSource, members: readon
   const all = extrasOf(entries, project, members, loaded);
   const isPruned = ({ spared }: Extra): boolean => prunes && spared === null;
   return {
-    changes: projectChanges(entries, members, 'plan', all.filter(isPruned).map(removalOf)),
+    changes: projectChanges(entries, members, 'plan', all.filter(isPruned)),
     extras: all.filter((extra) => !isPruned(extra)),
   };
 }

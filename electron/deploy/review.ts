@@ -5,7 +5,7 @@ import { isSameName, type RolloutChange } from '../contract/connections.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import type { TaskDefinition } from './server/definitions.ts';
 import { cleaned, isTask, loadFileOf, textOf } from './definition.ts';
-import type { Change } from './lab/merge.ts';
+import type { Change } from './change.ts';
 import { requestsFor, riskOf } from './write/requests.ts';
 
 /**
@@ -22,7 +22,7 @@ function fingerprintOf({ steps, checks }: Change): string {
 }
 
 export function shownChange(change: Change): RolloutChange {
-  const { steps, inLab: _inLab, ...shown } = change;
+  const { steps, own: _own, ...shown } = change;
   const diffs: RolloutChange['diffs'] = [];
   const stopsFirst = change.needs.some(({ kind }) => kind === 'template');
   for (const step of steps) {

@@ -7,7 +7,7 @@ import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import { isSameName, type RolloutCheck } from '../../contract/connections.ts';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 import { withoutSecrets } from '../secrets.ts';
-import type { Change, Step } from '../lab/merge.ts';
+import type { Change, Step } from '../change.ts';
 
 /** One entry in the input of the `check-scripts` program, which compiles each script. */
 interface ScriptToCheck {

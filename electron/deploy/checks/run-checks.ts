@@ -9,7 +9,7 @@ import { childEnvironment } from '../../lab/processes/child-environment.ts';
 import { recentElsewhere } from '../../remote/recent-data.ts';
 import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
 import { cleaned, isTask } from '../definition.ts';
-import { withChecks, withDependentsBlocked, type Change, type Step } from '../lab/merge.ts';
+import { withChecks, withDependentsBlocked, type Change, type Step } from '../change.ts';
 import type { RolloutMember } from '../write/rollout.ts';
 import { riskOf } from '../write/requests.ts';
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { definitionsOf, textOf } from '../definition.ts';
-import { extrasOf, removalOf } from './extras.ts';
+import { extrasOf } from './extras.ts';
+import { projectChanges } from './project-changes.ts';
 
 const task = (id, template = '') => ({ id, 'template-id': template, dbrps: [], script: '', vars: {} });
 const template = (id) => ({ id, type: 'stream', script: '' });
@@ -39,5 +40,6 @@ it("spares every handler while a handler's file can't be read", () => {
 
 it('shows no option of a handler that is deleted', () => {
   const [extra] = extrasOf([], { prune: ['t/*'], ignored: [] }, [member('a', [handler('h')])], []);
-  expect([extra.spared, textOf(removalOf(extra).steps[0].had)]).toEqual([null, 'kind: post\n{\n  "url": "removed"\n}']);
+  const [{ steps }] = projectChanges([], [member('a', [handler('h')])], 'plan', [extra]);
+  expect([extra.spared, textOf(steps[0].had)]).toEqual([null, 'kind: post\n{\n  "url": "removed"\n}']);
 });

@@ -4,8 +4,7 @@ import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import type { IgnoredFile, Project } from '../../../member/api/project.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
 import type { DefinitionName } from '../../contract/connections.ts';
-import { isHandler, isTask, keyOfName, listOf, nameOf, type Definition } from '../definition.ts';
-import type { Change } from '../lab/merge.ts';
+import { isTask, keyOfName, listOf, nameOf, type Definition } from '../definition.ts';
 import { belongsOn, type ComparedMember, type ProjectEntry } from './project-changes.ts';
 
 export interface Extra extends DefinitionName {
@@ -56,14 +55,4 @@ function withUsedTemplatesSpared(extras: readonly Extra[]): readonly Extra[] {
       ? { ...extra, spared: `the task ${users.get(extra.id)} uses it` }
       : extra,
   );
-}
-
-/** No file says any more which of a handler's options came from the environment, so all of them are masked. */
-export function removalOf({ kind, id, topic, held }: Extra): Change {
-  const steps = held.map(({ member, had }) => ({
-    member,
-    had: isHandler(had) ? { ...had, secretOptions: Object.keys(had.options ?? {}) } : had,
-    wanted: null,
-  }));
-  return { kind, id, topic, state: 'removed', inLab: null, steps, needs: [], checks: [], isAlsoChangedThere: false };
 }

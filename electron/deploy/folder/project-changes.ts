@@ -7,14 +7,15 @@ import type { ProjectFile } from '../../../member/api/project.ts';
 import { parseGoDuration } from '../../../member/base/duration.ts';
 import { belongsAt, matchesAny } from '../../../member/base/placement.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { RolloutCheck } from '../../contract/connections.ts';
+import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 import { declaresDatabases } from '../items.ts';
 import { scriptWithDatabases } from './export-project.ts';
 import { definitionOf, keyOf } from './member-sync.ts';
 import { withPlainEndings } from './project-folder.ts';
-import { cleaned, isHandler, isSame, isTask, keyOfName, listOf, nameOf, type Definition } from '../definition.ts';
-import { isUnreadable, withTemplates, type Change, type Step } from '../lab/merge.ts';
+import { cleaned, isHandler, isSame, isTask, listOf, nameOf, type Definition } from '../definition.ts';
+import { error, note, withChecks, type Change, type Step } from '../change.ts';
+import { compare, type Conflict, type Wanted } from '../compare.ts';
 import { hostsWithLogin, missingSecret } from '../lab/placeholders.ts';
 import { merged } from '../lab/three-way.ts';
 
@@ -55,26 +56,41 @@ export function belongsOn({ members = [] }: ProjectEntry, { api }: ComparedMembe
   return belongsAt(members, new URL(api.shown).host) || matchesAny(members, [api.shown]);
 }
 
-const error = (text: string): RolloutCheck => ({ of: 'merge', result: 'error', text });
-const note = (text: string): RolloutCheck => ({ of: 'merge', result: 'note', text });
+type Entry = ProjectEntry & { readonly name: DefinitionName };
+type Removal = { readonly name: DefinitionName; readonly own: null };
 
 /** `removals` are checked together with the other changes, because a removal may be half of a rename. */
 export function projectChanges(
   project: readonly ProjectEntry[],
   members: readonly ComparedMember[],
   mode: Mode,
-  removals: readonly Change[] = [],
+  removals: readonly DefinitionName[] = [],
 ): readonly Change[] {
-  const indexed = members.map((member) => ({
-    ...member,
-    held: new Map(listOf(member.before).map((one) => [keyOfName(nameOf(one)), one])),
-  }));
-  const logins = hostsWithLogin(members.flatMap(({ before }) => listOf(before)));
-  const changes = project.flatMap((entry) => changeOf(entry, indexed, { mode, logins }) ?? []);
-  return withTemplates([...changes, ...removals], members, mode === 'plan');
+  const context = { mode, logins: hostsWithLogin(members.flatMap(({ before }) => listOf(before))) };
+  const wanted: readonly (Entry | Removal)[] = [
+    ...project.map((entry) => ({ ...entry, name: nameOf(entry.own) })),
+    ...removals.map(({ kind, id, topic }) => ({ name: { kind, id, topic }, own: null })),
+  ];
+  return compare(wanted, members, {
+    repairs: mode === 'plan',
+    resolve(entry, { member, had }, all) {
+      if (entry.own === null) return ok(null);
+      if (!belongsOn(entry, member)) return ok(had);
+      const own = likeDeployed(entry, had ?? all.find((place) => place.had !== null)?.had ?? null, mode);
+      const kept = withKeptSecrets(own, had, entry, context);
+      return kept.ok ? ok(placed(kept.value, entry, member.before)) : kept;
+    },
+    explain(change, entry) {
+      const steps = change.steps.map((step) => masked(step, entry, mode));
+      if (entry.own === null || change.checks.length + steps.length === 0)
+        return entry.own === null || members.some((member) => belongsOn(entry, member))
+          ? { ...change, steps }
+          : withChecks(change, [error(`No member fits its members: ${entry.members?.join(', ')}.`)]);
+      const warnings = (entry.warnings ?? []).map((text): RolloutCheck => ({ of: 'script', result: 'note', text }));
+      return withChecks({ ...change, steps }, [...variableNotes(entry, steps, mode), ...warnings]);
+    },
+  });
 }
-
-type IndexedMember = ComparedMember & { readonly held: ReadonlyMap<string, Definition> };
 
 interface Context {
   readonly mode: Mode;
@@ -82,54 +98,15 @@ interface Context {
   readonly logins: readonly string[];
 }
 
-function changeOf(entry: ProjectEntry, members: readonly IndexedMember[], context: Context): Change | null {
-  const name = nameOf(entry.own);
-  const key = keyOfName(name);
-  const model = members.map(({ held }) => held.get(key)).find((one) => one !== undefined) ?? null;
-  const state = model === null ? 'new' : 'changed';
-  const change: Change = {
-    ...name,
-    state,
-    inLab: entry.own,
-    steps: [],
-    needs: [],
-    checks: [],
-    isAlsoChangedThere: false,
-  };
-  const targets = members.filter((member) => belongsOn(entry, member));
-  if (targets.length === 0)
-    return { ...change, checks: [error(`No member fits its members: ${entry.members?.join(', ')}.`)] };
-  const unread = targets.find(({ before }) => isUnreadable(before, name));
-  if (unread !== undefined)
-    return { ...change, checks: [error(`It can't be read from ${unread.name}. Repair it there first.`)] };
-  const steps: Step[] = [];
-  const checks: RolloutCheck[] = [];
-  for (const { name: member, held, before } of targets) {
-    const had = held.get(key) ?? null;
-    const own = likeDeployed(entry, had ?? model, context.mode);
-    const kept = withKeptSecrets(own, had, entry, context);
-    const wanted = kept.ok ? ok(placed(kept.value, entry, before)) : kept;
-    if (wanted.ok && isSame(had, wanted.value) && !isStray(had, held)) continue;
-    if (!wanted.ok) checks.push(error(`On ${member}, ${wanted.error}`));
-    steps.push(masked({ member, had, wanted: wanted.ok ? wanted.value : own }, entry, context.mode));
-  }
-  if (steps.length === 0) return null;
-  const warnings = (entry.warnings ?? []).map((text): RolloutCheck => ({ of: 'script', result: 'note', text }));
-  return { ...change, steps, checks: [...checks, ...variableNotes(entry, steps, context.mode), ...warnings] };
-}
+const touchesSecret: Conflict = (where) => `On ${where}, the change touches a secret. Make this change in the cluster.`;
+const lacksSecret: Conflict = (where) =>
+  `On ${where}, it would lack a secret, because the file has only a placeholder or a URL without its login.`;
 
 /** A member that knows where a task belongs doesn't warn that it is missing elsewhere. */
 function placed(one: Definition, { members }: ProjectEntry, { ignoresMembers }: Definitions): Definition {
   if (!isTask(one)) return one;
   const { members: _deployed, ...task } = one;
   return members === undefined || ignoresMembers === true ? task : { ...task, members };
-}
-
-/** A task runs its own copy of its template's script. A failed update of the template leaves the two apart. */
-function isStray(had: Definition | null, held: IndexedMember['held']): boolean {
-  if (!isTask(had) || had['template-id'] === '') return false;
-  const template = held.get(keyOfName({ kind: 'template', id: had['template-id'], topic: null }));
-  return template === undefined || isHandler(template) || template.script !== had.script;
 }
 
 /** Takes from the deployed version what files can't say or say differently, so that none of it counts as a change. */
@@ -172,24 +149,25 @@ function withKeptSecrets(
   had: Definition | null,
   { variableOptions = [] }: ProjectEntry,
   { mode, logins }: Context,
-): Result<Definition, string> {
-  const sent = (one: Definition | null) => (isTask(one) && one['template-id'] !== '' ? { ...one, script: '' } : one);
-  const keepsSecrets = mode === 'rollout' || missingSecret(null, sent(own), logins) !== null;
+): Result<Definition, Conflict> {
+  const keepsSecrets = mode === 'rollout' || missingSecret(null, own, logins) !== null;
   const filled = mode === 'plan' ? variableOptions.map((name) => [name, optionsOf(own)[name]]) : [];
   const base =
     had !== null && filled.length > 0 ? { ...had, options: { ...optionsOf(had), ...Object.fromEntries(filled) } } : had;
   const wanted = base === null || !keepsSecrets || isSame(base, own) ? ok(own) : merged(cleaned(base), own, base);
-  if (!wanted.ok) return err('the change touches a secret. Make this change in the cluster.');
-  return missingSecret(sent(had), sent(wanted.value), logins) === null
-    ? wanted
-    : err('it would lack a secret, because the file has only a placeholder or a URL without its login.');
+  if (!wanted.ok) return err(touchesSecret);
+  return missingSecret(had, wanted.value, logins) === null ? wanted : err(lacksSecret);
 }
 
 const optionsOf = (one: Definition | null): NonNullable<HandlerDefinition['options']> =>
   (one !== null && isHandler(one) ? one.options : null) ?? {};
 
 /** The member's side holds the old secret. In a plan, an option that the file no longer has may hold one too. */
-function masked(step: Step, { own, variableOptions = [] }: ProjectEntry, mode: Mode): Step {
+function masked(
+  step: Step,
+  { own, variableOptions = [] }: Pick<ProjectEntry, 'variableOptions'> & Wanted,
+  mode: Mode,
+): Step {
   const { had, wanted } = step;
   const dropped = mode === 'plan' ? Object.keys(optionsOf(had)).filter((name) => !(name in optionsOf(own))) : [];
   const secretOptions = [...variableOptions, ...dropped];

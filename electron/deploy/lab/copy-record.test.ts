@@ -20,9 +20,9 @@ const task = (id: string, script = 'stream') => ({
 const post = (url: string) => ({ id: 'inbox', topic: 'cpu', kind: 'post', match: '', options: { url } });
 const samples = { tasks: [task('cpu_high')], handlers: [post('http://127.0.0.1:9000')] };
 
-async function recorded(inLab: readonly Definition[], ...copies: readonly Definition[][]): Promise<CopyRecord> {
+async function recorded(own: readonly Definition[], ...copies: readonly Definition[][]): Promise<CopyRecord> {
   const dir = await mkdtemp(join(tmpdir(), 'copy-record-'));
-  const lab = await fakeKapacitor(Object.fromEntries(inLab.map((one) => [itemOf(one).path, one])));
+  const lab = await fakeKapacitor(Object.fromEntries(own.map((one) => [itemOf(one).path, one])));
   onTestFinished(() => lab.close().then(() => rm(dir, { recursive: true })));
   const api = KapacitorApi.at(lab.url);
   if (!api.ok) throw new Error(api.error);

@@ -12,7 +12,7 @@ import { handlerSchema, readDefinitions, taskSchema, templateSchema, type Defini
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
 import { writeWhole } from '../../lab/folder/lab-files.ts';
 import { cleaned, definitionsOf, isSame, isTask, listOf, named, nameOf, type Definition } from '../definition.ts';
-import type { Change } from './merge.ts';
+import type { Change } from '../change.ts';
 import { hostsWithLogin } from './placeholders.ts';
 
 const handler = z.object({ ...handlerSchema.shape, topic: z.string() });
@@ -85,11 +85,11 @@ export async function recordCopy(
 export async function recordRollout(
   dir: string,
   connection: string,
-  changes: readonly Pick<Change, 'kind' | 'id' | 'topic' | 'inLab'>[],
+  changes: readonly Pick<Change, 'kind' | 'id' | 'topic' | 'own'>[],
 ): Promise<Result<void, string>> {
   const record = await readCopy(dir, connection);
   if (!record.ok) return record;
-  const rolledOut = changes.flatMap(({ inLab }) => inLab ?? []);
+  const rolledOut = changes.flatMap(({ own }) => own ?? []);
   const scripts = new Map(definitionsOf(rolledOut).templates.map(({ id, script }) => [id, script]));
   const kept = record.value.copied
     .filter((one) => !changes.some((change) => isSameName(change, nameOf(one))))

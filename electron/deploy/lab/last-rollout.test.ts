@@ -20,15 +20,15 @@ const member = (name: string, held: object) => ({
 });
 const before = [member('a', task(10)), member('b', task(10, 'other'))];
 const copied = [cleaned(task(10))];
-const changesTo = (...inLab: object[]) =>
-  changesOf({ copied: definitionsOf(copied), lab: definitionsOf(inLab.map(cleaned)), members: before, logins: [] });
+const changesTo = (...own: object[]) =>
+  changesOf({ copied: definitionsOf(copied), lab: definitionsOf(own.map(cleaned)), members: before, logins: [] });
 const last = lastRolloutOf({ lab: 'copy', at: 0, copied }, changesTo(task(5)), before);
 
 it('restores each member with its own secrets, although it has stored none', () => {
   expect(JSON.stringify(last)).not.toMatch(/s3cret|other/);
   const [change] = undoChanges(last, [member('a', task(5)), member('b', task(5, 'other'))]);
   expect(change.steps.map(({ wanted }) => wanted)).toEqual([task(10), task(10, 'other')]);
-  expect(change.inLab).toEqual(copied[0]);
+  expect(change.own).toEqual(copied[0]);
   expect(undoChanges(last, before)).toEqual([]);
 });
 
@@ -38,7 +38,7 @@ it('does not undo what somebody has changed since', () => {
 });
 
 it('names a disable and a deletion, with the commands that are sent', () => {
-  const shown = (...inLab: object[]) => changesTo(...inLab).map(shownChange);
+  const shown = (...own: object[]) => changesTo(...own).map(shownChange);
   expect(shown({ ...task(10), status: 'disabled' })).toMatchObject([
     { risk: 'disables', diffs: [{ commands: [['disable', 'cpu']] }] },
   ]);

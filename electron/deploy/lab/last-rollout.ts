@@ -13,7 +13,8 @@ import { writeWhole } from '../../lab/folder/lab-files.ts';
 import { savedJson } from '../../lab/folder/saved-file.ts';
 import { definitionSchema } from './copy-record.ts';
 import { cleaned, definitionsOf, named, type Definition } from '../definition.ts';
-import { changesOf, withChecks, type Change } from './merge.ts';
+import { withChecks, type Change } from '../change.ts';
+import { changesOf } from './merge.ts';
 import { hostsWithLogin } from './placeholders.ts';
 
 const version = definitionSchema.nullable();
@@ -81,7 +82,7 @@ export function readLastRollout(file: string): Result<LastRollout | null, string
   return read.success ? ok(read.data) : err(`${file} can't be read`);
 }
 
-/** The changes that take the rollout back. `inLab` is what the lab's record of the copy gets back. */
+/** The changes that take the rollout back. `own` is what the lab's record of the copy gets back. */
 export function undoChanges({ changes, logins }: LastRollout, members: readonly Member[]): readonly Change[] {
   const each = members.flatMap((member) => {
     const steps = changes.flatMap((change) => change.steps.filter(({ url }) => url === member.api.shown));
@@ -96,7 +97,7 @@ export function undoChanges({ changes, logins }: LastRollout, members: readonly 
     const isAlsoChangedThere = own.some((one) => one.isAlsoChangedThere);
     return [
       withChecks(
-        { ...first, inLab: change.copied, steps, isAlsoChangedThere },
+        { ...first, own: change.copied, steps, isAlsoChangedThere },
         own.flatMap(({ checks }) => checks),
       ),
     ];

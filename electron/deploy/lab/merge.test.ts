@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 import { canRollOut } from '../../contract/connections.ts';
 import { cleaned, definitionsOf, type Definition } from '../definition.ts';
-import { changesOf, withDependentsBlocked, type Change } from './merge.ts';
+import { withDependentsBlocked, type Change } from '../change.ts';
+import { changesOf } from './merge.ts';
 import { reviewedChanges, shownChange } from '../review.ts';
 
 const task = (part: Partial<TaskDefinition> = {}): TaskDefinition => ({

@@ -3,7 +3,7 @@
  * never rolled out. This module has no side effects.
  */
 import { placeholder } from '../secrets.ts';
-import type { Definition } from '../definition.ts';
+import { asSent, type Definition } from '../definition.ts';
 
 /**
  * Matches `removed`, the placeholder for a removed secret, but only in places where a secret could appear. Elsewhere,
@@ -37,10 +37,11 @@ export function hostsWithLogin(definitions: readonly Definition[]): readonly str
  * member's current version (`had`).
  */
 export function missingSecret(
-  had: Definition | null,
-  wanted: Definition | null,
+  before: Definition | null,
+  after: Definition | null,
   hosts: readonly string[],
 ): string | null {
+  const [had, wanted] = [asSent(before), asSent(after)];
   const advice = 'Enter it in the lab, or make this change in the cluster.';
   if (matchesIn(wanted, placeholders).length > matchesIn(had, placeholders).length)
     return `It has the placeholder "${placeholder}" instead of a secret that was not copied. ${advice}`;

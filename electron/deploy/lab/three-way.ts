@@ -11,7 +11,7 @@ import { cleaned, isTask, type Definition } from '../definition.ts';
  * Why a merge failed. `edit`: the same line or field was changed both in the lab and on the member. `secret`: the lab
  * changed a line or field, and the member's version of it contains a secret.
  */
-export type Conflict = 'edit' | 'secret';
+type Conflict = 'edit' | 'secret';
 
 export function merged(copied: Definition, lab: Definition, there: Definition): Result<Definition, Conflict> {
   const clean = cleaned(there);

@@ -7,7 +7,7 @@ import { isBeyondPatch, switchRequest } from '../../contract/task-requests.ts';
 import type { Body } from '../items.ts';
 import { updateRequests } from './task-update.ts';
 import { isTask, itemOf, nameOf, type Definition } from '../definition.ts';
-import type { Step } from '../lab/merge.ts';
+import type { Step } from '../change.ts';
 
 export interface StepRequest {
   readonly id: string;

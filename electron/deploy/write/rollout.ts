@@ -11,7 +11,7 @@ import type { KapacitorApi } from '../server/kapacitor-api.ts';
 import { affectedTasks, fileOf, nameOf } from '../definition.ts';
 import { figuresBetween, type MemberCounts } from './figures.ts';
 import type { Health, Judgement, Readings } from './health.ts';
-import type { Change, Step } from '../lab/merge.ts';
+import type { Change, Step } from '../change.ts';
 import { openSteps, undoSteps, writeSteps } from './write-steps.ts';
 
 export interface RolloutMember {

@@ -5,7 +5,7 @@ import { lookAt } from './copy.ts';
 import { taskSchema } from '../server/definitions.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
 import { isTask, itemOf, type Definition } from '../definition.ts';
-import type { Step } from '../lab/merge.ts';
+import type { Step } from '../change.ts';
 import { requestsOf } from './requests.ts';
 
 /**

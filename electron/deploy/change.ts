@@ -1,0 +1,56 @@
+/** What a comparison finds, and what the writer carries out. */
+import { canRollOut, type RolloutChange, type RolloutCheck } from '../contract/connections.ts';
+import { keyOfName, type Definition } from './definition.ts';
+import type { Definitions } from './server/definitions.ts';
+
+export interface Member {
+  readonly name: string;
+  /** Its definitions when it was compared. */
+  readonly before: Definitions;
+}
+
+/** What happens to one definition on one member. Contains secrets. */
+export interface Step {
+  readonly member: string;
+  readonly had: Definition | null;
+  readonly wanted: Definition | null;
+  /** See `withReplacement`. */
+  readonly canReplace?: boolean;
+}
+
+export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fingerprint' | 'risk' | 'loadFile'> {
+  /** The source's version. */
+  readonly own: Definition | null;
+  /** One for each member that will change. If there is a conflict, `wanted` is the source's version, for display only. */
+  readonly steps: readonly Step[];
+}
+
+export const error = (text: string): RolloutCheck => ({ of: 'merge', result: 'error', text });
+export const note = (text: string): RolloutCheck => ({ of: 'merge', result: 'note', text });
+
+export function withChecks(change: Change, more: readonly RolloutCheck[]): Change {
+  return { ...change, checks: [...new Map([...change.checks, ...more].map((one) => [one.text, one])).values()] };
+}
+
+/** Blocks the changes that depend on a blocked one. Call this after all other checks. */
+export function withDependentsBlocked(changes: readonly Change[]): readonly Change[] {
+  const blocked = changes.filter((change) => !canRollOut(change));
+  if (blocked.length === 0) return changes;
+  const keys = new Set(blocked.map(keyOfName));
+  const next = changes.map((change) => {
+    if (!canRollOut(change)) return change;
+    const partner = change.needs.find((name) => keys.has(keyOfName(name)));
+    if (partner !== undefined)
+      return withChecks(change, [
+        error(`It can only be rolled out with the ${partner.kind} ${partner.id}, which is blocked.`),
+      ]);
+    // A rename appears as a removal plus a new definition. If the new one is blocked, the removal must be blocked too.
+    // Otherwise the old definition and its secrets would be deleted without a replacement.
+    const heir = blocked.find(({ kind, state }) => kind === change.kind && state === 'new');
+    if (change.state !== 'removed' || heir === undefined) return change;
+    return withChecks(change, [
+      error(`It may have been renamed to ${heir.id}, which is blocked. Fix ${heir.id} first.`),
+    ]);
+  });
+  return next.every((change, index) => change === changes[index]) ? changes : withDependentsBlocked(next);
+}
