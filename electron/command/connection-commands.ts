@@ -6,7 +6,13 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
-import { canRollOut, oldFileName, type ConnectionSettings, type RolloutState } from '../contract/connections.ts';
+import {
+  canRollOut,
+  changeName,
+  oldFileName,
+  type ConnectionSettings,
+  type RolloutState,
+} from '../contract/connections.ts';
 import type { RequestInput, RequestName, RequestOutput } from '../contract/requests.ts';
 import { wireBridge } from '../contract/client/wire-bridge.ts';
 import { connectionCalls, type StartedLab } from '../host/calls/connection-calls.ts';
@@ -23,7 +29,7 @@ import type { CopyCommand, RolloutCommand } from './arguments.ts';
 import { tellList, tellSummary } from './import-command.ts';
 import { refuse, showProgress, type Output } from './output.ts';
 import { ask } from './questions.ts';
-import { changeName, chosenChanges, tellChange } from './rollout-review.ts';
+import { chosenChanges, tellChange } from './rollout-review.ts';
 import { startDetached } from './up.ts';
 import type { Definitions } from '../deploy/server/definitions.ts';
 import { readConnection, readDeployedTask } from '../remote/read-connection.ts';

@@ -3,26 +3,17 @@ import { appendFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorText } from '../../member/base/error-text.ts';
-import { hideSecrets } from '../../member/base/hide-secrets.ts';
 import { ok } from '../../member/base/result.ts';
 import { StateStore } from '../clusters/state-store.ts';
-import { canRollOut, oldFileName, type DefinitionName } from '../contract/connections.ts';
+import { canRollOut, namesOf, oldFileName } from '../contract/connections.ts';
 import type { Audit } from '../deploy/server/kapacitor-api.ts';
-import { placeholder } from '../deploy/secrets.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { reachAllMembers, type AllMembers } from '../remote/all-members.ts';
-import { changeLog, type Mask } from '../remote/change-log.ts';
-import { isHandler, isTask, keyOfName, type Definition } from '../deploy/definition.ts';
+import { changeLog } from '../remote/change-log.ts';
+import { asSent } from '../deploy/definition.ts';
 import type { Change } from '../deploy/change.ts';
-import {
-  preparePlan,
-  readPlanSource,
-  remainingChanges,
-  secretsIn,
-  type Plan,
-  type PlanSource,
-} from '../deploy/plan.ts';
+import { preparePlan, readPlanSource, remainingChanges, type Plan, type PlanSource } from '../deploy/plan.ts';
 import { shownChange } from '../deploy/review.ts';
 import { Rollout } from '../deploy/write/rollout.ts';
 import { refuse, showProgress, type Output } from './output.ts';
@@ -30,7 +21,6 @@ import type { PlanCommand } from './plan-arguments.ts';
 import { targetOf, type Target } from './plan-target.ts';
 import { fenced, planText, type ShownPlan } from './plan-text.ts';
 import { ask } from './questions.ts';
-import { changeName } from './rollout-review.ts';
 
 interface Surroundings {
   readonly home: string;
@@ -54,11 +44,8 @@ export async function runPlan(command: PlanCommand, surroundings: Surroundings):
   const { settings } = target.value;
   if (command.kind === 'apply' && settings.isReadOnly)
     return fail(`${settings.name} is read-only, so nothing was changed`);
-  // What must be masked is known only once the members have been read.
-  let mask = maskOf(source.value, []);
   const file = command.kind === 'apply' ? await changeLogFile(home, output) : null;
-  const auditOf = (member: string): Audit =>
-    file === null ? noAudit : (api, change) => changeLog(file, settings, { member, mask })(api, change);
+  const auditOf = (member: string): Audit => (file === null ? noAudit : changeLog(file, settings, { member }));
   const cluster = await reachAllMembers({ ...target.value, store: new StateStore(connectionHost(settings)) }, auditOf);
   if (!cluster.ok) return fail(cluster.error);
   try {
@@ -68,10 +55,9 @@ export async function runPlan(command: PlanCommand, surroundings: Surroundings):
     const plan = await preparePlan(source.value, cluster.value.reached, programs, work);
     showProgress('');
     if (work.signal.aborted) return fail('interrupted; nothing was changed');
-    if (!plan.ok) return fail(mask.text(plan.error));
+    if (!plan.ok) return fail(plan.error);
     const { changes } = plan.value;
-    mask = maskOf(source.value, changes);
-    const shown = shownPlan(plan.value, source.value, mask);
+    const shown = shownPlan(plan.value, source.value);
     output.event({ event: 'plan', ...shown });
     output.text(planText(shown, command.isMarkdown));
     const blocked = changes.filter((change) => !canRollOut(change));
@@ -80,7 +66,7 @@ export async function runPlan(command: PlanCommand, surroundings: Surroundings):
     if (command.kind === 'plan') return 2;
     if (!command.isConfirmed && !(await Promise.race([isAgreed(target.value), interrupted])))
       return refuse('nothing was changed. To apply a plan without a question, add --yes', output);
-    return await apply(command, { plan: plan.value, source: source.value, cluster: cluster.value, mask }, surroundings);
+    return await apply(command, { plan: plan.value, source: source.value, cluster: cluster.value }, surroundings);
   } finally {
     cluster.value.close();
   }
@@ -101,45 +87,23 @@ async function changeLogFile(home: string, output: Output): Promise<string | nul
   }
 }
 
-function maskOf({ secrets }: PlanSource, changes: readonly Change[]): Mask {
-  const all = [...new Set([...secrets, ...secretsIn(changes)])];
-  const optionsOf = ({ steps }: Change): readonly string[] =>
-    steps.flatMap(({ had, wanted }) =>
-      [had, wanted].flatMap((one) => (one !== null && isHandler(one) ? (one.secretOptions ?? []) : [])),
-    );
-  const options = new Map(changes.map((change) => [keyOfName(change), optionsOf(change)]));
-  return {
-    text: (text) => hideSecrets(text, all, placeholder),
-    optionsOf: (name) => options.get(keyOfName(name)) ?? [],
-  };
-}
-
-function shownPlan({ members, changes, extras }: Plan, { remarks }: PlanSource, mask: Mask): ShownPlan {
+function shownPlan({ members, changes, extras }: Plan, { remarks }: PlanSource): ShownPlan {
   return {
     members: members.map(({ name }) => name),
     remarks,
     changes: changes
       .map((change) => shownChange(withoutTemplateText(change)))
-      .map(({ kind, id, topic, state, risk, diffs, checks }) => {
-        const told = checks.map((check) => (kind === 'handler' ? { ...check, text: mask.text(check.text) } : check));
-        return { kind, id, topic, state, risk, diffs, checks: told };
-      }),
+      .map(({ kind, id, topic, state, risk, diffs, checks }) => ({ kind, id, topic, state, risk, diffs, checks })),
     extras: extras.map(({ held, ...extra }) => ({ ...extra, members: held.map(({ member }) => member) })),
   };
 }
 
 /** A task that is added or deleted is shown without its template's script, which may be that of a thousand others. */
 function withoutTemplateText(change: Change): Change {
-  const short = (one: Definition | null) => (isTask(one) && one['template-id'] !== '' ? { ...one, script: '' } : one);
   const steps = change.steps.map((step) =>
-    step.had === null || step.wanted === null ? { ...step, had: short(step.had), wanted: short(step.wanted) } : step,
+    step.had === null || step.wanted === null ? { ...step, had: asSent(step.had), wanted: asSent(step.wanted) } : step,
   );
   return { ...change, steps };
-}
-
-function namesOf(changes: readonly DefinitionName[]): string {
-  const more = changes.length > 10 ? ` and ${changes.length - 10} more` : '';
-  return `${changes.slice(0, 10).map(changeName).join(', ')}${more}`;
 }
 
 async function isAgreed({ settings: { name, isProduction } }: Target): Promise<boolean> {
@@ -151,11 +115,10 @@ interface Agreed {
   readonly plan: Plan;
   readonly source: PlanSource;
   readonly cluster: AllMembers;
-  readonly mask: Mask;
 }
 
 async function apply({ dir, watchMs }: PlanCommand, agreed: Agreed, { output, interrupted }: Surroundings) {
-  const { plan, cluster, mask } = agreed;
+  const { plan, cluster } = agreed;
   let told = 0;
   const rollout = new Rollout({
     ...plan,
@@ -168,26 +131,25 @@ async function apply({ dir, watchMs }: PlanCommand, agreed: Agreed, { output, in
     record: async () => ok(undefined),
     onState({ log }) {
       for (const { at, text } of log.slice(told)) {
-        output.event({ event: 'rollout', at, text: mask.text(text) });
-        output.text(mask.text(text));
+        output.event({ event: 'rollout', at, text: text });
+        output.text(text);
       }
       told = log.length;
     },
   });
   void interrupted.then(() => rollout.rollBack());
   await rollout.run();
-  const { status, oldFiles } = rollout.state;
-  const reason = rollout.state.reason && mask.text(rollout.state.reason);
+  const { status, reason, oldFiles } = rollout.state;
   output.event({ event: 'rolled-out', status, reason, oldFiles });
   for (const file of oldFiles)
     if (file.text !== null) output.text(`The old version, without secrets (${oldFileName(file)}):\n${file.text}`);
   if (status !== 'done')
     return refuse(
-      `${status === 'stuck' ? 'the rollback is incomplete' : 'everything was rolled back'}. ${reason}`,
+      `${status === 'stuck' ? 'the rollback is incomplete' : `${rollout.keepsSome ? 'the rest' : 'everything'} was rolled back`}. ${reason}`,
       output,
     );
   const doubt = await unappliedPart(agreed);
-  if (doubt !== null) return refuse(mask.text(`the plan was applied, but ${doubt}`), output);
+  if (doubt !== null) return refuse(`the plan was applied, but ${doubt}`, output);
   output.text('Applied. Every member has what the files define.');
   return 0;
 }

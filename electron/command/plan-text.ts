@@ -1,7 +1,6 @@
 /** Writes a plan for a terminal, or as Markdown for a pull request. It has no secrets. Has no side effects. */
 import { structuredPatch } from 'diff';
-import { canRollOut, effectOf, type DefinitionName, type RolloutChange } from '../contract/connections.ts';
-import { changeName } from './rollout-review.ts';
+import { canRollOut, changeName, effectOf, type DefinitionName, type RolloutChange } from '../contract/connections.ts';
 
 export interface ShownPlan {
   readonly members: readonly string[];

@@ -1,13 +1,9 @@
 /** Lists a rollout's changes in the terminal, and decides which of them go out. */
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { canRollOut, effectOf, isSameName, type DefinitionName, type RolloutChange } from '../contract/connections.ts';
+import { canRollOut, changeName, effectOf, isSameName, type RolloutChange } from '../contract/connections.ts';
 import type { RolloutCommand } from './arguments.ts';
 import type { Output } from './output.ts';
 import { ask } from './questions.ts';
-
-export function changeName({ kind, id, topic }: DefinitionName): string {
-  return `${kind} ${topic === null ? '' : `${topic}/`}${id}`;
-}
 
 export function tellChange(change: RolloutChange, isDryRun: boolean, output: Output): void {
   const { state, risk, checks, loadFile } = change;

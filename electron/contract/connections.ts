@@ -202,6 +202,15 @@ export function effectOf({ state, risk }: Pick<RolloutChange, 'state' | 'risk'>)
   return risk === null ? state : words[risk];
 }
 
+export function changeName({ kind, id, topic }: DefinitionName): string {
+  return `${kind} ${topic === null ? '' : `${topic}/`}${id}`;
+}
+
+export function namesOf(names: readonly DefinitionName[], most = 10): string {
+  const more = names.length > most ? ` and ${names.length - most} more` : '';
+  return `${names.slice(0, most).map(changeName).join(', ')}${more}`;
+}
+
 export function isSameName(a: DefinitionName, b: DefinitionName): boolean {
   return a.kind === b.kind && a.id === b.id && a.topic === b.topic;
 }

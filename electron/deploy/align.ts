@@ -3,7 +3,8 @@ import { ok, type Result } from '../../member/base/result.ts';
 import { cellsOf } from '../contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
 import { copyDefinitions } from './write/copy.ts';
-import type { Definitions, TaskDefinition } from './server/definitions.ts';
+import { taskFacts } from './definition.ts';
+import type { Definitions } from './server/definitions.ts';
 import type { KapacitorApi } from './server/kapacitor-api.ts';
 
 export interface MemberContent {
@@ -68,20 +69,6 @@ function textsOf({ definitions, values }: MemberContent): ReadonlyMap<string, st
     ),
     ...Object.entries(values ?? {}).map(([path, { text }]) => [`option/${path}`, text] as const),
   ]);
-}
-
-export function taskFacts(task: TaskDefinition): readonly string[] {
-  const reads = task.dbrps.map(({ db, rp }) => `${db}.${rp}`).sort();
-  return [
-    `status: ${task.status}`,
-    `reads: ${reads.join(', ')}`,
-    ...(task['template-id'] === '' ? [] : [`template: ${task['template-id']}`]),
-    ...(task.members === undefined ? [] : [`members: ${task.members.join(', ')}`]),
-    ...Object.entries(task.vars)
-      .toSorted(([a], [b]) => (a < b ? -1 : 1))
-      .map(([name, { value }]) => `var ${name}: ${JSON.stringify(value)}`),
-    '',
-  ];
 }
 
 interface Copy {

@@ -1,7 +1,8 @@
 /** What a comparison finds, and what the writer carries out. */
-import { canRollOut, type RolloutChange, type RolloutCheck } from '../contract/connections.ts';
-import { keyOfName, type Definition } from './definition.ts';
+import { canRollOut, type DefinitionName, type RolloutChange, type RolloutCheck } from '../contract/connections.ts';
+import { isHandler, keyOfName, nameOf, textsIn, type Definition } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
+import type { Hidden } from './server/kapacitor-api.ts';
 
 export interface Member {
   readonly name: string;
@@ -53,4 +54,21 @@ export function withDependentsBlocked(changes: readonly Change[]): readonly Chan
     ]);
   });
   return next.every((change, index) => change === changes[index]) ? changes : withDependentsBlocked(next);
+}
+
+export function nameOfStep({ had, wanted }: Step): DefinitionName {
+  const definition = had ?? wanted;
+  if (definition === null) throw new Error('a step must have a definition before or after it');
+  return nameOf(definition);
+}
+
+/** What must not be printed of a step: the names of its secret options, and their old and new values. */
+export function hiddenIn({ had, wanted }: Step): Hidden {
+  const handlers = [had, wanted].filter((one) => one !== null && isHandler(one));
+  return {
+    options: handlers.flatMap(({ secretOptions = [] }) => secretOptions),
+    texts: handlers.flatMap(({ options, secretOptions = [] }) =>
+      secretOptions.flatMap((name) => textsIn(options?.[name])),
+    ),
+  };
 }

@@ -1,9 +1,7 @@
 /** Lets a rollout treat templates, tasks and handlers alike. Null represents a definition that does not exist. */
 import { isDeepStrictEqual } from 'node:util';
 import { isSameName, type DefinitionName } from '../contract/connections.ts';
-import { taskFacts } from './align.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition, TemplateDefinition } from './server/definitions.ts';
-import { handlerItem, taskItem, templateItem, type Item } from './items.ts';
 import { withoutSecrets } from './secrets.ts';
 
 export type Definition = TaskDefinition | TemplateDefinition | HandlerDefinition;
@@ -46,19 +44,60 @@ export function affectedTasks(
   return new Set([...wanted.tasks, ...users].map(({ id }) => id));
 }
 
-export function itemOf(one: Definition): Item {
-  if (isHandler(one)) return handlerItem(one, null);
-  return isTask(one) ? taskItem(one, true) : templateItem(one);
+/** Where a new definition of this name is posted. */
+export function collectionOf({ kind, topic }: DefinitionName): string {
+  return topic === null ? `/${kind}s` : `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
+}
+
+export const pathOf = (name: DefinitionName): string => `${collectionOf(name)}/${encodeURIComponent(name.id)}`;
+
+export type Body = Readonly<Record<string, unknown>>;
+
+/**
+ * The definition as the API takes it. A task with a template gets its script from that template, so the script is left
+ * out. The databases are left out if the script names them in `dbrp` lines.
+ */
+export function bodyOf(one: Definition): Body {
+  if (isHandler(one)) {
+    const { topic: _topic, secretOptions: _secretOptions, ...body } = one;
+    return body;
+  }
+  if (!isTask(one)) return one;
+  const { script, dbrps, type, ...rest } = one;
+  return {
+    ...rest,
+    ...(one['template-id'] === '' ? { script, type } : {}),
+    ...(declaresDatabases(script) ? {} : { dbrps }),
+  };
+}
+
+export function declaresDatabases(script: string): boolean {
+  const code = script.replace(/'''[^]*?'''|'(?:\\'|[^'])*'|\/\/.*/g, '');
+  return /(^|\s)dbrp\s+"/.test(code);
 }
 
 /** Ignores the parts of a task that come from its template, because they change whenever the template does. */
 export function isSame(a: Definition | null, b: Definition | null): boolean {
-  return isDeepStrictEqual(a && itemOf(a).body, b && itemOf(b).body);
+  return isDeepStrictEqual(a && bodyOf(a), b && bodyOf(b));
 }
 
 /** Removes the secrets. */
 export function cleaned<D extends Definition>(one: D): D {
   return { ...one, ...listOf(withoutSecrets(definitionsOf([one])).definitions)[0] };
+}
+
+export function taskFacts(task: TaskDefinition): readonly string[] {
+  const reads = task.dbrps.map(({ db, rp }) => `${db}.${rp}`).sort();
+  return [
+    `status: ${task.status}`,
+    `reads: ${reads.join(', ')}`,
+    ...(task['template-id'] === '' ? [] : [`template: ${task['template-id']}`]),
+    ...(task.members === undefined ? [] : [`members: ${task.members.join(', ')}`]),
+    ...Object.entries(task.vars)
+      .toSorted(([a], [b]) => (a < b ? -1 : 1))
+      .map(([name, { value }]) => `var ${name}: ${JSON.stringify(value)}`),
+    '',
+  ];
 }
 
 /** The text that the user reviews. It has no secrets. */
@@ -82,7 +121,7 @@ export function fileOf(definition: Definition): string {
     const { id, topic, kind, match, options } = one;
     return JSON.stringify({ id, topic, kind, match, options }, null, 2);
   }
-  return isTask(one) ? JSON.stringify(itemOf(one).body, null, 2) : one.script;
+  return isTask(one) ? JSON.stringify(bodyOf(one), null, 2) : one.script;
 }
 
 /** The file from which a `[load]` folder would create the definition, without secrets. */
@@ -91,11 +130,17 @@ export function loadFileOf(definition: Definition): { readonly name: string; rea
   if (!isTask(one)) return { name: `${one.id}.${isHandler(one) ? 'json' : 'tick'}`, text: fileOf(one) };
   const { id, script, dbrps, vars, 'template-id': template } = one;
   if (template === '') return { name: `${id}.tick`, text: script };
-  const own = 'dbrps' in itemOf(one).body ? { dbrps } : {};
+  const own = 'dbrps' in bodyOf(one) ? { dbrps } : {};
   return { name: `${id}.json`, text: JSON.stringify({ 'template-id': template, ...own, vars }, null, 2) };
 }
 
 /** A task that uses a template is sent without its script. */
 export function asSent(one: Definition | null): Definition | null {
   return isTask(one) && one['template-id'] !== '' ? { ...one, script: '' } : one;
+}
+
+/** Every text in a value, at any depth. */
+export function textsIn(value: unknown): readonly string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
 }

@@ -6,7 +6,6 @@ import type { Programs } from '../lab/processes/programs.ts';
 import { readProjectOnce } from './folder/project-reader.ts';
 import type { LongWork } from '../remote/read-connection.ts';
 import type { ReachedMember } from '../remote/remote-comparison.ts';
-import { isHandler } from './definition.ts';
 import { extrasOf, type Extra } from './folder/extras.ts';
 import type { Change } from './change.ts';
 import { checkedRollout, readMembers, type CheckedRollout, type ReadMember } from './prepare.ts';
@@ -26,8 +25,6 @@ export interface PlanSource {
   readonly prunes: boolean;
   /** What the user should know about the folder, such as the files that are left out. */
   readonly remarks: readonly string[];
-  /** The values that were filled in for `${NAME}`. */
-  readonly secrets: readonly string[];
 }
 
 export interface Plan extends CheckedRollout {
@@ -53,8 +50,7 @@ export async function readPlanSource(
     ...(skipsEnvironments ? ['Without --env, no file in environments/ is used.'] : []),
     ...ignoredLines(ignored),
   ];
-  const secrets = files.flatMap(({ variableNames = [] }) => variableNames.flatMap((name) => variables[name] ?? []));
-  return ok({ project: read.value, entries: entries.value, prunes, remarks, secrets });
+  return ok({ project: read.value, entries: entries.value, prunes, remarks });
 }
 
 export async function preparePlan(
@@ -88,14 +84,4 @@ async function compare({ entries, project, prunes }: PlanSource, members: readon
     changes: projectChanges(entries, members, 'plan', all.filter(isPruned)),
     extras: all.filter((extra) => !isPruned(extra)),
   };
-}
-
-/** The old and new values of the masked options. A member may quote them in an error. */
-export function secretsIn(changes: readonly Change[]): readonly string[] {
-  const textsIn = (value: unknown): string[] =>
-    typeof value === 'string' ? [value] : typeof value === 'object' ? Object.values(value ?? {}).flatMap(textsIn) : [];
-  const versions = changes.flatMap(({ steps }) => steps.flatMap(({ had, wanted }) => [had ?? [], wanted ?? []].flat()));
-  return versions
-    .filter(isHandler)
-    .flatMap(({ options, secretOptions = [] }) => secretOptions.flatMap((name) => textsIn(options?.[name])));
 }

@@ -8,7 +8,7 @@ import { ignoredLines } from '../../member/api/ignored-lines.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Definitions } from './server/definitions.ts';
 import { KapacitorApi } from './server/kapacitor-api.ts';
-import { replacesWhole } from './write/task-update.ts';
+import { withReplacement } from './write/writer.ts';
 import { readSamples, type Samples } from '../lab/data/samples.ts';
 import { ownerUrl } from '../lab/lab-context.ts';
 import { readPlan } from '../lab/folder/lab-files.ts';
@@ -167,10 +167,8 @@ export async function checkedRollout(
 /** Finds the steps for which a member can replace a task whole, so that it need not be deleted. */
 async function withReplacements(changes: readonly Change[], members: readonly ReadMember[]): Promise<Change[]> {
   const asked = async (step: Step): Promise<Step> => {
-    const { had, wanted } = step;
     const api = members.find(({ name }) => name === step.member)?.api;
-    const canReplace = api !== undefined && isTask(had) && isTask(wanted) && (await replacesWhole(api, had, wanted));
-    return canReplace ? { ...step, canReplace } : step;
+    return api === undefined ? step : withReplacement(api, step);
   };
   const all: Change[] = [];
   for (const change of changes) all.push({ ...change, steps: await Promise.all(change.steps.map(asked)) });

@@ -1,11 +1,13 @@
 /** Prepares changes for the user to review, and checks that a rollout applies exactly what was reviewed. */
 import { createHmac, randomBytes } from 'node:crypto';
+import { hideSecrets } from '../../member/base/hide-secrets.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isSameName, type RolloutChange } from '../contract/connections.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import type { TaskDefinition } from './server/definitions.ts';
 import { cleaned, isTask, loadFileOf, textOf } from './definition.ts';
-import type { Change } from './change.ts';
+import { hiddenIn, type Change } from './change.ts';
+import { placeholder } from './secrets.ts';
 import { requestsFor, riskOf } from './write/requests.ts';
 
 /**
@@ -39,7 +41,11 @@ export function shownChange(change: Change): RolloutChange {
     isTask(had) && isTask(wanted) ? { before: version(cleaned(had)), after: version(cleaned(wanted)) } : null;
   const risk = steps.map(riskOf).find((one) => one !== null) ?? null;
   const loadFile = wanted !== null && change.checks.some(({ of }) => of === 'load') ? loadFileOf(wanted) : null;
-  return { ...shown, diffs, versions, risk, loadFile, fingerprint: fingerprintOf(change) };
+  const secrets = steps.flatMap((step) => hiddenIn(step).texts);
+  const checks = change.checks.map((check) =>
+    check.of === 'merge' ? check : { ...check, text: hideSecrets(check.text, secrets, placeholder) },
+  );
+  return { ...shown, checks, diffs, versions, risk, loadFile, fingerprint: fingerprintOf(change) };
 }
 
 /**

@@ -10,7 +10,7 @@ import { testEnding } from '../../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
-import { declaresDatabases } from '../items.ts';
+import { declaresDatabases } from '../definition.ts';
 import { valueWithoutSecrets, withoutSecrets } from '../secrets.ts';
 import { fullPath, placeIn } from './project-folder.ts';
 

@@ -2,7 +2,7 @@
 import type { ProjectDefinition } from '../../../member/api/project.ts';
 import { copyDefinitions } from '../write/copy.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { definitionsOf, itemOf, type Definition } from '../definition.ts';
+import { definitionsOf, pathOf, type Definition } from '../definition.ts';
 
 export const keyOf = ({ name }: ProjectDefinition): string => JSON.stringify([name.kind, name.topic, name.id]);
 
@@ -55,7 +55,7 @@ export class MemberSync {
   async remove(api: KapacitorApi, definition: ProjectDefinition): Promise<void> {
     if (this.lacks(definition)) return;
     this.sent.delete(keyOf(definition));
-    const answer = await api.call('DELETE', itemOf(definitionOf(definition)).path);
+    const answer = await api.call('DELETE', pathOf(definition.name));
     if (answer.ok && (answer.value.body.ok || answer.value.status === 404)) this.removed.add(keyOf(definition));
   }
 }

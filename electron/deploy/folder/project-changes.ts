@@ -9,11 +9,19 @@ import { belongsAt, matchesAny } from '../../../member/base/placement.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
-import { declaresDatabases } from '../items.ts';
 import { scriptWithDatabases } from './export-project.ts';
 import { definitionOf, keyOf } from './member-sync.ts';
 import { withPlainEndings } from './project-folder.ts';
-import { cleaned, isHandler, isSame, isTask, listOf, nameOf, type Definition } from '../definition.ts';
+import {
+  cleaned,
+  declaresDatabases,
+  isHandler,
+  isSame,
+  isTask,
+  listOf,
+  nameOf,
+  type Definition,
+} from '../definition.ts';
 import { error, note, withChecks, type Change, type Step } from '../change.ts';
 import { compare, type Conflict, type Wanted } from '../compare.ts';
 import { hostsWithLogin, missingSecret } from '../lab/placeholders.ts';

@@ -187,3 +187,9 @@ class Reader {
 export function issueOf({ issues: [issue] }: z.ZodError, whole = 'the response'): string {
   return `${issue?.path.join('.') || whole}: ${issue?.message ?? 'is unexpected'}`;
 }
+
+/** Reads what a server has answered for one definition. Undefined if the answer has another form. */
+export function definitionIn(answer: unknown, { kind, topic }: ItemName) {
+  if (topic === null) return (kind === 'task' ? taskSchema : templateSchema).safeParse(answer).data;
+  return handlerSchema.transform((handler): HandlerDefinition => ({ ...handler, topic })).safeParse(answer).data;
+}

@@ -1,14 +1,24 @@
 /**
  * A client for the HTTP API of any Kapacitor server, including 1.5.4. Accepts URLs in the same format as KAPACITOR_URL.
  */
+import { hideSecrets } from '../../../member/base/hide-secrets.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { httpCall, jsonOf, type Access, type HttpCall } from '../../clusters/http-call.ts';
+import { placeholder } from '../secrets.ts';
 
 export type Query = Readonly<Record<string, string | readonly string[]>>;
+
+/** The secrets of a handler that can't be told by their names. */
+export interface Hidden {
+  readonly options: readonly string[];
+  readonly texts: readonly string[];
+}
 
 export interface ApiCall {
   readonly query?: Query;
   readonly json?: unknown;
+  /** Kept out of the audit, and out of the server's error message. */
+  readonly hidden?: Hidden;
 }
 
 export interface ApiAnswer {
@@ -21,6 +31,7 @@ export interface SentChange {
   readonly method: string;
   readonly path: string;
   readonly json: unknown;
+  readonly hidden?: Hidden | undefined;
 }
 
 /** Called before each request other than GET. The function that it returns gets the request's error, or null. */
@@ -70,14 +81,16 @@ export class KapacitorApi {
     for (const [name, value] of Object.entries(call.query ?? {}))
       for (const one of [value].flat()) url.searchParams.append(name, one);
     const { audit, ...access } = this.access;
-    const ended = method === 'GET' ? undefined : await audit?.(this, { method, path, json: call.json });
+    const ended =
+      method === 'GET' ? undefined : await audit?.(this, { method, path, json: call.json, hidden: call.hidden });
     const answer = await httpCall(url.href, {
       method,
       timeoutMs: limitMs,
       ...access,
       ...(call.json === undefined ? {} : { body: JSON.stringify(call.json) }),
     });
-    const body = answer.ok ? jsonOf(answer.value) : answer;
+    const read = answer.ok ? jsonOf(answer.value) : answer;
+    const body = read.ok ? read : err(hideSecrets(read.error, call.hidden?.texts ?? [], placeholder));
     await ended?.(body.ok ? null : body.error);
     if (!answer.ok) return err(`cannot reach ${this.shown}: ${answer.error}`);
     return ok({ status: answer.value.status, body });

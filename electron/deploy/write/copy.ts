@@ -2,13 +2,13 @@
  * Copies definitions into a lab's members, or into a single remote member. Existing definitions are kept unless the
  * user asks to replace them, so an interrupted copy can be completed by running it again.
  */
-import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { taskSchema, type Definitions, type ItemName, type TaskDefinition } from '../server/definitions.ts';
-import { handlerItem, taskItem, templateItem, type Body, type Item } from '../items.ts';
-import type { ApiAnswer, KapacitorApi } from '../server/kapacitor-api.ts';
-import { replacesWhole, updateRequests } from './task-update.ts';
+import { changeOf, type Policy, type Wanted } from '../compare.ts';
+import { definitionsOf, isHandler, isSame, isTask, nameOf, type Definition } from '../definition.ts';
+import type { Definitions, ItemName } from '../server/definitions.ts';
+import type { KapacitorApi } from '../server/kapacitor-api.ts';
+import { lookAt, withReplacement, Writer } from './writer.ts';
 
 export interface Target {
   readonly name: string;
@@ -51,26 +51,37 @@ export async function copyDefinitions(definitions: Definitions, options: CopyOpt
   const busy = isLab ? ok(new Set<string>()) : await busyTopics(first.api);
   if (!busy.ok) return busy;
   for (const { reason, ...name } of definitions.unreadable) onItem({ ...name, outcome: 'failed', reason });
-  const inUse = `this topic already receives alerts, and they would go to this handler too; define it by hand if you want that`;
-  const steps: readonly (readonly [Item, readonly Target[]])[] = [
-    ...definitions.templates.map((template) => [templateItem(template), targets] as const),
-    // Handlers come before tasks, so that they already exist when a task sends its first alert.
-    ...definitions.handlers.map(
-      (handler) => [handlerItem(handler, busy.value.has(handler.topic) ? inUse : null), [first]] as const,
-    ),
-    ...definitions.tasks.map((task) => [taskItem(task, isLab), targets] as const),
-  ];
-  for (const [item, where] of steps) {
+  const policy = copyPolicy(options, busy.value);
+  // Handlers come before tasks, so that they already exist when a task sends its first alert.
+  for (const one of [...definitions.templates, ...definitions.handlers, ...definitions.tasks]) {
     if (signal.aborted) return err('interrupted');
-    const copies = await Promise.all(where.map(({ api }) => copyItem(item, api, options)));
+    const where = isHandler(one) ? [first] : targets;
+    const copies = await Promise.all(where.map((target) => copyOne(one, target, policy)));
     const copied: CopyAt[] = [];
     for (const [i, copy] of copies.entries()) {
       if (!copy.ok) return copy;
       copied.push({ ...copy.value, target: where[i]?.name ?? '' });
     }
-    onItem({ ...item.name, ...together(copied) });
+    onItem({ ...nameOf(one), ...together(copied) });
   }
   return ok(undefined);
+}
+
+const inUse = (): string =>
+  'this topic already receives alerts, and they would go to this handler too; define it by hand if you want that';
+const taken = (): string => 'the target has a different one with this name; use --replace to replace it';
+
+function copyPolicy({ replaces, isLab }: CopyOptions, busy: ReadonlySet<string | null>): Policy<Wanted> {
+  return {
+    repairs: false,
+    resolve({ name, own }, { had }) {
+      const wanted = isTask(own) && !isLab ? { ...own, status: 'disabled' as const } : own;
+      if (had === null) return busy.has(name.topic) ? err(inUse) : ok(wanted);
+      if (replaces && isLab) return ok(wanted);
+      if (isSame(had, isTask(had) && isTask(own) ? { ...own, status: had.status } : own)) return ok(had);
+      return replaces ? ok(wanted) : err(taken);
+    },
+  };
 }
 
 /** The topics on the destination Kapacitor that have already received events. */
@@ -104,66 +115,20 @@ export function together(copies: readonly CopyAt[]): Copied {
 export const failed = (reason: string): Copied => ({ outcome: 'failed', reason });
 
 /** Connection problems are returned as errors. A rejection by the target is returned as a normal outcome. */
-async function copyItem(
-  item: Item,
-  api: KapacitorApi,
-  { replaces, isLab }: CopyOptions,
-): Promise<Result<Copied, string>> {
-  const found = await lookAt(item, api);
-  if (!found.ok) return found;
-  const { status, body } = found.value;
-  if (status === 404) return item.refusal === null ? write(item, null, api) : ok(failed(item.refusal));
-  if (!body.ok) return ok(failed(body.error));
-  const old = item.read(body.value);
-  if (old === null) return err(`${api.shown} does not respond like a Kapacitor server`);
-  const setsStatus = replaces && isLab && old['status'] !== item.body['status'];
-  if (isSame(old, item.body) && !setsStatus) return ok({ outcome: 'unchanged', reason: null });
-  if (!replaces) return ok(failed('the target has a different one with this name; use --replace to replace it'));
-  return write(item, body.value, api);
-}
-
-export function lookAt(item: Item, api: KapacitorApi): Promise<Result<ApiAnswer, string>> {
-  return api.call('GET', item.path, { query: { 'script-format': 'raw' } });
-}
-
-/** `old` is the target's version, as it has returned it. Null if it has none. */
-async function write(item: Item, old: unknown, api: KapacitorApi): Promise<Result<Copied, string>> {
-  const done: Copied = { outcome: old === null ? 'copied' : 'replaced', reason: null };
-  if (item.task !== undefined) {
-    const refusal = await writeTask(taskSchema.safeParse(old).data ?? null, item.task, api);
-    return refusal.ok ? ok(refusal.value === null ? done : failed(refusal.value)) : refusal;
-  }
-  const answer = await (old === null
-    ? api.call('POST', item.collection, { json: item.body })
-    : api.call(item.name.kind === 'handler' ? 'PUT' : 'PATCH', item.path, { json: item.body }));
-  if (!answer.ok) return answer;
-  return ok(answer.value.body.ok ? done : failed(answer.value.body.error));
-}
-
-/** Returns the target's refusal, or null. If the old version had to be deleted for a refused one, it is restored. */
-async function writeTask(
-  had: TaskDefinition | null,
-  wanted: TaskDefinition,
-  api: KapacitorApi,
-): Promise<Result<string | null, string>> {
-  let deleted: TaskDefinition | null = null;
-  for (const { does, method, path, json } of updateRequests(had, wanted, await replacesWhole(api, had, wanted))) {
-    const answer = await api.call(method, path, { json });
-    if (!answer.ok) return answer;
-    const { body } = answer.value;
-    if (body.ok) {
-      deleted = does === 'delete' ? had : null;
-      continue;
-    }
-    if (does === 'enable') return ok(`copied, but it does not run: ${body.error}`);
-    const restored = deleted === null ? ok(null) : await writeTask(null, deleted, api);
-    if (!restored.ok) return restored;
-    return ok(restored.value === null ? body.error : `${body.error}; the old one could not be restored`);
-  }
-  return ok(null);
-}
-
-/** Compares definitions. Whether a task is enabled does not matter. */
-function isSame({ status: _a, ...a }: Body, { status: _b, ...b }: Body): boolean {
-  return isDeepStrictEqual(a, b);
+async function copyOne(own: Definition, target: Target, policy: Policy<Wanted>): Promise<Result<Copied, string>> {
+  const { api } = target;
+  const had = await lookAt(api, nameOf(own));
+  if (!had.ok) return had.error.refused === undefined ? err(had.error.text) : ok(failed(had.error.text));
+  const place = { member: { name: target.name, before: definitionsOf([]) }, had: had.value };
+  const { steps: [step] = [], checks: [conflict] = [] } = changeOf({ name: nameOf(own), own }, [place], policy) ?? {};
+  if (conflict !== undefined) return ok(failed(conflict.text));
+  if (step === undefined) return ok({ outcome: 'unchanged', reason: null });
+  const writer = new Writer(api);
+  const written = await writer.write([await withReplacement(api, step)]);
+  if (written.ok) return ok({ outcome: had.value === null ? 'copied' : 'replaced', reason: null });
+  const { text, refused, isStored } = written.error;
+  if (refused === undefined) return err(text);
+  if (isStored === true) return ok(failed(`copied, but it does not run: ${text}`));
+  const { stuck } = await writer.undo();
+  return ok(failed(stuck.length === 0 ? text : `${text}; the old one could not be restored`));
 }

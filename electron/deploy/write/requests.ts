@@ -2,15 +2,14 @@
  * Turns the steps of a rollout into requests. The review shows the same requests as commands, so what is shown is what
  * is sent. This module has no side effects.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type { RolloutChange } from '../../contract/connections.ts';
-import { isBeyondPatch, switchRequest } from '../../contract/task-requests.ts';
-import type { Body } from '../items.ts';
-import { updateRequests } from './task-update.ts';
-import { isTask, itemOf, nameOf, type Definition } from '../definition.ts';
+import { isBeyondPatch, switchRequest, taskRequests, type TaskRequest } from '../../contract/task-requests.ts';
+import type { TaskDefinition } from '../server/definitions.ts';
+import { bodyOf, collectionOf, isTask, nameOf, pathOf, type Body, type Definition } from '../definition.ts';
 import type { Step } from '../change.ts';
 
 export interface StepRequest {
-  readonly id: string;
   readonly method: 'POST' | 'PATCH' | 'PUT' | 'DELETE';
   readonly path: string;
   readonly json?: Body;
@@ -25,12 +24,14 @@ export interface StepRequest {
  */
 const phases = ['stop', 'template', 'handler', 'task', 'delete'] as const;
 
-export function requestsOf(steps: readonly Step[]): readonly StepRequest[] {
+export function requestsOf(steps: readonly Step[]): readonly (StepRequest & { readonly step: Step })[] {
   const templates = new Set(
     steps.flatMap(({ wanted }) => (wanted !== null && nameOf(wanted).kind === 'template' ? [wanted.id] : [])),
   );
   return steps
-    .flatMap((step) => requestsFor(step, isTask(step.had) && templates.has(step.had['template-id'])))
+    .flatMap((step) =>
+      requestsFor(step, isTask(step.had) && templates.has(step.had['template-id'])).map((one) => ({ ...one, step })),
+    )
     .toSorted((a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase));
 }
 
@@ -55,10 +56,27 @@ export function requestsFor({ had, wanted, canReplace = false }: Step, stopsFirs
   };
   return [...stop, ...rest].map(({ does, ...request }, index) => ({
     ...request,
-    id,
     command: commands[does],
     phase: index < stop.length ? 'stop' : 'task',
   }));
+}
+
+function contentOf(task: TaskDefinition): Body {
+  const { status: _status, ...content } = bodyOf(task);
+  return content;
+}
+
+/** A task keeps its own copy of its template's script, so even one with an equal body may need the update. */
+function updateRequests(
+  had: TaskDefinition | null,
+  wanted: TaskDefinition,
+  canReplace: boolean,
+): readonly TaskRequest[] {
+  const content = contentOf(wanted);
+  const isSame = had !== null && had.script === wanted.script && isDeepStrictEqual(contentOf(had), content);
+  // A PATCH keeps what it doesn't mention.
+  const cleared = had?.members === undefined ? {} : { members: [] };
+  return taskRequests({ id: wanted.id, had, wanted, content: isSame ? null : { ...cleared, ...content }, canReplace });
 }
 
 export function riskOf({ had, wanted, canReplace }: Step): RolloutChange['risk'] {
@@ -71,15 +89,15 @@ export function riskOf({ had, wanted, canReplace }: Step): RolloutChange['risk']
 function deletion(one: Definition): StepRequest {
   const { kind, id, topic } = nameOf(one);
   const command = topic === null ? ['delete', `${kind}s`, id] : ['delete', 'topic-handlers', topic, id];
-  return { id, method: 'DELETE', path: itemOf(one).path, command, phase: kind === 'task' ? 'stop' : 'delete' };
+  return { method: 'DELETE', path: pathOf(nameOf(one)), command, phase: kind === 'task' ? 'stop' : 'delete' };
 }
 
 /** Creates or updates a template or a handler. */
 function definition(one: Definition, isNew: boolean): StepRequest {
-  const { kind, id } = nameOf(one);
-  const { path, collection, body: json } = itemOf(one);
+  const name = nameOf(one);
+  const { kind, id } = name;
   const isHandler = kind === 'handler';
   const command = isHandler ? ['define-topic-handler', `${id}.json`] : ['define-template', id, '-tick', `${id}.tick`];
   const method = isNew ? 'POST' : isHandler ? 'PUT' : 'PATCH';
-  return { id, method, path: isNew ? collection : path, json, command, phase: kind };
+  return { method, path: (isNew ? collectionOf : pathOf)(name), json: bodyOf(one), command, phase: kind };
 }

@@ -257,3 +257,31 @@ describe('a rollout', () => {
     expect(scripts()).toEqual([script, script, script]);
   });
 });
+
+describe('a rollback', () => {
+  it.each([
+    ['another script', task('stream')],
+    ['a switch to disabled', { ...task(better), status: 'disabled' }],
+    ['a deletion', undefined],
+  ])("keeps a colleague's later change, and says so: %s", async (_, theirs) => {
+    const state = await rolledOut((second, rollout) => {
+      if (second !== 7) return;
+      if (theirs === undefined) cluster[0].definitions.delete('/tasks/cpu');
+      else cluster[0].definitions.set('/tasks/cpu', theirs);
+      rollout.rollBack();
+    });
+    expect([cluster[0].definitions.get('/tasks/cpu'), scripts()[1]]).toEqual([theirs, script]);
+    expect(state).toMatchObject({
+      status: 'rolled-back',
+      reason: expect.stringContaining('a later change by somebody else: task cpu on kapacitor-1.'),
+    });
+  });
+
+  it('keeps a change that a colleague had made before the rollout reached the member', async () => {
+    await rolledOut((second, rollout) => {
+      if (second === 1) cluster[1].definitions.set('/tasks/cpu', task(better));
+      if (second === 7) rollout.rollBack();
+    });
+    expect(scripts()).toEqual([script, better, script]);
+  });
+});

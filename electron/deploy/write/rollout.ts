@@ -5,14 +5,14 @@
  * get a new task's first alert, and the others last.
  */
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { RolloutState } from '../../contract/connections.ts';
+import { namesOf, type RolloutState } from '../../contract/connections.ts';
 import type { Definitions } from '../server/definitions.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { affectedTasks, fileOf, nameOf } from '../definition.ts';
+import { affectedTasks, fileOf } from '../definition.ts';
 import { figuresBetween, type MemberCounts } from './figures.ts';
 import type { Health, Judgement, Readings } from './health.ts';
-import type { Change, Step } from '../change.ts';
-import { openSteps, undoSteps, writeSteps } from './write-steps.ts';
+import { nameOfStep, type Change, type Step } from '../change.ts';
+import { failureText, Writer } from './writer.ts';
 
 export interface RolloutMember {
   readonly name: string;
@@ -53,12 +53,14 @@ type MemberState = RolloutState['members'][number];
 
 export class Rollout {
   state: RolloutState;
+  /** True if the rollback has left something, because somebody else had changed it. */
+  keepsSome = false;
   private readonly options: RolloutOptions;
   private isPaused = false;
   private isSkipped = false;
   private backReason: string | null = null;
-  /** The steps for shared handlers that may have been sent. */
-  private readonly sentShared: Step[] = [];
+  /** In the order in which they were used. `member` is null for those that write shared handlers. */
+  private readonly writers: { readonly member: string | null; readonly writer: Writer }[] = [];
 
   constructor(options: RolloutOptions) {
     this.options = options;
@@ -103,18 +105,17 @@ export class Rollout {
   async run(): Promise<void> {
     const { members, changes, record } = this.options;
     const shared = this.changes(true).flatMap(({ steps }) => steps.slice(0, 1));
-    const done: RolloutMember[] = [];
     await Promise.all(members.map((member) => this.measure(member, 'before', member.earlier)));
     const early = await this.changeShared(shared.filter(({ had }) => had === null));
-    if (early !== null) return this.restore(done, early);
+    if (early !== null) return this.restore(early);
     for (const member of members) {
       const own = this.stepsOf(member);
       if (own.length === 0 && shared.length === 0) this.mark(member.name, 'skipped');
-      const failure = own.length === 0 ? null : await this.changeMember(member, own, done);
-      if (failure !== null) return this.restore(done, failure);
+      const failure = own.length === 0 ? null : await this.changeMember(member, own);
+      if (failure !== null) return this.restore(failure);
     }
     const late = (await this.changeShared(shared.filter(({ had }) => had !== null))) ?? this.backReason;
-    if (late !== null) return this.restore(done, late);
+    if (late !== null) return this.restore(late);
     for (const { name, state } of this.state.members) if (state === 'waiting') this.mark(name, 'changed');
     const recorded = await record(changes).catch((error: unknown) => err(String(error)));
     if (!recorded.ok)
@@ -127,11 +128,12 @@ export class Rollout {
     for (const member of this.options.members) {
       const own = steps.filter((step) => step.member === member.name);
       if (own.length === 0) continue;
-      const open = await this.awaitTurn(member, own);
+      const writer = new Writer(member.api);
+      const open = await this.awaitTurn(member.name, writer, own);
       if (!open.ok) return open.error;
-      this.sentShared.push(...own);
-      const applied = await writeSteps(member.api, open.value);
-      if (!applied.ok) return `The handlers were not changed: ${applied.error}`;
+      this.writers.push({ member: null, writer });
+      const applied = await writer.write(open.value);
+      if (!applied.ok) return `The handlers were not changed: ${failureText(applied.error)}`;
     }
     if (steps.length > 0)
       this.tell(`Changed ${steps.length === 1 ? '1 handler' : `${steps.length} handlers`} in the cluster.`);
@@ -140,29 +142,27 @@ export class Rollout {
 
   /** Waits while the rollout is paused. Returns the steps that the member still needs, or why it must not be changed. */
   private async awaitTurn(
-    { name, api }: RolloutMember,
+    name: string,
+    writer: Writer,
     steps: readonly Step[],
   ): Promise<Result<readonly Step[], string>> {
     while (this.isPaused && this.backReason === null) await this.options.wait(lookEveryMs);
     if (this.backReason !== null) return err(this.backReason);
-    const open = await openSteps(api, steps);
+    const open = await writer.open(steps);
     return open.ok ? ok(open.value) : err(`The rollout stopped at ${name}: ${open.error}.`);
   }
 
   /** Applies the changes to one member. Returns the reason why all members must be rolled back, or null on success. */
-  private async changeMember(
-    member: RolloutMember,
-    own: readonly Step[],
-    done: RolloutMember[],
-  ): Promise<string | null> {
-    const open = await this.awaitTurn(member, own);
+  private async changeMember(member: RolloutMember, own: readonly Step[]): Promise<string | null> {
+    const writer = new Writer(member.api);
+    const open = await this.awaitTurn(member.name, writer, own);
     if (!open.ok) return open.error;
     this.mark(member.name, 'changing');
     const judge = await member.health.watch(affectedTasks(own, member.before), member.earlierTasks);
     // From this point on, the member may be partially changed, so a rollback must include it.
-    done.push(member);
-    const applied = await writeSteps(member.api, open.value);
-    if (!applied.ok) return `${member.name} did not accept the changes: ${applied.error}`;
+    this.writers.push({ member: member.name, writer });
+    const applied = await writer.write(open.value);
+    if (!applied.ok) return `${member.name} did not accept the changes: ${failureText(applied.error)}`;
     this.tell(`${member.name} has the changes.`);
     return this.watch(member, judge);
   }
@@ -209,31 +209,35 @@ export class Rollout {
    * Restores the old definitions on every changed member. If that fails for one member, the others are still restored.
    * The rollout then ends as `stuck` and lists the members that could not be restored.
    */
-  private async restore(done: readonly RolloutMember[], reason: string): Promise<void> {
+  private async restore(reason: string): Promise<void> {
     this.show({ status: 'rolling-back', reason });
     this.tell(reason);
-    const stuck: string[] = [];
+    const [stuck, kept] = [new Set<string>(), [] as string[]];
     const oldFiles: RolloutState['oldFiles'] = [];
-    for (const { name, api } of this.options.members) {
-      const sent = this.sentShared.filter(({ member }) => member === name);
-      const handlers = await undoSteps(api, sent);
-      if (handlers.ok) continue;
-      this.tell(`The handlers were not restored: ${handlers.error}`);
-      stuck.push('the handlers');
-      oldFiles.push(...oldFilesOf(null, sent));
-    }
-    for (const member of done.toReversed()) {
-      const restored = await undoSteps(member.api, this.stepsOf(member));
-      this.mark(member.name, restored.ok ? 'restored' : 'failed');
-      this.tell(
-        restored.ok ? `${member.name} has been restored.` : `${member.name} was not restored: ${restored.error}`,
+    for (const { member, writer } of this.writers.toReversed()) {
+      const undone = await writer.undo();
+      const isStuck = undone.stuck.length > 0;
+      const names = (steps: readonly Step[]): string => namesOf(steps.map(nameOfStep), Infinity);
+      const where = member === null ? '' : ` on ${member}`;
+      if (undone.kept.length > 0) kept.push(`${names(undone.kept)}${where}`);
+      if (member !== null) this.mark(member, isStuck ? 'failed' : 'restored');
+      if (member !== null && !isStuck)
+        this.tell(
+          `${member} has been restored${undone.kept.length === 0 ? '' : `, except for ${names(undone.kept)}`}.`,
+        );
+      if (!isStuck) continue;
+      const subject = member === null ? 'The handlers were' : `${member} was`;
+      this.tell(`${subject} not restored: ${undone.errors.join('; ')}. This concerns ${names(undone.stuck)}.`);
+      stuck.add(member ?? 'the handlers');
+      oldFiles.push(
+        ...undone.stuck.map((step) => ({ ...nameOfStep(step), member, text: step.had && fileOf(step.had) })),
       );
-      if (restored.ok) continue;
-      stuck.push(member.name);
-      oldFiles.push(...oldFilesOf(member.name, this.stepsOf(member)));
     }
-    if (stuck.length === 0) this.show({ status: 'rolled-back' });
-    else this.show({ status: 'stuck', reason: `${reason} Still changed: ${stuck.join(', ')}.`, oldFiles });
+    const theirs =
+      kept.length === 0 ? '' : ` Not taken back, because of a later change by somebody else: ${kept.join('; ')}.`;
+    const still = stuck.size === 0 ? '' : ` Still changed: ${[...stuck].join(', ')}.`;
+    this.keepsSome = kept.length > 0;
+    this.show({ status: stuck.size === 0 ? 'rolled-back' : 'stuck', reason: reason + theirs + still, oldFiles });
   }
 
   private stepsOf({ name }: RolloutMember): readonly Step[] {
@@ -267,11 +271,4 @@ export class Rollout {
     this.state = { ...this.state, ...part };
     this.options.onState(this.state);
   }
-}
-
-function oldFilesOf(member: string | null, steps: readonly Step[]): RolloutState['oldFiles'] {
-  return steps.flatMap(({ had, wanted }) => {
-    const definition = had ?? wanted;
-    return definition === null ? [] : [{ ...nameOf(definition), member, text: had && fileOf(had) }];
-  });
 }
