@@ -111,8 +111,13 @@ export interface EventFacts {
   readonly tags: Readonly<Record<string, string>>;
 }
 
+interface StateOnly {
+  /** Set if the event is only meant to update the topic, such as the recovery of an alert that a silence held back. */
+  readonly isStateOnly?: true;
+}
+
 export type AlertObservation =
-  | ({ readonly kind: 'published' } & EventRef & EventFacts & { readonly owners: readonly string[] })
+  | ({ readonly kind: 'published' } & EventRef & EventFacts & StateOnly & { readonly owners: readonly string[] })
   | ({ readonly kind: 'publication-received' } & EventRef & { readonly from: string; readonly rank: number })
   | ({ readonly kind: 'owner-waiting' } & EventRef & { readonly rank: number; readonly waitMs: number })
   | ({ readonly kind: 'owner-asking' } & EventRef & {
@@ -133,7 +138,8 @@ export type AlertObservation =
    * `EventFacts` fields are included if this member also raised the event.
    */
   | ({ readonly kind: 'handled' } & EventRef &
-      Partial<EventFacts> & {
+      Partial<EventFacts> &
+      StateOnly & {
         readonly rank: number;
         readonly latencyMs: number;
         readonly cause?: HandlingCause;
@@ -168,6 +174,12 @@ export type AlertObservation =
       })
   | ({ readonly kind: 'inline-handled' } & EventRef & { readonly task: string })
   | ({ readonly kind: 'inhibited' } & EventRef & { readonly task: string })
+  /** A silence or an acknowledgement holds this event back. Repeats of a held level are not reported. */
+  | ({ readonly kind: 'held' } & EventRef & {
+        readonly task: string;
+        readonly by: 'silence' | 'acknowledgement';
+        readonly reason: string;
+      })
   | {
       readonly kind: 'publications-dropped';
       readonly reason: 'retention' | 'queue-limit' | 'publish-loop';
