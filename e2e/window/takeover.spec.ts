@@ -36,7 +36,7 @@ test(`${rounds} takeovers in a row: each is announced while the first owner is d
     // sample host web-03.
     await labCommand(lab.home, 'fault', 'incident', 'web-03', round % 2 === 0 ? 'hot' : 'none');
     const { at } = await takeover;
-    const saidAt = await lab.saidAt(new RegExp(`^${second.name} has taken over\\.`), at, 30_000);
+    const saidAt = await lab.saidAt(new RegExp(`^Alerts are getting through: ${second.name} took over `), at, 30_000);
     reportTime('the window announces the takeover', saidAt - at, 500);
 
     await expect(lab.topology.member(second.name)).toHaveAccessibleName(/, alive, has taken over web-03$/);

@@ -6,6 +6,7 @@
  * A delivery often arrives before the observations that explain it, so it is held back briefly.
  */
 import type { EventRef, StampedObservation } from '../../member/base/observation.ts';
+import { holdOf } from '../contract/alert-account.ts';
 import { latencyOf } from '../contract/alert-times.ts';
 import type { AlertRecord, AlertStep, LevelName } from '../contract/state.ts';
 import { instantMs, instantNs, spanText } from './instant.ts';
@@ -64,6 +65,8 @@ interface Entry {
    * event, for example if it was handled before this lab was started.
    */
   isSettled: boolean;
+  /** True if the event only updates the topic, such as the recovery of an alert that a silence held back. */
+  isStateOnly?: boolean;
   /** When an owner was last known to hold the event. */
   heldAt?: number;
   /** False while only the inbox knows of the event. */
@@ -106,6 +109,9 @@ export class AlertLog {
     const { record } = entry;
     entry.timeNs ??= instantNs(observation.eventTime);
     entry.isSettled ||= settles(observation);
+    if ('isStateOnly' in observation) entry.isStateOnly = true;
+    // A silence that ends publishes the event that it held.
+    if (holdOf(record) !== null) record.outcome = 'pending';
     if (observation.kind === 'published') {
       entry.publishedAt = Math.min(entry.publishedAt ?? Number.POSITIVE_INFINITY, observation.at);
       if (record.owners.length === 0) record.owners = observation.owners.map(this.names.nameOf);
@@ -246,8 +252,10 @@ export class AlertLog {
   private entryFor(delivery: InboxDelivery): Entry | undefined {
     const timeNs = instantNs(delivery.time);
     const sender = delivery.member === null ? null : this.options.nameOf(delivery.member);
-    const load = ({ deliveries }: AlertRecord): number =>
-      deliveries.length + deliveries.filter(({ member }) => member === sender).length;
+    const load = ({ deliveries, steps }: AlertRecord): number =>
+      steps.some(broughtNothingNew)
+        ? stepLimit
+        : deliveries.length + deliveries.filter(({ member }) => member === sender).length;
     let best: Entry | undefined;
     for (const entry of this.moments.get(momentOf({ event: delivery.event, at: msOf(delivery.time) })) ?? []) {
       const { record } = entry;
@@ -255,6 +263,7 @@ export class AlertLog {
       if (record.topic !== delivery.topic && !record.inline) continue;
       // Several events can have the same ID, level and time, for example if they come from different groups. A delivery
       // does not say which one it belongs to, so choose the event with the fewest deliveries, above all from this sender.
+      // One that its owner has dropped is the last choice.
       if (best === undefined || load(record) < load(best.record)) best = entry;
     }
     return best;
@@ -318,7 +327,9 @@ function factsOf(observation: EventObservation): AlertRecord['facts'] {
   return name === undefined || duration === undefined || tags === undefined ? null : { name, duration, tags };
 }
 
-function outcomeOf({ record, isSettled }: Pick<Entry, 'record' | 'isSettled'>): AlertRecord['outcome'] {
+function outcomeOf(entry: Pick<Entry, 'record' | 'isSettled' | 'isStateOnly'>): AlertRecord['outcome'] {
+  const { record, isSettled, isStateOnly } = entry;
+  if (holdOf(record) !== null) return 'unsent';
   if (record.inline) return 'inline';
   const results = handlerResults(record);
   const has = (state: HandlerResult['state']): boolean => results.some((result) => result.state === state);
@@ -329,7 +340,7 @@ function outcomeOf({ record, isSettled }: Pick<Entry, 'record' | 'isSettled'>): 
   if (wasSent && isDuplicate(record, results)) return 'duplicate';
   if (wasSent) return has('given-up') ? 'partial' : 'once';
   if (has('merged') && !has('given-up')) return 'unchanged';
-  if (isHandled) return has('given-up') ? 'failed' : 'unsent';
+  if (isHandled) return has('given-up') ? 'failed' : isStateOnly === true ? 'unchanged' : 'unsent';
   if (record.steps.some(broughtNothingNew)) return 'unchanged';
   // Only the completion was observed. Its owner may have got through where another one failed.
   const isCompleter = (member: string): boolean =>
@@ -341,17 +352,17 @@ function outcomeOf({ record, isSettled }: Pick<Entry, 'record' | 'isSettled'>): 
 }
 
 /** Whether one handler's receiver got the event twice. Two owners that served different handlers made no duplicate. */
-function isDuplicate({ deliveries }: AlertRecord, results: readonly HandlerResult[]): boolean {
+function isDuplicate({ deliveries, steps }: AlertRecord, results: readonly HandlerResult[]): boolean {
   if (results.some(({ acceptedBy }) => acceptedBy.length > 1)) return true;
-  // A sender may have died before it reported its attempt. Then only the inbox knows, and a path stands for a handler.
-  const reporting = new Set<string | null>(results.flatMap(({ acceptedBy }) => acceptedBy));
-  return deliveries.some(
-    (one) =>
-      !reporting.has(one.member) &&
-      deliveries.some(
-        (other) => other !== one && other.path === one.path && (other.member !== one.member || one.member === null),
-      ),
-  );
+  // A sender may have died before it reported its attempt, or a request that timed out may have arrived all the same.
+  // Then only the inbox knows. A path stands for a handler, unless the sender has reported as many handlers.
+  return deliveries.some(({ member, path }) => {
+    const onPath = deliveries.filter((other) => other.path === path);
+    const own = onPath.filter((other) => other.member === member).length;
+    const reported = results.filter(({ acceptedBy }) => member !== null && acceptedBy.includes(member)).length;
+    const hasFailed = steps.some((step) => step.did === 'failed' && step.member === member);
+    return (reported === 0 && own < onPath.length) || ((member === null || hasFailed) && own > Math.max(1, reported));
+  });
 }
 
 function broughtNothingNew({ did, note }: AlertStep): boolean {
@@ -475,5 +486,7 @@ function stepOf(observation: EventObservation, nameOf: (id: string) => string): 
       return step('inline', observation.task);
     case 'inhibited':
       return step('inhibited', observation.task);
+    case 'held':
+      return { ...step('inhibited', observation.task), hold: { by: observation.by, reason: observation.reason } };
   }
 }

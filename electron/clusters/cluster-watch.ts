@@ -6,12 +6,12 @@
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import type { Result } from '../../member/base/result.ts';
 import type { AlertRecord } from '../contract/state.ts';
-import { AlertLog, levelOf, type InboxDelivery } from './alert-log.ts';
+import { AlertLog, type InboxDelivery } from './alert-log.ts';
 import { nextOneIn } from './event-sampling.ts';
 import type { Access } from './http-call.ts';
 import { MemberClient } from './member-client.ts';
 import { memberState, nameOf, updateMember } from './member-state.ts';
-import { asksForTopics, asksForView, withClusterView, withObservation } from './member-views.ts';
+import { asksForTopics, asksForView, topicsOf, withClusterView, withObservation } from './member-views.ts';
 import { ObservationStream, type ReadObservation } from './observation-stream.ts';
 import type { StateStore } from './state-store.ts';
 import { publishedAt } from '../contract/alert-times.ts';
@@ -99,6 +99,7 @@ export class ClusterWatch {
   private toldAt = 0;
   private isFlooded = false;
   private oneIn = 1;
+  private refreshedAt = Date.now();
   private sampledAt = Date.now();
 
   constructor(options: ClusterWatchOptions) {
@@ -201,7 +202,10 @@ export class ClusterWatch {
     const isWhole = this.options.store.state.members.every(
       ({ name }) => this.options.canAnswer(name) && this.watched.get(name)?.isConnected === true,
     );
-    this.alerts.tick(Date.now(), isWhole);
+    // While this computer slept, the members did nothing either, so that time must not make an alert count as lost.
+    const hasSlept = Date.now() - this.refreshedAt > 4 * refreshMs;
+    this.refreshedAt = Date.now();
+    this.alerts.tick(Date.now(), isWhole && !hasSlept);
     this.showAlerts();
     if (!this.isFlooded || Date.now() - this.toldAt >= floodedTellMs) this.tellAlerts();
   }
@@ -261,16 +265,11 @@ export class ClusterWatch {
     const overdue = Date.now() - overdueMs;
     const isOverdue = store.state.alerts.some((alert) => alert.outcome === 'pending' && publishedAt(alert) < overdue);
     const others = [...this.watched].filter(([name]) => isOverdue && name !== first?.name && canAnswer(name));
-    const held = (await Promise.all(others.map(([, { client }]) => client.topics())))
-      .flatMap((other) => (other.ok ? other.value.topics : []))
-      .filter(({ pending }) => pending > 0);
-    const value = answer.value.topics.map(({ topic, level, owners, pending, handlers }) => ({
-      topic,
-      level: levelOf(level),
-      owners: owners.toSorted((a, b) => a.rank - b.rank).map(({ id }) => id),
-      pending: Math.max(pending, ...held.filter((other) => other.topic === topic).map((other) => other.pending)),
-      handlers,
-    }));
+    const answers = await Promise.all(others.map(([, { client }]) => client.topics()));
+    const value = topicsOf(
+      answer.value,
+      answers.flatMap((other) => (other.ok ? other.value : [])),
+    );
     if (JSON.stringify(value) !== JSON.stringify(store.state.topics)) store.changeRoutinely({ part: 'topics', value });
   }
 

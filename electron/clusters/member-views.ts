@@ -2,9 +2,10 @@
  * Computes one member's view of the other members. Combines its member list with the observations that arrive between
  * reads of that list. Has no side effects.
  */
-import type { ClusterView } from '../../member/api/cluster-routes.ts';
+import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
 import type { StampedObservation } from '../../member/base/observation.ts';
-import type { LabMember, MemberView } from '../contract/state.ts';
+import type { LabMember, MemberView, TopicOwners } from '../contract/state.ts';
+import { levelOf } from './alert-log.ts';
 import { instantMs } from './instant.ts';
 
 type Names = (memberId: string) => string;
@@ -66,6 +67,18 @@ export function withObservation(member: LabMember, observation: StampedObservati
     default:
       return member;
   }
+}
+
+/** The topics as one member lists them, each with the largest backlog that it or one of the `others` reports. */
+export function topicsOf({ topics }: ClusterTopics, others: readonly ClusterTopics[]): TopicOwners[] {
+  const held = others.flatMap((other) => other.topics).filter(({ pending }) => pending > 0);
+  return topics.map(({ topic, level, owners, pending, handlers }) => ({
+    topic,
+    level: levelOf(level),
+    owners: owners.toSorted((a, b) => a.rank - b.rank).map(({ id }) => id),
+    pending: Math.max(pending, ...held.filter((other) => other.topic === topic).map((other) => other.pending)),
+    handlers,
+  }));
 }
 
 /** Whether this observation means that the full member list should be fetched again from the member that sent it. */

@@ -17,6 +17,15 @@ export interface HandlerResult {
   readonly reason: DropReason | null;
 }
 
+export const dropReasonText: Readonly<Record<DropReason, string>> = {
+  refused: 'the receiver refused it',
+  expired: 'the time for retries ran out',
+  superseded: 'a newer event of this alert is sent instead',
+  merged: 'it only repeats a level that is already waiting',
+  'queue-full': 'its queue was full',
+  'handler-deleted': 'the handler was deleted',
+};
+
 /** The note of an `attempted`, `failed` or `gave-up` step. `detail` is a duration or an error. */
 export function handlerNote(handler: string, kind: string, detail: string): string {
   return `${handler}: ${kind}, ${detail}`;

@@ -104,6 +104,7 @@ export const alertStep = z.object({
     'told',
     'dropped',
     'inline',
+    /** The member held the event back. `hold` says why, unless an inhibit rule did it. */
     'inhibited',
   ]),
   /** Details to show in a table cell, such as the reason, the handler or the duration. May be empty. */
@@ -123,6 +124,8 @@ export const alertStep = z.object({
     .exactOptional(),
   /** For `waiting`: how long the owner meant to wait. Missing in records of earlier versions. */
   waitMs: z.number().exactOptional(),
+  /** For `inhibited`. `reason` is what the author of the silence gave. */
+  hold: z.object({ by: z.enum(['silence', 'acknowledgement', 'inhibitor']), reason: z.string() }).exactOptional(),
   /** For `gave-up`. */
   reason: z.enum(dropReasons).exactOptional(),
   /** For `took-over`: the owners that tried first and did not get through to the receiver. */
@@ -149,7 +152,7 @@ export const alertRecord = z.object({
   steps: z.array(alertStep),
   /**
    * `unchanged`: dropped by its owner, because the topic already had this level or had received a newer event.
-   * `unsent`: an owner handled the event, but no handler ran. `failed`: every handler that ran failed for good.
+   * `unsent`: the event was held back, or no handler ran. `failed`: every handler that ran failed for good.
    * `partial`: some did, and others delivered the event. An event is `pending` as long as any handler retries it.
    * `unknown`: a remote cluster no longer holds the event, and the app has not seen what became of it.
    */

@@ -4,6 +4,7 @@ import { clusterIdOf } from '../../../electron/contract/state.ts';
 import { useHost, useIsLab, useLacks, useWorld } from '../../shared/app/lab-context.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { select, useSession } from '../../shared/app/session.ts';
+import { eventAccounts } from '../../../electron/contract/alert-account.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { stepsInText, type Owner } from '../../state/selectors/deliveries.ts';
@@ -129,8 +130,8 @@ function OwnerDuty({ owner }: { readonly owner: Owner }): ReactElement {
   const { rank, role, tookOver } = owner;
   if (role === 'idle') return <>no handlers</>;
   if (role === 'silent') return <span className="text-suspect">silent</span>;
-  if (owner.isRefused) return <span className="text-fault">refused by the inbox</span>;
-  if (tookOver !== null) return <b className="font-[550] text-ink-1">delivering now</b>;
+  if (owner.isRefused) return <span className="text-fault">does not get through</span>;
+  if (tookOver !== null) return <b className="font-[550] text-ink-1">took over</b>;
   if (role === 'waits' && owner.turnAfterMs !== null) return <>waits {duration(owner.turnAfterMs)}, then steps in</>;
   return <>{rank === 0 ? 'handles first' : stepsInText(owner)}</>;
 }
@@ -176,10 +177,10 @@ function LinksSection(): ReactElement | null {
 const windowMs = 15 * 60_000;
 
 function CountsSection(): ReactElement {
-  const alerts = useHost((host) => host.alerts);
+  const host = useHost((state) => state);
   const now = useNow(1000);
-  const recent = alerts.filter((alert) => startOf(alert) >= now - windowMs);
-  const counts = eventCounts(recent);
+  const recent = host.alerts.filter((alert) => startOf(alert) >= now - windowMs);
+  const counts = eventCounts(eventAccounts(host).filter(({ alert }) => startOf(alert) >= now - windowMs));
   // Only a lab has an inbox that counts what arrives.
   const isLab = useIsLab();
   // The host keeps only the newest alerts. If they all fall within the last 15 minutes, others from that period may

@@ -91,7 +91,9 @@ describe('when the first owner is silent', () => {
   test('announces the takeover while the first owner is still gone, and draws the line from the member that delivers', async () => {
     const { pass } = await renderLab('takeover-waiting');
     await pass(900);
-    expect(story()).toMatch(/^kapacitor-2 has taken over\. It delivered web-03 once, 2\.0\d s after the event\.$/);
+    expect(story()).toMatch(
+      /^Alerts are getting through: kapacitor-2 took over and delivered \S+ \S+web-03 once, 2\.0\d s after the event\./,
+    );
     expect(within(map()).getByRole('button', { name: 'kapacitor-2, alive, has taken over web-03' })).toBeTruthy();
     expect(map().querySelector('[data-delivers-from]')?.getAttribute('data-delivers-from')).toBe('kapacitor-2');
     expect(map().textContent).toContain('web-03once, from 2');

@@ -10,7 +10,8 @@ import { withoutSecret } from '../../state/selectors/commands.ts';
 import { statusWord } from '../../state/selectors/member-words.ts';
 import { memberFacts, type MemberFacts } from '../../state/selectors/members.ts';
 import { memberOf } from '../../state/selectors/names.ts';
-import { allWaits, ranksOf, shownTopic } from '../../state/selectors/topics.ts';
+import { allWaits } from '../../state/selectors/deliveries.ts';
+import { ranksOf, shownTopic } from '../../state/selectors/topics.ts';
 import {
   age,
   bytes,

@@ -21,7 +21,7 @@ describe('given three members that agree', () => {
       within(screen.getByRole('navigation', { name: 'Main' })).getByRole('link', { name: 'kapacitor-2, alive' }),
     ).toBeTruthy();
     expect(story()).toBe(
-      'All three members agree. The last alert, OK cpu_high:web-03, was handled once, by kapacitor-2, in 38 ms.',
+      'Alerts are getting through: OK cpu_high:web-03 was delivered once, by kapacitor-2, in 38 ms. All three members agree.',
     );
     const rows = within(screen.getByRole('table', { name: 'Who believes what' })).getAllByRole('row');
     expect(rows.slice(1).map((row) => row.textContent)).toEqual([
@@ -66,21 +66,21 @@ describe('when the user crashes the first owner by its shortcut letter', () => {
   test('a note reports the crash and offers Undo; no other member has noticed yet', async () => {
     await crashed();
     expect(screen.getByText('You crashed kapacitor-2.')).toBeTruthy();
-    expect(story()).toBe('kapacitor-2 has crashed. No other member has noticed yet.');
+    expect(story()).toBe('No alert is waiting. kapacitor-2 has crashed. No other member has noticed yet.');
   });
 
   test('the member is suspected with a countdown, then dead; the inspector explains why', async () => {
     const { pass, user } = await crashed();
     await pass(3_000);
     expect(story()).toMatch(
-      /^kapacitor-1 and kapacitor-3 suspect kapacitor-2\. It will be declared dead in \d\.\d s unless it answers\.$/,
+      /^No alert is waiting\. kapacitor-1 and kapacitor-3 suspect kapacitor-2\. It will be declared dead in \d\.\d s unless it answers\.$/,
     );
     await user.click(ring(/^kapacitor-2, suspect, dead in \d\.\d s$/));
     const inspector = screen.getByRole('complementary', { name: 'Inspector' });
     expect(within(inspector).getByRole('progressbar', { name: 'Suspicion time left' })).toBeTruthy();
     expect(within(inspector).getByRole('list', { name: 'Why suspect' }).textContent).toContain('suspects it');
     await pass(4_500);
-    expect(story()).toMatch(/^kapacitor-2 has been dead for \d s\. The other two carry on\.$/);
+    expect(story()).toMatch(/^No alert is waiting\. kapacitor-2 has been dead for \d s\. The other two carry on\.$/);
     expect(ring('kapacitor-2, dead')).toBeTruthy();
   });
 
@@ -115,7 +115,9 @@ describe('links', () => {
     );
     await pass(200);
     expect(ring('Link kapacitor-1 to kapacitor-3, cut both ways')).toBeTruthy();
-    expect(story()).toBe('The link between 1 and 3 is cut. kapacitor-2 relays the probes, so no member is suspected.');
+    expect(story()).toBe(
+      'No alert is waiting. The link between 1 and 3 is cut. kapacitor-2 relays the probes, so no member is suspected.',
+    );
     await user.click(screen.getByRole('button', { name: 'Heal all faults' }));
     await pass(200);
     expect(ring(/^Link kapacitor-1 to kapacitor-3, (healthy|unanswered)$/)).toBeTruthy();
@@ -190,7 +192,7 @@ describe("the cluster's size", () => {
 
   test('explains what a single member lacks', async () => {
     await renderLab('one');
-    expect(story()).toBe('Only one member is running. No alerts yet.');
+    expect(story()).toBe('No alerts yet. Only one member is running.');
     expect(screen.getByText('No other member can take over.')).toBeTruthy();
   });
 });

@@ -6,7 +6,7 @@ import { InboxFaultMenu } from '../../features/topology/inbox-menu.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import type { MapPlaces } from '../../state/layout/map-places.ts';
 import type { TopicScene } from '../../state/selectors/deliveries.ts';
-import { arrivedText, backlogLines, backlogOf, inboxFaultLabel, lastArrivals } from '../../state/selectors/inbox.ts';
+import { arrivedText, backlogLines, inboxFaultLabel, lastArrivals } from '../../state/selectors/inbox.ts';
 import { shortEvent } from '../../state/selectors/topics.ts';
 import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
@@ -21,10 +21,9 @@ interface StageInboxProps {
 
 export function StageInbox({ places: { inbox, card }, scene, isSmall }: StageInboxProps): ReactElement {
   const host = useHost((state) => state);
-  const backlog = backlogOf(host, useNow(250));
-  const waiting = backlog === null ? [] : backlogLines(backlog);
+  const waiting = backlogLines(host, useNow(250));
   // What is waiting takes the place of the oldest arrival.
-  const arrivals = lastArrivals(host, backlog === null ? 3 : 2);
+  const arrivals = lastArrivals(host, waiting.length === 0 ? 3 : 2);
   const fault = inboxFaultLabel(host);
   const head = isSmall ? 17 : 20;
   const trigger = (
@@ -42,7 +41,7 @@ export function StageInbox({ places: { inbox, card }, scene, isSmall }: StageInb
         {fault === null && <Icon of={Inbox} size={head} />}
         Inbox {fault}
       </span>
-      {host.lab.deliveries === 0 && backlog === null && <span className="text-ink-2">nothing yet</span>}
+      {host.lab.deliveries === 0 && waiting.length === 0 && <span className="text-ink-2">nothing yet</span>}
       {arrivals.map((arrived) => (
         <span
           key={`${arrived.event} ${arrived.at}`}
@@ -58,7 +57,7 @@ export function StageInbox({ places: { inbox, card }, scene, isSmall }: StageInb
           </span>
         </span>
       ))}
-      {backlog !== null && (
+      {waiting.length > 0 && (
         <span className="grid text-suspect font-semibold">
           {waiting.map((text) => (
             <span key={text} className="truncate">

@@ -7,7 +7,7 @@ import type { AlertRecord, AlertStep, HostState, LevelName } from '../../../elec
 import { hasFailed, rankOf, silentOwnersOf, waitText } from '../selectors/alerts.ts';
 import { placeLabels, type Box, type Label } from './life-labels.ts';
 import { isProcessFault, type History, type ProcessFaultSpan } from '../history.ts';
-import { plannedWaitMs } from '../selectors/topics.ts';
+import { plannedWaitMs } from '../../../electron/contract/alert-turns.ts';
 import { nameOf } from '../selectors/names.ts';
 import { ticksOf, timeScale, type LifeTimes, type Tick, type TimeScale } from './time-scale.ts';
 import { shortEvent } from '../selectors/topics.ts';

@@ -11,15 +11,8 @@ import { allMembers } from '../selectors/members.ts';
 import { statusWord } from '../selectors/member-words.ts';
 import { nameOf } from '../selectors/names.ts';
 import { notableWaits, quietWaitMs } from '../selectors/deliveries.ts';
-import {
-  isActive,
-  isTakeover,
-  plannedWaitMs,
-  ranksOf,
-  shortEvent,
-  waitEnds,
-  type Waiting,
-} from '../selectors/topics.ts';
+import { isActive, ranksOf, shortEvent } from '../selectors/topics.ts';
+import { isTakeover, plannedWaitMs, waitEnds, type Waiting } from '../../../electron/contract/alert-turns.ts';
 import type { LevelName } from '../../../electron/contract/state.ts';
 import { countdown, duration, listed, numberOf } from '../selectors/words.ts';
 

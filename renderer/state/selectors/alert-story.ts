@@ -1,128 +1,109 @@
-/** The rules of the status sentence (story.ts) that say what has become of alerts. */
-import { handlerResults, isRetried } from '../../../electron/contract/handler-results.ts';
-import { inboxSentence } from '../../../electron/contract/inbox-faults.ts';
-import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
-import { hasFailed, isUndelivered, timesDelivered } from './alerts.ts';
-import { justMs } from './deliveries.ts';
-import { isCorrection, sameEvents, sentRecords } from './event-counts.ts';
-import { backlogOf, inboxFaults } from './inbox.ts';
-import { memberOf, nameOf } from './names.ts';
-import { dropReasonText, lateHandler } from './retries.ts';
+/** The first sentence of the headline (story.ts), which says whether alerts are getting through. */
+import { holdText, isCorrection, obstacleOf, type AlertAccount } from '../../../electron/contract/alert-account.ts';
+import type { Waiting } from '../../../electron/contract/alert-turns.ts';
+import { inboxState } from '../../../electron/contract/inbox-faults.ts';
+import type { HostState } from '../../../electron/contract/state.ts';
+import type { Flow } from './alert-flow.ts';
+import { allMembers } from './members.ts';
+import { lateHandler } from './retries.ts';
 import { strong, wrong, type Story, type StoryPart } from './story-parts.ts';
-import { isActive, isTakeover, shortEvent } from './topics.ts';
-import { counted, measured, timesWord } from './words.ts';
+import { countdown, counted, listed, measured, timesWord } from './words.ts';
 
-interface Moment {
-  readonly host: HostState;
-  readonly now: number;
-}
+const calm = (parts: readonly StoryPart[], glyph: Story['glyph'] = 'alive'): Story => ({ tone: 'calm', glyph, parts });
+const named = ({ alert }: AlertAccount): string => `${alert.level} ${alert.event}`;
 
-/** A takeover stays in the status sentence for ten seconds, even if the owner it replaced is still suspect or dead. */
-export function takenOver({ host, now }: Moment): Story | null {
-  const since = now - justMs;
-  const taken = host.alerts.find(
-    (alert) => isActive(alert, since) && alert.steps.some((step) => isTakeover(step) && step.at > since),
-  );
-  const by = memberOf(host.members, taken?.steps.findLast(isTakeover)?.member ?? '');
-  if (taken === undefined || by?.process !== 'running' || isCorrection(taken)) return null;
-  const head = strong(`${by.name} has taken over.`);
-  const event = shortEvent(taken.event);
-  const calm = (...parts: readonly StoryPart[]): Story => ({
-    tone: 'calm',
-    glyph: 'took-over',
-    parts: [head, ...parts],
-  });
-  if (isRetried(taken)) return wrong('took-over', [head, ` ${event} has not got through yet, and is being retried.`]);
-  if (hasFailed(taken)) return wrong('took-over', [head, ` A handler gave up on ${event}.`]);
-  if (taken.outcome === 'pending') return calm(` It is delivering ${event}.`);
-  const records = recordsOf(host, taken);
-  if (taken.outcome === 'duplicate' || sentRecords(records) > 1)
-    return wrong('took-over', [head, ` ${event} was delivered ${timesWord(timesSent(records))}.`]);
-  // In the end, there may have been nothing to send, or another owner may have got through first.
-  const senders = sendersOf(host, taken);
-  if (taken.outcome !== 'once' || (senders.length > 0 && !senders.includes(by.name))) return null;
-  if (lateHandler(taken) !== undefined) return calm(` ${event} got through after failed attempts.`);
-  const after = taken.latencyMs === null ? [] : [', ', strong(measured(taken.latencyMs)), ' after the event'];
-  return calm(` It delivered ${event} once`, ...after, '.');
-}
-
-/** All records that stand for the same event as this one. */
-function recordsOf({ alerts }: HostState, alert: AlertRecord): readonly AlertRecord[] {
-  return sameEvents(alerts.filter(({ event }) => event === alert.event)).find((all) => all.includes(alert)) ?? [alert];
-}
-
-function timesSent(records: readonly AlertRecord[]): number {
-  const arrived = records.reduce((sum, { deliveries }) => sum + deliveries.length, 0);
-  if (records.length > 1 && arrived > 0) return arrived;
-  return records
-    .filter(({ outcome }) => outcome === 'inline' || outcome === 'once' || outcome === 'duplicate')
-    .reduce((sum, record) => sum + timesDelivered(record), 0);
-}
-
-function sendersOf({ members }: HostState, alert: AlertRecord): readonly string[] {
-  const reported = handlerResults(alert).flatMap(({ acceptedBy }) => acceptedBy);
-  return [...alert.deliveries.flatMap(({ member }) => member ?? []), ...reported].map((member) =>
-    nameOf(members, member),
-  );
-}
-
-/** Describes an inbox that the user has broken, and alerts that have not got through. */
-export function receiverFails({ host, now }: Moment): Story | null {
-  const faults = inboxFaults(host).map((fault) => inboxSentence(fault, fault.member));
-  const backlog = backlogOf(host, now);
-  const head = faults.length === 0 ? [] : [strong(faults.join(' ')), ' '];
-  const [oldest] = backlog?.alerts ?? [];
-  if (backlog === null || oldest === undefined)
-    return head.length === 0 ? null : wrong('undelivered', [...head, 'No alert is waiting.']);
-  const { alerts, failures, error } = backlog;
-  // The app may have seen only some of a remote cluster's events, and several of them can belong to one firing alert.
-  const many =
-    oldest.isRemote === true ? `At least ${counted(alerts.length, 'event')}` : counted(alerts.length, 'alert');
-  const which = alerts.length === 1 ? `${oldest.level} ${oldest.event}` : many;
-  const [has, is] = alerts.length === 1 ? ['has', 'is'] : ['have', 'are'];
-  if (failures === 0) return wrong('undelivered', [...head, strong(which), ` ${is} still waiting to be sent.`]);
-  const why = faults.length === 0 ? ` Last error: ${withoutFullStop(error)}.` : '';
-  return wrong('undelivered', [...head, strong(which), ` ${has} not got through, and ${is} being retried.${why}`]);
-}
-
-/** A sentence about one finished alert. `head` leads up to its name. */
-export function alertOutcome(host: HostState, alert: AlertRecord, head: string): Story {
-  const parts = [head, strong(`${alert.level} ${alert.event}`), ...outcomeParts(host, alert)];
-  return isUndelivered(alert) || hasFailed(alert)
-    ? wrong('undelivered', parts)
-    : { tone: 'calm', glyph: 'alive', parts };
-}
-
-function outcomeParts(host: HostState, alert: AlertRecord): readonly StoryPart[] {
-  if (isUndelivered(alert)) return [`, was not delivered: ${failureReason(host, alert)}.`];
-  if (hasFailed(alert)) return [`, was given up by a handler: ${failureReason(host, alert)}.`];
-  if (alert.isRemote === true) return [alert.outcome === 'unknown' ? ', has an unknown outcome.' : ', was handled.'];
-  if (alert.outcome === 'unchanged') return [', changed nothing, so it was not sent.'];
-  if (isCorrection(alert)) return [', was sent again, because an older level may have arrived after it.'];
-  const records = recordsOf(host, alert);
-  const times = timesSent(records);
-  if (sentRecords(records) > 1) return [`, was delivered ${timesWord(times)}: members raised it more than once.`];
-  if (alert.outcome === 'inline')
-    return [times === 0 ? ', is handled inline.' : `, was sent ${timesWord(times)}, inline, once per member.`];
-  if (alert.outcome === 'duplicate')
-    return [`, was delivered ${timesWord(times)}${alert.cause === null ? '' : `: ${alert.cause}`}.`];
-  if (lateHandler(alert) !== undefined) return [', got through after failed attempts.'];
-  const by = alert.deliveries[0]?.member ?? null;
-  const who: readonly StoryPart[] = by === null ? [] : [', by ', strong(nameOf(host.members, by))];
-  return [', was handled once', ...who, alert.latencyMs === null ? '.' : `, in ${measured(alert.latencyMs)}.`];
-}
-
-function failureReason({ topics }: HostState, alert: AlertRecord): string {
-  if (alert.outcome === 'lost') return 'no owner handled it';
-  if (alert.outcome === 'unsent') {
-    const hasHandlers = topics.some(({ topic, handlers }) => topic === alert.topic && handlers > 0);
-    return hasHandlers ? `no handler of ${alert.topic} sent it` : `${alert.topic} has no handlers`;
+export function flowStory(host: HostState, flow: Flow, now: number): Story {
+  switch (flow.kind) {
+    case 'blocked': {
+      const { topic, fault, waiting } = flow;
+      const why = fault === null ? `no owner of ${topic} is running` : `the inbox ${inboxState(fault)}`;
+      if (waiting.length === 0) return wrong('undelivered', [strong('Alerts can’t get through:'), ` ${why}.`]);
+      const are = waiting.length === 1 ? 'is' : 'are';
+      return wrong('undelivered', [
+        strong('Alerts are not getting through:'),
+        ` ${why}. ${some(waiting)} ${are} waiting.`,
+      ]);
+    }
+    case 'turn':
+      return turnStory(host, flow.account, flow.turn, now);
+    case 'waiting': {
+      const { account, waiting } = flow;
+      const rest = account.senders.length > 0 ? 'reached all receivers' : 'got through';
+      const head = waiting.length === 1 ? `${named(account)} has not ${rest}:` : `${some(waiting)} have not ${rest}.`;
+      const which = waiting.length === 1 ? '' : ` For ${named(account)},`;
+      return wrong('undelivered', [strong(head), `${which} ${obstacleOf(host, account)}.`]);
+    }
+    case 'through': {
+      const { account } = flow;
+      const isDoubled = account.times > 1 && !account.alert.inline;
+      const parts = [strong('Alerts are getting through'), isDoubled ? ', but ' : ': ', ...accountParts(host, account)];
+      return isDoubled ? wrong('took-over', parts) : calm(parts, account.takenOverBy === null ? 'alive' : 'took-over');
+    }
+    case 'under-way':
+      return calm([strong(named(flow.account)), ' is on its way.']);
+    case 'unseen':
+      return calm([`The owners of ${flow.topic} hold ${counted(flow.count, 'event')}.`], 'unknown');
+    case 'idle':
+      return calm([flow.hasAlerts ? 'No alert is waiting.' : 'No alerts yet.']);
+    default:
+      return accountStory(host, flow.account);
   }
-  const { error = '', reason = null } = handlerResults(alert).find(({ state }) => state === 'given-up') ?? {};
-  if (error !== '') return withoutFullStop(error);
-  return reason === null ? 'the reason is unknown' : dropReasonText[reason];
 }
 
-function withoutFullStop(text: string): string {
-  return text.replace(/[.\s]+$/, '');
+/** The app may have seen only some of a remote cluster's events, and several of them can belong to one firing alert. */
+function some(waiting: readonly AlertAccount[]): string {
+  const [only, ...others] = waiting;
+  if (only !== undefined && others.length === 0) return named(only);
+  return only?.alert.isRemote === true
+    ? `At least ${counted(waiting.length, 'event')}`
+    : counted(waiting.length, 'alert');
+}
+
+function turnStory(host: HostState, account: AlertAccount, turn: Waiting, now: number): Story {
+  const owners = allMembers(host).filter(({ name }) => turn.before.includes(name));
+  const silent = owners.filter(({ status, badge }) => status !== 'alive' || badge !== null);
+  const ahead = silent.length > 0 ? silent : owners;
+  const [has, is] = ahead.length > 1 ? ['have', 'are'] : ['has', 'is'];
+  const how = silent.every(({ status }) => status === 'dead') ? `${is} dead` : `${has} stopped responding`;
+  const status = ahead[0]?.status ?? 'alive';
+  return wrong(status === 'alive' ? 'suspect' : status, [
+    strong(`${named(account)} is waiting:`),
+    ` ${listed(ahead.map(({ name }) => name)) || 'the first owner'} ${silent.length === 0 ? `${has} not delivered it` : how}. `,
+    strong(turn.member),
+    ' holds the alert and takes over in ',
+    strong(countdown(turn.until - now)),
+    '.',
+  ]);
+}
+
+/** What has become of one alert. */
+export function accountStory(host: HostState, account: AlertAccount): Story {
+  const parts = accountParts(host, account);
+  if (account.fate === 'held' || account.fate === 'unknown') return calm(parts, 'unknown');
+  return account.fate === 'delivered' || account.fate === 'unneeded' ? calm(parts) : wrong('undelivered', parts);
+}
+
+function accountParts(host: HostState, account: AlertAccount): readonly StoryPart[] {
+  const { alert, fate, hold, senders, times, takenOverBy } = account;
+  const name = named(account);
+  if (hold !== null) return [strong(name), ` was held back by ${holdText(hold)}.`];
+  if (fate === 'unknown') return ['It is unknown whether ', strong(name), ' was delivered.'];
+  if (fate !== 'delivered') {
+    const not = fate === 'partial' ? 'reached only some receivers' : 'was not delivered';
+    return [strong(`${name} ${not}:`), ` ${obstacleOf(host, account)}.`];
+  }
+  if (isCorrection(alert)) return [`${name} was sent again, because an older level may have arrived after it.`];
+  const often =
+    alert.isRemote === true && times === 1 ? '' : ` ${alert.isRemote === true ? 'at least ' : ''}${timesWord(times)}`;
+  if (alert.inline) return [`${name} was sent${often}, inline, once per member.`];
+  const by = senders.length === 0 ? '' : `${often === '' ? '' : ','} by ${listed(senders)}`;
+  if (times > 1) {
+    const cause = alert.outcome === 'duplicate' ? alert.cause : 'members raised it more than once';
+    return [`${name} was delivered${often}${by}${cause === null ? '' : `: ${cause}`}.`];
+  }
+  const delay = alert.latencyMs === null ? '' : measured(alert.latencyMs);
+  const after = takenOverBy === null ? `, in ${delay}` : `, ${delay} after the event`;
+  const when = lateHandler(alert) === undefined ? (delay === '' ? '' : after) : ', after failed attempts';
+  if (takenOverBy === null) return [`${name} was delivered${often}${by}${when}.`];
+  return [strong(takenOverBy), ` took over and delivered ${name}${often}${when}.`];
 }

@@ -104,8 +104,8 @@ test('an event that no handler sent is not delivered, in the list and in the det
   const without = aHost({ topics: [aTopic({ handlers: 0 })] });
   expect([outcomeText(unsent), sentenceOf(unsent, without), sentenceOf(unsent)]).toEqual([
     'not delivered',
-    'Not delivered: this topic has no handlers.',
-    'Not delivered: none of this topic’s handlers sent it.',
+    'Not delivered: cpu-alerts has no handlers.',
+    'Not delivered: no handler of cpu-alerts sent it.',
   ]);
   const refused = aStep('failed', first, 4, { note: 'pager: post, connection refused' });
   const failed = anAlert({ outcome: 'failed', steps: [...handled, refused] });

@@ -1,12 +1,33 @@
 /** UI text for individual alert events and for the whole list: counts, sentences, table rows and text to copy. */
+import {
+  accountOf,
+  fateOf,
+  holdText,
+  inhibitorHold,
+  obstacleOf,
+  timesOf,
+  type AlertAccount,
+  type Fate,
+} from '../../../electron/contract/alert-account.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import type { AlertRecord, AlertStep, HostState, LevelName } from '../../../electron/contract/state.ts';
 import { processFaultAt, statusAt, type ProcessFaultSpan, type History } from '../history.ts';
 import { nameOf } from './names.ts';
 import type { StoryPart } from './story-parts.ts';
-import { plannedWaitMs } from './topics.ts';
-import { counted, dayAndTime, duration, inWords, listed, measured, offset, rankWord, timesWord } from './words.ts';
-import { handlerResults, isRetried } from '../../../electron/contract/handler-results.ts';
+import { plannedWaitMs } from '../../../electron/contract/alert-turns.ts';
+import {
+  capital,
+  counted,
+  dayAndTime,
+  duration,
+  inWords,
+  listed,
+  measured,
+  offset,
+  rankWord,
+  timesWord,
+} from './words.ts';
+import { isRetried } from '../../../electron/contract/handler-results.ts';
 import { failureText, gaveUpText, lateHandler, retrySentences } from './retries.ts';
 
 export interface AlertCounts {
@@ -81,174 +102,85 @@ export function handledBy(
   host: HostState,
   alert: AlertRecord,
 ): { readonly member: string | null; readonly text: string } {
-  if (alert.inline) return { member: null, text: 'inline handler, one per member' };
-  const troubled = handlerResults(alert).find(({ state }) => state !== 'accepted');
-  if (troubled?.state === 'retrying')
-    return { member: null, text: `${troubled.handler}: ${counted(troubled.failures, 'failed attempt')}` };
-  if (troubled !== undefined && alert.outcome !== 'unchanged')
-    return { member: null, text: `${troubled.handler} gave up` };
+  const account = accountOf(host, alert);
+  const { fate, senders, takenOverBy } = account;
   const late = lateHandler(alert);
+  if (fate !== 'delivered') return { member: null, text: obstacleOf(host, account) };
+  if (alert.inline) return { member: null, text: 'inline handler, one per member' };
   if (late !== undefined)
     return { member: null, text: `${late.handler}: after ${counted(late.failures, 'failed attempt')}` };
-  const member = alert.outcome === 'unchanged' ? null : handlerOf(alert);
-  if (member === null) return { member: null, text: unhandledText(host, alert) };
-  const after = alert.latencyMs;
-  const name = nameOf(host.members, member);
-  if (wasTakenOver(alert))
-    return { member: name, text: after === null ? 'took over' : `took over, ${measured(after)}` };
-  return { member: name, text: after === null ? 'handled it' : `in ${measured(after)}` };
-}
-
-/** The member that delivered the event or, if nothing was delivered, the member that handled it. */
-function handlerOf(alert: AlertRecord): string | null {
-  const handled =
-    alert.steps.find((step) => step.did === 'attempted') ??
-    alert.steps.find((step) => step.did === 'handled' || step.did === 'took-over');
-  return alert.deliveries[0]?.member ?? handled?.member ?? null;
-}
-
-function unhandledText(host: HostState, alert: AlertRecord): string {
-  if (alert.outcome === 'lost') return 'no owner handled it';
-  if (alert.outcome === 'unchanged') return 'the level had not changed';
-  if (alert.outcome === 'unknown') return 'not observed';
-  if (alert.outcome !== 'pending') return 'handled earlier';
-  const holder = alert.steps.findLast((step) => step.did === 'waiting');
-  return holder === undefined ? 'waiting for its owner' : `${nameOf(host.members, holder.member)} holds it`;
-}
-
-/** True if the alert was not delivered and never will be. */
-export function isUndelivered({ outcome }: AlertRecord): boolean {
-  return outcome === 'lost' || outcome === 'failed' || outcome === 'unsent';
+  const [member = null, ...others] = senders;
+  if (member === null) return { member, text: 'handled earlier' };
+  if (others.length > 0) return { member, text: `and ${listed(others)}` };
+  const after = alert.latencyMs === null ? null : measured(alert.latencyMs);
+  if (takenOverBy !== null) return { member, text: after === null ? 'took over' : `took over, ${after}` };
+  return { member, text: after === null ? 'handled it' : `in ${after}` };
 }
 
 /** Whether delivery failed. An event that matches no handler does not count, because there was nothing to deliver. */
 export function hasFailed(alert: AlertRecord): boolean {
-  if (alert.outcome === 'inline') return handlerResults(alert).some(({ state }) => state === 'given-up');
-  return alert.outcome === 'partial' || (isUndelivered(alert) && alert.outcome !== 'unsent');
+  const fate = fateOf(alert);
+  return fate === 'failed' || fate === 'partial' || fate === 'lost';
 }
 
-/** How often the event was delivered. Only deliveries to the inbox are seen; the members report the others. */
-export function timesDelivered(alert: AlertRecord): number {
-  if (alert.outcome === 'duplicate') return Math.max(2, alert.deliveries.length);
-  if (alert.outcome !== 'inline') return 1;
-  return alert.deliveries.length || new Set(handlerResults(alert).flatMap(({ acceptedBy }) => acceptedBy)).size;
-}
+const fateWords: Readonly<Record<Exclude<Fate, 'delivered'>, string>> = {
+  held: 'held back',
+  waiting: 'not delivered yet',
+  partial: 'partly delivered',
+  failed: 'not delivered',
+  lost: 'lost',
+  unmatched: 'not delivered',
+  unneeded: 'not needed',
+  unknown: 'delivery unknown',
+};
 
 export function outcomeText(alert: AlertRecord): string {
-  if (isRetried(alert)) return 'retrying';
-  const times = timesDelivered(alert);
-  if (hasFailed(alert) && alert.outcome === 'inline') return times === 0 ? 'not delivered' : 'partly delivered';
-  switch (alert.outcome) {
-    case 'pending':
-      return 'not delivered yet';
-    case 'unsent':
-    case 'failed':
-      return 'not delivered';
-    case 'partial':
-      return 'partly delivered';
-    case 'lost':
-      return 'lost';
-    case 'unchanged':
-      return 'not sent again';
-    case 'unknown':
-      return 'delivery unknown';
-    case 'once':
-      return alert.isRemote === true ? 'delivered' : 'delivered once';
-    default:
-      if (times === 0) return 'delivery unknown';
-      if (alert.isRemote === true) return times === 1 ? 'delivered' : `delivered ${times}+ times`;
-      return times === 1 ? 'delivered once' : `delivered ${times} times`;
-  }
+  const fate = fateOf(alert);
+  if (fate !== 'delivered') return isRetried(alert) ? 'retrying' : fateWords[fate];
+  const times = timesOf(alert);
+  if (alert.isRemote === true) return times === 1 ? 'delivered' : `delivered ${times}+ times`;
+  return times === 1 ? 'delivered once' : `delivered ${times} times`;
 }
 
 /** The one or two sentences above the alert's lifecycle diagram. */
 export function alertSentence(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
-  const parts = outcomeSentence(host, history, alert);
+  const account = accountOf(host, alert);
   const retries = retrySentences(alert);
-  if (retries === '') return parts;
-  const last = parts.at(-1);
-  return [...parts, typeof last === 'string' && last.endsWith(' ') ? retries : ` ${retries}`];
-}
-
-function outcomeSentence(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
-  const isPartly = alert.deliveries.length > 0 || alert.steps.some(({ did }) => did === 'attempted');
-  switch (alert.outcome) {
-    case 'partial':
-      return ['Delivered by only some of its handlers.'];
-    case 'pending':
-      return [
-        isPartly ? 'Delivered by only some of its handlers so far. ' : 'Not delivered yet. ',
-        ...silentOwners(host, history, alert),
-      ];
-    case 'lost':
-      return ['Not delivered. None of the topic’s owners handled it.'];
-    case 'unchanged':
-      return ['Not sent again: this alert was already at that level, or a newer event had arrived.'];
-    case 'unsent': {
-      const handlers = host.topics.find((topic) => topic.topic === alert.topic)?.handlers ?? 0;
-      return [
-        `Not delivered: ${handlers === 0 ? 'this topic has no handlers' : 'none of this topic’s handlers sent it'}.`,
-      ];
-    }
-    case 'failed':
-      return ['Not delivered.'];
-    case 'unknown':
-      return ['It is unknown whether this event was delivered. The app has not seen all that the members did with it.'];
-    case 'inline':
-      return inlineSentence(host, alert);
-    default:
-      return deliveredSentence(host, history, alert);
-  }
-}
-
-function inlineSentence(host: HostState, alert: AlertRecord): readonly StoryPart[] {
-  const senders = alert.deliveries.map(({ member }) => (member === null ? 'a member' : nameOf(host.members, member)));
-  if (alert.isRemote === true) {
-    const seen = [...new Set(handlerResults(alert).flatMap(({ acceptedBy }) => acceptedBy))];
-    const each = 'The script sends it directly, so each member running the task sends its own.';
-    return seen.length === 0
-      ? [`No delivery has been seen. ${each}`]
-      : ['Delivered by ', { strong: listed(seen) }, `. ${each}`];
-  }
-  if (senders.length === 0) return ['Not delivered to the inbox. The script sends it directly to another destination.'];
+  const { fate, wait, senders } = account;
+  const isCaused = fate === 'waiting' || (fate === 'delivered' && account.times === 1);
+  const silent = isCaused && wait?.for !== 'owners' ? silentOwners(host, history, alert) : [];
+  // The sentences about retries give the handler's reason in full.
+  const isTold = retries !== '' && (fate === 'failed' || fate === 'partial' || wait?.for === 'receiver');
+  const head =
+    fate === 'delivered' ? '' : fate === 'waiting' && senders.length > 0 ? 'partly delivered' : fateWords[fate];
+  const why = isTold ? '' : `: ${account.hold === null ? obstacleOf(host, account) : holdText(account.hold)}`;
   return [
-    `Delivered ${timesWord(senders.length)}, by `,
-    { strong: listed(senders) },
-    '. The script sends it directly, so each member running the task sends its own.',
+    ...(fate === 'delivered' ? deliveredSentence(account) : [`${capital(head)}${why}.`]),
+    ...(silent.length === 0 ? [] : [' ', ...silent]),
+    ...(retries === '' ? [] : [` ${retries}`]),
   ];
 }
 
-function deliveredSentence(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
-  const [first] = alert.deliveries;
-  const member = handlerOf(alert);
-  if (member === null && first === undefined)
+function deliveredSentence({ alert, senders, times }: AlertAccount): readonly StoryPart[] {
+  if (senders.length === 0 && alert.deliveries.length === 0)
     return ['Delivered before this lab was restarted. The journal has no record of it.'];
-  // Owners may have shared the handlers among them.
-  const others = alert.outcome === 'once' ? handlerResults(alert).flatMap(({ acceptedBy }) => acceptedBy) : [];
-  const senders = new Set([member ?? [], others].flat().map((name) => nameOf(host.members, name)));
-  const by: readonly StoryPart[] = senders.size === 0 ? [] : [', by ', { strong: listed([...senders]) }];
+  const by: readonly StoryPart[] = senders.length === 0 ? [] : [', by ', { strong: listed(senders) }];
+  const head = [`Delivered ${alert.isRemote === true ? 'at least ' : ''}${timesWord(times)}`, ...by];
+  if (alert.inline) return [...head, '. The script sends it directly, so each member running the task sends its own.'];
   const start = startOf(alert);
   const since = start === alert.at ? 'the event' : 'it was published';
   const delay = lateHandler(alert) === undefined ? alert.latencyMs : null;
   const after = delay === null ? '' : `, ${measured(delay)} after ${since}`;
-  const old = start === alert.at ? '' : `The data that raised it is from ${dayAndTime(alert.at, start)}. `;
-  const times = timesWord(timesDelivered(alert));
-  const head: readonly StoryPart[] = [
-    `Delivered ${alert.isRemote === true ? `at least ${times}` : times}`,
-    ...by,
-    `${after}. ${old}`,
-  ];
-  if (alert.outcome === 'duplicate')
-    return [
-      ...head,
-      alert.cause === null
-        ? 'The cause of the duplicate was not recorded.'
-        : `This duplicate is expected: ${alert.cause}.`,
-    ];
-  return [...head, ...silentOwners(host, history, alert)];
+  const old = start === alert.at ? '' : ` The data that raised it is from ${dayAndTime(alert.at, start)}.`;
+  const cause = alert.outcome === 'duplicate' ? alert.cause : 'members raised it more than once';
+  const doubled =
+    cause === null ? ' The cause of the duplicate was not recorded.' : ` This duplicate is expected: ${cause}.`;
+  return [...head, `${after}.${old}${times > 1 ? doubled : ''}`];
 }
 
 function silentOwners(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
+  const { takenOverBy, fate } = accountOf(host, alert);
+  if (takenOverBy === null && fate !== 'waiting') return [];
   const first = silentOwnersOf(host, alert)[0];
   const unable = alert.steps.find((step) => step.unable !== undefined);
   if (first === undefined && unable?.unable !== undefined)
@@ -256,7 +188,7 @@ function silentOwners(host: HostState, history: History, alert: AlertRecord): re
       { strong: listed(unable.unable) },
       ` did not get through, so ${nameOf(host.members, unable.member)} took over.`,
     ];
-  if (first === undefined || !(wasTakenOver(alert) || alert.outcome === 'pending')) return [];
+  if (first === undefined) return [];
   const rank = first.rank === 0 ? 'The first owner' : 'An earlier owner';
   const start = startOf(alert);
   const fault = processFaultAt(history, first.name, start);
@@ -420,7 +352,6 @@ function stepWords(
   waits: boolean,
   { rank, waitMs, isRepeat, isGivenUp, hasFailures }: StepContext,
 ): Pick<AlertRow, 'did' | 'outcome' | 'tone'> {
-  const note = step.note === '' ? '' : `: ${step.note}`;
   const aside = step.note === '' ? '' : `, ${step.note}`;
   // Some notes, such as `from kapacitor-2` or `after 2 s`, are appended directly to the step's description.
   const phrase = step.note === '' ? '' : ` ${step.note}`;
@@ -468,7 +399,11 @@ function stepWords(
         tone: 'warning',
       };
     case 'inhibited':
-      return { did: `Suppressed by an inhibit rule${note}`, outcome: 'inhibited', tone: 'plain' };
+      return {
+        did: `Held the event back for ${holdText(step.hold ?? inhibitorHold)}`,
+        outcome: 'held back',
+        tone: 'plain',
+      };
   }
 }
 

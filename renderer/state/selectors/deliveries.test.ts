@@ -30,9 +30,11 @@ function crashed(name: string, status: MemberStatusName = 'dead'): HostState['me
   );
 }
 
+const accepted = aStep('attempted', three, now - 1_890);
 const takenOver = (...more: AlertStep[]) =>
   anAlert({
     at: now - 4_000,
+    outcome: more.length === 0 ? 'pending' : 'once',
     steps: [
       aStep('waiting', three, now - 3_900, { rank: 1 }),
       aStep('took-over', three, now - 1_900, { rank: 1 }),
@@ -76,26 +78,35 @@ describe('when the first owner is gone', () => {
     expect(roles(host, now - 700)[1]).toEqual([three, 'standby', null]);
   });
 
-  test('shows a takeover as soon as the owner decides it, before anything is delivered', () => {
-    expect(roles(aHost({ members: crashed(two), alerts: [takenOver()] }))[1]).toEqual([three, 'delivers', 'web-03']);
+  test('shows a takeover only once the receiver has accepted the alert', () => {
+    expect(roles(aHost({ members: crashed(two), alerts: [takenOver()] }))[1]).toEqual([three, 'delivers', null]);
+    expect(roles(aHost({ members: crashed(two), alerts: [takenOver(accepted)] }))[1]).toEqual([
+      three,
+      'delivers',
+      'web-03',
+    ]);
   });
 });
 
 test('counts it as a takeover when an owner asked the others first and reports only that it handled the event', () => {
-  const asked = anAlert({ at: now - 4_000, steps: [aStep('handled', three, now - 1_900, { rank: 1 })] });
+  const asked = anAlert({
+    at: now - 4_000,
+    outcome: 'once',
+    steps: [accepted, aStep('handled', three, now - 1_880, { rank: 1 })],
+  });
   expect(roles(aHost({ members: crashed(two), alerts: [asked] }))[1]).toEqual([three, 'delivers', 'web-03']);
 });
 
 describe('when the first owner has come back', () => {
   test('the line stays for ten seconds at the member that delivered', () => {
-    const host = aHost({ alerts: [takenOver()] });
+    const host = aHost({ alerts: [takenOver(accepted)] });
     expect(roles(host).map(([, role]) => role)).toEqual(['standby', 'delivers']);
     expect(roles(host, now + 9_000).map(([, role]) => role)).toEqual(['delivers', 'standby']);
   });
 
   test('the next delivery moves the line at once', () => {
-    const next = aHandledAlert(now - 500, { key: 'next' });
-    expect(roles(aHost({ alerts: [next, takenOver()] }))).toEqual([
+    const next = aHandledAlert(now - 500, { key: 'next', level: 'OK' });
+    expect(roles(aHost({ alerts: [next, takenOver(accepted)] }))).toEqual([
       [two, 'delivers', null],
       [three, 'standby', null],
     ]);
@@ -126,8 +137,16 @@ test('in a split each side delivers, and the arrival names both senders', () => 
   expect([scene.mayDouble, scene.doubled?.from]).toEqual([true, [two, three]]);
 });
 
+test('if the link between the owners is cut and both send, both deliver and neither took over', () => {
+  const both = { ...takenOver(accepted, aStep('attempted', two, now - 3_900)), outcome: 'duplicate' as const };
+  expect(roles(aHost({ alerts: [both] }))).toEqual([
+    [two, 'delivers', null],
+    [three, 'delivers', null],
+  ]);
+});
+
 test('an owner that took over gets no tick while the inbox refuses everything', () => {
-  const host = aHost({ members: crashed(two), alerts: [takenOver()] });
+  const host = aHost({ members: crashed(two), alerts: [takenOver(accepted)] });
   const faults = [{ id: 'i', kind: 'inbox-503' as const, members: [], since: 0 }];
   expect(roles(host).at(-1)).toEqual([three, 'delivers', 'web-03']);
   expect(roles({ ...host, faults }).at(-1)).toEqual([three, 'delivers', null]);

@@ -1,8 +1,8 @@
 /** What the map and the status sentence say about the inbox: what arrived last, what is waiting, and how it fails. */
+import { eventAccounts, type AlertAccount } from '../../../electron/contract/alert-account.ts';
 import { publishedAt } from '../../../electron/contract/alert-times.ts';
-import { handlerResults, isRetried } from '../../../electron/contract/handler-results.ts';
 import { isInboxFault, type InboxFault } from '../../../electron/contract/inbox-faults.ts';
-import type { AlertRecord, HostState, LevelName } from '../../../electron/contract/state.ts';
+import type { HostState, LevelName } from '../../../electron/contract/state.ts';
 import { nameOf } from './names.ts';
 import { shortEvent } from './topics.ts';
 import { counted, figure, listed, numberOf, timesWord } from './words.ts';
@@ -70,35 +70,22 @@ export function arrivedText({ count, senders, isInline }: Arrived): string {
   return `${times}${senders.length === 1 ? ', from' : ':'} ${listed(senders.map(numberOf))}`;
 }
 
-export interface Backlog {
-  /** Oldest first. */
-  readonly alerts: readonly AlertRecord[];
-  /** How many attempts to deliver them have failed. */
-  readonly failures: number;
-  /** The last error. Empty if no attempt has failed. */
-  readonly error: string;
-}
-
 /** An alert normally arrives within milliseconds. */
 const overdueMs = 1_500;
 
-/** The alerts that are being retried or are overdue. Null if there are none. */
-export function backlogOf({ alerts }: HostState, now: number): Backlog | null {
-  const waiting = alerts
-    .filter((alert) => isRetried(alert) || (alert.outcome === 'pending' && now - publishedAt(alert) >= overdueMs))
+/** The alerts that are being retried or are overdue, oldest first. */
+export function overdueAlerts(host: HostState, now: number): readonly AlertAccount[] {
+  return eventAccounts(host)
+    .filter(({ wait, alert }) => wait !== null && (wait.for === 'receiver' || now - publishedAt(alert) >= overdueMs))
     .toReversed();
-  if (waiting.length === 0) return null;
-  const retried = waiting.flatMap(handlerResults).filter(({ state }) => state === 'retrying');
-  return {
-    alerts: waiting,
-    failures: retried.reduce((sum, { failures }) => sum + failures, 0),
-    error: retried[0]?.error ?? '',
-  };
 }
 
-/** For example, `2 waiting` and `5 failed attempts`. */
-export function backlogLines({ alerts, failures }: Backlog): readonly string[] {
-  return [`${figure(alerts.length)} waiting`, ...(failures === 0 ? [] : [counted(failures, 'failed attempt')])];
+/** For example, `2 waiting` and `5 failed attempts`. Empty if no alert is overdue. */
+export function backlogLines(host: HostState, now: number): readonly string[] {
+  const waiting = overdueAlerts(host, now);
+  const failures = waiting.reduce((sum, { wait }) => sum + (wait?.for === 'receiver' ? wait.failures : 0), 0);
+  if (waiting.length === 0) return [];
+  return [`${figure(waiting.length)} waiting`, ...(failures === 0 ? [] : [counted(failures, 'failed attempt')])];
 }
 
 /** The inbox's faults, each with the member that it affects, or null for all. */
@@ -106,6 +93,13 @@ export function inboxFaults({ faults }: HostState): readonly (InboxFault & { rea
   return faults.flatMap(({ kind, members: [member = null], delayMs = 0 }) =>
     isInboxFault(kind) ? { kind, member, delayMs } : [],
   );
+}
+
+/** The fault that keeps this member from reaching the inbox. Its own takes precedence over that for all members. */
+export function refusalOf(host: HostState, name: string): InboxFault | null {
+  const faults = inboxFaults(host);
+  const fault = faults.find(({ member }) => member === name) ?? faults.find(({ member }) => member === null);
+  return fault === undefined || fault.kind === 'inbox-slow' ? null : fault;
 }
 
 /** For example, `down` or `503 for 2`. Null if the inbox works. */
@@ -133,8 +127,8 @@ export function inboxLines(host: HostState, now: number): InboxLines {
     level: null,
     isBacklog: false,
   };
-  const backlog = backlogOf(host, now);
-  if (backlog !== null) return { ...plain, lines: backlogLines(backlog), isBacklog: true };
+  const backlog = backlogLines(host, now);
+  if (backlog.length > 0) return { ...plain, lines: backlog, isBacklog: true };
   const [arrived] = latestArrivals(host);
   if (arrived === undefined || deliveries === 0) return { ...plain, lines: deliveries === 0 ? ['nothing yet'] : [] };
   return { ...plain, level: arrived.level, lines: [shortEvent(arrived.event), arrivedText(arrived)] };

@@ -113,6 +113,9 @@ const tellers: Readonly<Record<string, Teller>> = {
   }),
   'duplicate-dropped': ({ event }) => ({ text: `Drops a duplicate of ${event}`, isRoutine: true }),
   'inline-handled': ({ event }) => ({ text: `Handles ${event} inline` }),
+  held: ({ event, text }) => ({
+    text: `Holds ${event} back for ${text('by') === 'silence' ? 'a' : 'an'} ${text('by')}`,
+  }),
   inhibited: ({ event }) => ({ text: `${event} is inhibited` }),
   'task-started': ({ text }) => ({ text: `Starts task ${text('task')}` }),
   'task-stopped': ({ text }) => ({ text: `Stops task ${text('task')}` }),

@@ -1,23 +1,16 @@
 /** UI text for failed attempts, retries, and events that a handler gave up on (rule D18). */
 import {
+  dropReasonText,
   handlerResults,
   lastTimeOf,
   readHandlerNote,
   type HandlerResult,
 } from '../../../electron/contract/handler-results.ts';
 import type { AlertRecord, AlertStep } from '../../../electron/contract/state.ts';
-import type { DropReason } from '../../../member/base/observation.ts';
 import { counted, duration, figure } from './words.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 
-export const dropReasonText: Readonly<Record<DropReason, string>> = {
-  refused: 'the receiver refused it',
-  expired: 'the time for retries ran out',
-  superseded: 'a newer event of this alert is sent instead',
-  merged: 'it only repeats a level that is already waiting',
-  'queue-full': 'its queue was full',
-  'handler-deleted': 'the handler was deleted',
-};
+export { dropReasonText };
 
 const timesText = (count: number): string => (count === 1 ? 'once' : `${figure(count)} times`);
 

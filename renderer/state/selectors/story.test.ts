@@ -21,10 +21,13 @@ import { healthyLink } from '../../../member/api/link-settings.ts';
 const now = 1_000_000;
 const [one, two, three] = [memberName(1), memberName(2), memberName(3)];
 
-function told(part: Partial<HostState>): string {
+function headline(part: Partial<HostState>): string {
   const { world } = takeStateNotice(emptyWorld, { kind: 'snapshot', seq: 1, state: aHost(part) }, now);
   return storyText(storyLine(world, now));
 }
+
+/** The headline without its usual beginning. */
+const told = (part: Partial<HostState>): string => headline(part).replace(/^No alerts yet\. /, '');
 
 function believing(
   status: Parameters<typeof aView>[1],
@@ -129,8 +132,8 @@ describe('a split', () => {
     const members = apart([1, 4], [5], [2], [3]).map((member) =>
       member.name === two || member.name === three ? { ...member, ...crashed } : member,
     );
-    expect(told({ members })).toContain(
-      'Both sides keep running. No owner of cpu-alerts is running, so its alerts are on hold.',
+    expect(told({ members })).toMatch(
+      /^Alerts can’t get through: no owner of cpu-alerts is running\. The cluster has split: /,
     );
   });
 
@@ -144,25 +147,25 @@ describe('a split', () => {
 describe('rule 3: an owner waits for a silent one', () => {
   test('suspected by both others', () => {
     expect(told({ members: believing('suspect', crashed), alerts: [held] })).toBe(
-      `${two} has stopped responding. ${three} holds the alert and takes over in 0.6 s.`,
+      `CRITICAL cpu_high:web-03 is waiting: ${two} has stopped responding. ${three} holds the alert and takes over in 0.6 s.`,
     );
   });
 
   test('not suspected yet', () => {
     expect(told({ members: believing('alive', crashed), alerts: [held] })).toBe(
-      `${two} has stopped responding. ${three} holds the alert and takes over in 0.6 s.`,
+      `CRITICAL cpu_high:web-03 is waiting: ${two} has stopped responding. ${three} holds the alert and takes over in 0.6 s.`,
     );
   });
 
   test('nobody waits for an owner that is already dead', () => {
     expect(told({ members: believing('dead', crashed), alerts: [held] })).toBe(
-      `${two} has been dead for 1 s. The other two carry on.`,
+      `CRITICAL cpu_high:web-03 is on its way. ${two} has been dead for 1 s. The other two carry on.`,
     );
   });
 
   test('ignores the normal wait of a few milliseconds', () => {
     const fresh = anAlert({ at: now - 30, steps: [aStep('waiting', three, now - 10, { rank: 1 })] });
-    expect(told({ alerts: [fresh] })).toBe('All three members agree.');
+    expect(told({ alerts: [fresh] })).toBe('CRITICAL cpu_high:web-03 is on its way. All three members agree.');
   });
 });
 
@@ -254,14 +257,7 @@ describe('rule 7: just happened', () => {
       steps: [aStep('took-over', three, at + 2_010, { rank: 1 })],
     });
     expect(told({ alerts: [taken] })).toBe(
-      `${three} has taken over. It delivered web-03 once, 2.03 s after the event.`,
-    );
-  });
-
-  test('reports a takeover while the first owner is still suspect or dead', () => {
-    const taken = anAlert({ at: now - 2_100, steps: [aStep('took-over', three, now - 40, { rank: 1 })] });
-    expect(told({ members: believing('suspect', crashed), alerts: [taken] })).toBe(
-      `${three} has taken over. It is delivering web-03.`,
+      `Alerts are getting through: ${three} took over and delivered CRITICAL cpu_high:web-03 once, 2.03 s after the event. All three members agree.`,
     );
   });
 
@@ -287,11 +283,56 @@ describe('rule 7: just happened', () => {
   });
 });
 
+describe('the first sentence says whether alerts are getting through', () => {
+  const raised = anAlert({ at: now - 5_000, steps: [aStep('published', one, now - 5_000)] });
+  const tookOver = [aStep('received', three, now - 5_000), aStep('took-over', three, now - 3_000, { rank: 1 })];
+  const taken = { ...raised, steps: [...raised.steps, ...tookOver] };
+
+  test('both owners have crashed', () => {
+    const dead = [aView(two, 'dead'), aView(three, 'dead')];
+    const members = [aMember(1, { views: dead }), aMember(2, crashed), aMember(3, crashed)];
+    expect(headline({ members, alerts: [raised] })).toBe(
+      'Alerts are not getting through: no owner of cpu-alerts is running. CRITICAL cpu_high:web-03 is waiting. ' +
+        `${two} and ${three} are dead.`,
+    );
+  });
+
+  test('the inbox is down, and an owner has taken over', () => {
+    const faults = [{ id: 'i', kind: 'inbox-down' as const, members: [], since: 0 }];
+    expect(headline({ faults, alerts: [taken] })).toMatch(/^Alerts are not getting through: the inbox is down\./);
+  });
+
+  test('a takeover is no delivery', () => {
+    expect(headline({ alerts: [taken] })).toMatch(
+      `has not got through: ${three} has it, and no receiver has accepted it.`,
+    );
+  });
+
+  test('both owners have sent the alert, so neither took over', () => {
+    const deliveries = [two, three].map((member, index) => ({ member, at: now - 4_000 + index, path: '/' }));
+    expect(headline({ alerts: [{ ...taken, deliveries, outcome: 'duplicate' }] })).toMatch(
+      `Alerts are getting through, but CRITICAL cpu_high:web-03 was delivered twice, by ${two} and ${three}.`,
+    );
+  });
+
+  test('a silence has held the alert back', () => {
+    const steps = [aStep('inhibited', one, now, { hold: { by: 'silence', reason: 'disk swap' } })];
+    expect(headline({ alerts: [anAlert({ outcome: 'unsent', steps })] })).toBe(
+      'CRITICAL cpu_high:web-03 was held back by a silence (disk swap). All three members agree.',
+    );
+  });
+
+  test('a delivery from before a crash is no evidence', () => {
+    const members = believing('dead', { ...crashed, processSince: now - 5_000 });
+    expect(headline({ members, alerts: [aHandledAlert(now - 9_000)] })).toMatch(/^No alert is waiting\./);
+  });
+});
+
 describe('rule 8: all is well', () => {
   test('describes the last alert: how often, by whom and how fast it was delivered', () => {
     const last = aHandledAlert(now - 60_000, { level: 'OK' });
     expect(told({ alerts: [last] })).toBe(
-      `All three members agree. The last alert, OK cpu_high:web-03, was handled once, by ${two}, in 38 ms.`,
+      `Alerts are getting through: OK cpu_high:web-03 was delivered once, by ${two}, in 38 ms. All three members agree.`,
     );
   });
 
@@ -312,9 +353,9 @@ describe('rule 8: all is well', () => {
   });
 
   test('with one or two members', () => {
-    expect(told({ members: [aMember(1)], lab: aLab({ plan: aPlan(1) }) })).toBe(
-      'Only one member is running. No alerts yet.',
+    expect(headline({ members: [aMember(1)], topics: [], lab: aLab({ plan: aPlan(1) }) })).toBe(
+      'No alerts yet. Only one member is running.',
     );
-    expect(told({ members: agreeingMembers(2) })).toBe('Both members agree. No alerts yet.');
+    expect(headline({ members: agreeingMembers(2) })).toBe('No alerts yet. Both members agree.');
   });
 });

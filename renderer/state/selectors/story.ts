@@ -1,18 +1,23 @@
 /**
- * The status sentence ("story line") says what is happening now, worded so that it can be read aloud to an audience.
- * The first rule that applies wins. The caller passes in the current time.
+ * The headline ("story line") is worded so that it can be read aloud to an audience. It first says whether alerts are
+ * getting through (alert-story.ts), and then how the members are. For that, the first rule that applies wins.
+ * The caller passes in the current time.
  */
 import type { HostState } from '../../../electron/contract/state.ts';
 import { linkFaultKind } from '../../../electron/contract/link-faults.ts';
 import { linkFaultWords } from './link-faults.ts';
-import { alertOutcome, receiverFails, takenOver } from './alert-story.ts';
-import { justMs, notableWaits, sidesWithOwner } from './deliveries.ts';
-import { allMembers, beliefMatrix, carriesOn, type Badge, type MapStatus, type MemberFacts } from './members.ts';
+import { accountOf } from '../../../electron/contract/alert-account.ts';
+import { inboxSentence } from '../../../electron/contract/inbox-faults.ts';
+import { alertFlow, type Flow } from './alert-flow.ts';
+import { accountStory, flowStory } from './alert-story.ts';
+import { justMs, sidesWithOwner } from './deliveries.ts';
+import { inboxFaults } from './inbox.ts';
+import { allMembers, beliefMatrix, carriesOn, type Badge, type MemberFacts } from './members.ts';
 import { allLinks, type LinkFacts } from './links.ts';
 import { remoteStory } from './remote-story.ts';
 import { answers, clusterSides, hasAnswered } from './sides.ts';
 import { strong, wrong, type Story, type StoryPart } from './story-parts.ts';
-import { isActive, shownTopic, type Waiting } from './topics.ts';
+import { isActive, shownTopic } from './topics.ts';
 import { hasEnded, type World } from '../world.ts';
 import { age, capital, countdown, counted, duration, inWords, listed, numberOf, span, timesWord } from './words.ts';
 
@@ -30,7 +35,7 @@ interface Scene {
   readonly members: readonly MemberFacts[];
   readonly links: readonly LinkFacts[];
   readonly topic: string | null;
-  readonly alertKey: string | null;
+  readonly flow: Flow;
   readonly isShort: boolean;
   readonly now: number;
 }
@@ -38,19 +43,14 @@ interface Scene {
 const joinedMs = 15_000;
 
 const rules: readonly ((scene: Scene) => Story | null)[] = [
-  elsewhere,
-  labNotUp,
-  nobodyRuns,
-  shownAlert,
+  failedStart,
   split,
-  ownerWaits,
-  takenOver,
   suspicion,
   unnoticed,
   comesBack,
   gone,
   disagreement,
-  receiverFails,
+  inboxFails,
   linkFaults,
   justJoined,
 ];
@@ -63,15 +63,29 @@ export function storyLine(
   if (world.host === null) return { tone: 'calm', glyph: 'starting', parts: ['Connecting to the lab.'] };
   const { host } = world;
   if (world.connection === 'lost') return lost(world, now);
-  const scene: Scene = {
+  const shown = shownTopic(host, topic)?.topic ?? null;
+  const flow = alertFlow(host, shown, now);
+  const scene = {
     host,
     members: allMembers(host),
     links: allLinks(host, world.facts),
-    topic: shownTopic(host, topic)?.topic ?? null,
-    alertKey,
+    topic: shown,
+    flow,
     isShort,
     now,
   };
+  const whole = elsewhere(scene) ?? labNotUp(scene) ?? nobodyRuns(scene);
+  if (whole !== null) return whole;
+  if (host.connection?.lacks.includes('alerts') === true) return membersStory(scene);
+  const alerts = shownAlert(host, alertKey, now) ?? flowStory(host, flow, now);
+  // A countdown has already named the owners that are silent.
+  if (flow.kind === 'turn' && clusterSides(host).sides.length < 2) return alerts;
+  const members = membersStory(scene);
+  const isMembersFirst = alerts.tone === 'calm' && alerts.glyph !== 'took-over' && members.glyph !== 'alive';
+  return { ...(isMembersFirst ? members : alerts), parts: [...alerts.parts, ' ', ...members.parts] };
+}
+
+function membersStory(scene: Scene): Story {
   for (const rule of rules) {
     const story = rule(scene);
     if (story !== null) return namesOnlySome.has(rule) ? withOthersGone(story, scene) : story;
@@ -111,6 +125,12 @@ function elsewhere({ host, now }: Scene): Story | null {
   return { tone: 'calm', glyph: knowsMembers ? 'starting' : 'alive', parts: [knowsMembers ? text : `${text}${alone}`] };
 }
 
+function failedStart({ host }: Pick<Scene, 'host'>): Story | null {
+  const failed = host.members.find((member) => member.process === 'failed');
+  if (failed === undefined) return null;
+  return wrong('dead', [strong(failed.name), ` did not start: ${failed.reason ?? 'its log says why'}`]);
+}
+
 function labNotUp({ host, members }: Scene): Story | null {
   const running = members.filter((member) => member.process === 'running').length;
   const { lab } = host;
@@ -118,9 +138,8 @@ function labNotUp({ host, members }: Scene): Story | null {
     return wrong('dead', [
       lab.error === null ? 'The lab did not start.' : `${capital(lab.error.step)} failed: ${lab.error.message}`,
     ]);
-  const failed = host.members.find((member) => member.process === 'failed');
-  if (failed !== undefined)
-    return wrong('dead', [strong(failed.name), ` did not start: ${failed.reason ?? 'its log says why'}`]);
+  const failed = lab.status === 'running' ? null : failedStart({ host });
+  if (failed !== null) return failed;
   const total = Math.max(lab.plan.members.length, members.length);
   if (lab.status === 'starting') {
     const next = members.find((member) => member.process === 'starting')?.name ?? lab.plan.members[running]?.name;
@@ -140,15 +159,17 @@ function labNotUp({ host, members }: Scene): Story | null {
 function nobodyRuns({ host }: Scene): Story | null {
   if (host.members.some((member) => member.process === 'running' || member.process === 'starting')) return null;
   if (host.members.length === 0) return null;
-  return wrong('dead', [strong('No member is running.'), ' No alerts are raised or delivered until a member starts.']);
+  return (
+    failedStart({ host }) ??
+    wrong('dead', [strong('No member is running.'), ' No alerts are raised or delivered until a member starts.'])
+  );
 }
 
-/** Describes the alert that the user has jumped to. If there has just been a takeover, describes that instead. */
-function shownAlert(scene: Scene): Story | null {
-  const { host, alertKey, now } = scene;
+/** Describes the alert that the user has jumped to. */
+function shownAlert(host: HostState, alertKey: string | null, now: number): Story | null {
   const alert = host.alerts.find(({ key }) => key === alertKey);
   if (alert === undefined || alert.outcome === 'pending' || !isActive(alert, now - justMs)) return null;
-  return takenOver(scene) ?? alertOutcome(host, alert, 'This alert, ');
+  return accountStory(host, accountOf(host, alert));
 }
 
 /** Returns text such as `members 1 and 3`. Without the word "member", the numbers could be mistaken for counts. */
@@ -176,7 +197,7 @@ function split({ host, topic, isShort }: Scene): Story | null {
   const carryOn = sides.length === 2 ? 'Both sides keep running' : 'All sides keep running';
   return wrong('split', [
     ...where,
-    ...(consequence.follows ? [`${carryOn}, so `] : [`${carryOn}. `]),
+    ...(consequence.follows ? [`${carryOn}, so `] : [`${carryOn}.${consequence.parts.length === 0 ? '' : ' '}`]),
     ...consequence.parts,
   ]);
 }
@@ -206,11 +227,7 @@ interface Consequence {
  */
 function splitConsequence(host: HostState, topic: string | null): Consequence {
   const [owning, ...others] = sidesWithOwner(host, topic);
-  if (topic === null) return { follows: false, parts: [], short: '' };
-  if (owning === undefined) {
-    const text = `No owner of ${topic} is running, so its alerts are on hold.`;
-    return { follows: false, parts: [text], short: text };
-  }
+  if (topic === null || owning === undefined) return { follows: false, parts: [], short: '' };
   if (others.length > 0) {
     const text = `alerts may arrive ${timesWord(others.length + 1)}`;
     return { follows: true, parts: [strong(text), '.'], short: `${text}.` };
@@ -226,39 +243,6 @@ function splitConsequence(host: HostState, topic: string | null): Consequence {
     ],
     short: `Only ${numbers(owning)} can deliver alerts from ${topic}.`,
   };
-}
-
-/** Describes an owner that is holding an alert because a higher-ranked owner has stopped responding. */
-function ownerWaits({ host, members, now }: Scene): Story | null {
-  const soonest = notableWaits(host, now)[0];
-  if (soonest === undefined) return null;
-  const holds: readonly StoryPart[] = [
-    strong(soonest.member),
-    ' holds the alert and takes over in ',
-    strong(countdown(soonest.until - now)),
-    '.',
-  ];
-  return { tone: 'wrong', glyph: glyphOfSilent(members, soonest), parts: [...silence(members, soonest), ...holds] };
-}
-
-function silentOwners(members: readonly MemberFacts[], wait: Waiting): readonly MemberFacts[] {
-  return members.filter((member) => wait.before.includes(member.name));
-}
-
-function glyphOfSilent(members: readonly MemberFacts[], wait: Waiting): MapStatus {
-  const first = silentOwners(members, wait)[0];
-  return first === undefined || first.status === 'alive' ? 'suspect' : first.status;
-}
-
-function silence(members: readonly MemberFacts[], wait: Waiting): readonly StoryPart[] {
-  const owners = silentOwners(members, wait);
-  const silent = owners.filter((owner) => owner.status !== 'alive' || owner.badge !== null);
-  const named = silent.length > 0 ? silent : owners;
-  const names = strong(listed(named.map((member) => member.name)));
-  const [has, is] = named.length === 1 ? ['has', 'is'] : ['have', 'are'];
-  if (named.length === 0) return ['The first owner has not delivered the alert yet. '];
-  if (silent.length === 0) return [names, ` ${has} not delivered the alert yet. `];
-  return [names, silent.every(({ status }) => status === 'dead') ? ` ${is} dead. ` : ` ${has} stopped responding. `];
 }
 
 function suspicion({ members, now }: Scene): Story | null {
@@ -350,7 +334,7 @@ function comesBack({ members }: Scene): Story | null {
 }
 
 /** Describes members that are dead or have left. */
-function gone({ members, now }: Scene): Story | null {
+function gone({ members, flow, now }: Scene): Story | null {
   const dead = members.filter((member) => member.status === 'dead');
   const left = members.filter((member) => member.status === 'left');
   const out = dead.length > 0 ? dead : left;
@@ -363,7 +347,7 @@ function gone({ members, now }: Scene): Story | null {
       strong(running.name),
       ` is running, but has been declared dead by ${listed(running.believedBy)}.`,
     ]);
-  const rest = ` ${othersCarryOn(members, out.length)}`;
+  const rest = flow.kind === 'blocked' ? '' : ` ${othersCarryOn(members, out.length)}`;
   if (out.length > 1)
     return wrong(glyph, [
       strong(listed(out.map((member) => member.name))),
@@ -391,6 +375,14 @@ function disagreement({ host, now }: Scene): Story | null {
   const about = matrix.disputed[0];
   if (about === undefined || matrix.since === null) return null;
   return wrong('suspect', ['Members have disagreed about ', strong(about), ` for ${span(now - matrix.since)}.`]);
+}
+
+/** Names the inbox's faults, unless the first sentence has. */
+function inboxFails({ host, flow }: Scene): Story | null {
+  const faults = inboxFaults(host).filter(({ member }) => member !== null || flow.kind !== 'blocked');
+  return faults.length === 0
+    ? null
+    : wrong('undelivered', [faults.map((fault) => inboxSentence(fault, fault.member)).join(' ')]);
 }
 
 function linkFaults({ links, members }: Scene): Story | null {
@@ -469,10 +461,6 @@ function allWell({ host, members }: Scene): Story {
   const awaited = host.members.filter((member) => !hasAnswered(member)).map((member) => member.name);
   if (awaited.length > 0)
     return { tone: 'calm', glyph: 'starting', parts: ['Waiting for ', strong(listed(awaited)), ' to respond.'] };
-  const head = members.length === 1 ? 'Only one member is running.' : allAgree(members.length);
-  if (host.connection?.lacks.includes('alerts') === true) return { tone: 'calm', glyph: 'alive', parts: [head] };
-  // Members may raise one alert with different times (rule D16). The copies that changed nothing are no news.
-  const last = host.alerts.find(({ outcome }) => outcome !== 'pending' && outcome !== 'unchanged');
-  if (last !== undefined) return alertOutcome(host, last, `${head} The last alert, `);
-  return { tone: 'calm', glyph: 'alive', parts: [host.alerts.length === 0 ? `${head} No alerts yet.` : head] };
+  const parts = [members.length === 1 ? 'Only one member is running.' : allAgree(members.length)];
+  return { tone: 'calm', glyph: 'alive', parts };
 }

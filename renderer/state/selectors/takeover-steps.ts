@@ -1,7 +1,7 @@
 /** Builds the inspector's step-by-step explanation of why an owner delivered an event in place of another owner. */
 import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
 import { nameOf } from './names.ts';
-import { isTakeover, type Waiting } from './topics.ts';
+import { isTakeover, type Waiting } from '../../../electron/contract/alert-turns.ts';
 import { capital, duration, listed, numberOf, rankWord } from './words.ts';
 
 export interface TakeoverStep {

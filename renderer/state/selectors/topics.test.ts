@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { aHost, anAlert, aStep, aTopic, idOf, memberName } from '../../../electron/contract/testing/states.ts';
-import { allWaits, ranksOf, shortEvent, shownTopic } from './topics.ts';
+import { ranksOf, shortEvent, shownTopic } from './topics.ts';
+import { allWaits } from './deliveries.ts';
 
 const [two, three] = [memberName(2), memberName(3)];
 const waiting = aStep('waiting', three, 1_000, { rank: 1 });

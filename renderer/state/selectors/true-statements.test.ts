@@ -1,5 +1,6 @@
 /** Situations in which a combination of faults, or a long pause, must not make the window say something false. */
 import { describe, expect, test } from 'vitest';
+import { eventAccounts } from '../../../electron/contract/alert-account.ts';
 import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
 import {
   aHandledAlert,
@@ -56,7 +57,9 @@ describe('2 is isolated, later 3 crashes, later 1', () => {
       'thinks 1 and 3 are dead',
     ]);
     expect(sideCaption(withoutThree, [one], 30)).toEqual(['1 carries on alone', 'and thinks 2 and 3 are dead']);
-    expect(storyText(story(withoutThree))).toMatch(/^The cluster has split: .* kapacitor-3 has crashed\.$/);
+    expect(storyText(story(withoutThree))).toMatch(
+      /^No alerts yet\. The cluster has split: .* kapacitor-3 has crashed\.$/,
+    );
   });
 
   test('a side that has not noticed the split is not said to have', () => {
@@ -66,7 +69,7 @@ describe('2 is isolated, later 3 crashes, later 1', () => {
 
   test('a member has been dead only since it crashed', () => {
     expect(storyText(story(cluster({ ...isolated, 3: { 1: split }, 2: { 1: split } }, { 1: now - 6_000 })))).toMatch(
-      /^kapacitor-1 has been dead for 6 s\./,
+      /^No alerts yet\. kapacitor-1 has been dead for 6 s\./,
     );
   });
 
@@ -119,7 +122,7 @@ test('the second owner waits for a crashed first owner only until it lists it as
 test('an owner that has crashed while it waited is not said to take over', () => {
   const alerts = [anAlert({ at: now - 1_000, steps: [aStep('waiting', three, now - 1_000, { rank: 1 })] })];
   expect(storyText(story({ ...cluster({}, { 3: now - 500 }), alerts }))).toBe(
-    `${three} has crashed. No other member has noticed yet.`,
+    `CRITICAL cpu_high:web-03 is on its way. ${three} has crashed. No other member has noticed yet.`,
   );
 });
 
@@ -142,22 +145,29 @@ describe('three members raise one alert with different times', () => {
 
   test('that is one event, and the inbox shows its delivery', () => {
     const host = aHost({ alerts: raised(['once', 'unchanged', 'unchanged']) });
-    expect(eventCounts(host.alerts)).toEqual({ events: 1, deliveries: 1, duplicates: 0, lost: 0 });
+    expect(eventCounts(eventAccounts(host))).toEqual({ events: 1, deliveries: 1, duplicates: 0, lost: 0 });
     expect(latestArrivals(host).map(arrivedText)).toEqual(['once, from 2']);
-    expect(storyText(story(host))).toMatch(/was handled once, by kapacitor-2/);
+    expect(storyText(story(host))).toMatch(/was delivered once, by kapacitor-2/);
   });
 
   test('if each is sent, that is a duplicate, and the next round is another event', () => {
     const host = aHost({ alerts: raised(['once', 'once', 'once']) });
-    expect(eventCounts(host.alerts)).toEqual({ events: 1, deliveries: 3, duplicates: 1, lost: 0 });
-    expect(storyText(story(host))).toMatch(/was delivered three times: members raised it more than once\.$/);
-    expect(eventCounts([...raised(['once', 'once', 'once'], now - 20_000), ...host.alerts]).events).toBe(2);
+    expect(eventCounts(eventAccounts(host))).toEqual({ events: 1, deliveries: 3, duplicates: 1, lost: 0 });
+    expect(storyText(story(host))).toMatch(
+      /was delivered three times, by kapacitor-2: members raised it more than once\./,
+    );
+    expect(
+      eventCounts(eventAccounts(aHost({ alerts: [...raised(['once', 'once', 'once'], now - 20_000), ...host.alerts] })))
+        .events,
+    ).toBe(2);
   });
 
   test('a takeover of one of them does not say that the event was delivered once', () => {
     const [taken, other] = raised(['once', 'once'], now - 3_000);
     const alerts = [{ ...taken, steps: [...taken.steps, aStep('took-over', two, now - 1_000, { rank: 1 })] }, other];
-    expect(storyText(story(aHost({ alerts })))).toMatch(/has taken over\. \S+ was delivered twice\.$/);
+    expect(storyText(story(aHost({ alerts })))).toMatch(
+      /^Alerts are getting through, but CRITICAL \S+ was delivered twice/,
+    );
   });
 });
 
@@ -180,12 +190,16 @@ describe('an alert is not delivered', () => {
     [anAlert({ outcome: 'lost' }), 'was not delivered: no owner handled it.'],
     [
       anAlert({ outcome: 'failed', steps: [failed(1), aStep('gave-up', two, now, { note: 'pager: post, ' })] }),
-      'was not delivered: status 503.',
+      'was not delivered: a handler gave up (status 503).',
     ],
-    [retried, 'has not got through, and is being retried. Last error: status 503.'],
+    [retried, 'has not got through: a handler is retrying (status 503).'],
   ])('the sentence warns and gives the reason (%#)', (alert, ending) => {
     const told = story(aHost({ alerts: [alert] }));
-    expect([told.tone, told.glyph, storyText(told).slice(-ending.length)]).toEqual(['wrong', 'undelivered', ending]);
+    expect([told.tone, told.glyph, storyText(told)]).toEqual([
+      'wrong',
+      'undelivered',
+      `CRITICAL cpu_high:web-03 ${ending} All three members agree.`,
+    ]);
   });
 
   test("a remote cluster's waiting events and deliveries are not given as exact numbers", () => {
@@ -199,7 +213,7 @@ describe('an alert is not delivered', () => {
     const host = aHost({ faults, alerts: [anAlert({ key: 'next', at: now - 2_000, level: 'OK' }), retried] });
     expect(inboxLines(host, now)).toMatchObject({ state: '503 for 2', lines: ['2 waiting', '3 failed attempts'] });
     expect(storyText(story(host))).toBe(
-      `The inbox answers 503 for ${two}. 2 alerts have not got through, and are being retried.`,
+      `2 alerts have not got through. For CRITICAL cpu_high:web-03, a handler is retrying (status 503). The inbox answers 503 for ${two}.`,
     );
   });
 });

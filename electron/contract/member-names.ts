@@ -1,0 +1,25 @@
+import type { HostState, LabMember } from './state.ts';
+
+export function memberOf(members: readonly LabMember[], nameOrId: string): LabMember | undefined {
+  return members.find((member) => member.id === nameOrId || member.name === nameOrId);
+}
+
+/** The lab's name for a member, given its name or member ID. Returns the input unchanged if it is neither. */
+export function nameOf(members: readonly LabMember[], nameOrId: string): string {
+  return memberOf(members, nameOrId)?.name ?? nameOrId;
+}
+
+/** The names of a topic's owners, in the order of their ranks. */
+export function ownersOf({ topics, members }: HostState, topic: string): readonly string[] {
+  return (topics.find((each) => each.topic === topic)?.owners ?? []).map((id) => nameOf(members, id));
+}
+
+/** Whether the member is known not to run. A remote member that the app can't reach may run, unless the others miss it. */
+export function isDown({ members }: HostState, name: string): boolean {
+  const process = memberOf(members, name)?.process;
+  if (process !== 'unreachable' && process !== undefined) return process !== 'running';
+  const views = members
+    .filter((observer) => observer.process === 'running')
+    .flatMap((observer) => observer.views.filter(({ member }) => nameOf(members, member) === name));
+  return views.length > 0 && views.every(({ status }) => status === 'dead' || status === 'left');
+}
