@@ -72,6 +72,7 @@ export function eventRef(
   return { topic: event.topic, event: event.event, level: event.level, eventTime: formatRfc3339(event.timeNs), key };
 }
 
-export function eventFacts({ name, task, durationNs, tags }: Publication): EventFacts {
-  return { name, task, duration: durationNs.toString(), tags };
+export function eventFacts({ name, task, durationNs, tags, isStateOnly }: Publication): EventFacts {
+  const facts = { name, task, duration: durationNs.toString(), tags };
+  return isStateOnly ? { ...facts, isStateOnly } : facts;
 }

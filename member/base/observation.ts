@@ -109,15 +109,12 @@ export interface EventFacts {
   /** The alert's duration in nanoseconds, as a decimal string. */
   readonly duration: string;
   readonly tags: Readonly<Record<string, string>>;
-}
-
-interface StateOnly {
   /** Set if the event is only meant to update the topic, such as the recovery of an alert that a silence held back. */
   readonly isStateOnly?: true;
 }
 
 export type AlertObservation =
-  | ({ readonly kind: 'published' } & EventRef & EventFacts & StateOnly & { readonly owners: readonly string[] })
+  | ({ readonly kind: 'published' } & EventRef & EventFacts & { readonly owners: readonly string[] })
   | ({ readonly kind: 'publication-received' } & EventRef & { readonly from: string; readonly rank: number })
   | ({ readonly kind: 'owner-waiting' } & EventRef & { readonly rank: number; readonly waitMs: number })
   | ({ readonly kind: 'owner-asking' } & EventRef & {
@@ -138,8 +135,7 @@ export type AlertObservation =
    * `EventFacts` fields are included if this member also raised the event.
    */
   | ({ readonly kind: 'handled' } & EventRef &
-      Partial<EventFacts> &
-      StateOnly & {
+      Partial<EventFacts> & {
         readonly rank: number;
         readonly latencyMs: number;
         readonly cause?: HandlingCause;

@@ -6,7 +6,7 @@
 import { personText } from '../../base/history-words.ts';
 import type { HeldVerdict } from '../alerts-io.ts';
 import type { StepContext } from '../context.ts';
-import { sourceOf } from '../event-key.ts';
+import { eventKey, eventRef, sourceOf } from '../event-key.ts';
 import { hasGrown } from '../groups/roster.ts';
 import type { Hold } from '../history/notes.ts';
 import { recordHeld } from '../history/recording.ts';
@@ -32,6 +32,8 @@ export function passGate(context: StepContext, publication: Publication, origin:
   const holder = publication.isStateOnly ? undefined : holderOf(state, publication);
   if (holder !== undefined) {
     recordHeld(context, publication, holdOf(holder));
+    if (findHeld(state, publication)?.publication.level !== publication.level)
+      observeHeld(context, publication, holder);
     hold(context, { publication, origin, isSilenced: true });
     if (!state.silences.isCheckDue) armCheck(state, checkMs);
     return null;
@@ -61,6 +63,12 @@ function holderOf(state: AlertsState, publication: Publication): SilenceRecord |
 function holdOf({ id, login = '', author, silence }: SilenceRecord): Hold {
   const kind = silence === null ? 'acknowledgement' : 'silence';
   return { kind, id, by: personText({ login, author }), reason: silence?.reason.slice(0, 200) ?? '' };
+}
+
+function observeHeld({ out }: StepContext, publication: Publication, holder: SilenceRecord): void {
+  const by = holder.silence === null ? 'acknowledgement' : 'silence';
+  const ref = eventRef(eventKey(publication, '0'), publication);
+  out.observe({ kind: 'held', ...ref, task: publication.task, by, reason: holdOf(holder).reason });
 }
 
 function inhibitedBy({ id, task }: InhibitingAlert): Hold {
