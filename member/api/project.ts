@@ -59,6 +59,8 @@ export interface Project<File = ProjectFile> {
   readonly ignored: readonly IgnoredFile[];
   /** The patterns for the IDs that `--prune` may delete. */
   readonly prune: readonly string[];
+  /** From the project's settings. */
+  readonly version: 1 | 2;
 }
 
 export type IgnoredFile = z.infer<typeof ignoredFile>;

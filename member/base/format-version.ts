@@ -27,7 +27,7 @@ export const formatVersions = {
   scenario: 1,
   scriptTest: 1,
   project: 1,
-  projectSettings: 1,
+  projectSettings: 2,
   environment: 1,
   drafts: 1,
 } as const;

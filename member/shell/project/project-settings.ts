@@ -18,7 +18,12 @@ const version = z.literal(1, 'must be the number 1, or be left out').optional();
 
 export const memberPatterns = patterns.min(1, 'must name at least one member');
 
-const settings = z.strictObject({ version, ignore: optional(patterns, []), prune: optional(patterns, []) });
+const settings = z.strictObject({
+  /** Version 2 changes what some files mean (deploy.md). */
+  version: z.literal([1, 2], 'must be the number 1 or 2, or be left out').default(1),
+  ignore: optional(patterns, []),
+  prune: optional(patterns, []),
+});
 
 const environment = z.strictObject({
   version,
@@ -32,7 +37,7 @@ const environment = z.strictObject({
 export type ProjectSettings = z.infer<typeof settings>;
 export type Environment = z.infer<typeof environment>;
 
-export const noSettings: ProjectSettings = { ignore: [], prune: [] };
+export const noSettings: ProjectSettings = { version: 1, ignore: [], prune: [] };
 export const noEnvironment: Environment = { vars: {}, tasks: {}, handlers: {} };
 
 export const readSettings = (source: Source) => read(source, 'projectSettings', settings);

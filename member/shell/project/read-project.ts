@@ -57,7 +57,8 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
       .map((source) => checkEnvironment(source, scripts, handlers)),
     ...others,
   ];
-  return { files: options.isWanted === undefined ? withoutDuplicates(files) : files, ignored, prune: settings.prune };
+  const { prune, version } = settings;
+  return { files: options.isWanted === undefined ? withoutDuplicates(files) : files, ignored, prune, version };
 }
 
 function stampOf(dir: string, paths: readonly string[]): string {
