@@ -1,7 +1,8 @@
 /** Reads a project's topic handlers, and refuses what a member would refuse. */
 import type { HandlerSpec } from '../../alerts/event.ts';
-import type { ProjectRequest } from '../../api/project.ts';
+import type { Project, ProjectRequest } from '../../api/project.ts';
 import { ownOf } from '../../base/own-members.ts';
+import { settingsFile } from '../../base/project-files.ts';
 import { isObject } from '../../base/shape.ts';
 import { isWireList, isWireObject, plainJson, type WireObject, type WireValue } from '../../base/wire-value.ts';
 import { prepareForCore } from '../../handlers/handlers.ts';
@@ -13,7 +14,16 @@ import { handlerDefinition, handlerKeys } from '../../tasks/load/definition.ts';
 import { readSpec } from '../handlers/topic-handlers.ts';
 import { systemClock } from '../time/system-clock.ts';
 import type { Environment } from './project-settings.ts';
-import { broken, documentOf, fileOf, findingIn, skippedParts, type CheckedFile, type Source } from './source-file.ts';
+import {
+  broken,
+  documentOf,
+  fileOf,
+  findingIn,
+  skippedParts,
+  type CheckedFile,
+  type FileFinding,
+  type Source,
+} from './source-file.ts';
 
 /** As for a member that sends everything to an inbox, nothing is refused because of the configuration. */
 const prepare = prepareForCore(
@@ -61,7 +71,7 @@ const examples = ['/a', '1s', '1', 'http://localhost', 'crc32'];
 export function readHandler(
   source: Source,
   environment: Environment,
-  { original, variables }: Pick<CheckOptions, 'original'> & ProjectRequest,
+  { original, variables, version }: Pick<CheckOptions, 'original'> & ProjectRequest & Pick<Project, 'version'>,
 ): CheckedFile {
   const document = documentOf(source);
   const handler = document.ok ? handlerDefinition(document.value) : document;
@@ -70,7 +80,8 @@ export function readHandler(
   if (topic === '' || id === '' || own['kind'] === '')
     return broken(source, 'a handler needs a topic, an id and a kind');
   const [given = null, more] = [own['options'], ownOf(environment.handlers, `${topic}/${id}`)?.options];
-  const written = more !== undefined && (given === null || isWireObject(given)) ? { ...given, ...more } : given;
+  const isOverlaid = more !== undefined && (given === null || isWireObject(given));
+  const written = !isOverlaid ? given : version === 1 ? { ...given, ...more } : merged(given, more);
   const names = variablesIn(written);
   const secrets = names.map((name) => ownOf(variables ?? {}, name) ?? '');
   if (variables !== undefined && secrets.includes(''))
@@ -88,6 +99,7 @@ export function readHandler(
   const findings = [
     ...(original === undefined ? [] : handlerDifferences(body, original)),
     ...skippedParts(source, handlerKeys),
+    ...(isOverlaid && version === 1 ? droppedKeys(source, given, more) : []),
   ];
   const entries = isWireObject(written) ? Object.entries(written) : [];
   return {
@@ -95,6 +107,25 @@ export function readHandler(
     variableOptions: entries.filter(([, value]) => variablesIn(value).length > 0).map(([key]) => key),
     variableNames: [...names],
   };
+}
+
+/** Lays `more` over `given`, map by map. Null removes a key. */
+function merged(given: WireValue | undefined, more: WireValue): WireValue {
+  if (!isWireObject(more)) return more;
+  const base = isWireObject(given) ? given : {};
+  const laid = Object.entries(more).map(([key, value]) => [key, merged(ownOf(base, key), value)] as const);
+  const all = Object.entries({ ...base, ...Object.fromEntries(laid) });
+  return Object.fromEntries(all.filter(([key]) => ownOf(more, key) !== null));
+}
+
+/** In version 1, an environment's map replaces the handler's own. */
+function droppedKeys(source: Source, given: WireObject | null, more: WireObject): readonly FileFinding[] {
+  return Object.entries(given ?? {}).flatMap(([name, own]) => {
+    const other = ownOf(more, name);
+    const keys = isWireObject(own) && isWireObject(other) ? Object.keys(own).filter((key) => !(key in other)) : [];
+    const message = `The environment replaces all of "${name}", and so drops ${keys.join(', ')}. To merge them, set version: 2 in ${settingsFile}.`;
+    return keys.length === 0 ? [] : [findingIn(source, message, 'warning', 'replaced-map')];
+  });
 }
 
 function refusalOf(topic: string, body: WireObject): string | undefined {

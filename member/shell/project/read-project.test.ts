@@ -285,3 +285,22 @@ it('takes a project without a version for version 1, and refuses a newer one', (
   expect(['', 'version: 1', 'version: 2'].map((text) => read(text).version)).toEqual([1, 1, 2]);
   expect(read('version: 3').files[0].error).toContain('written by a newer version');
 });
+
+const overlaid = (version, headers) =>
+  project({
+    'kapacitor-lab.yaml': `version: ${version}`,
+    'handlers/h.yaml': handler('kind: post\noptions: { url: "http://p", timeout: 5s, headers: { A: a, B: b } }'),
+    'environments/prod.yaml': `handlers:\n  t/h:\n    options: ${headers}`,
+  });
+const optionsIn = (dir) => readProject(dir, { environment: 'prod' }).files[0].definition.body.options;
+
+it("merges an environment's maps in version 2, where null removes a key", () => {
+  const dir = overlaid(2, '{ timeout: null, headers: { B: null, C: c } }');
+  expect([optionsIn(dir), found(dir)]).toEqual([{ url: 'http://p', headers: { A: 'a', C: 'c' } }, []]);
+});
+
+it('replaces a map in version 1, and warns of the keys that are lost', () => {
+  const dir = overlaid(1, '{ headers: { B: x, C: c } }');
+  expect(optionsIn(dir).headers).toEqual({ B: 'x', C: 'c' });
+  expect(found(dir)).toEqual([expect.stringMatching(/^prod.yaml:3 warning .*"headers", and so drops A\./)]);
+});

@@ -12,7 +12,17 @@ import { noEnvironment, readEnvironment, type Environment } from './project-sett
 import { projectSources, type ListOptions } from './project-sources.ts';
 import { readHandler, withUnhandledTargets } from './read-handler.ts';
 import { declaredBy, readTask, readTemplate, Scripts, unknownVar } from './read-task.ts';
-import { broken, fileOf, findingIn, idOf, isScript, stemOf, type CheckedFile, type Source } from './source-file.ts';
+import {
+  broken,
+  fileOf,
+  findingIn,
+  idOf,
+  isScript,
+  stemOf,
+  type CheckedFile,
+  type FileFinding,
+  type Source,
+} from './source-file.ts';
 
 export interface ReadOptions extends Pick<CheckOptions, 'isCluster' | 'original'>, ProjectRequest, ListOptions {
   /** The names and types in the data of a script's tests. */
@@ -24,6 +34,7 @@ export interface ReadOptions extends Pick<CheckOptions, 'isCluster' | 'original'
 /** @throws if the folder can't be read, or lacks the environment. */
 export function readProject(dir: string, options: ReadOptions = {}): Project<CheckedFile> {
   const { sources, environments, settings, others, ignored, data } = projectSources(dir, options);
+  const { prune, version } = settings;
   const chosen = environments.filter(({ path }) => idOf(path) === options.environment);
   if (options.environment !== undefined && chosen.length !== 1) {
     const known = environments.map(({ path }) => posix.basename(path)).join(', ') || 'none';
@@ -36,7 +47,7 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
   const of = (kind: ProjectFile['kind']): readonly Source[] => sources.filter((source) => source.kind === kind);
   const dataStamp = stampOf(dir, data);
   const tests = of('test').map((source) => readTest(source, (uses) => stampOf(dir, uses) + dataStamp));
-  const handlers = of('handler').map((source) => readHandler(source, environment, options));
+  const handlers = of('handler').map((source) => readHandler(source, environment, { ...options, version }));
   const knowsHandlers = handlers.length > 0 && handlers.every(({ definition }) => definition !== null);
   const handled: Pick<CheckOptions, 'handledTopics'> = knowsHandlers
     ? { handledTopics: handlers.map(({ definition }) => definition?.name.topic ?? '') }
@@ -54,10 +65,9 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     ...tests,
     ...(chosen.length > 0 ? chosen : environments)
       .filter(isWanted)
-      .map((source) => checkEnvironment(source, scripts, handlers)),
+      .map((source) => checkEnvironment(source, scripts, handlers, version)),
     ...others,
   ];
-  const { prune, version } = settings;
   return { files: options.isWanted === undefined ? withoutDuplicates(files) : files, ignored, prune, version };
 }
 
@@ -76,16 +86,28 @@ function readTest(source: Source, stamp: (uses: readonly string[]) => string): C
 }
 
 /** Finds the names in an environment that fit nothing, and the values that break a task or a handler. */
-function checkEnvironment(source: Source, scripts: Scripts, handlers: readonly CheckedFile[]): CheckedFile {
+function checkEnvironment(
+  source: Source,
+  scripts: Scripts,
+  handlers: readonly CheckedFile[],
+  version: Project['version'],
+): CheckedFile {
   const environment = readEnvironment(source);
   if (!environment.ok) return broken(source, environment.error);
-  const problems = [...taskProblems(environment.value, scripts), ...handlerProblems(environment.value, handlers)];
-  return fileOf(
-    source,
-    null,
-    [...new Set(problems)].map((message) => findingIn(source, message)),
+  const problems = [
+    ...taskProblems(environment.value, scripts),
+    ...handlerProblems(environment.value, handlers, version),
+  ];
+  const findings = problems.map((problem) =>
+    typeof problem === 'string'
+      ? findingIn(source, problem)
+      : findingIn(source, problem.message, 'warning', problem.rule),
   );
+  return fileOf(source, null, [...new Map(findings.map((finding) => [finding.message, finding])).values()]);
 }
+
+/** A text is an error, and anything else a warning. */
+type Problem = string | Pick<FileFinding, 'message' | 'rule'>;
 
 function* taskProblems(environment: Environment, scripts: Scripts): Generator<string> {
   const [unusedTasks, unusedVars] = [new Set(Object.keys(environment.tasks)), new Set(Object.keys(environment.vars))];
@@ -110,13 +132,19 @@ function* taskProblems(environment: Environment, scripts: Scripts): Generator<st
   for (const name of unusedVars) yield `no task has a var "${name}"`;
 }
 
-function* handlerProblems(environment: Environment, handlers: readonly CheckedFile[]): Generator<string> {
+function* handlerProblems(
+  environment: Environment,
+  handlers: readonly CheckedFile[],
+  version: Project['version'],
+): Generator<Problem> {
   const byName = new Map(handlers.map((file) => [`${file.definition?.name.topic}/${file.definition?.name.id}`, file]));
   const areAllRead = handlers.every(({ definition }) => definition !== null);
   for (const name of Object.keys(environment.handlers)) {
     const file = byName.get(name);
     if (file === undefined && areAllRead) yield `the project has no handler "${name}". Write it as topic/id`;
-    const error = file && readHandler(file, environment, {}).error;
+    const { error, findings = [] } = file === undefined ? {} : readHandler(file, environment, { version });
+    for (const { rule, message } of findings)
+      if (rule === 'replaced-map') yield { rule, message: `${name}: ${message}` };
     if (typeof error === 'string') yield `the handler ${name}: ${error.replace(/^line \d+: /, '')}`;
   }
 }
