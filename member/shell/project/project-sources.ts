@@ -110,7 +110,7 @@ function kindOf(path: string, text: string, scripts: ReadonlySet<string>): Sourc
   if (folder === 'tasks' || folder === 'handlers') return folder === 'tasks' ? 'task' : 'handler';
   const has = (key: string): boolean =>
     new RegExp(`^(?:${key}|\\s*\\{?\\s*"${key}")\\s*:|, *"${key}" *:`, 'im').test(text);
-  if (has('template-id') || (scripts.has(stemOf(path)) && (has('vars') || has('dbrps') || has('members'))))
+  if (has('template-id') || (scripts.has(stemOf(path)) && ['vars', 'dbrps', 'members', 'status'].some(has)))
     return 'task';
   return has('topic') && has('kind') ? 'handler' : undefined;
 }

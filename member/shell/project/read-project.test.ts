@@ -304,3 +304,12 @@ it('replaces a map in version 1, and warns of the keys that are lost', () => {
   expect(optionsIn(dir).headers).toEqual({ B: 'x', C: 'c' });
   expect(found(dir)).toEqual([expect.stringMatching(/^prod.yaml:3 warning .*"headers", and so drops A\./)]);
 });
+
+it.each([
+  ['status: disabled', 'disabled'],
+  ['Status: enabled', 'enabled'],
+  ['status: off', 'a.yaml: status must be enabled or disabled'],
+])("takes a task's status from its file: %s", (text, status) => {
+  const [{ definition, error }] = readProject(project({ 'a.tick': script('1.0'), 'a.yaml': text })).files;
+  expect(error ?? definition.body.status).toBe(status);
+});

@@ -97,10 +97,15 @@ function settingsIn(source: Source): Result<WireObject, string> {
   const document = documentOf(source);
   if (!document.ok) return document;
   const settings = taskDefinition(document.value);
-  const members = settings.ok ? settings.value['members'] : undefined;
-  if (!settings.ok || members === undefined) return settings;
-  const problem = memberPatterns.safeParse(members).error?.issues[0]?.message;
-  return problem === undefined ? settings : err(`members ${problem}`);
+  if (!settings.ok) return settings;
+  const { members } = settings.value;
+  const problem = members === undefined ? undefined : memberPatterns.safeParse(members).error?.issues[0]?.message;
+  if (problem !== undefined) return err(`members ${problem}`);
+  const entries = isWireObject(document.value) ? Object.entries(document.value) : [];
+  const [, status = 'enabled'] = entries.find(([key]) => key.toLowerCase() === 'status') ?? [];
+  return status === 'enabled' || status === 'disabled'
+    ? ok({ ...settings.value, status })
+    : err('status must be enabled or disabled');
 }
 
 export function readTemplate(source: Source, options: CheckOptions): CheckedFile {
@@ -163,7 +168,7 @@ export function readTask(
     type,
     dbrps,
     script: script.text,
-    status: 'enabled',
+    status: settings['status'] ?? 'enabled',
   };
   const inScript = [
     ...findProblems(script.text, { ...options, vars: vars.value, dbrps }).map(withTemplateAdvice),
@@ -224,7 +229,7 @@ function inSettings(
   return [
     ...foreign,
     ...unknown.map((name) => findingIn(source, unknownVar(name, script.path, declared), 'warning', 'unknown-var')),
-    ...skippedParts(source, taskKeys),
+    ...skippedParts(source, [...taskKeys, 'status']),
   ];
 }
 
