@@ -24,6 +24,7 @@ import {
   type FileFinding,
   type Source,
 } from './source-file.ts';
+import { valueTraps } from './value-traps.ts';
 
 /** As for a member that sends everything to an inbox, nothing is refused because of the configuration. */
 const prepare = prepareForCore(
@@ -83,10 +84,12 @@ export function readHandler(
   const isOverlaid = more !== undefined && (given === null || isWireObject(given));
   const written = !isOverlaid ? given : version === 1 ? { ...given, ...more } : merged(given, more);
   const names = variablesIn(written);
-  const secrets = names.map((name) => ownOf(variables ?? {}, name) ?? '');
+  // `echo` and the files of secret stores end a value with a line break, which no URL, header or key may have.
+  const valueOf = (name: string): string => (ownOf(variables ?? {}, name) ?? '').replace(/[\r\n]+$/, '');
+  const secrets = names.map(valueOf);
   if (variables !== undefined && secrets.includes(''))
     return broken(source, `the environment variable "${names[secrets.indexOf('')]}" is not set, or is empty`);
-  const options = variables === undefined ? written : filled(written, (name) => variables[name] ?? '');
+  const options = variables === undefined ? written : filled(written, valueOf);
   const tried =
     variables === undefined && names.length > 0 ? examples.map((one) => filled(written, () => one)) : [options];
   const refusals = tried.map((one) => refusalOf(topic, { ...own, options: one }));
@@ -99,6 +102,7 @@ export function readHandler(
   const findings = [
     ...(original === undefined ? [] : handlerDifferences(body, original)),
     ...skippedParts(source, handlerKeys),
+    ...valueTraps(source),
     ...(isOverlaid && version === 1 ? droppedKeys(source, given, more) : []),
   ];
   const entries = isWireObject(written) ? Object.entries(written) : [];

@@ -313,3 +313,39 @@ it.each([
   const [{ definition, error }] = readProject(project({ 'a.tick': script('1.0'), 'a.yaml': text })).files;
   expect(error ?? definition.body.status).toBe(status);
 });
+
+const typed = `var limit = 1.0\nvar serial = 1\nvar period = 1m\nvar groups = ['host']\nvar text = ''\n${script('limit')}`;
+const options = (text) => ['handlers/h.yaml', handler(`kind: post\noptions:\n  ${text}`)];
+
+it.each([
+  ['environments/a.yaml', 'vars:\n  period: 300', /^a.yaml:2 warning The var "period" is 300 nanoseconds/],
+  ['environments/a.yaml', 'vars:\n  period: 300s', null],
+  ['environments/a.yaml', 'vars:\n  groups: ["*"]', /^a.yaml:2 warning .*the name of one tag/],
+  ['environments/a.yaml', 'vars:\n  groups: [{ type: star, value: "*" }]', null],
+  ['environments/a.yaml', 'vars:\n  limit: 070', /^a.yaml:2 warning YAML reads 070 as 56/],
+  ['environments/a.yaml', 'vars:\n  serial: 9007199254740993', /^a.yaml:2 warning .* as 9007199254740992/],
+  ['environments/a.yaml', 'vars:\n  text: ${TEAM}', /^a.yaml:2 warning In "text", \$\{TEAM\} stays text/],
+  ['tasks/c.yaml', 'vars:\n  period: { type: duration, value: 300 }', /^c.yaml:2 warning .*300 nanoseconds/],
+  ['tasks/c.yaml', 'vars:\n  period: { type: duration, value: 31536000000000000 }', null],
+  ['tasks/c.json', '{"vars": {"serial": {"type": "int", "value": 9007199254740993}}}', /too many digits/],
+  ['tasks/d.tick', `\n${script('1.0')}.post('\${URL}')`, /^d.tick:2 warning \$\{URL\} stays text/],
+  ['tasks/d.tick', `// $URL\n${script('1.0')}.message('{{ range $KEY := .Tags }}{{ end }} costs $5')`, null],
+  ['handlers/h.yaml', 'topic: t\nid: no\nkind: slack', /^h.yaml:2 warning YAML reads no as false/],
+  [...options('url: $HOOK_URL'), /^h.yaml:5 warning In "url", \$HOOK_URL stays text/],
+  [...options('url: $HOOK_URL # check-ignore: unfilled-variable'), null],
+  [...options('url: ${HOOK:-http://a}'), /stays text/],
+  [...options('url: http://a\n  headers:\n    X-Key: ${{ secrets.HOOK }}'), /stays text/],
+  [...options('url: http://a/%C3%A4/$${a}/${HOOK}'), null],
+  [...options('url: http://a\n  timeout: 5'), /^h.yaml:6 warning "timeout" is 5 nanoseconds/],
+  [...options('url: http://a\n  headers:\n    X-Key: |\n      abc\n'), /warning "X-Key" ends in a line break/],
+])('says what a value in %s means: %j', (path, text, finding) => {
+  const all = found(project({ 'tasks/c.tick': typed, [path]: text }));
+  expect(all).toEqual(finding === null ? [] : [expect.stringMatching(finding)]);
+});
+
+it('takes the line break off the end of a secret', () => {
+  const dir = project(Object.fromEntries([options('url: ${HOOK}')]));
+  const read = (HOOK) => readProject(dir, { variables: { HOOK } }).files[0];
+  expect(read('http://a/key\r\n').definition.body.options).toEqual({ url: 'http://a/key' });
+  expect(read('\n').error).toContain('is not set, or is empty');
+});

@@ -11,7 +11,7 @@ import { readScriptTest } from '../../tasks/script-tests/script-test.ts';
 import { noEnvironment, readEnvironment, type Environment } from './project-settings.ts';
 import { projectSources, type ListOptions } from './project-sources.ts';
 import { readHandler, withUnhandledTargets } from './read-handler.ts';
-import { declaredBy, readTask, readTemplate, Scripts, unknownVar } from './read-task.ts';
+import { declaredBy, environmentVars, readTask, readTemplate, Scripts, unknownVar } from './read-task.ts';
 import {
   broken,
   fileOf,
@@ -23,6 +23,7 @@ import {
   type FileFinding,
   type Source,
 } from './source-file.ts';
+import { valueTraps, varTraps, type Trap } from './value-traps.ts';
 
 export interface ReadOptions extends Pick<CheckOptions, 'isCluster' | 'original'>, ProjectRequest, ListOptions {
   /** The names and types in the data of a script's tests. */
@@ -103,11 +104,20 @@ function checkEnvironment(
       ? findingIn(source, problem)
       : findingIn(source, problem.message, 'warning', problem.rule),
   );
-  return fileOf(source, null, [...new Map(findings.map((finding) => [finding.message, finding])).values()]);
+  const all = [...findings, ...valueTraps(source, environmentTraps(environment.value, scripts))];
+  return fileOf(source, null, [...new Map(all.map((finding) => [finding.message, finding])).values()]);
 }
 
 /** A text is an error, and anything else a warning. */
 type Problem = string | Pick<FileFinding, 'message' | 'rule'>;
+
+/** Only the scripts know the types of an environment's vars. */
+function environmentTraps(environment: Environment, scripts: Scripts): readonly Trap[] {
+  return scripts.tasks.flatMap((source) => {
+    const parts = scripts.partsOf(source);
+    return parts.ok ? varTraps(environmentVars(idOf(source.path), parts.value.script.text, environment)) : [];
+  });
+}
 
 function* taskProblems(environment: Environment, scripts: Scripts): Generator<string> {
   const [unusedTasks, unusedVars] = [new Set(Object.keys(environment.tasks)), new Set(Object.keys(environment.vars))];

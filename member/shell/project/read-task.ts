@@ -31,6 +31,7 @@ import {
   type FileFinding,
   type Source,
 } from './source-file.ts';
+import { valueTraps, varTraps } from './value-traps.ts';
 
 /** Where a lab's sample data goes. A script that names no database reads this one. */
 const defaultPlace: Dbrp = { db: 'telegraf', rp: 'autogen' };
@@ -117,6 +118,7 @@ export function readTemplate(source: Source, options: CheckOptions): CheckedFile
   return fileOf(source, { name: { kind: 'template', id: body.id, topic: null }, body }, [
     ...(made.ok ? [] : [findingIn(source, made.error.message)]),
     ...findProblems(script, { ...options, isTemplate: true }),
+    ...valueTraps(source),
   ]);
 }
 
@@ -127,7 +129,7 @@ export function declaredBy(script: string): PipelineDefinition['declaredVars'] |
 }
 
 /** An environment may give a value without its type, which then comes from the script. */
-function environmentVars(id: string, script: string, { vars, tasks }: Environment): WireObject {
+export function environmentVars(id: string, script: string, { vars, tasks }: Environment): WireObject {
   const own = ownOf(tasks, id)?.vars ?? {};
   const declared = Object.keys({ ...vars, ...own }).length === 0 ? undefined : declaredBy(script);
   const shared = Object.entries(vars).filter(([name]) => declared?.has(name) === true);
@@ -180,6 +182,7 @@ export function readTask(
   const findings = [
     ...(made.ok ? [] : [findingIn(source, made.error.message)]),
     ...(script === source ? inScript : inSettings(source, script, inScript, Object.keys(own))),
+    ...valueTraps(source, script === source ? [] : varTraps(own)),
   ];
   const members = ownOf(environment.tasks, id)?.members ?? memberPatterns.safeParse(settings['members']).data;
   return {
