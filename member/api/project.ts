@@ -40,6 +40,8 @@ export const ignoredFile = z.object({
   reason: z.string(),
   /** What it would define. `id` is null for a handler's file that can't be read, which may be any handler. */
   defines: z.object({ isHandler: z.boolean(), id: z.string().nullable() }).nullable(),
+  /** True for a folder that may define anything. */
+  isUnread: z.boolean().optional(),
 });
 
 export interface ProjectRequest {

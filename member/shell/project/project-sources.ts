@@ -18,7 +18,17 @@ import { readTextFile } from '../../base/text-file.ts';
 import { handlerDefinition } from '../../tasks/load/definition.ts';
 import { isTestFile } from '../../tasks/load/loaded-file.ts';
 import { ignoreTest, noSettings, readSettings, type ProjectSettings } from './project-settings.ts';
-import { broken, documentOf, fileOf, idOf, isScript, stemOf, type CheckedFile, type Source } from './source-file.ts';
+import {
+  broken,
+  documentOf,
+  fileOf,
+  idOf,
+  isScript,
+  skippedParts,
+  stemOf,
+  type CheckedFile,
+  type Source,
+} from './source-file.ts';
 
 export interface ListOptions {
   /** Texts to use instead of what is on disk, by path. */
@@ -46,7 +56,8 @@ const notFlat = 'a rollout in a pipe loads only the layout of [load]';
 /** @throws if the folder can't be read. */
 export function projectSources(dir: string, { drafts, isFlat, mostFolders }: ListOptions): Sources {
   const root = fs.realpathSync(dir);
-  const paths = pathsBelow(fs, dir, mostFolders).filter(mayBeMeant);
+  const all = pathsBelow(fs, dir, mostFolders);
+  const paths = all.filter(mayBeMeant);
   const [found, others, ignored] = [[] as Source[], [] as CheckedFile[], [] as IgnoredFile[]];
   const scripts = new Set(paths.filter((path) => isScript({ path })).map(stemOf));
   const data: string[] = [];
@@ -63,7 +74,7 @@ export function projectSources(dir: string, { drafts, isFlat, mostFolders }: Lis
     : null;
   const settings = own && readSettings(own);
   const problem = own?.error ?? (settings?.ok === false ? settings.error : undefined);
-  if (own !== null) others.push(problem === undefined ? fileOf(own, null, []) : broken(own, problem));
+  if (own !== null) others.push(problem === undefined ? fileOf(own, null, skippedParts(own)) : broken(own, problem));
   const isIgnored = ignoreTest(settings?.ok === true ? settings.value : noSettings);
   for (const path of paths.filter((one) => one !== settingsFile)) {
     const { text, error } = isLeftOver(path) ? { text: '' } : read(path);
@@ -88,9 +99,26 @@ export function projectSources(dir: string, { drafts, isFlat, mostFolders }: Lis
     environments: found.filter(({ kind }) => kind === 'settings'),
     settings: settings?.ok === true ? settings.value : noSettings,
     others,
-    ignored,
+    ignored: [
+      ...ignored,
+      ...linkedFolders(
+        dir,
+        all.filter((path) => !mayBeMeant(path) && !isIgnored(path)),
+      ),
+    ],
     data,
   };
+}
+
+/** A link that leads nowhere may be a folder that is missing from this checkout. */
+function linkedFolders(dir: string, paths: readonly string[]): readonly IgnoredFile[] {
+  const isLinkedFolder = (path: string): boolean =>
+    fs.lstatSync(`${dir}/${path}`, { throwIfNoEntry: false })?.isSymbolicLink() === true &&
+    (!fs.existsSync(`${dir}/${path}`) || fs.statSync(`${dir}/${path}`).isDirectory());
+  return paths
+    .filter((path) => unloadedFolderOf(`${path}/`) === undefined && !/(^|\/)(node_modules$|sideload\b)/.test(path))
+    .filter(isLinkedFolder)
+    .map((path) => ({ path, reason: 'links to folders are not followed', defines: null, isUnread: true }));
 }
 
 /** Whether somebody may expect this file to be loaded. Other tools keep their YAML in hidden files and folders. */
@@ -138,5 +166,6 @@ function definedBy(path: string, text: string, kind: Source['kind'] | undefined)
   if (kind !== 'handler' && loadFolderOf(path) !== 'handlers') return { isHandler: false, id };
   const document = documentOf({ path, text });
   const handler = document.ok ? handlerDefinition(document.value) : document;
-  return { isHandler: true, id: handler.ok && handler.value.id !== '' ? handler.value.id : null };
+  const isKnown = handler.ok && handler.value.id !== '' && skippedParts({ path, text }).length === 0;
+  return { isHandler: true, id: isKnown ? handler.value.id : null };
 }

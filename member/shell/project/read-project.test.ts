@@ -349,3 +349,29 @@ it('takes the line break off the end of a secret', () => {
   expect(read('http://a/key\r\n').definition.body.options).toEqual({ url: 'http://a/key' });
   expect(read('\n').error).toContain('is not set, or is empty');
 });
+
+it.each([
+  ['handlers/h.yaml', handler('kind: slack\n---\nid: i'), /^h.yaml:4 note everything after/],
+  ['handlers/h.yaml', handler('kind: slack\n--- { id: i }'), /^h.yaml:4 note everything from/],
+  [
+    'handlers/h.json',
+    '{"topic": "t", "id": "h", "kind": "slack"}\n{"id": "i"}',
+    /note everything after the first JSON/,
+  ],
+  ['handlers/h.json', '{"topic": "t", "id": "h",\n"kind": "slack", "id": "i"}', /^h.json:2 note this key replaces/],
+  ['environments/a.yaml', 'vars: {}\n---\nvars: { limit: 1 }', /^a.yaml:2 note everything after/],
+  ['kapacitor-lab.yaml', 'version: 2\n---\nignore: [a]', /^kapacitor-lab.yaml:2 note everything after/],
+  ['tasks/b.tick', script('1.0'), /^b.tick:1 note This script is not used/],
+])('names the part of %s that it skips: %j', (path, text, finding) => {
+  expect(found(project({ ...files, [path]: text }))).toEqual([expect.stringMatching(finding)]);
+});
+
+it.skipIf(process.platform === 'win32')('names a linked folder, unless it is on the ignore list', () => {
+  const dir = project({ 'kapacitor-lab.yaml': 'ignore: [docs]' });
+  for (const name of ['handlers', 'docs']) symlinkSync(project(files), join(dir, name));
+  symlinkSync(join(scratch, 'nowhere'), join(dir, 'team'));
+  expect(readProject(dir).ignored).toMatchObject([
+    { path: 'handlers', isUnread: true },
+    { path: 'team', isUnread: true },
+  ]);
+});

@@ -18,6 +18,7 @@ import {
   findingIn,
   idOf,
   isScript,
+  skippedParts,
   stemOf,
   type CheckedFile,
   type FileFinding,
@@ -104,7 +105,11 @@ function checkEnvironment(
       ? findingIn(source, problem)
       : findingIn(source, problem.message, 'warning', problem.rule),
   );
-  const all = [...findings, ...valueTraps(source, environmentTraps(environment.value, scripts))];
+  const all = [
+    ...findings,
+    ...skippedParts(source),
+    ...valueTraps(source, environmentTraps(environment.value, scripts)),
+  ];
   return fileOf(source, null, [...new Map(all.map((finding) => [finding.message, finding])).values()]);
 }
 

@@ -25,6 +25,7 @@ import {
   findingIn,
   idOf,
   isScript,
+  partlyRead,
   skippedParts,
   stemOf,
   type CheckedFile,
@@ -182,6 +183,7 @@ export function readTask(
   const findings = [
     ...(made.ok ? [] : [findingIn(source, made.error.message)]),
     ...(script === source ? inScript : inSettings(source, script, inScript, Object.keys(own))),
+    ...(isScript(source) && script !== source ? [findingIn(source, unused(script), 'note', partlyRead)] : []),
     ...valueTraps(source, script === source ? [] : varTraps(own)),
   ];
   const members = ownOf(environment.tasks, id)?.members ?? memberPatterns.safeParse(settings['members']).data;
@@ -191,6 +193,8 @@ export function readTask(
     guessesDatabase: dbrps[0] === defaultPlace,
   };
 }
+
+const unused = (template: Source): string => `This script is not used, because the task's file names ${template.path}.`;
 
 function withTemplateAdvice(finding: FileFinding): FileFinding {
   if (!unsetVar.test(finding.message)) return finding;

@@ -1,4 +1,5 @@
 /** One file of a project, and what is found in it. */
+import { parseDocument } from 'yaml';
 import type { ProjectDefinition, ProjectFile } from '../../api/project.ts';
 import { err, type Result } from '../../base/result.ts';
 import { conflictIn, lookAlikeWarnings, parseJson, withWarnings } from '../../base/text-checks.ts';
@@ -50,7 +51,7 @@ export function broken(source: Source, message: string): CheckedFile {
 
 /** Points at the line that the message names, or else at the first of its words that is a key or a value in the document. */
 export function findingIn(
-  source: Source,
+  source: Pick<Source, 'path' | 'text'>,
   message: string,
   severity: FileFinding['severity'] = 'error',
   rule = 'error',
@@ -62,7 +63,7 @@ export function findingIn(
   return { severity, rule, from, to: from + 1, message: message.replace(place, '') };
 }
 
-function namedIn(source: Source, message: string): Span {
+function namedIn(source: Pick<Source, 'path' | 'text'>, message: string): Span {
   const named =
     /invalid keys: ([\w-]+)|\bvar "?(\w+)|supplied for (\w+)|["']([\w./-]+)["']|(?:^|\.)([\w-]+)(?:: | must )/g;
   for (const [, ...words] of isScript(source) ? [] : message.replace(/^options: /, '').matchAll(named)) {
@@ -85,9 +86,23 @@ export function documentOf({ path, text }: Pick<Source, 'path' | 'text'>): Resul
   return err(withWarnings(error, lookAlikeWarnings(text, format)));
 }
 
-/** Notes on the parts of a document that a member skips. `known` has the keys that it reads. */
-export function skippedParts(source: Source, known: readonly string[]): readonly FileFinding[] {
+/** The rule of the findings that say that a file was read only in part. */
+export const partlyRead = 'ignored-key';
+
+/** Notes on the parts of a document that a member skips. `known` has the keys that it reads, unless it refuses others. */
+export function skippedParts(source: Pick<Source, 'path' | 'text'>, known?: readonly string[]): readonly FileFinding[] {
   const document = documentOf(source);
-  const parts = document.ok ? [...ignoredKeys(document.value, source.text, known), ...laterDocuments(source.text)] : [];
-  return parts.map((message) => findingIn(source, message, 'note', 'ignored-key'));
+  if (!document.ok) return [];
+  const keys = known === undefined ? [] : ignoredKeys(document.value, source.text, known);
+  const rest = source.path.endsWith('.json') ? skippedJson(source.text) : laterDocuments(source.text);
+  return [...keys, ...rest].map((message) => findingIn(source, message, 'note', partlyRead));
+}
+
+/** A member reads the first JSON value of a file, and the last of several equal keys. */
+function skippedJson(text: string): readonly string[] {
+  if (!parseJson(text).ok) return ['everything after the first JSON value is ignored. Give each value its own file'];
+  const twice = parseDocument(text).errors.find(({ code }) => code === 'DUPLICATE_KEY');
+  return twice === undefined
+    ? []
+    : [`line ${twice.linePos?.[0].line ?? 1}: this key replaces an earlier one of the same name`];
 }

@@ -19,6 +19,8 @@ export function laterDocuments(text: string): readonly string[] {
   for (const [index, line] of text.split('\n').entries()) {
     if (/^(?:---|\.\.\.)\s*(?:#.*)?$/.test(line)) separator ||= hasContent ? index + 1 : 0;
     else if (/^\s*(?:[#%]|$)/.test(line)) continue;
+    else if (separator === 0 && hasContent && /^---\s/.test(line))
+      return [`line ${index + 1}: everything from this line on is ignored. Give each document its own file`];
     else if (separator > 0)
       return [`line ${separator}: everything after this line is ignored. Give each document its own file`];
     else hasContent = true;
