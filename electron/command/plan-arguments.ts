@@ -29,6 +29,8 @@ export function planCommand(
   environment: Readonly<Record<string, string | undefined>>,
 ): Result<PlanCommand, string> {
   const [dir = '.'] = words;
+  // In a script, this is a variable that is not set.
+  if (dir === '') return err(`${kind} got an empty path; write . for the current folder`);
   // A surplus word is not repeated, because it may be an address with a password.
   if (words.length > 1) return err(`${kind} takes one folder; separate several addresses in --to with commas`);
   const to = (values.get('to') ?? [environment['KAPACITOR_URL'] ?? ''])

@@ -61,6 +61,7 @@ export function scriptCommand(name: Name, flags: Flags, environment: Environment
   const original = values.get('for')?.at(-1);
   if (original !== undefined && original !== '1.5' && original !== '1.8')
     return err(`--for must be 1.5 or 1.8, not ${JSON.stringify(original)}`);
+  if (words.includes('')) return err(`${name} got an empty path; write . for the current folder`);
   const most = name === 'lsp' ? 0 : name === 'check' || name === 'fmt' ? Infinity : 1;
   const surplus = JSON.stringify(words[most]);
   if (words.length > most)

@@ -51,6 +51,8 @@ export interface ProjectRequest {
   readonly variables?: Readonly<Record<string, string | undefined>>;
   /** If true, only the files in the layout of `[load]` and the scripts at the top are loaded. */
   readonly isFlat?: boolean;
+  /** Asks for the project's `findings`. */
+  readonly check?: { readonly isCluster: boolean };
 }
 
 /** Asks for a whole folder, or for one file in the context of its project. */
@@ -63,6 +65,21 @@ export interface Project<File = ProjectFile> {
   readonly prune: readonly string[];
   /** From the project's settings. */
   readonly version: 1 | 2;
+  /** The names of the files in `environments/`, without their endings. */
+  readonly environments: readonly string[];
+  /** The project's top folder, if a folder inside it was asked for. */
+  readonly top?: string;
+  readonly findings?: readonly ProjectFinding[];
+}
+
+export interface ProjectFinding {
+  readonly path: string;
+  /** It begins with the path. */
+  readonly text: string;
+  /** False for a hint without proof. */
+  readonly isWarning: boolean;
+  /** True if it says that a part of the file is not read. */
+  readonly isPartial: boolean;
 }
 
 export type IgnoredFile = z.infer<typeof ignoredFile>;

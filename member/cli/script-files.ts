@@ -13,11 +13,10 @@ import type { CheckOptions } from '../pipeline/check/finding.ts';
 import { placeOf } from '../pipeline/check/script-text.ts';
 import { formatScript } from '../pipeline/editing/format-script.ts';
 import { serveLanguage } from '../shell/language-server/language-server.ts';
-import { checkFiles, filesBelow, namedFile, type FoundFile } from '../shell/project/check-files.ts';
-import { readProject } from '../shell/project/read-project.ts';
+import { checkFiles, filesBelow, type FoundFile } from '../shell/project/check-files.ts';
+import { projectFor } from '../shell/project/project-order.ts';
 import { ignoredLines } from '../api/ignored-lines.ts';
-import type { Project, ProjectOrder } from '../api/project.ts';
-import { err, ok, type Result } from '../base/result.ts';
+import type { ProjectOrder } from '../api/project.ts';
 
 // Editors add options of their own, such as --stdio.
 const { values, positionals } = parseArgs({
@@ -99,22 +98,6 @@ function replace(file: string, content: string): void {
   const part = `${file}.${process.pid}.part`;
   fs.writeFileSync(part, content, { mode: fs.statSync(file).mode });
   fs.renameSync(part, file);
-}
-
-function projectFor(order: ProjectOrder): Result<Project, string> {
-  try {
-    const { dir, path, mostFolders } =
-      'dir' in order ? { ...order, path: null, mostFolders: Infinity } : namedFile(order.file);
-    const project = readProject(dir, {
-      ...order,
-      mostFolders,
-      ...(path === null ? {} : { isWanted: (one) => one === path }),
-    });
-    const files = project.files.filter((file) => path === null || file.path === path);
-    return ok({ ...project, files: files.map(({ findings: _findings, ...file }) => file) });
-  } catch (error) {
-    return err(errorText(error));
-  }
 }
 
 async function main(): Promise<number | undefined> {

@@ -223,7 +223,7 @@ export class LabProject {
     const { files, record } = this;
     const defined = new Set(files.flatMap(({ definition }) => (definition === null ? [] : [keyOf(definition)])));
     // If the settings are broken, subfolders are not read. What they had keeps running, like a broken file's last version.
-    const isUnsure = files.some(({ path, error }) => path === settingsFile && error !== null);
+    const isUnsure = files.some(({ path, error }) => basename(path) === settingsFile && error !== null);
     const unread = isUnsure ? this.ignored.map(({ path }) => ({ path, definition: null })) : [];
     const wanted = [...files, ...unread].flatMap(({ path, definition }) => {
       const kept = definition ?? record.good[path];

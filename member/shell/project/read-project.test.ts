@@ -7,6 +7,7 @@ import { filesToLoad, isTestFile } from '../../tasks/load/loaded-file.ts';
 import { junitReport } from '../script-tests/junit-report.ts';
 import { hasPassed, runTestsIn } from '../script-tests/test-folder.ts';
 import { checkFiles, filesBelow } from './check-files.ts';
+import { projectFor } from './project-order.ts';
 import { readProject } from './read-project.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'project-'));
@@ -373,5 +374,44 @@ it.skipIf(process.platform === 'win32')('names a linked folder, unless it is on 
   expect(readProject(dir).ignored).toMatchObject([
     { path: 'handlers', isUnread: true },
     { path: 'team', isUnread: true },
+  ]);
+});
+
+it("reads a subfolder with the project's ignore list, environments and templates", () => {
+  const top = project({
+    ...files,
+    'kapacitor-lab.yaml': 'version: 2\nignore: [archive/]',
+    'environments/prod.yaml': 'vars: { limit: 7 }',
+    'tasks/archive/old.tick': script('1.0'),
+    'handlers/broken.yaml': 'id: h',
+  });
+  const { value } = projectFor({ dir: join(top, 'tasks'), environment: 'prod' });
+  expect(outline(value)).toEqual({
+    'a.tick': 'task',
+    'b.yaml': 'task',
+    'a.test.yml': 'test',
+    'b.test.yml': 'test',
+    'archive/old.tick': 'ignored: kapacitor-lab.yaml ignores it',
+  });
+  expect(value).toMatchObject({ top, version: 2, environments: ['prod'] });
+  expect(value.files[1].definition.body.vars.limit.value).toBe(7);
+  expect(value.files[2].uses).toEqual(['a.tick', 'd.csv']);
+  expect(projectFor({ dir: join(top, 'tsaks') }).ok).toBe(false);
+});
+
+it('gives a plan every finding of check', () => {
+  const dir = project({
+    ...files,
+    'tasks/d.csv': 'time,w\n1,5',
+    'disabled/x.tick': 'stream|form()',
+    'tasks/a.yaml': 'x: 1',
+  });
+  const { findings } = projectFor({ dir, check: { isCluster: false } }).value;
+  expect(findings).toHaveLength(found(dir).length);
+  expect(findings.map(({ path, isWarning, isPartial }) => [path, isWarning, isPartial])).toEqual([
+    ['tasks/a.yaml', true, true],
+    ['disabled/x.tick', true, false],
+    ['tasks/a.tick', false, false],
+    ['tasks/b.yaml', false, false],
   ]);
 });

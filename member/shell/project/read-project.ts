@@ -70,7 +70,13 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
       .map((source) => checkEnvironment(source, scripts, handlers, version)),
     ...others,
   ];
-  return { files: options.isWanted === undefined ? withoutDuplicates(files) : files, ignored, prune, version };
+  return {
+    files: options.isWanted === undefined ? withoutDuplicates(files) : files,
+    ignored,
+    prune,
+    version,
+    environments: environments.map(({ path }) => idOf(path)),
+  };
 }
 
 function stampOf(dir: string, paths: readonly string[]): string {
