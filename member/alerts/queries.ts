@@ -6,8 +6,9 @@ import { allQueues } from './delivery/sending.ts';
 import { levelRank } from './level.ts';
 import { ownersIn, type RankedOwner } from './ownership/owners.ts';
 import { levels, type Level } from './publication.ts';
+import { isWithNoOwner } from './publishing/unreached.ts';
 import { seenState, shownState, undeliveredIds, type SeenState } from './topics/seen.ts';
-import type { AlertsState, OutboxEntry, Pending, Topic } from './state.ts';
+import type { AlertsState, Pending, Topic } from './state.ts';
 
 export interface TopicSummary {
   readonly id: string;
@@ -146,11 +147,9 @@ export function backlog(state: AlertsState): Backlog {
   const isOurs = ({ deliveries, owners, rank }: Pending): boolean =>
     deliveries.some(({ status }) => status === 'queued' || status === 'running') ||
     !owners.slice(0, rank).some((id) => alive.has(id));
-  const isUnheard = ({ owners, unacknowledged }: OutboxEntry): boolean =>
-    !owners.includes(state.options.self) && owners.every((id) => unacknowledged.has(id));
   let undelivered = 0;
   for (const pending of state.pending.values()) if (isOurs(pending)) undelivered++;
-  for (const entry of state.outbox.values()) if (isUnheard(entry)) undelivered++;
+  for (const entry of state.outbox.values()) if (isWithNoOwner(state, entry)) undelivered++;
   const isTelling = [...state.peers.values()].some(
     (peer) => alive.has(peer.id) && (peer.isTelling || peer.tells.length > 0),
   );

@@ -20,6 +20,8 @@ const firingAlert = z.object({
   delivery: z.enum(['delivered', 'waiting', 'failing', 'no-handler', 'unknown']),
   /** True if its handlers have only passed it on to other topics. `delivery` is then `unknown`. */
   forwarded: z.boolean().optional(),
+  /** True if this member has computed the level, and can't reach an owner of the topic. `delivery` is then `waiting`. */
+  'no-owner': z.boolean().optional(),
   /** For `failing`: the first handler whose last attempt has failed. With `given-up`, it makes no more. */
   failure: z
     .object({

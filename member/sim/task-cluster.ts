@@ -71,6 +71,15 @@ export class TaskCluster {
     return this.#target(index).process;
   }
 
+  /** The topic's owners by rank, and then the other members. The topic must exist. */
+  ranked(topic: string): readonly number[] {
+    const asked = this.#members.findIndex(({ member }) => member !== undefined);
+    const { topics } = this.member(asked).topics.owners();
+    const owners = topics.find((one) => one.topic === topic)?.owners.map(({ id }): string => id) ?? [];
+    const rankOf = (index: number): number => owners.indexOf(this.#target(index).id) >>> 0;
+    return [...this.#members.keys()].sort((a, b) => rankOf(a) - rankOf(b));
+  }
+
   /** Whether the member runs its tasks. */
   isReady(index: number): boolean {
     return this.#tasks[index] !== undefined;

@@ -14,6 +14,7 @@ import { toWireCopy } from '../peers/wire.ts';
 import type { Publication } from '../publication.ts';
 import { publicationBytes } from '../size.ts';
 import type { AlertsState, EventCopy, OutboxEntry, Pending, Trail } from '../state.ts';
+import { ensureTopic } from '../topics/topics.ts';
 
 /** The topic's current owners, in rank order. */
 export function currentOwners(state: AlertsState, topic: string): readonly MemberId[] {
@@ -46,6 +47,7 @@ export function publishShared(
   const key = eventKey(publication, trail.ordinal);
   const owners = currentOwners(state, publication.topic);
   const { ownersVersion } = state.view;
+  ensureTopic(state, publication.topic);
   countEvent(state);
   out.observe({ kind: 'published', ...eventRef(key, publication), ...eventFacts(publication), owners });
   const self = state.options.self;

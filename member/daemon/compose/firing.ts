@@ -1,11 +1,12 @@
 /** Lists the alerts that are not OK, and says what has become of their messages. Nothing is guessed. */
+import { unreachedEvents } from '../../alerts/publishing/unreached.ts';
 import { personText } from '../../base/history-words.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import { lastResults, type Change } from '../../alerts/history/notes.ts';
 import { acknowledgementsOf, silenceOf } from '../../alerts/silences/book.ts';
 import type { AlertsState, Topic } from '../../alerts/state.ts';
-import { shownState, undeliveredIds, type SeenState } from '../../alerts/topics/seen.ts';
+import { shownState, stateOfPublication, undeliveredIds, type SeenState } from '../../alerts/topics/seen.ts';
 import type { FiringAlert } from '../../api/firing.ts';
 import type { Outlook } from './alert-outlooks.ts';
 
@@ -13,11 +14,15 @@ type OutlookOf = (topic: string, event: string, seen: SeenState) => Outlook;
 
 export function firingAlerts(state: AlertsState, wallMs: number, outlookOf: OutlookOf): readonly FiringAlert[] {
   const alerts: FiringAlert[] = [];
+  const unreached = unreachedStates(state);
   for (const topic of state.topics.values()) {
-    const ids = new Set(undeliveredIds(state, topic.id));
+    const ids = new Set([...undeliveredIds(state, topic.id), ...(unreached.get(topic.id)?.keys() ?? [])]);
     for (const [id, { level }] of topic.events) if (level !== 'OK') ids.add(id);
     for (const id of ids) {
-      const seen = shownState(state, topic, id);
+      const shown = shownState(state, topic, id);
+      const own = unreached.get(topic.id)?.get(id);
+      const hasNoOwner = own !== undefined && own.level !== 'OK' && own.placeNs > (shown?.placeNs ?? own.placeNs - 1n);
+      const seen = hasNoOwner ? own : shown;
       if (seen === undefined || seen.level === 'OK') continue;
       const { level, message, timeNs, durationNs, origin } = seen;
       const { isStale, coldUntilMs } = outlookOf(topic.id, id, seen);
@@ -32,12 +37,24 @@ export function firingAlerts(state: AlertsState, wallMs: number, outlookOf: Outl
         ...(topic.isInline || !state.view.isInitialized ? { local: true } : {}),
         ...(isStale ? { stale: true } : {}),
         ...(coldUntilMs === null ? {} : { 'cold-until': wallTime(coldUntilMs) }),
-        ...deliveryOf(state, topic, id, seen),
+        ...(hasNoOwner && own.level !== shown?.level ? withNoOwner : deliveryOf(state, topic, id, seen)),
         ...quietOf(state, { topic: topic.id, event: id }, seen, wallMs),
       });
     }
   }
   return alerts;
+}
+
+const withNoOwner = { delivery: 'waiting', 'no-owner': true } as const;
+
+/** The newest event that has reached no owner, by topic and ID. */
+function unreachedStates(state: AlertsState): ReadonlyMap<string, ReadonlyMap<string, SeenState>> {
+  const topics = new Map<string, Map<string, SeenState>>();
+  for (const { publication, trail } of unreachedEvents(state)) {
+    const events = topics.get(publication.topic) ?? new Map<string, SeenState>();
+    topics.set(publication.topic, events.set(publication.event, stateOfPublication(state, publication, trail)));
+  }
+  return topics;
 }
 
 export function wallTime(ms: number): string {

@@ -1,3 +1,4 @@
+import { unreachedWarnings } from '../../alerts/publishing/unreached.ts';
 import { assert } from '../../base/assert.ts';
 import { groupWarnings } from '../../alerts/groups/group-handlers.ts';
 import { topicOwners } from '../../alerts/queries.ts';
@@ -159,6 +160,7 @@ export class RunningMember implements Member {
       ...this.#cluster.core.warnings(),
       ...(this.#alerts.state.hasForgottenStates ? [tooManyStates] : []),
       ...(this.#options.handlerRetryForMs === 0 ? [noRetries] : []),
+      ...unreachedWarnings(this.#alerts.state),
       ...backlogWarnings(this.topics.handlerBacklogs()),
       ...this.tasks.warnings(),
       ...groupWarnings(this.#alerts.state),
