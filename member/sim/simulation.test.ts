@@ -10,6 +10,11 @@ const regressions = [
   [962, 'a newer event that had arrived before the stale attempt made its correction late'],
 ] as const;
 
+const longRegressions = [
+  [9118, 'a correction inherited the send that it corrected, and was corrected for ever'],
+  [9182, 'the send of a merged repeat was judged by the older events that were complete after it'],
+] as const;
+
 /** The seeds are fixed, so that every machine runs the same clusters. `npm run sim` tries others. */
 const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
 const batches = Array.from({ length: seeds.length / 10 }, (_, index) => seeds.slice(index * 10, index * 10 + 10));
@@ -28,6 +33,11 @@ describe('simulated clusters keep the invariants in resources/docs/internals/clu
 
   test.each(regressions)('seed %i: %s', async (seed) => {
     const report = await runSeed(seed, 'short');
+    expect(report.violations.length === 0 ? '' : failureText(report)).toBe('');
+  });
+
+  test.each(longRegressions)('seed %i: %s', async (seed) => {
+    const report = await runSeed(seed, 'long');
     expect(report.violations.length === 0 ? '' : failureText(report)).toBe('');
   });
 

@@ -10,7 +10,7 @@ import { restatement } from '../publishing/restatement.ts';
 import type { AlertsState, Pending, Register } from '../state.ts';
 import { compareRegisters, findHead, mergeRegister, rewriteRegister } from '../topics/topics.ts';
 import { isDropped, laneOf } from './pending.ts';
-import { coversSends, hasSent, joinSends, noSends, sendOf } from './sends.ts';
+import { coversSends, hasSendAfter, hasSent, joinSends, noSends, sendOf } from './sends.ts';
 
 /** Stores the state of a complete event, unless a newer one is known. Returns true if it was stored. */
 export function mergeComplete(context: StepContext, topic: string, event: string, register: Register): boolean {
@@ -24,12 +24,15 @@ export function mergeComplete(context: StepContext, topic: string, event: string
     const before = winner.sends;
     winner.sends = joinSends(before, loser.sends);
     if (!isNewer && winner.sends !== before) rewriteRegister(state, out, topic, event, known);
-    register.ownSend = joinOwnSends(register.ownSend, known.ownSend);
   }
-  if (!isNewer || !mergeRegister(state, out, topic, event, register)) return false;
   const own = known.ownSend;
-  if (own !== null && own.level !== register.level && isUnknownTo(register, own))
-    correct(context, { topic, event }, own, register);
+  // Each send is judged once, by the first later state with another level. Otherwise its correction would be corrected.
+  const isJudged = own !== null && own.level !== register.level && !hasSendAfter(own.sends, register.placeNs);
+  if (own !== null && !isJudged)
+    register.ownSend =
+      own.level === register.level ? joinOwnSends(register.ownSend, own) : joinOwnSends(own, register.ownSend);
+  if (!isNewer || !mergeRegister(state, out, topic, event, register)) return false;
+  if (isJudged && isUnknownTo(register, own)) correct(context, { topic, event }, own, register);
   return true;
 }
 
@@ -72,12 +75,16 @@ export function checkOwnSend(context: StepContext, pending: Pending, own: OwnSen
   }
 }
 
+/** A correction's ordinal ends with a `+` for each renewal. */
+const mostRenewals = 8;
+
 /** A newer event has overtaken a correction. That event may have arrived before the overtaken attempt, so try again. */
 export function renewCorrection(context: StepContext, { publication, trail, source }: Pending): void {
   const { topic, event } = publication;
   const known = findHead(context.state, topic, event, source);
-  if (trail.corrects !== undefined && trail.only === undefined && known !== undefined)
-    correct(context, publication, { ...publication, level: trail.corrects }, known);
+  const renewals = trail.ordinal.split('+').length;
+  if (trail.corrects !== undefined && trail.only === undefined && known !== undefined && renewals <= mostRenewals)
+    correct(context, publication, { ...publication, level: trail.corrects }, known, renewals);
 }
 
 /**
@@ -89,13 +96,14 @@ function correct(
   { topic, event }: { readonly topic: string; readonly event: string },
   overtaken: Omit<OwnSend, 'sends'>,
   stored: Register,
+  renewals = 0,
 ): void {
   const pending = laneOf(context.state, { topic, event }).findLast(
     (one) => one.source === stored.source && !isDropped(one),
   )?.publication;
   const current = pending !== undefined && pending.placeNs >= stored.placeNs ? pending : stored;
   const { name, group, tags, task, recoverable } = overtaken;
-  const ordinal = `after ${overtaken.level} from ${context.state.options.self} at ${context.state.wallMs}.${context.state.nextDelivery}`;
+  const ordinal = `after ${overtaken.level} from ${context.state.options.self} at ${context.state.wallMs}.${context.state.nextDelivery}${'+'.repeat(renewals)}`;
   const [node, roster] = [stored.origin?.node ?? 0, (current === stored ? stored.origin : pending)?.roster ?? null];
   context.publish(restatement(current, { topic, event, task, node, name, group, tags, recoverable, roster }), {
     trail: { ordinal, via: [], cause: 'owner-failed', corrects: overtaken.level },

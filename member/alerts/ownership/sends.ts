@@ -39,6 +39,10 @@ export function coversSends(sends: Sends, others: Sends): boolean {
   return Object.entries(others).every(([key, placeNs]) => covers(sends[key], placeNs));
 }
 
+export function hasSendAfter(sends: Sends, placeNs: bigint): boolean {
+  return Object.values(sends).some((sentNs) => BigInt(sentNs) > placeNs);
+}
+
 /** Returns `sends` itself if the others add nothing. */
 export function joinSends(sends: Sends, others: Sends): Sends {
   if (sends === noSends) return others;
