@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { openStore, type DurableStore } from './lmdb-store.ts';
 
@@ -95,4 +96,37 @@ test("an original's BoltDB file is left unchanged, and the store is created besi
 test("a path that can't be opened gives an error that names it", () => {
   const result = openStore(join(folder, 'missing\0', 'x.db'));
   expect(result.ok ? '' : result.error).toContain('cannot open the store');
+});
+
+test('any string is a key, and is read back as it was written', async () => {
+  const unit = fc.oneof(
+    fc.constantFrom('\0', '\x01', '\x04', '\x11', 'a', '/'),
+    fc.string({ unit: 'binary', maxLength: 1 }),
+  );
+  const anyKey = fc
+    .tuple(fc.nat(80), fc.string({ unit, maxLength: 90, size: 'max' }))
+    .map(([n, end]) => 'k'.repeat(n) + end);
+  const address = 'x|interface:address=\0\x112KQz,host=storage-1,name=eth0|interface|address';
+  const keys = [
+    ...new Set([
+      address,
+      `${address}\0`,
+      `${address}\0\0`,
+      '',
+      '\0',
+      '\ud800',
+      ...fc.sample(anyKey, { numRuns: 800, seed: 1 }),
+    ]),
+  ];
+  await reopen().commit({ durability: 'sync', writes: keys.map((key, value) => ({ table: 't', key, value })) });
+  await opened.pop()?.close();
+
+  const again = reopen();
+  expect(new Map(again.rows('t'))).toEqual(new Map(keys.map((key, index) => [key, index])));
+  expect(keys.map((key) => again.row('t', key))).toEqual([...keys.keys()]);
+  await again.commit({
+    durability: 'sync',
+    writes: [...again.rows('t')].map(([key]) => ({ table: 't', key, value: null })),
+  });
+  expect([...again.rows('t')]).toEqual([]);
 });

@@ -14,6 +14,7 @@ import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../../base/store.ts';
 import { makePrivateFolder, preparePrivateFile } from '../files/private-files.ts';
+import { mendKeyReader } from './key-reader.ts';
 import { locateStoreFile, type StoreFile } from './store-file.ts';
 import { migrateStore, storeFormat, type StoreFormat } from './store-format.ts';
 import { lockStore, type StoreLock } from './store-lock.ts';
@@ -64,6 +65,7 @@ export function openStore(configured: string, format: StoreFormat = storeFormat)
       // If this option were enabled, a failed commit would also reject a promise that no code can catch.
       eventTurnBatching: false,
     });
+    mendKeyReader(database);
     const store = new LmdbStore(database, file, lock.value);
     const migrated = store.migrate(format);
     if (!migrated.ok) {
