@@ -37,6 +37,8 @@ export interface ConfigSources {
 
 export interface LoadedConfig {
   readonly config: MemberConfig;
+  /** False if `hostname` only has its default. */
+  readonly hasHostname: boolean;
   readonly warnings: readonly string[];
 }
 
@@ -54,7 +56,8 @@ export function loadConfig(sources: ConfigSources): Result<LoadedConfig, string>
   if (!config.ok) return config;
   warnings.push(...unknownFunctionKeys(config.value), ...unknownLevel(config.value));
   const conflict = elementProblem(config.value) ?? listProblem(config.value) ?? fileProblem(config.value);
-  return conflict === null ? ok({ config: config.value, warnings }) : err(conflict);
+  const hasHostname = raw.value.config['hostname'] !== undefined;
+  return conflict === null ? ok({ config: config.value, hasHostname, warnings }) : err(conflict);
 }
 
 function withoutFile(dataDir: string): RawConfig {

@@ -46,7 +46,7 @@ export async function runDaemon(options: Invocation): Promise<void> {
 async function start(options: Invocation, channel: LabChannel): Promise<Result<void, string>> {
   const loaded = readConfig(options);
   if (!loaded.ok) return loaded;
-  const { config, warnings } = loaded.value;
+  const { config, hasHostname, warnings } = loaded.value;
   const restrictions = readRestrictions(options.flags);
   if (!restrictions.ok) return restrictions;
   const sink = openLineSink(config.logging.file);
@@ -66,6 +66,7 @@ async function start(options: Invocation, channel: LabChannel): Promise<Result<v
     restrictions: restrictions.value,
     log,
     isLabMember: channel.isOpen,
+    hasHostname,
     links: channel.linksAtStart,
     commandLine: process.argv,
     onFatal: (reason) => life.fail(reason),

@@ -18,14 +18,23 @@ export interface MemberAddresses {
   readonly gossip: ServiceAddress;
 }
 
-export function memberAddresses(config: MemberConfig, isLabMember: boolean): Result<MemberAddresses, string> {
+export function memberAddresses(
+  config: MemberConfig,
+  { isLabMember, hasHostname }: { readonly isLabMember: boolean; readonly hasHostname: boolean },
+): Result<MemberAddresses, string> {
   const { hostname, http, rpc, cluster } = config;
   const api = service('[http]', http['bind-address'], '', hostname, isLabMember ? '127.0.0.1' : '');
   if (!api.ok) return api;
   const calls = service('[rpc]', rpc['bind-address'], rpc['advertise-address'], hostname, hostname);
   if (!calls.ok) return calls;
   const gossip = service('[cluster]', cluster['bind-address'], cluster['advertise-address'], hostname, hostname);
-  return gossip.ok ? ok({ api: api.value, rpc: calls.value, gossip: gossip.value }) : gossip;
+  if (!gossip.ok) return gossip;
+  return ok({ api: hasHostname ? named(api.value, hostname) : api.value, rpc: calls.value, gossip: gossip.value });
+}
+
+/** A certificate is made for the name. But the `localhost` of a stock file leads to no API on another address. */
+function named(api: ServiceAddress, hostname: string): ServiceAddress {
+  return isLoopback(hostname) && !isLocalOnly(api) ? api : { ...api, advertise: { ...api.advertise, host: hostname } };
 }
 
 function service(

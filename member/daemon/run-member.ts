@@ -36,6 +36,8 @@ export interface RunOptions {
   readonly restrictions: Restrictions;
   readonly log: Log;
   readonly isLabMember: boolean;
+  /** See `LoadedConfig`. */
+  readonly hasHostname: boolean;
   /** The faults that a lab has set on this member's links before it started. */
   readonly links?: MemberLinks | undefined;
   readonly commandLine: readonly string[];
@@ -61,7 +63,7 @@ interface Opened {
 
 export async function runMember(options: RunOptions): Promise<Result<RunningDaemon, string>> {
   const { config, log } = options;
-  const addresses = memberAddresses(config, options.isLabMember);
+  const addresses = memberAddresses(config, options);
   if (!addresses.ok) return addresses;
   const begun: { services: Services | undefined } = { services: undefined };
   let isReady: () => void = () => undefined;
