@@ -10,6 +10,7 @@ import { adding, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import type { EdgeType, Graph } from '../graph/node.ts';
 import { durationField, flag, textField } from '../graph/own-field.ts';
+import { StatsNode } from './stats.ts';
 
 const derivativeDefinition: ObjectDefinition<DerivativeNode> = nodeDefinition({
   goType: '*pipeline.DerivativeNode',
@@ -61,14 +62,18 @@ interface Previous {
   value: number;
   seconds: number;
   nanos: number;
+  /** When a deadman got the point, by the monotonic clock. */
+  atMs: number;
 }
 
 class DerivativeMachine extends PointwiseMachine<DerivativeNode, Previous> {
   private readonly unitNs = Number(this.node.unitNs);
+  /** Its points are dated by this member's wall clock, which can be set while the task runs. */
+  private readonly isOfDeadman = this.node.parents.some((parent) => parent instanceof StatsNode && parent.isOfDeadman);
   protected override readonly added: AddedField = { name: this.node.as, type: 'float' };
 
   protected override newState(): Previous {
-    return { isKnown: false, value: Number.NaN, seconds: 0, nanos: 0 };
+    return { isKnown: false, value: Number.NaN, seconds: 0, nanos: 0, atMs: 0 };
   }
 
   protected override visit(rows: Rows, row: number, previous: Previous, values: Float64Array): boolean {
@@ -85,9 +90,10 @@ class DerivativeMachine extends PointwiseMachine<DerivativeNode, Previous> {
     previous.value = Number(column.values[row]);
     previous.seconds = rows.seconds[row] ?? 0;
     previous.nanos = rows.nanos[row] ?? 0;
-    if (!isKnown) return false;
     // Go clamps the difference between two times to the range of an int64 in nanoseconds.
-    const elapsedNs = clamped((previous.seconds - seconds) * 1e9 + (previous.nanos - nanos));
+    const datedNs = clamped((previous.seconds - seconds) * 1e9 + (previous.nanos - nanos));
+    const elapsedNs = this.isOfDeadman ? this.withoutClockStep(previous, datedNs) : datedNs;
+    if (!isKnown) return false;
     if (elapsedNs === 0) {
       this.report('cannot perform derivative', 'elaspsed time was 0');
       return false;
@@ -96,6 +102,14 @@ class DerivativeMachine extends PointwiseMachine<DerivativeNode, Previous> {
     if (this.node.isNonNegative && difference < 0) return false;
     values[row] = difference / (elapsedNs / this.unitNs);
     return true;
+  }
+
+  /** A step of the clock would make every host's rate negative or tiny, and so report them all as dead. */
+  private withoutClockStep(previous: Previous, datedNs: number): number {
+    const nowMs = this.context.environment.clock.monotonicMs();
+    const passedNs = (nowMs - previous.atMs) * 1e6;
+    previous.atMs = nowMs;
+    return passedNs > 0 && Math.abs(datedNs - passedNs) > this.unitNs / 2 ? passedNs : datedNs;
   }
 }
 

@@ -1,0 +1,18 @@
+import { describe, expect, test } from 'vitest';
+import { byHost, from, TaskBench } from './testing/task-bench.ts';
+
+describe.for([1, 3])('with %i members', (count) => {
+  test.for([-3_600, -30, -3, 30, 3_600])(
+    'a clock step of %i s pages for no live host, and hides no dead one',
+    async (step) => {
+      const bench = await TaskBench.open(count, { t: `${from}|deadman(1.0, 3s)${byHost}` });
+      await bench.feed(12, { a: 1, b: 1 });
+      bench.cluster.process(count - 1).jumpWallClock(1000 * step);
+      await bench.feed(12, { a: 1, b: 1 });
+      expect(bench.told()).toEqual([]);
+      await bench.feed(12, { a: 1 });
+      await bench.feed(12, { a: 1, b: 1 });
+      expect(bench.told()).toEqual(['b=CRITICAL', 'b=OK']);
+    },
+  );
+});
