@@ -7,7 +7,7 @@ import type { RequestInput } from '../contract/requests.ts';
 import type { TaskDefinition } from './server/definitions.ts';
 import { cleaned, isTask, loadFileOf, textOf } from './definition.ts';
 import { hiddenIn, type Change } from './change.ts';
-import { placeholder } from './secrets.ts';
+import { placeholder } from '../../member/base/find-secrets.ts';
 import { requestsFor, riskOf } from './write/requests.ts';
 
 /**

@@ -19,7 +19,8 @@ import {
 import { failed, together, type Copied, type Target } from '../deploy/write/copy.ts';
 import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { namesFile, readSections } from '../deploy/server/overrides.ts';
-import { cleanText, placeholder, placeholderFor } from '../deploy/secrets.ts';
+import { placeholder } from '../../member/base/find-secrets.ts';
+import { cleanText, placeholderFor } from '../deploy/secrets.ts';
 
 /** A section such as `[smtp]`, or one element of a section such as `[[slack]]`. */
 export interface AlertService {

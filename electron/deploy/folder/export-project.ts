@@ -11,7 +11,8 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 import { declaresDatabases } from '../definition.ts';
-import { valueWithoutSecrets, withoutSecrets } from '../secrets.ts';
+import { valueWithoutSecrets, withPlaceholder } from '../../../member/base/find-secrets.ts';
+import { withoutSecrets } from '../secrets.ts';
 import { fullPath, placeIn } from './project-folder.ts';
 
 type Files = Map<string, string | Buffer>;
@@ -78,7 +79,7 @@ async function addTests(files: Files, tests: ExportedTests, onSecret: (place: st
       if (variable?.value !== undefined)
         test.setIn(
           ['vars', name, 'value'],
-          valueWithoutSecrets(name, variable.value, () => onSecret(`${path}: ${name}`)),
+          valueWithoutSecrets(name, variable.value, (found) => (onSecret(`${path}: ${name}`), withPlaceholder(found))),
         );
     const names: string[] = [];
     for (const file of data) {

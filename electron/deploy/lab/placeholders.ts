@@ -2,7 +2,7 @@
  * Finds the places where `withoutSecrets` removed a secret from a lab's definitions, so that incomplete definitions are
  * never rolled out. This module has no side effects.
  */
-import { placeholder } from '../secrets.ts';
+import { placeholder } from '../../../member/base/find-secrets.ts';
 import { asSent, type Definition } from '../definition.ts';
 
 /**

@@ -5,7 +5,7 @@ import { withDifference } from '../../contract/difference.ts';
 import { filmLine, filmMs, type FilmEntry } from '../../contract/film.ts';
 import type { LogLine } from '../../contract/notices.ts';
 import type { HostState } from '../../contract/state.ts';
-import { textWithoutSecrets } from '../../deploy/secrets.ts';
+import { textWithoutSecrets } from '../../../member/base/find-secrets.ts';
 import type { Plan } from '../plan/plan.ts';
 import { labFiles } from './lab-files.ts';
 import { logLevel } from '../processes/log-level.ts';

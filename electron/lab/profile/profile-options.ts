@@ -16,7 +16,8 @@ import {
   type Field,
 } from '../../../member/config/config.ts';
 import { namesFile } from '../../deploy/server/overrides.ts';
-import { placeholderFor, valueWithoutSecrets } from '../../deploy/secrets.ts';
+import { valueWithoutSecrets, withPlaceholder } from '../../../member/base/find-secrets.ts';
+import { placeholderFor } from '../../deploy/secrets.ts';
 import type { Profile } from './profile-file.ts';
 
 type Options = Profile['members'][number]['options'];
@@ -63,7 +64,10 @@ export function changedOptions(
     if (!(isInChangedList ? !isDefault || key === sections[section].elementKey : isChanged)) continue;
     if (portableField(path) === null) leftOut.push(path);
     else {
-      const value = valueWithoutSecrets(key, toml.parse(`value = ${text}`)['value'], () => leftOut.push(path));
+      const value = valueWithoutSecrets(key, toml.parse(`value = ${text}`)['value'], (found) => {
+        if (found.by === 'name' || withPlaceholder(found) !== found.text) leftOut.push(path);
+        return withPlaceholder(found);
+      });
       options[path] = z.json().parse(value);
     }
   }
