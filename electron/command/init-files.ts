@@ -1,3 +1,5 @@
+import { newSettings } from '../deploy/folder/export-project.ts';
+
 /** The files of a new project, by path. */
 export const initFiles: Readonly<Record<string, string>> = {
   'README.md': `# Alert rules
@@ -19,12 +21,7 @@ export const initFiles: Readonly<Record<string, string>> = {
 \`.github/workflows/alerts.yml\` does the same on GitHub. Its first lines say what to set there.
 `,
 
-  'kapacitor-lab.yaml': `version: 1
-# Files and folders that are not loaded, such as archive/.
-ignore: []
-# The IDs that --prune may delete once they have no file, such as "cpu_*".
-prune: []
-`,
+  'kapacitor-lab.yaml': newSettings,
 
   'tasks/cpu_high.tick': `dbrp "telegraf"."autogen"
 

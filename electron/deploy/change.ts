@@ -28,6 +28,7 @@ export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fing
 
 export const error = (text: string): RolloutCheck => ({ of: 'merge', result: 'error', text });
 export const note = (text: string): RolloutCheck => ({ of: 'merge', result: 'note', text });
+export const warning = (text: string): RolloutCheck => ({ ...note(text), isWarning: true });
 
 export function withChecks(change: Change, more: readonly RolloutCheck[]): Change {
   return { ...change, checks: [...new Map([...change.checks, ...more].map((one) => [one.text, one])).values()] };

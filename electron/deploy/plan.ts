@@ -81,7 +81,7 @@ async function compare({ entries, project, prunes }: PlanSource, members: readon
   const all = extrasOf(entries, project, members, loaded);
   const isPruned = ({ spared }: Extra): boolean => prunes && spared === null;
   return {
-    changes: projectChanges(entries, members, 'plan', all.filter(isPruned)),
+    changes: projectChanges(entries, members, { version: project.version, removals: all.filter(isPruned) }),
     extras: all.filter((extra) => !isPruned(extra)),
   };
 }

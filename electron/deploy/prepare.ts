@@ -86,7 +86,8 @@ async function prepareProject(
   const project = projectEntries(read.value.files);
   if (!project.ok) return project;
   const prepared = await prepare(source, reached, {
-    changesFor: (members) => projectChanges(project.value, members, 'rollout'),
+    changesFor: (members) =>
+      projectChanges(project.value, members, { version: read.value.version, isOldRollout: true }),
     record: async (done, members) =>
       ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members))),
   });

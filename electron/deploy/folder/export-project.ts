@@ -6,13 +6,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { parseDocument, stringify } from 'yaml';
 import type { ProjectFile } from '../../../member/api/project.ts';
 import { errorText } from '../../../member/base/error-text.ts';
-import { testEnding } from '../../../member/base/project-files.ts';
+import { settingsFile, testEnding } from '../../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 import { declaresDatabases } from '../definition.ts';
-import { valueWithoutSecrets, withPlaceholder } from '../../../member/base/find-secrets.ts';
+import { valueWithoutSecrets } from '../../../member/base/find-secrets.ts';
 import { withoutSecrets } from '../secrets.ts';
+import { withMark } from './kept-secrets.ts';
 import { fullPath, placeIn } from './project-folder.ts';
 
 type Files = Map<string, string | Buffer>;
@@ -30,12 +31,19 @@ export function scriptWithDatabases({ script, dbrps }: Pick<TaskDefinition, 'scr
   return `${dbrps.map(({ db, rp }) => `dbrp ${name(db)}.${name(rp)}\n`).join('')}\n${script}`;
 }
 
+export const newSettings = `version: 2
+# Files and folders that are not loaded, such as archive/.
+ignore: []
+# The IDs that --prune may delete once they have no file, such as "cpu_*".
+prune: []
+`;
+
 const yaml = (value: object): string => stringify(value, { lineWidth: 0 });
 
 function addTask(files: Files, task: TaskDefinition, notes: string[]): void {
   const { id, script, dbrps, members } = task;
   const folder = task.status === 'enabled' ? 'tasks' : 'disabled';
-  if (folder === 'disabled') notes.push(`${id} is disabled, so it is in the folder disabled, which is not loaded.`);
+  if (folder === 'disabled') notes.push(`${id} is disabled, so it is in the folder disabled, and is not started.`);
   const vars = Object.fromEntries(Object.entries(task.vars).map(([name, { type, value }]) => [name, { type, value }]));
   const values = { ...(Object.keys(vars).length === 0 ? {} : { vars }), ...(members === undefined ? {} : { members }) };
   // `[load]` defines a script before it reads the values, so a variable without a default needs a template.
@@ -79,7 +87,7 @@ async function addTests(files: Files, tests: ExportedTests, onSecret: (place: st
       if (variable?.value !== undefined)
         test.setIn(
           ['vars', name, 'value'],
-          valueWithoutSecrets(name, variable.value, (found) => (onSecret(`${path}: ${name}`), withPlaceholder(found))),
+          valueWithoutSecrets(name, variable.value, (found) => (onSecret(`${path}: ${name}`), withMark(found))),
         );
     const names: string[] = [];
     for (const file of data) {
@@ -103,7 +111,7 @@ export async function exportProject(
   wanted: string,
   tests: ExportedTests | null,
 ): Promise<Result<ExportResult, string>> {
-  const { definitions, removed } = withoutSecrets(all);
+  const { definitions, removed } = withoutSecrets(all, withMark);
   const [dir, secrets] = [fullPath(wanted), [...removed]];
   const files: Files = new Map();
   const notes = all.unreadable.map(({ kind, id, reason }) => `The ${kind} ${id} was left out: ${reason}`);
@@ -127,11 +135,14 @@ export async function exportProject(
   const part = join(dir, `.export-${process.pid}`);
   try {
     if (tests !== null) await addTests(files, tests, (place) => secrets.push(place));
+    // Settings that are there already may be the user's, and the marks work in every version.
+    const settings = fs.existsSync(join(dir, settingsFile)) ? [] : [settingsFile];
+    for (const path of settings) files.set(path, newSettings);
     for (const [path, content] of files) {
       await mkdir(dirname(join(part, path)), { recursive: true });
       await writeFile(join(part, path), content, { flag: 'wx' });
     }
-    for (const folder of folders) await rename(join(part, folder), join(dir, folder));
+    for (const path of [...folders, ...settings]) await rename(join(part, path), join(dir, path));
     return ok({ dir, files: [...files.keys()].sort(), secrets, notes });
   } catch (error) {
     return err(`the export to ${dir} failed: ${errorText(error)}`);

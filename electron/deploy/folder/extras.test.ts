@@ -40,6 +40,6 @@ it("spares every handler while a handler's file can't be read", () => {
 
 it('shows no option of a handler that is deleted', () => {
   const [extra] = extrasOf([], { prune: ['t/*'], ignored: [] }, [member('a', [handler('h')])], []);
-  const [{ steps }] = projectChanges([], [member('a', [handler('h')])], 'plan', [extra]);
+  const [{ steps }] = projectChanges([], [member('a', [handler('h')])], { version: 2, removals: [extra] });
   expect([extra.spared, textOf(steps[0].had)]).toEqual([null, 'kind: post\n{\n  "url": "removed"\n}']);
 });

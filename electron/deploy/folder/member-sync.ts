@@ -2,9 +2,9 @@
 import type { ProjectDefinition } from '../../../member/api/project.ts';
 import { copyDefinitions } from '../write/copy.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { definitionsOf, pathOf, type Definition } from '../definition.ts';
+import { definitionsOf, keyOfName, pathOf, type Definition } from '../definition.ts';
 
-export const keyOf = ({ name }: ProjectDefinition): string => JSON.stringify([name.kind, name.topic, name.id]);
+export const keyOf = ({ name }: ProjectDefinition): string => keyOfName(name);
 
 /** The program that reads a project gives each body in the form of its kind. */
 export const definitionOf = ({ body }: ProjectDefinition): Definition => body as Definition;

@@ -25,7 +25,9 @@ const cluster = (...lists) =>
 const stepsOf = (changes) => changes.flatMap(({ steps }) => steps.map(({ member, wanted }) => [member, wanted]));
 const textsOf = (changes) => changes.flatMap(({ checks }) => checks.map(({ result, text }) => `${result}: ${text}`));
 
-describe.each(['rollout', 'plan'])('a %s of a project', (mode) => {
+const [old, plan, current] = [{ version: 1, isOldRollout: true }, { version: 1 }, { version: 2 }];
+
+describe.each([old, plan, current])('a project with the policy %j', (mode) => {
   const deployed = task({
     script: script('s3cr3t', 1),
     vars: { wait: { type: 'duration', value: 60e9, description: '' } },
@@ -100,21 +102,21 @@ describe.each(['rollout', 'plan'])('a %s of a project', (mode) => {
 
 it('enables a disabled task in a plan, but not in a rollout', () => {
   const members = cluster([task({ status: 'disabled' })]);
-  expect(stepsOf(projectChanges([{ own: task() }], members, 'plan'))).toEqual([['m1', task()]]);
-  expect(projectChanges([{ own: task() }], members, 'rollout')).toEqual([]);
+  expect(stepsOf(projectChanges([{ own: task() }], members, plan))).toEqual([['m1', task()]]);
+  expect(projectChanges([{ own: task() }], members, old)).toEqual([]);
 });
 
 it('plans to repair a task that no longer matches its template', () => {
   const template = { id: 'tpl', type: 'stream', script: 'stream|from()\n' };
   const own = task({ 'template-id': 'tpl' });
-  const changes = projectChanges([{ own: template }, { own }], cluster([template, { ...own, script: 'old' }]), 'plan');
+  const changes = projectChanges([{ own: template }, { own }], cluster([template, { ...own, script: 'old' }]), plan);
   expect([stepsOf(changes), textsOf(changes)]).toEqual([[['m1', own]], [expect.stringMatching(/^note: On m1, a no/)]]);
 });
 
 it('masks both sides of an option from the environment, and an option that the file no longer has', () => {
   const own = handler({ url: 'http://pager/new-one', token: 'new-two', timeout: '5s' });
   const members = cluster([handler({ url: 'http://pager/old-one', token: 'old-two', endpoint: 'old-three' })]);
-  const [change] = projectChanges([{ own, variableOptions: ['url', 'token'] }], members, 'plan');
+  const [change] = projectChanges([{ own, variableOptions: ['url', 'token'] }], members, plan);
   expect(change.steps[0].wanted.options).toEqual(own.options);
   const shown = JSON.stringify([shownChange(change), fileOf(change.steps[0].had)]);
   expect(shown).not.toMatch(/new-|old-/);
@@ -124,7 +126,7 @@ it('masks both sides of an option from the environment, and an option that the f
 
 it('warns that a rollout does not fill in a variable, and hides the secret that it would replace', () => {
   const entry = { own: handler({ url: '${URL}' }), variableOptions: ['url'] };
-  const [change] = projectChanges([entry], cluster([handler({ url: 'http://pager/old-one' })]), 'rollout');
+  const [change] = projectChanges([entry], cluster([handler({ url: 'http://pager/old-one' })]), old);
   expect(change.checks).toMatchObject([{ isWarning: true, text: expect.stringContaining('sends as it is') }]);
   expect(JSON.stringify(shownChange(change))).not.toContain('old-one');
 });
@@ -134,4 +136,55 @@ it('refuses a project with broken files, and names each', () => {
   expect(projectEntries([broken('a.tick'), broken('b.tick')]).error).toBe(
     'correct a.tick first: line 1: wrong\ncorrect b.tick first: line 1: wrong',
   );
+});
+
+describe('secrets in files', () => {
+  const url = (text) => ({ own: handler({ url: text }) });
+  const withLogin = cluster([handler({ url: 'http://joe:pw@pager/x' })]);
+  const link = (path) => task({ script: `stream|from()|alert().details('https://wiki/${path}')\n` });
+
+  it.each([plan, current])('takes a link to /disk-removed and the word itself for text: %j', (policy) => {
+    for (const own of [link('disk-removed'), task({ script: "stream|from()|default().tag('state', 'removed')" })])
+      expect(projectChanges([{ own }], cluster([]), policy)).toMatchObject([{ steps: [{ wanted: own }], checks: [] }]);
+  });
+
+  it('blocks a path that may be an old mark in version 1, and warns of it in version 2', () => {
+    const checksFor = (policy) => projectChanges([{ own: link('removed') }], cluster([]), policy)[0].checks;
+    expect([checksFor(plan), checksFor(current)]).toMatchObject([[{ result: 'error' }], [{ isWarning: true }]]);
+  });
+
+  it('removes a login that the file lacks in version 2, and keeps it in version 1', () => {
+    const changes = projectChanges([url('http://pager/x')], withLogin, current);
+    expect(stepsOf(changes)).toEqual([['m1', handler({ url: 'http://pager/x' })]]);
+    expect(textsOf(changes)).toContain('note: Its URL for pager loses its login.');
+    expect(projectChanges([url('http://pager/x')], withLogin, plan)).toEqual([]);
+  });
+
+  it("keeps a marked login, but doesn't send it to another host", () => {
+    expect(projectChanges([url('http://__kept_secret__@pager/x')], withLogin, current)).toEqual([]);
+    expect(textsOf(projectChanges([url('http://__kept_secret__@other/x')], withLogin, current))[0]).toMatch(/^error/);
+  });
+
+  it('tells secrets in equal lines apart by their order, unless lines have moved', () => {
+    const two = (a, b, first = 'one', second = 'two') =>
+      task({
+        script: `stream\n.alerta()\n.event('${first}')\n.token('${a}')\n.alerta()\n.event('${second}')\n.token('${b}')\n`,
+      });
+    const changesFor = (...events) =>
+      projectChanges(
+        [{ own: two('__kept_secret__', '__kept_secret__', ...events) }],
+        cluster([two('A', 'B')]),
+        current,
+      );
+    expect(stepsOf(changesFor('one', 'new'))).toEqual([['m1', two('A', 'B', 'one', 'new')]]);
+    expect(textsOf(changesFor('two', 'one'))).toEqual([expect.stringMatching(/^error: On m1, it would lack a secret/)]);
+  });
+
+  it("never shows the member's value of an option that differs from the file", () => {
+    const members = cluster([handler({ url: 'http://pager/old-one', headers: { X: 'old-two' }, timeout: '1s' })]);
+    const [change] = projectChanges([{ own: handler({ url: '$URL', headers: {}, timeout: '2s' }) }], members, current);
+    const shown = JSON.stringify([shownChange(change), fileOf(change.steps[0].had)]);
+    expect(shown).not.toContain('old-');
+    expect(shown).toMatch(/1s.*\$URL/);
+  });
 });

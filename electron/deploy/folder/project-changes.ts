@@ -1,114 +1,120 @@
 /**
- * Compares a project folder with each member of a cluster. A folder has no record of where it came from, so whatever
- * differs on a member is overwritten. Members keep only what the files can't say. This module has no side effects.
+ * The policy for a project folder: the files win. Members keep only what the files can't say. This module has no side
+ * effects.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { ProjectFile } from '../../../member/api/project.ts';
+import type { Project, ProjectFile } from '../../../member/api/project.ts';
 import { parseGoDuration } from '../../../member/base/duration.ts';
 import { belongsAt, matchesAny } from '../../../member/base/placement.ts';
+import { settingsFile } from '../../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
+import { error, note, warning, withChecks, type Change, type Member, type Step } from '../change.ts';
+import { compare, type Conflict, type Place } from '../compare.ts';
+import { declaresDatabases, isHandler, isTask, keyOfName, listOf, nameOf, type Definition } from '../definition.ts';
+import { hostLackingLogin, hostsWithLogin } from '../lab/placeholders.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 import { scriptWithDatabases } from './export-project.ts';
-import { definitionOf, keyOf } from './member-sync.ts';
+import { marksIn, secretMark, withKeptSecrets } from './kept-secrets.ts';
+import { definitionOf } from './member-sync.ts';
 import { withPlainEndings } from './project-folder.ts';
-import {
-  cleaned,
-  declaresDatabases,
-  isHandler,
-  isSame,
-  isTask,
-  listOf,
-  nameOf,
-  type Definition,
-} from '../definition.ts';
-import { error, note, withChecks, type Change, type Step } from '../change.ts';
-import { compare, type Conflict, type Wanted } from '../compare.ts';
-import { hostsWithLogin, missingSecret } from '../lab/placeholders.ts';
-import { merged } from '../lab/three-way.ts';
 
-export interface ProjectEntry extends Pick<
-  ProjectFile,
-  'members' | 'guessesDatabase' | 'variableOptions' | 'warnings'
-> {
+export interface ProjectEntry extends Pick<ProjectFile, 'members' | 'guessesDatabase' | 'variableOptions'> {
   readonly own: Definition;
+  /** The files that define it. */
+  readonly paths: readonly string[];
 }
 
-export interface ComparedMember {
-  readonly name: string;
+export interface ComparedMember extends Member {
   readonly api: { readonly shown: string };
-  readonly before: Definitions;
 }
 
-/**
- * In a `plan`, the files decide everything. A `rollout` neither enables tasks nor replaces secrets, and its files still
- * have `${NAME}` in them.
- */
-type Mode = 'plan' | 'rollout';
+export interface ProjectPolicy extends Pick<Project, 'version'> {
+  /** How `kapacitor-lab rollout` treats a project of version 1: it enables no task, and sends `${NAME}` as it is. */
+  readonly isOldRollout?: boolean;
+  /** What `--prune` deletes. It is checked together with the other changes, because it may be half of a rename. */
+  readonly removals?: readonly DefinitionName[];
+}
 
 /** Fails if a file has an error, because the comparison would silently leave it out. */
 export function projectEntries(files: readonly ProjectFile[]): Result<readonly ProjectEntry[], string> {
-  const broken = files.filter(({ kind, error }) => kind !== 'test' && error !== null);
-  if (broken.length > 0) return err(broken.map(({ path, error }) => `correct ${path} first: ${error}`).join('\n'));
+  const broken = files.filter(({ kind, error: problem }) => kind !== 'test' && problem !== null);
+  if (broken.length > 0) return err(broken.map((file) => `correct ${file.path} first: ${file.error}`).join('\n'));
   const entries = new Map<string, ProjectEntry>();
-  for (const { definition, warnings = [], ...file } of files) {
+  for (const { definition, ...file } of files) {
     if (definition === null) continue;
     // A script and the document beside it define the same task.
-    const all = [...(entries.get(keyOf(definition))?.warnings ?? []), ...warnings.map((one) => `${file.path}: ${one}`)];
-    entries.set(keyOf(definition), { ...file, own: definitionOf(definition), warnings: all });
+    const paths = [...(entries.get(keyOfName(definition.name))?.paths ?? []), file.path];
+    entries.set(keyOfName(definition.name), { ...file, own: definitionOf(definition), paths });
   }
   return ok([...entries.values()]);
 }
 
-export function belongsOn({ members = [] }: ProjectEntry, { api }: ComparedMember): boolean {
+export function belongsOn({ members = [] }: ProjectEntry, { api }: Pick<ComparedMember, 'api'>): boolean {
   return belongsAt(members, new URL(api.shown).host) || matchesAny(members, [api.shown]);
 }
 
-type Entry = ProjectEntry & { readonly name: DefinitionName };
-type Removal = { readonly name: DefinitionName; readonly own: null };
+/** Without an entry, the definition is deleted. */
+interface Wish {
+  readonly name: DefinitionName;
+  readonly own: Definition | null;
+  readonly entry?: ProjectEntry;
+}
 
-/** `removals` are checked together with the other changes, because a removal may be half of a rename. */
 export function projectChanges(
   project: readonly ProjectEntry[],
   members: readonly ComparedMember[],
-  mode: Mode,
-  removals: readonly DefinitionName[] = [],
+  policy: ProjectPolicy,
 ): readonly Change[] {
-  const context = { mode, logins: hostsWithLogin(members.flatMap(({ before }) => listOf(before))) };
-  const wanted: readonly (Entry | Removal)[] = [
-    ...project.map((entry) => ({ ...entry, name: nameOf(entry.own) })),
+  const { removals = [], isOldRollout = false } = policy;
+  const logins = hostsWithLogin(members.flatMap(({ before }) => listOf(before)));
+  const wishes: readonly Wish[] = [
+    ...project.map((entry) => ({ name: nameOf(entry.own), own: entry.own, entry })),
     ...removals.map(({ kind, id, topic }) => ({ name: { kind, id, topic }, own: null })),
   ];
-  return compare(wanted, members, {
-    repairs: mode === 'plan',
-    resolve(entry, { member, had }, all) {
-      if (entry.own === null) return ok(null);
-      if (!belongsOn(entry, member)) return ok(had);
-      const own = likeDeployed(entry, had ?? all.find((place) => place.had !== null)?.had ?? null, mode);
-      const kept = withKeptSecrets(own, had, entry, context);
-      return kept.ok ? ok(placed(kept.value, entry, member.before)) : kept;
-    },
-    explain(change, entry) {
-      const steps = change.steps.map((step) => masked(step, entry, mode));
-      if (entry.own === null || change.checks.length + steps.length === 0)
-        return entry.own === null || members.some((member) => belongsOn(entry, member))
-          ? { ...change, steps }
-          : withChecks(change, [error(`No member fits its members: ${entry.members?.join(', ')}.`)]);
-      const warnings = (entry.warnings ?? []).map((text): RolloutCheck => ({ of: 'script', result: 'note', text }));
-      return withChecks({ ...change, steps }, [...variableNotes(entry, steps, mode), ...warnings]);
+  return compare(wishes, members, {
+    repairs: !isOldRollout,
+    resolve: ({ entry }, place, all) =>
+      entry === undefined ? ok(null) : wantedOf(entry, place, all, { ...policy, logins }),
+    explain(change, { entry }) {
+      const steps = change.steps.map((step) => masked(step, entry, isOldRollout));
+      if (entry === undefined) return { ...change, steps };
+      if (!members.some((member) => belongsOn(entry, member)))
+        return withChecks(change, [error(`No member fits its members: ${entry.members?.join(', ')}.`)]);
+      return withChecks(
+        { ...change, steps },
+        steps.flatMap((step) => secretNotes(step, entry, policy)),
+      );
     },
   });
 }
 
-interface Context {
-  readonly mode: Mode;
-  /** See `Versions`. */
-  readonly logins: readonly string[];
+const lacksSecret: Conflict = (where) =>
+  `On ${where}, it would lack a secret. The file has ${secretMark} or "removed" in its place, and the member has no secret in exactly that line or option. Write the secret or \${NAME} there, or make the change in the cluster.`;
+const lacksLogin: Conflict = (where) =>
+  `On ${where}, it would lack a secret, because the file has a URL without the login that the cluster uses for this host. If that is meant, set version: 2 in ${settingsFile}.`;
+
+function wantedOf(
+  entry: ProjectEntry,
+  { member, had }: Place<ComparedMember>,
+  all: readonly Place[],
+  { version, isOldRollout = false, logins }: ProjectPolicy & { readonly logins: readonly string[] },
+): Result<Definition | null, Conflict> {
+  const isOff = isTask(entry.own) && entry.own.status === 'disabled';
+  if (!belongsOn(entry, member)) return ok(isOff ? switchedOff(had) : had);
+  const model = had ?? all.find((place) => place.had !== null)?.had ?? null;
+  const own = likeDeployed(entry, model, isOldRollout && !isOff);
+  const secretOptions = isHandler(own) ? { secretOptions: entry.variableOptions ?? [] } : {};
+  const wanted = had === null ? own : withKeptSecrets({ ...own, ...secretOptions }, had, version === 1);
+  const [before, after] = [marksIn(had), marksIn(wanted)];
+  if (after.certain > before.certain || (version === 1 && after.doubtful > before.doubtful)) return err(lacksSecret);
+  if (version === 1 && hostLackingLogin(had, wanted, logins) !== undefined) return err(lacksLogin);
+  return ok(placed(wanted, entry, member.before));
 }
 
-const touchesSecret: Conflict = (where) => `On ${where}, the change touches a secret. Make this change in the cluster.`;
-const lacksSecret: Conflict = (where) =>
-  `On ${where}, it would lack a secret, because the file has only a placeholder or a URL without its login.`;
+function switchedOff(had: Definition | null): Definition | null {
+  return isTask(had) && had.status === 'enabled' ? { ...had, status: 'disabled' } : had;
+}
 
 /** A member that knows where a task belongs doesn't warn that it is missing elsewhere. */
 function placed(one: Definition, { members }: ProjectEntry, { ignoresMembers }: Definitions): Definition {
@@ -118,20 +124,20 @@ function placed(one: Definition, { members }: ProjectEntry, { ignoresMembers }: 
 }
 
 /** Takes from the deployed version what files can't say or say differently, so that none of it counts as a change. */
-function likeDeployed(entry: ProjectEntry, deployed: Definition | null, mode: Mode): Definition {
+function likeDeployed(entry: ProjectEntry, deployed: Definition | null, keepsStatus: boolean): Definition {
   const { own } = entry;
   if (deployed === null) return own;
   if (isHandler(own) || isHandler(deployed)) {
     const isEmpty = (one: Definition): boolean => Object.keys(optionsOf(one)).length === 0;
     return isHandler(deployed) && isEmpty(own) && isEmpty(deployed) ? { ...own, options: deployed.options } : own;
   }
-  const like = isTask(own) && isTask(deployed) ? likeDeployedTask(entry, own, deployed, mode) : own;
+  const like = isTask(own) && isTask(deployed) ? likeDeployedTask(entry, own, deployed, keepsStatus) : own;
   // On Windows, git changes the line endings.
   const isEqual = withPlainEndings(like.script) === withPlainEndings(deployed.script);
   return isEqual ? { ...like, script: deployed.script } : like;
 }
 
-function likeDeployedTask(entry: ProjectEntry, own: TaskDefinition, deployed: TaskDefinition, mode: Mode) {
+function likeDeployedTask(entry: ProjectEntry, own: TaskDefinition, deployed: TaskDefinition, keepsStatus: boolean) {
   const added = scriptWithDatabases({ script: '', dbrps: deployed.dbrps });
   const wasExported = own['template-id'] === '' && !declaresDatabases(deployed.script) && own.script.startsWith(added);
   const vars = Object.entries(own.vars).map(([name, variable]) => {
@@ -146,53 +152,66 @@ function likeDeployedTask(entry: ProjectEntry, own: TaskDefinition, deployed: Ta
     ...own,
     script: wasExported ? own.script.slice(added.length) : own.script,
     dbrps: entry.guessesDatabase === true ? deployed.dbrps : own.dbrps,
-    status: mode === 'plan' ? own.status : deployed.status,
+    status: keepsStatus ? deployed.status : own.status,
     vars: Object.fromEntries(vars),
   };
-}
-
-/** An exported file has placeholders instead of secrets. They stand for what the member has in their place. */
-function withKeptSecrets(
-  own: Definition,
-  had: Definition | null,
-  { variableOptions = [] }: ProjectEntry,
-  { mode, logins }: Context,
-): Result<Definition, Conflict> {
-  const keepsSecrets = mode === 'rollout' || missingSecret(null, own, logins) !== null;
-  const filled = mode === 'plan' ? variableOptions.map((name) => [name, optionsOf(own)[name]]) : [];
-  const base =
-    had !== null && filled.length > 0 ? { ...had, options: { ...optionsOf(had), ...Object.fromEntries(filled) } } : had;
-  const wanted = base === null || !keepsSecrets || isSame(base, own) ? ok(own) : merged(cleaned(base), own, base);
-  if (!wanted.ok) return err(touchesSecret);
-  return missingSecret(had, wanted.value, logins) === null ? wanted : err(lacksSecret);
 }
 
 const optionsOf = (one: Definition | null): NonNullable<HandlerDefinition['options']> =>
   (one !== null && isHandler(one) ? one.options : null) ?? {};
 
-/** The member's side holds the old secret. In a plan, an option that the file no longer has may hold one too. */
-function masked(
-  step: Step,
-  { own, variableOptions = [] }: Pick<ProjectEntry, 'variableOptions'> & Wanted,
-  mode: Mode,
-): Step {
+/** Any other text may have come from `${NAME}` in an earlier version of the file. */
+const neverSecret = /^(topics?|by|interval|timeout|channel)$/;
+
+/** The member's value of an option is shown only if the file has the same, or if it can't be a secret. */
+function masked(step: Step, entry: ProjectEntry | undefined, isOldRollout: boolean): Step {
   const { had, wanted } = step;
-  const dropped = mode === 'plan' ? Object.keys(optionsOf(had)).filter((name) => !(name in optionsOf(own))) : [];
-  const secretOptions = [...variableOptions, ...dropped];
-  if (secretOptions.length === 0) return step;
+  const { variableOptions = [] } = entry ?? {};
+  const own = optionsOf(wanted);
+  const hidden = Object.entries(optionsOf(had)).filter(([name, value]) => {
+    const isHarmless = name in own && (neverSecret.test(name) || /^(number|boolean)$/.test(typeof value));
+    return !isHarmless && !isDeepStrictEqual(value, own[name]);
+  });
+  const hiding = (one: Definition | null, secretOptions: readonly string[]): Definition | null => {
+    if (one === null || !isHandler(one)) return one;
+    const { secretOptions: _earlier, ...handler } = one;
+    return secretOptions.length === 0 ? handler : { ...handler, secretOptions };
+  };
   return {
     ...step,
-    had: had && { ...had, secretOptions },
-    wanted: wanted && mode === 'plan' ? { ...wanted, secretOptions } : wanted,
+    had: hiding(had, [...new Set([...variableOptions, ...hidden.map(([name]) => name)])]),
+    wanted: hiding(wanted, isOldRollout ? [] : variableOptions),
   };
 }
 
-function variableNotes({ variableOptions = [] }: ProjectEntry, steps: readonly Step[], mode: Mode): RolloutCheck[] {
-  const differs = (name: string): boolean =>
-    steps.some(({ had, wanted }) => had !== null && !isDeepStrictEqual(optionsOf(had)[name], optionsOf(wanted)[name]));
-  if (mode === 'plan') return variableOptions.filter(differs).map((name) => note(`The secret option ${name} changes.`));
-  return variableOptions.map((name) => ({
-    ...note(`The option ${name} has \${…}, which a rollout sends as it is. Only kapacitor-lab apply fills it in.`),
-    isWarning: true,
-  }));
+/** A diff shows no secrets, so these say what happens to them. */
+function secretNotes(
+  { had, wanted }: Step,
+  { variableOptions = [] }: ProjectEntry,
+  policy: ProjectPolicy,
+): RolloutCheck[] {
+  if (policy.isOldRollout === true && variableOptions.length > 0)
+    return variableOptions.map((name) =>
+      warning(
+        `The option ${name} has \${…}, which a rollout sends as it is. With version: 2 in ${settingsFile}, it is filled in.`,
+      ),
+    );
+  const [before, after] = [optionsOf(had), optionsOf(wanted)];
+  const hidden = had !== null && isHandler(had) ? (had.secretOptions ?? []) : [];
+  const changed = hidden.filter((name) => name in after && !isDeepStrictEqual(before[name], after[name]));
+  const host = had === null ? undefined : hostLackingLogin(had, wanted, hostsWithLogin([had]));
+  const isDoubtful = policy.version === 2 && marksIn(wanted).doubtful > marksIn(had).doubtful;
+  return [
+    ...changed.map((name) =>
+      note(
+        variableOptions.includes(name)
+          ? `The secret option ${name} changes.`
+          : `The option ${name} changes. Its old value is not shown, because it may be a secret.`,
+      ),
+    ),
+    ...(host === undefined || policy.version === 1 ? [] : [note(`Its URL for ${host} loses its login.`)]),
+    ...(isDoubtful
+      ? [warning('A URL has the word "removed", which older exports wrote in place of a key. It is sent as it is.')]
+      : []),
+  ];
 }

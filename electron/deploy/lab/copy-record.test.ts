@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { KapacitorApi } from '../server/kapacitor-api.ts';
 import { fakeKapacitor } from '../testing/fake-kapacitor.ts';
 import { readCopy, recordCopy, type CopyRecord } from './copy-record.ts';
-import { definitionsOf, itemOf, listOf, type Definition } from '../definition.ts';
+import { definitionsOf, nameOf, pathOf, listOf, type Definition } from '../definition.ts';
 import { withoutLabsOwn } from '../prepare.ts';
 
 const task = (id: string, script = 'stream') => ({
@@ -22,7 +22,7 @@ const samples = { tasks: [task('cpu_high')], handlers: [post('http://127.0.0.1:9
 
 async function recorded(own: readonly Definition[], ...copies: readonly Definition[][]): Promise<CopyRecord> {
   const dir = await mkdtemp(join(tmpdir(), 'copy-record-'));
-  const lab = await fakeKapacitor(Object.fromEntries(own.map((one) => [itemOf(one).path, one])));
+  const lab = await fakeKapacitor(Object.fromEntries(own.map((one) => [pathOf(nameOf(one)), one])));
   onTestFinished(() => lab.close().then(() => rm(dir, { recursive: true })));
   const api = KapacitorApi.at(lab.url);
   if (!api.ok) throw new Error(api.error);

@@ -4,6 +4,7 @@
  */
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { formatVersions } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
@@ -12,8 +13,8 @@ import type { Definitions } from '../server/definitions.ts';
 import { writeWhole } from '../../lab/folder/lab-files.ts';
 import { savedJson } from '../../lab/folder/saved-file.ts';
 import { definitionSchema } from './copy-record.ts';
-import { cleaned, definitionsOf, named, type Definition } from '../definition.ts';
-import { withChecks, type Change } from '../change.ts';
+import { cleaned, definitionsOf, isHandler, named, textsIn, type Definition } from '../definition.ts';
+import { withChecks, type Change, type Step } from '../change.ts';
 import { changesOf } from './merge.ts';
 import { hostsWithLogin } from './placeholders.ts';
 
@@ -59,13 +60,24 @@ export function lastRolloutOf(
       id,
       topic,
       copied: named(source.copied, { kind, id, topic }),
-      steps: steps.map(({ member, had, wanted }) => ({
-        url: urls.get(member) ?? '',
-        had: had && cleaned(had),
-        wanted: wanted && cleaned(wanted),
-      })),
+      steps: steps.map((step) => ({ url: urls.get(step.member) ?? '', ...withoutFilledSecrets(step) })),
     })),
   };
+}
+
+/** A plan hides more than this, but an undo needs the old values. */
+function withoutFilledSecrets({ had, wanted }: Step): Pick<Step, 'had' | 'wanted'> {
+  if (had === null || wanted === null || !isHandler(had) || !isHandler(wanted))
+    return { had: had && cleaned(had), wanted: wanted && cleaned(wanted) };
+  const secretOptions = (had.secretOptions ?? []).filter(
+    (name) => wanted.secretOptions?.includes(name) === true || textsIn(wanted.options?.[name]).join().includes('${'),
+  );
+  // Two placeholders would look like no change. Without the new one, the undo is blocked.
+  const isLost = (name: string): boolean =>
+    wanted.secretOptions?.includes(name) === true && !isDeepStrictEqual(had.options?.[name], wanted.options?.[name]);
+  const options =
+    wanted.options && Object.fromEntries(Object.entries(wanted.options).filter(([name]) => !isLost(name)));
+  return { had: cleaned({ ...had, secretOptions }), wanted: cleaned({ ...wanted, options }) };
 }
 
 export async function saveLastRollout(file: string, last: LastRollout): Promise<void> {

@@ -3,7 +3,7 @@
  * never rolled out. This module has no side effects.
  */
 import { placeholder } from '../../../member/base/find-secrets.ts';
-import { asSent, type Definition } from '../definition.ts';
+import { asSent, textsIn, type Definition } from '../definition.ts';
 
 /**
  * Matches `removed`, the placeholder for a removed secret, but only in places where a secret could appear. Elsewhere,
@@ -16,10 +16,7 @@ const placeholders = new RegExp(
 const urls = /\w:\/\/([^\s'"\\/]*@)?([^\s'"\\/?#]+)/gi;
 
 function matchesIn(value: unknown, pattern: RegExp): readonly RegExpExecArray[] {
-  if (typeof value === 'string') return [...value.matchAll(pattern)];
-  return typeof value === 'object' && value !== null
-    ? Object.values(value).flatMap((one) => matchesIn(one, pattern))
-    : [];
+  return textsIn(value).flatMap((text) => [...text.matchAll(pattern)]);
 }
 
 /**
@@ -45,8 +42,17 @@ export function missingSecret(
   const advice = 'Enter it in the lab, or make this change in the cluster.';
   if (matchesIn(wanted, placeholders).length > matchesIn(had, placeholders).length)
     return `It has the placeholder "${placeholder}" instead of a secret that was not copied. ${advice}`;
-  const withoutLogin = (one: Definition | null, host: string): number =>
-    matchesIn(one, urls).filter(([, login, name]) => login === undefined && name === host).length;
-  const host = hosts.find((name) => withoutLogin(wanted, name) > withoutLogin(had, name));
+  const host = hostLackingLogin(had, wanted, hosts);
   return host === undefined ? null : `Its URL for ${host} lacks the login, which was not copied. ${advice}`;
+}
+
+/** The first of these hosts for which `wanted` has more URLs without a login than `had`. */
+export function hostLackingLogin(
+  had: Definition | null,
+  wanted: Definition | null,
+  hosts: readonly string[],
+): string | undefined {
+  const withoutLogin = (one: Definition | null, host: string): number =>
+    matchesIn(asSent(one), urls).filter(([, login, name]) => login === undefined && name === host).length;
+  return hosts.find((name) => withoutLogin(wanted, name) > withoutLogin(had, name));
 }
