@@ -10,6 +10,8 @@ export interface PlanCommand extends PlanOrder {
   /** How long each member must stay healthy before the next one is changed. */
   readonly watchMs: number;
   readonly isConfirmed: boolean;
+  /** Whether a warning about a change blocks it. */
+  readonly isStrict: boolean;
   readonly isMarkdown: boolean;
   readonly isJson: boolean;
 }
@@ -49,6 +51,7 @@ export function planCommand(
     skipVerify: values.has('skipVerify') || /^(1|t|true)$/i.test(environment['KAPACITOR_UNSAFE_SSL'] ?? ''),
     watchMs: watchMs.value,
     isConfirmed: values.has('yes'),
+    isStrict: values.has('strict'),
     isMarkdown: values.has('markdown'),
     isJson: values.has('json'),
   });

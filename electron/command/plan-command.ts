@@ -13,7 +13,8 @@ import { reachAllMembers, type AllMembers } from '../remote/all-members.ts';
 import { changeLog } from '../remote/change-log.ts';
 import { asSent } from '../deploy/definition.ts';
 import type { Change } from '../deploy/change.ts';
-import { preparePlan, readPlanSource, remainingChanges, type Plan, type PlanSource } from '../deploy/plan.ts';
+import type { PlanSource } from '../deploy/folder/project-plan.ts';
+import { comparePlan, preparePlan, readPlanSource, type Plan } from '../deploy/plan.ts';
 import { shownChange } from '../deploy/review.ts';
 import { Rollout } from '../deploy/write/rollout.ts';
 import { refuse, showProgress, type Output } from './output.ts';
@@ -30,15 +31,13 @@ interface Surroundings {
   readonly variables: Readonly<Record<string, string | undefined>>;
 }
 
-/** Returns the exit code. For `plan`, 2 means that there are changes. */
+/** Returns the exit code. For `plan`, 2 means that there are changes. For `apply`, 3 means that something is left to do. */
 export async function runPlan(command: PlanCommand, surroundings: Surroundings): Promise<number> {
   const { home, output, programs, variables, interrupted } = surroundings;
   const fail = (message: string): number => {
     if (command.isMarkdown) output.text(`## The plan failed\n\n${fenced('', message)}`);
     return refuse(message, output);
   };
-  const source = await readPlanSource(command, variables, programs);
-  if (!source.ok) return fail(source.error);
   const target = await targetOf(command, variables, home);
   if (!target.ok) return fail(target.error);
   const { settings } = target.value;
@@ -52,18 +51,25 @@ export async function runPlan(command: PlanCommand, surroundings: Surroundings):
     const interruption = new AbortController();
     void interrupted.then(() => interruption.abort());
     const work = { signal: interruption.signal, onProgress: showProgress };
-    const plan = await preparePlan(source.value, cluster.value.reached, programs, work);
+    const { reached, isCluster } = cluster.value;
+    const check = { isCluster: isCluster && reached.length > 1 };
+    const source = await readPlanSource(command, { variables, check }, programs);
+    if (!source.ok) return fail(source.error);
+    const plan = await preparePlan(source.value, reached, programs, work);
     showProgress('');
     if (work.signal.aborted) return fail('interrupted; nothing was changed');
     if (!plan.ok) return fail(plan.error);
-    const { changes } = plan.value;
-    const shown = shownPlan(plan.value, source.value);
+    const { left, doubts } = plan.value;
+    const changes = command.isStrict ? plan.value.changes.map(withoutWarnings) : plan.value.changes;
+    const shown = shownPlan({ ...plan.value, changes });
     output.event({ event: 'plan', ...shown });
     output.text(planText(shown, command.isMarkdown));
     const blocked = changes.filter((change) => !canRollOut(change));
     if (blocked.length > 0) return refuse(`nothing was changed. Blocked: ${namesOf(blocked)}`, output);
-    if (changes.length === 0) return 0;
-    if (command.kind === 'plan') return 2;
+    if (command.isStrict && doubts.length > 0)
+      return refuse(`nothing was changed, because of --strict: ${doubts.join('; ')}`, output);
+    if (command.kind === 'plan') return changes.length + left.length === 0 ? 0 : 2;
+    if (changes.length === 0) return left.length === 0 ? 0 : unfinished(left, output);
     if (!command.isConfirmed && !(await Promise.race([isAgreed(target.value), interrupted])))
       return refuse('nothing was changed. To apply a plan without a question, add --yes', output);
     return await apply(command, { plan: plan.value, source: source.value, cluster: cluster.value }, surroundings);
@@ -87,10 +93,24 @@ async function changeLogFile(home: string, output: Output): Promise<string | nul
   }
 }
 
-function shownPlan({ members, changes, extras }: Plan, { remarks }: PlanSource): ShownPlan {
+function withoutWarnings(change: Change): Change {
+  const checks = change.checks.map((check) =>
+    check.isWarning === true ? { ...check, result: 'error' as const, text: `${check.text} (--strict)` } : check,
+  );
+  return { ...change, checks };
+}
+
+function unfinished(left: readonly string[], output: Output): number {
+  output.event({ event: 'unfinished', left });
+  output.trouble(`the cluster still differs from the files:\n  ${left.join('\n  ')}`);
+  return 3;
+}
+
+function shownPlan({ members, changes, extras, remarks, left }: Plan): ShownPlan {
   return {
     members: members.map(({ name }) => name),
     remarks,
+    left,
     changes: changes
       .map((change) => shownChange(withoutTemplateText(change)))
       .map(({ kind, id, topic, state, risk, diffs, checks }) => ({ kind, id, topic, state, risk, diffs, checks })),
@@ -150,6 +170,7 @@ async function apply({ dir, watchMs }: PlanCommand, agreed: Agreed, { output, in
     );
   const doubt = await unappliedPart(agreed);
   if (doubt !== null) return refuse(`the plan was applied, but ${doubt}`, output);
+  if (plan.left.length > 0) return unfinished(plan.left, output);
   output.text('Applied. Every member has what the files define.');
   return 0;
 }
@@ -161,10 +182,10 @@ const spreadLimitMs = 15_000;
 async function unappliedPart({ source, cluster }: Agreed): Promise<string | null> {
   const deadline = Date.now() + spreadLimitMs;
   for (;;) {
-    const remaining = await remainingChanges(source, cluster.reached);
+    const remaining = await comparePlan(source, cluster.reached);
     if (!remaining.ok) return `the result is unknown: ${remaining.error}`;
-    if (remaining.value.length === 0) return null;
-    if (Date.now() > deadline) return `these still differ from their files: ${namesOf(remaining.value)}`;
+    if (remaining.value.changes.length === 0) return null;
+    if (Date.now() > deadline) return `these still differ from their files: ${namesOf(remaining.value.changes)}`;
     await pause(500);
   }
 }

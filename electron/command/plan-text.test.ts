@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { planText } from './plan-text.ts';
 
 const change = { kind: 'task', id: 'cpu_high', topic: null, state: 'changed', risk: null, checks: [] };
-const plan = (part) => ({ members: ['a', 'b'], remarks: [], extras: [], changes: [{ ...change, ...part }] });
+const plan = (part) => ({ members: ['a', 'b'], remarks: [], left: [], extras: [], changes: [{ ...change, ...part }] });
 
 test('shows a diff for each version that members have', () => {
   const diffs = [
@@ -31,16 +31,4 @@ test('keeps scripts and messages text in Markdown', () => {
   expect(text).toContain('### changed task cpu_high (blocked)');
   expect(text).toContain(String.raw`- Error: \<b\>\*a\*\</b\> \# \_b\_`);
   expect(text).toContain('On all 2 members:\n\n````diff\n-x\n+```\n+# y\n````');
-});
-
-test('warns that a handler with a new topic leaves the old one behind', () => {
-  const pager = { kind: 'handler', id: 'pager' };
-  const extras = [pager, { ...pager, id: 'chat' }].map((one) => ({
-    ...one,
-    topic: 'hosts',
-    members: ['a'],
-    spared: null,
-  }));
-  const text = planText({ ...plan({ ...pager, topic: 'racks', state: 'new', diffs: [] }), extras }, false);
-  expect(text.match(/Warning.*/g)).toEqual([expect.stringContaining('the handler hosts/pager stays')]);
 });

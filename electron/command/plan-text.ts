@@ -5,6 +5,8 @@ import { canRollOut, changeName, effectOf, type DefinitionName, type RolloutChan
 export interface ShownPlan {
   readonly members: readonly string[];
   readonly remarks: readonly string[];
+  /** How the cluster will still differ from the files afterwards. */
+  readonly left: readonly string[];
   readonly changes: readonly Pick<RolloutChange, keyof DefinitionName | 'state' | 'risk' | 'diffs' | 'checks'>[];
   /** `spared` says why `--prune` leaves it alone, and is null if it doesn't. */
   readonly extras: readonly (DefinitionName & {
@@ -47,13 +49,12 @@ const markdown: Style = {
 
 export function planText(plan: ShownPlan, isMarkdown: boolean): string {
   const style = isMarkdown ? markdown : plain;
-  const { members, remarks, changes, extras } = plan;
+  const { members, remarks, changes, extras, left } = plan;
   const where = (some: readonly string[]): string =>
     some.length === members.length && some.length > 1 ? `all ${some.length} members` : some.join(', ');
   const changeLines = (change: ShownChange): readonly string[] => [
     style.heading(titleOf(change)),
     ...change.checks.filter(({ result }) => result !== 'good').map((check) => style.item(checkText(check))),
-    ...movedFrom(change, extras).map(style.item),
     ...change.diffs.map(({ members: some, before, after }) =>
       style.diff(`${before === '' ? 'Missing on' : 'On'} ${where(some)}:`, diffLines(change, before, after)),
     ),
@@ -62,21 +63,15 @@ export function planText(plan: ShownPlan, isMarkdown: boolean): string {
     const fate = extra.spared === null ? '--prune would delete it' : `--prune spares it: ${extra.spared}`;
     return style.item(`${changeName(extra)}, on ${where(extra.members)} (${fate})`);
   });
-  const summary = summaryOf(changes);
+  const summary = summaryOf(plan);
   return [
     ...(isMarkdown ? [`## ${summary}\n`] : []),
     ...[`Members: ${members.join(', ')}`, ...remarks].map(style.line),
     ...changes.flatMap(changeLines),
     ...(extras.length === 0 ? [] : [style.heading('Only in the cluster, and left as it is:'), ...extraLines]),
+    ...(left.length === 0 ? [] : [style.heading('Left to do:'), ...left.map(style.item)]),
     ...(isMarkdown ? [] : ['', summary]),
   ].join('\n');
-}
-
-/** A handler's topic is a part of its name, so a file with a changed topic adds a handler, and moves none. */
-function movedFrom({ kind, state, id }: ShownChange, extras: ShownPlan['extras']): readonly string[] {
-  return extras
-    .filter((extra) => kind === 'handler' && state === 'new' && extra.kind === kind && extra.id === id)
-    .map((extra) => `Warning: the ${changeName(extra)} stays, and goes on sending. If you meant to move it, prune it.`);
 }
 
 function titleOf(change: ShownChange): string {
@@ -97,7 +92,8 @@ function diffLines({ kind }: ShownChange, before: string, after: string): readon
   return hunks.flatMap(({ lines }, index) => (index === 0 ? lines : [' …', ...lines]));
 }
 
-function summaryOf(changes: ShownPlan['changes']): string {
+function summaryOf({ changes, left }: ShownPlan): string {
+  if (changes.length === 0 && left.length > 0) return 'No changes can be made, but something is left to do.';
   if (changes.length === 0) return 'No changes. Every member has what the files define.';
   const count = (wanted: ShownChange['state']): number => changes.filter(({ state }) => state === wanted).length;
   const blocked = changes.filter((change) => !canRollOut(change)).length;

@@ -44,6 +44,7 @@ export const options: Readonly<Record<string, Option>> = {
   pause: option('TIME', 'how long each member must stay healthy before the next one is changed (60s)'),
   env: option('NAME', 'lay environments/NAME.yaml over the vars and handler options'),
   prune: option(null, 'delete what only the cluster has, if a pattern under prune in kapacitor-lab.yaml fits its ID'),
+  strict: option(null, 'make every warning about the changes an error'),
   markdown: option(null, 'write the plan as Markdown, for a pull request'),
   yes: option(null, 'ask nothing, and apply changes that have only a warning'),
   task: option('TASK', 'the task to replay the recording into'),
@@ -267,17 +268,17 @@ export const commands = {
   plan: {
     words: '[FOLDER] --to URL',
     text: 'Show what would change on each member if it had the definitions in a folder. It only reads.',
-    options: ['to', 'env', 'prune', 'markdown', 'skipVerify', 'json'],
+    options: ['to', 'env', 'prune', 'strict', 'markdown', 'skipVerify', 'json'],
     meanings: forCluster,
     more: ['The exit status is 0 for no change, 2 for changes, and 1 for any error or a blocked change.', ...loginHelp],
   },
   apply: {
     words: '[FOLDER] --to URL',
     text: 'Carry out the plan, one member at a time.',
-    options: ['to', 'env', 'prune', 'yes', 'pause', 'skipVerify', 'json'],
+    options: ['to', 'env', 'prune', 'strict', 'yes', 'pause', 'skipVerify', 'json'],
     meanings: forCluster,
     more: [
-      'If one change is blocked, nothing is applied.',
+      'If one change is blocked, nothing is applied. The exit status is 3 if it did what it could, and something is left to do.',
       'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
       ...loginHelp,
     ],

@@ -133,7 +133,7 @@ const taskVersion = z.object({
 
 /** The result of a check that runs before anything in the cluster is changed. */
 export const rolloutCheck = z.object({
-  of: z.enum(['merge', 'script', 'original', 'database', 'data', 'load']),
+  of: z.enum(['merge', 'script', 'original', 'database', 'data', 'load', 'file', 'alerts']),
   /**
    * `error` blocks the change. `unknown` means that the check can't be run from here. `note` describes a side effect.
    */

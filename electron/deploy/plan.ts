@@ -1,16 +1,15 @@
-/** Prepares a rollout straight from a project folder, without a lab. Only GET requests are sent to the cluster. */
-import { ignoredLines } from '../../member/api/ignored-lines.ts';
-import type { Project } from '../../member/api/project.ts';
+/** Plans the way from a project folder to a cluster. Only GET requests are sent. */
+import { z } from 'zod';
+import type { ProjectRequest } from '../../member/api/project.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Programs } from '../lab/processes/programs.ts';
-import { readProjectOnce } from './folder/project-reader.ts';
 import type { LongWork } from '../remote/read-connection.ts';
 import type { ReachedMember } from '../remote/remote-comparison.ts';
-import { extrasOf, type Extra } from './folder/extras.ts';
-import type { Change } from './change.ts';
-import { checkedRollout, readMembers, type CheckedRollout, type ReadMember } from './prepare.ts';
-import { projectChanges, projectEntries, type ProjectEntry } from './folder/project-changes.ts';
-import { loadedBy } from './checks/run-checks.ts';
+import { checkedRollout, loadedBy, readMembers, type CheckedRollout, type ReadMember } from './checks/run-checks.ts';
+import { projectEntries } from './folder/project-changes.ts';
+import { projectPlan, type PlanSource, type ProjectPlan } from './folder/project-plan.ts';
+import { readProjectOnce } from './folder/project-reader.ts';
+import { cleanText } from './secrets.ts';
 
 export interface PlanOrder {
   readonly dir: string;
@@ -19,69 +18,62 @@ export interface PlanOrder {
   readonly prunes: boolean;
 }
 
-export interface PlanSource {
-  readonly project: Project;
-  readonly entries: readonly ProjectEntry[];
-  readonly prunes: boolean;
-  /** What the user should know about the folder, such as the files that are left out. */
-  readonly remarks: readonly string[];
-}
-
-export interface Plan extends CheckedRollout {
-  /** What only the cluster has, and keeps. */
-  readonly extras: readonly Extra[];
-}
+export type Plan = ProjectPlan & CheckedRollout;
 
 export async function readPlanSource(
   { dir, environment, prunes }: PlanOrder,
-  variables: Readonly<Record<string, string | undefined>>,
+  request: ProjectRequest,
   programs: Pick<Programs, 'scriptFiles'>,
 ): Promise<Result<PlanSource, string>> {
-  const read = await readProjectOnce(programs.scriptFiles, { dir, environment: environment ?? undefined, variables });
+  const read = await readProjectOnce(programs.scriptFiles, { ...request, dir, environment: environment ?? undefined });
   if (!read.ok) return err(`${dir} can't be read as a project: ${read.error}`);
-  const { files, ignored } = read.value;
-  const entries = projectEntries(files);
+  const project = read.value;
+  if (prunes && project.top !== undefined)
+    return err(`--prune needs the whole project, and ${dir} is only a part of it; give it ${project.top}`);
+  const entries = projectEntries(project.files);
   if (!entries.ok) return entries;
-  const empty = `${dir} has no tasks, templates or handlers`;
-  if (prunes && entries.value.length === 0) return err(`${empty}, so --prune would delete everything`);
-  const skipsEnvironments = environment === null && files.some(({ path }) => path.startsWith('environments/'));
-  const remarks = [
-    ...(entries.value.length === 0 ? [`${empty}.`] : []),
-    ...(skipsEnvironments ? ['Without --env, no file in environments/ is used.'] : []),
-    ...ignoredLines(ignored),
-  ];
-  return ok({ project: read.value, entries: entries.value, prunes, remarks });
+  if (prunes && entries.value.length === 0)
+    return err(`${dir} has no tasks, templates or handlers, so --prune would delete everything`);
+  return ok({ project, entries: entries.value, environment, prunes, isOldRollout: false });
 }
 
 export async function preparePlan(
   source: PlanSource,
   reached: readonly ReachedMember[],
   programs: Pick<Programs, 'checkScripts'>,
-  work: LongWork,
+  work: LongWork | undefined,
 ): Promise<Result<Plan, string>> {
-  const members = await readMembers(reached, work);
-  if (!members.ok) return members;
-  const { changes, extras } = await compare(source, members.value);
-  work.onProgress('Checking the changes');
-  const checked = await checkedRollout(changes, members.value, programs);
-  return checked.ok ? ok({ ...checked.value, extras }) : checked;
+  const compared = await comparePlan(source, reached, work);
+  if (!compared.ok) return compared;
+  const { members, ...plan } = compared.value;
+  work?.onProgress('Checking the changes');
+  const checked = await checkedRollout(plan.changes, members, programs);
+  if (!checked.ok) return checked;
+  return ok({ ...plan, ...checked.value, remarks: [...plan.remarks, ...(await warningsOf(reached))] });
 }
 
-/** What a new plan would change. */
-export async function remainingChanges(
+/** A plan without its checks. */
+export async function comparePlan(
   source: PlanSource,
   reached: readonly ReachedMember[],
-): Promise<Result<readonly Change[], string>> {
-  const members = await readMembers(reached, undefined);
-  return members.ok ? ok((await compare(source, members.value)).changes) : members;
+  work?: LongWork,
+): Promise<Result<ProjectPlan & { readonly members: readonly ReadMember[] }, string>> {
+  const members = await readMembers(reached, work);
+  if (!members.ok) return members;
+  const loaded = (await Promise.all(members.value.map(loadedBy))).flatMap((own) => own ?? []);
+  return ok({ ...projectPlan(source, members.value, loaded), members: members.value });
 }
 
-async function compare({ entries, project, prunes }: PlanSource, members: readonly ReadMember[]) {
-  const loaded = (await Promise.all(members.map(loadedBy))).flatMap((own) => own ?? []);
-  const all = extrasOf(entries, project, members, loaded);
-  const isPruned = ({ spared }: Extra): boolean => prunes && spared === null;
-  return {
-    changes: projectChanges(entries, members, { version: project.version, removals: all.filter(isPruned) }),
-    extras: all.filter((extra) => !isPruned(extra)),
-  };
+const warningList = z.object({ warnings: z.array(z.string()) });
+
+/** What the members warn of by themselves. Originals have no warnings. */
+async function warningsOf(reached: readonly ReachedMember[]): Promise<readonly string[]> {
+  const namesOf = new Map<string, string[]>();
+  for (const { name, api } of reached)
+    for (const warning of (await api.read('/cluster', warningList))?.warnings ?? []) {
+      // A handler's error may quote its URL, or a receiver that echoes it.
+      const text = cleanText(/\bhandler/.test(warning) ? warning.replace(/: .*/s, '') : warning);
+      namesOf.set(text, [...(namesOf.get(text) ?? []), name]);
+    }
+  return [...namesOf].map(([text, names]) => `Warning from ${names.join(', ')}: ${text}`);
 }

@@ -4,11 +4,9 @@
  */
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { ignoredLines } from '../../member/api/ignored-lines.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Definitions } from './server/definitions.ts';
 import { KapacitorApi } from './server/kapacitor-api.ts';
-import { withReplacement } from './write/writer.ts';
 import { readSamples, type Samples } from '../lab/data/samples.ts';
 import { ownerUrl } from '../lab/lab-context.ts';
 import { readPlan } from '../lab/folder/lab-files.ts';
@@ -18,21 +16,14 @@ import type { Programs } from '../lab/processes/programs.ts';
 import { readMember, type LongWork } from '../remote/read-connection.ts';
 import type { ReachedMember } from '../remote/remote-comparison.ts';
 import { readCopy, recordRollout, type CopyRecord } from './lab/copy-record.ts';
-import { affectedTasks, cleaned, definitionsOf, isSame, isTask, listOf, named, nameOf } from './definition.ts';
-import { healthOf } from './write/health.ts';
+import { cleaned, definitionsOf, isSame, isTask, listOf, named, nameOf } from './definition.ts';
 import { lastRolloutOf, readLastRollout, saveLastRollout, undoChanges } from './lab/last-rollout.ts';
-import type { Change, Step } from './change.ts';
+import type { Change } from './change.ts';
 import { changesOf } from './lab/merge.ts';
-import type { RolloutMember, RolloutOptions } from './write/rollout.ts';
-import { checkChanges } from './checks/run-checks.ts';
-import { readProjectOnce } from './folder/project-reader.ts';
+import type { RolloutOptions } from './write/rollout.ts';
+import { checkedRollout, readMembers, type CheckedRollout, type ReadMember } from './checks/run-checks.ts';
+import { preparePlan, readPlanSource } from './plan.ts';
 import { readProjectRecord } from './folder/project-record.ts';
-import { projectChanges, projectEntries } from './folder/project-changes.ts';
-
-export interface CheckedRollout {
-  readonly members: readonly RolloutMember[];
-  readonly changes: readonly Change[];
-}
 
 interface Prepared extends CheckedRollout {
   readonly record: RolloutOptions['record'];
@@ -74,24 +65,24 @@ export async function prepareRollout(
   });
 }
 
-/** If the lab follows a folder, the saved files are rolled out, whatever its members have. */
+/** If the lab follows a folder, the saved files are applied, whatever its members have. */
 async function prepareProject(
   source: Source,
   reached: readonly ReachedMember[],
   dir: string,
 ): Promise<Result<Prepared, string>> {
-  const { lab, programs, lastFile, isFlat } = source;
-  const read = await readProjectOnce(programs.scriptFiles, { dir, isFlat });
-  if (!read.ok) return read;
-  const project = projectEntries(read.value.files);
-  if (!project.ok) return project;
-  const prepared = await prepare(source, reached, {
-    changesFor: (members) =>
-      projectChanges(project.value, members, { version: read.value.version, isOldRollout: true }),
-    record: async (done, members) =>
-      ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members))),
-  });
-  return prepared.ok ? ok({ ...prepared.value, ignored: ignoredLines(read.value.ignored) }) : prepared;
+  const { lab, programs, lastFile, isFlat, work } = source;
+  const files = await readPlanSource(
+    { dir, environment: null, prunes: false },
+    { isFlat, check: { isCluster: false } },
+    programs,
+  );
+  const plan = files.ok ? await preparePlan({ ...files.value, isOldRollout: true }, reached, programs, work) : files;
+  if (!plan.ok) return plan;
+  const { members, changes, remarks } = plan.value;
+  const record: Prepared['record'] = async (done) =>
+    ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members)));
+  return ok({ members, changes, record, ignored: remarks });
 }
 
 /** Prepares a rollout that takes the last one back. The lab need not be running, and may be gone. */
@@ -114,8 +105,6 @@ export async function prepareUndo(
   });
 }
 
-export type ReadMember = ReachedMember & { readonly before: Definitions };
-
 interface Direction {
   readonly changesFor: (members: readonly ReadMember[]) => readonly Change[];
   readonly record: (done: readonly Change[], members: readonly ReadMember[]) => Promise<Result<void, string>>;
@@ -131,49 +120,6 @@ async function prepare(
   work?.onProgress('Checking the changes');
   const checked = await checkedRollout(changesFor(read.value), read.value, programs);
   return checked.ok ? ok({ ...checked.value, record: (done) => record(done, read.value) }) : checked;
-}
-
-export async function readMembers(
-  reached: readonly ReachedMember[],
-  work: LongWork | undefined,
-): Promise<Result<readonly ReadMember[], string>> {
-  const read: ReadMember[] = [];
-  for (const { name, api } of reached) {
-    const before = await readMember({ name, api }, work);
-    if (!before.ok) return err(`${name}: ${before.error}`);
-    read.push({ name, api, before: before.value });
-  }
-  return read.length === 0 ? err('no member of this cluster is responding') : ok(read);
-}
-
-/** Checks the changes, and notes how the members are doing without them. */
-export async function checkedRollout(
-  changes: readonly Change[],
-  read: readonly ReadMember[],
-  programs: Pick<Programs, 'checkScripts'>,
-): Promise<Result<CheckedRollout, string>> {
-  const checked = await checkChanges(await withReplacements(changes, read), read, programs.checkScripts);
-  if (!checked.ok) return checked;
-  const steps = checked.value.flatMap((change) => change.steps);
-  const members = await Promise.all(
-    read.map(async (member): Promise<RolloutMember> => {
-      const health = healthOf(member.name, member.api, Date.now);
-      const earlierTasks = (await health.tasks(affectedTasks(steps, member.before))) ?? new Map();
-      return { ...member, health, earlier: await health.counts(), earlierTasks };
-    }),
-  );
-  return ok({ members, changes: checked.value });
-}
-
-/** Finds the steps for which a member can replace a task whole, so that it need not be deleted. */
-async function withReplacements(changes: readonly Change[], members: readonly ReadMember[]): Promise<Change[]> {
-  const asked = async (step: Step): Promise<Step> => {
-    const api = members.find(({ name }) => name === step.member)?.api;
-    return api === undefined ? step : withReplacement(api, step);
-  };
-  const all: Change[] = [];
-  for (const change of changes) all.push({ ...change, steps: await Promise.all(change.steps.map(asked)) });
-  return all;
 }
 
 async function labDefinitions(

@@ -42,6 +42,8 @@ export const ignoredFile = z.object({
   defines: z.object({ isHandler: z.boolean(), id: z.string().nullable() }).nullable(),
   /** True for a folder that may define anything. */
   isUnread: z.boolean().optional(),
+  /** True for a task or a handler in `disabled/`, unless a file that is loaded defines it too. */
+  isDisabled: z.boolean().optional(),
 });
 
 export interface ProjectRequest {

@@ -8,20 +8,74 @@ import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
 import { childEnvironment } from '../../lab/processes/child-environment.ts';
 import { recentElsewhere } from '../../remote/recent-data.ts';
 import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
-import { cleaned, isTask } from '../definition.ts';
+import { affectedTasks, cleaned, isTask } from '../definition.ts';
 import { withChecks, withDependentsBlocked, type Change, type Step } from '../change.ts';
 import type { RolloutMember } from '../write/rollout.ts';
+import { healthOf } from '../write/health.ts';
+import { withReplacement } from '../write/writer.ts';
+import type { Definitions } from '../server/definitions.ts';
+import type { Programs } from '../../lab/processes/programs.ts';
+import { readMember, type LongWork } from '../../remote/read-connection.ts';
+import type { ReachedMember } from '../../remote/remote-comparison.ts';
 import { riskOf } from '../write/requests.ts';
 
-type Member = Pick<RolloutMember, 'name' | 'api' | 'before'>;
+export interface CheckedRollout {
+  readonly members: readonly RolloutMember[];
+  readonly changes: readonly Change[];
+}
+
+export type ReadMember = ReachedMember & { readonly before: Definitions };
+
+export async function readMembers(
+  reached: readonly ReachedMember[],
+  work: LongWork | undefined,
+): Promise<Result<readonly ReadMember[], string>> {
+  const read: ReadMember[] = [];
+  for (const { name, api } of reached) {
+    const before = await readMember({ name, api }, work);
+    if (!before.ok) return err(`${name}: ${before.error}`);
+    read.push({ name, api, before: before.value });
+  }
+  return read.length === 0 ? err('no member of this cluster is responding') : ok(read);
+}
+
+/** Checks the changes, and notes how the members are doing without them. */
+export async function checkedRollout(
+  changes: readonly Change[],
+  read: readonly ReadMember[],
+  programs: Pick<Programs, 'checkScripts'>,
+): Promise<Result<CheckedRollout, string>> {
+  const checked = await checkChanges(await withReplacements(changes, read), read, programs.checkScripts);
+  if (!checked.ok) return checked;
+  const steps = checked.value.flatMap((change) => change.steps);
+  const members = await Promise.all(
+    read.map(async (member): Promise<RolloutMember> => {
+      const health = healthOf(member.name, member.api, Date.now);
+      const earlierTasks = (await health.tasks(affectedTasks(steps, member.before))) ?? new Map();
+      return { ...member, health, earlier: await health.counts(), earlierTasks };
+    }),
+  );
+  return ok({ members, changes: checked.value });
+}
+
+/** Finds the steps for which a member can replace a task whole, so that it need not be deleted. */
+async function withReplacements(changes: readonly Change[], members: readonly ReadMember[]): Promise<Change[]> {
+  const asked = async (step: Step): Promise<Step> => {
+    const api = members.find(({ name }) => name === step.member)?.api;
+    return api === undefined ? step : withReplacement(api, step);
+  };
+  const all: Change[] = [];
+  for (const change of changes) all.push({ ...change, steps: await Promise.all(change.steps.map(asked)) });
+  return all;
+}
 
 /**
  * Adds the check results to each change. `program` is the path of a helper that compiles the scripts in a child
  * process, because this process does not include the TICKscript engine.
  */
-export async function checkChanges(
+async function checkChanges(
   changes: readonly Change[],
-  members: readonly Member[],
+  members: readonly ReadMember[],
   program: string,
 ): Promise<Result<readonly Change[], string>> {
   // The same change can result in a different script or different variables on each member. Compile each distinct
@@ -64,7 +118,7 @@ export async function checkChanges(
 /** Names what the original Kapacitor would refuse or do differently. Gives no checks for a cluster of our members. */
 async function checkForOriginal(
   versions: readonly Pick<Change & Step, 'kind' | 'wanted'>[],
-  members: readonly Member[],
+  members: readonly ReadMember[],
   program: string,
 ): Promise<Result<readonly (readonly RolloutCheck[])[], string>> {
   const subjects = versions.map(({ kind, wanted }) =>
@@ -84,13 +138,10 @@ async function checkForOriginal(
 }
 
 /** Null for one of our members. An original that hides its version counts as 1.5, which refuses the most. */
-async function releaseOf({ api }: Member): Promise<'1.5' | '1.8' | null> {
+async function releaseOf({ api }: ReadMember): Promise<'1.5' | '1.8' | null> {
   const own = await api.call('GET', '/cluster');
   if (!own.ok || own.value.status !== 404) return null;
-  const answer = await api.call('GET', '/debug/vars');
-  const { data } = z
-    .object({ version: z.string() })
-    .safeParse(answer.ok && answer.value.body.ok ? answer.value.body.value : null);
+  const data = await api.read('/debug/vars', z.object({ version: z.string() }));
   return /^v?1\.([6-9]|\d\d)/.test(data?.version ?? '') ? '1.8' : '1.5';
 }
 
@@ -99,7 +150,7 @@ const recentSeconds = 120;
 /** Tries each changed stream task on the points in the cluster's InfluxDB, if those can be read. */
 async function tryOnRecentData(
   changes: readonly Change[],
-  [first]: readonly Member[],
+  [first]: readonly ReadMember[],
   program: string,
 ): Promise<Result<ReadonlyMap<Change, readonly RolloutCheck[]>, string>> {
   const tasks = changes.flatMap((change) => {
@@ -128,9 +179,8 @@ async function tryOnRecentData(
 }
 
 /** Null if the member doesn't say, like an original. */
-export async function loadedBy({ api }: Member): Promise<readonly LoadedDefinition[] | null> {
-  const answer = await api.call('GET', loadedPath);
-  return loadedList.safeParse(answer.ok && answer.value.body.ok ? answer.value.body.value : null).data?.loaded ?? null;
+export async function loadedBy({ api }: ReadMember): Promise<readonly LoadedDefinition[] | null> {
+  return (await api.read(loadedPath, loadedList))?.loaded ?? null;
 }
 
 const compileLimitMs = 60_000;
@@ -177,12 +227,9 @@ function runChecker(args: readonly string[], input: unknown): Promise<Result<z.i
  * The `database.retention-policy` pairs for which any member has received points. Null if no member exposes its
  * statistics.
  */
-async function receivedBy(members: readonly Member[]): Promise<ReadonlySet<string> | null> {
+async function receivedBy(members: readonly ReadMember[]): Promise<ReadonlySet<string> | null> {
   const read = await Promise.all(
-    members.map(async ({ api }) => {
-      const answer = await api.call('GET', '/debug/vars');
-      return answer.ok && answer.value.body.ok ? receivedPoints(answer.value.body.value) : null;
-    }),
+    members.map(async ({ api }) => receivedPoints(await api.read('/debug/vars', z.unknown()))),
   );
   const known = read.filter((places) => places !== null);
   return known.length === 0 ? null : new Set(known.flatMap((points) => [...points.keys()]));

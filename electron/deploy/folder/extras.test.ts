@@ -43,3 +43,11 @@ it('shows no option of a handler that is deleted', () => {
   const [{ steps }] = projectChanges([], [member('a', [handler('h')])], { version: 2, removals: [extra] });
   expect([extra.spared, textOf(steps[0].had)]).toEqual([null, 'kind: post\n{\n  "url": "removed"\n}']);
 });
+
+it.each([
+  [{ ignored: [{ path: 'team', defines: null, isUnread: true }] }, 'team was not read whole'],
+  [{ ignored: [], findings: [{ path: 'a.yaml', isPartial: true }] }, 'a.yaml was not read whole'],
+])('spares everything while a part of the project was not read', (project, reason) => {
+  const extras = extrasOf([], { prune: ['*'], ...project }, [member('a', [task('a'), handler('h')])], []);
+  expect(extras.map(({ spared }) => spared)).toEqual([reason, reason]);
+});

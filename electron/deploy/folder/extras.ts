@@ -13,22 +13,26 @@ export interface Extra extends DefinitionName {
   readonly spared: string | null;
 }
 
+export const readInPart = 'was not read whole';
+
 /** `loaded` has what the `[load]` folder of any member owns. */
 export function extrasOf(
   entries: readonly ProjectEntry[],
-  { ignored, prune }: Pick<Project, 'ignored' | 'prune'>,
+  { ignored, prune, findings }: Pick<Project, 'ignored' | 'prune' | 'findings'>,
   members: readonly ComparedMember[],
   loaded: readonly LoadedDefinition[],
 ): readonly Extra[] {
   const own = new Map(entries.map((entry) => [keyOfName(nameOf(entry.own)), entry]));
   const loadedKeys = new Set(loaded.map(keyOfName));
+  const unread = ignored.find(({ isUnread }) => isUnread) ?? findings?.find(({ isPartial }) => isPartial);
   const reasonFor = (name: DefinitionName): string | null => {
     if (own.has(keyOfName(name))) return 'its file names other members';
     if (loadedKeys.has(keyOfName(name))) return 'it comes from [load]';
     const file = ignored.find((one) => mayDefine(one, name));
     if (file !== undefined) return `it ${file.defines?.id === null ? 'may have' : 'has'} the file ${file.path}`;
     const ids = name.topic === null ? [name.id] : [name.id, `${name.topic}/${name.id}`];
-    return matchesAny(prune, ids) ? null : `no pattern under prune in ${settingsFile} fits it`;
+    if (!matchesAny(prune, ids)) return `no pattern under prune in ${settingsFile} fits it`;
+    return unread === undefined ? null : `${unread.path} ${readInPart}`;
   };
   const extras = new Map<string, Extra>();
   for (const member of members)

@@ -34,6 +34,8 @@ export interface ProjectPolicy extends Pick<Project, 'version'> {
   readonly isOldRollout?: boolean;
   /** What `--prune` deletes. It is checked together with the other changes, because it may be half of a rename. */
   readonly removals?: readonly DefinitionName[];
+  /** The tasks that are switched off wherever they run, and otherwise stay as they are. */
+  readonly switchedOff?: readonly Definition[];
 }
 
 /** Fails if a file has an error, because the comparison would silently leave it out. */
@@ -54,7 +56,7 @@ export function belongsOn({ members = [] }: ProjectEntry, { api }: Pick<Compared
   return belongsAt(members, new URL(api.shown).host) || matchesAny(members, [api.shown]);
 }
 
-/** Without an entry, the definition is deleted. */
+/** Without an entry, the definition is deleted or switched off. */
 interface Wish {
   readonly name: DefinitionName;
   readonly own: Definition | null;
@@ -71,11 +73,12 @@ export function projectChanges(
   const wishes: readonly Wish[] = [
     ...project.map((entry) => ({ name: nameOf(entry.own), own: entry.own, entry })),
     ...removals.map(({ kind, id, topic }) => ({ name: { kind, id, topic }, own: null })),
+    ...(policy.switchedOff ?? []).map((own) => ({ name: nameOf(own), own })),
   ];
   return compare(wishes, members, {
     repairs: !isOldRollout,
-    resolve: ({ entry }, place, all) =>
-      entry === undefined ? ok(null) : wantedOf(entry, place, all, { ...policy, logins }),
+    resolve: ({ entry, own }, place, all) =>
+      entry === undefined ? ok(own && switchedOff(place.had)) : wantedOf(entry, place, all, { ...policy, logins }),
     explain(change, { entry }) {
       const steps = change.steps.map((step) => masked(step, entry, isOldRollout));
       if (entry === undefined) return { ...change, steps };

@@ -1,6 +1,7 @@
 /**
  * A client for the HTTP API of any Kapacitor server, including 1.5.4. Accepts URLs in the same format as KAPACITOR_URL.
  */
+import type { ZodType } from 'zod';
 import { hideSecrets } from '../../../member/base/hide-secrets.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { httpCall, jsonOf, type Access, type HttpCall } from '../../clusters/http-call.ts';
@@ -65,6 +66,12 @@ export class KapacitorApi {
     return url !== null && /^https?:$/.test(url.protocol) && url.host !== ''
       ? ok(new KapacitorApi(url, access))
       : err('must be an http or https URL, as in http://localhost:9092');
+  }
+
+  /** Null unless the server answers in this form. */
+  async read<T>(path: string, schema: ZodType<T>, query: Query = {}): Promise<T | null> {
+    const answer = await this.call('GET', path, { query });
+    return answer.ok && answer.value.body.ok ? (schema.safeParse(answer.value.body.value).data ?? null) : null;
   }
 
   /**

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { countsIn } from '../../contract/member-counts.ts';
 import { taskCounts, taskStats } from '../../contract/task-counts.ts';
-import type { KapacitorApi, Query } from '../server/kapacitor-api.ts';
+import type { KapacitorApi } from '../server/kapacitor-api.ts';
 import { receivedPoints } from '../checks/checks.ts';
 import type { MemberCounts } from './figures.ts';
 import { isUnproven, noPast, pastOf, verdict, type TaskPast, type TaskReading } from './judge.ts';
@@ -41,27 +41,22 @@ const everything = '1000000';
 
 /** `now` returns the wall-clock time in milliseconds. */
 export function healthOf(name: string, api: KapacitorApi, now: () => number): Health {
-  const read = async <T>(path: string, schema: z.ZodType<T>, query: Query = {}): Promise<T | null> => {
-    const answer = await api.call('GET', path, { query });
-    if (!answer.ok || !answer.value.body.ok) return null;
-    return schema.safeParse(answer.value.body.value).data ?? null;
-  };
   const listed = async (ids: ReadonlySet<string>): Promise<readonly z.infer<typeof listedTask>[] | null> => {
     const isLong = ids.size > mostSingleReads;
     // The short list only shows that the member responds.
     const query = isLong
       ? { fields: ['error', 'stats', 'last-enabled', 'dbrps'], limit: everything }
       : { fields: 'id', limit: '1' };
-    const list = await read('/tasks', taskList, query);
+    const list = await api.read('/tasks', taskList, query);
     if (list === null || isLong) return list?.tasks.filter(({ id }) => ids.has(id)) ?? null;
-    const each = await Promise.all(Array.from(ids, (id) => read(`/tasks/${encodeURIComponent(id)}`, listedTask)));
+    const each = await Promise.all(Array.from(ids, (id) => api.read(`/tasks/${encodeURIComponent(id)}`, listedTask)));
     return each.filter((task) => task !== null);
   };
   const tasks: Health['tasks'] = async (ids) => {
     const all = await listed(ids);
     return all && new Map(all.map((task) => [task.id, readingOf(task, now())]));
   };
-  const received = async () => receivedPoints(await read('/debug/vars', z.unknown()));
+  const received = async () => receivedPoints(await api.read('/debug/vars', z.unknown()));
   return {
     tasks,
     async watch(ids, earlier) {
@@ -90,8 +85,8 @@ export function healthOf(name: string, api: KapacitorApi, now: () => number): He
     },
     async counts() {
       const [list, statistics] = await Promise.all([
-        read('/tasks', taskList, { fields: 'error', limit: everything }),
-        read('/debug/vars', z.unknown()),
+        api.read('/tasks', taskList, { fields: 'error', limit: everything }),
+        api.read('/debug/vars', z.unknown()),
       ]);
       const counts = countsIn(statistics);
       if (list === null || counts === null) return null;

@@ -90,6 +90,7 @@ export function projectSources(dir: string, { drafts, isFlat, mostFolders }: Lis
         path,
         reason: reason ?? error ?? 'it is not a task, template or handler',
         defines: isLeftOver(path) ? null : definedBy(path, text, kind),
+        ...(reason === 'it is in disabled/' && (kind === 'task' || kind === 'handler') ? { isDisabled: true } : {}),
       });
   }
   return {

@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs';
 import { posix } from 'node:path';
-import type { Project, ProjectFile, ProjectRequest } from '../../api/project.ts';
+import type { IgnoredFile, Project, ProjectFile, ProjectRequest } from '../../api/project.ts';
 import { conflictIn } from '../../base/text-checks.ts';
 import type { CheckOptions } from '../../pipeline/check/finding.ts';
 import { readScriptTest } from '../../tasks/script-tests/script-test.ts';
@@ -70,9 +70,13 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
       .map((source) => checkEnvironment(source, scripts, handlers, version)),
     ...others,
   ];
+  const isLive = ({ defines }: IgnoredFile): boolean =>
+    defines?.isHandler === true
+      ? handlers.some(({ definition }) => definition?.name.id === defines.id)
+      : scripts.tasks.some(({ path }) => idOf(path) === defines?.id);
   return {
     files: options.isWanted === undefined ? withoutDuplicates(files) : files,
-    ignored,
+    ignored: ignored.map((one) => (one.isDisabled === true && isLive(one) ? { ...one, isDisabled: false } : one)),
     prune,
     version,
     environments: environments.map(({ path }) => idOf(path)),

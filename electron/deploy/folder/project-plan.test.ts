@@ -1,0 +1,98 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { projectFor } from '../../../member/shell/project/project-order.ts';
+import { definitionsOf } from '../definition.ts';
+import { projectEntries } from './project-changes.ts';
+import { projectPlan } from './project-plan.ts';
+
+const script = `dbrp "d"."r"\nvar wait = 1m\nstream|from()|alert().crit(lambda: TRUE).stateChangesOnly(wait).topic('t')\n`;
+const task = (id, status = 'enabled') => ({
+  id,
+  'template-id': '',
+  type: 'stream',
+  dbrps: [{ db: 'd', rp: 'r' }],
+  script,
+  status,
+  vars: {},
+});
+const handler = (id, url = 'http://pager', topic = 't') => ({ id, topic, kind: 'post', match: '', options: { url } });
+const handlerFile = (id) => `topic: t\nid: ${id}\nkind: post\noptions: { url: "http://pager" }\n`;
+
+function plan(version, files, deployed, order = {}) {
+  const dir = mkdtempSync(join(tmpdir(), 'project-plan-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  for (const [path, text] of Object.entries({ 'kapacitor-lab.yaml': `version: ${version}\nprune: ["*"]`, ...files })) {
+    mkdirSync(dirname(join(dir, path)), { recursive: true });
+    writeFileSync(join(dir, path), text);
+  }
+  const project = projectFor({ dir, check: { isCluster: false }, ...order }).value;
+  const source = { project, entries: projectEntries(project.files).value, environment: null, prunes: false, ...order };
+  return projectPlan(source, [{ name: 'm', api: { shown: 'http://m' }, before: definitionsOf(deployed) }], []);
+}
+const wanted = ({ changes }) => changes.flatMap(({ steps }) => steps.map((step) => step.wanted));
+
+it('switches off a task whose only file is in disabled/, and creates none from there', () => {
+  const files = {
+    'disabled/a.tick': 'a draft',
+    'disabled/b.tick': script,
+    'tasks/b.tick': script,
+    'disabled/c.tick': script,
+  };
+  const planned = plan(2, files, [task('a'), task('b')], { prunes: true });
+  expect([wanted(planned), planned.extras, planned.left]).toEqual([[task('a', 'disabled')], [], []]);
+  expect(wanted(plan(2, files, [task('a', 'disabled'), task('b')]))).toEqual([]);
+});
+
+it('leaves such a task running in version 1, and says that this is left to do', () => {
+  const files = { 'disabled/a.tick': script, 'disabled/b.tick': script };
+  const planned = plan(1, files, [task('a'), task('b', 'disabled')]);
+  expect([wanted(planned), planned.left]).toEqual([[], [expect.stringContaining('The task a still runs')]]);
+});
+
+it.each([1, 2])('follows status: disabled in version %i', (version) => {
+  const planned = plan(version, { 'tasks/a.tick': script, 'tasks/a.yaml': 'status: disabled' }, [task('a')]);
+  expect(wanted(planned)).toEqual([task('a', 'disabled')]);
+});
+
+it('names a second document, although its file has no change, and prunes nothing', () => {
+  const files = { 'handlers/chat.yaml': `${handlerFile('chat')}---\n${handlerFile('pager')}` };
+  expect(plan(2, files, [handler('chat'), handler('pager')], { prunes: true })).toMatchObject({
+    changes: [],
+    remarks: [expect.stringMatching(/^Warning: handlers\/chat.yaml: line 5: everything after/)],
+    doubts: [expect.stringContaining('everything after')],
+    left: ['--prune does not delete handler t/pager, because handlers/chat.yaml was not read whole.'],
+  });
+});
+
+it('doubts the changes only if the environment that they use has a warning', () => {
+  const files = {
+    'tasks/a.tick': script,
+    'environments/prod.yaml': 'vars: { wait: 300 }',
+    'environments/test.yaml': '',
+  };
+  expect(plan(2, files, [], { environment: 'prod' }).doubts).toEqual([expect.stringContaining('300 nanoseconds')]);
+  expect(plan(2, files, [], { environment: 'test' })).toMatchObject({
+    doubts: [],
+    remarks: [expect.stringContaining('300 nano')],
+  });
+});
+
+it.each([
+  [{ 'handlers/p.yaml': handlerFile('p') }, handler('p', 'http://joe:pw@pager'), 'keeps a login for pager'],
+  [{ 'disabled/p.yaml': handlerFile('p') }, handler('p'), 'the handler t/p goes on sending'],
+])('warns of what an empty plan leaves in the cluster', (files, deployed, text) => {
+  const { changes, remarks } = plan(1, files, [deployed]);
+  expect([changes, remarks.at(-1)]).toEqual([[], expect.stringContaining(text)]);
+});
+
+it('warns that a handler with a new topic leaves the old one behind', () => {
+  const { changes } = plan(2, { 'handlers/p.yaml': handlerFile('p') }, [
+    handler('p', 'http://a', 'hosts'),
+    handler('chat', 'http://a', 'hosts'),
+  ]);
+  expect(changes[0].checks).toMatchObject([
+    { isWarning: true, text: expect.stringContaining('handler hosts/p stays') },
+  ]);
+});

@@ -1,0 +1,150 @@
+/** Compares a project with the members, and says what follows from it. This module has no side effects. */
+import { ignoredLines } from '../../../member/api/ignored-lines.ts';
+import type { LoadedDefinition } from '../../../member/api/loaded.ts';
+import type { Project, ProjectFinding } from '../../../member/api/project.ts';
+import { settingsFile } from '../../../member/base/project-files.ts';
+import { changeName, namesOf, type RolloutCheck } from '../../contract/connections.ts';
+import { warning, withChecks, type Change } from '../change.ts';
+import { isTask, keyOfName, listOf, nameOf } from '../definition.ts';
+import { hostLackingLogin, hostsWithLogin } from '../lab/placeholders.ts';
+import { extrasOf, readInPart, type Extra } from './extras.ts';
+import { projectChanges, type ComparedMember, type ProjectEntry } from './project-changes.ts';
+
+export interface PlanSource {
+  readonly project: Project;
+  readonly entries: readonly ProjectEntry[];
+  readonly environment: string | null;
+  readonly prunes: boolean;
+  /** See `ProjectPolicy`. */
+  readonly isOldRollout: boolean;
+}
+
+export interface ProjectPlan {
+  readonly changes: readonly Change[];
+  /** What only the cluster has, and keeps. */
+  readonly extras: readonly Extra[];
+  /** What the user should know, and that belongs to no change. */
+  readonly remarks: readonly string[];
+  /** The warnings among the remarks that may concern the changes, or mean that some are missing. */
+  readonly doubts: readonly string[];
+  /** How the cluster will still differ from the files afterwards. */
+  readonly left: readonly string[];
+}
+
+/** `loaded` has what the `[load]` folder of any member owns. */
+export function projectPlan(
+  source: PlanSource,
+  members: readonly ComparedMember[],
+  loaded: readonly LoadedDefinition[],
+): ProjectPlan {
+  const { project, entries, prunes, isOldRollout } = source;
+  const { version, findings = [] } = project;
+  const all = extrasOf(entries, project, members, loaded);
+  const removals = all.filter(({ spared }) => prunes && spared === null);
+  const disabled = all.filter(({ kind, id }) =>
+    project.ignored.some(
+      ({ isDisabled, defines }) =>
+        isDisabled === true && defines?.id === id && kind === (defines.isHandler ? 'handler' : 'task'),
+    ),
+  );
+  const off = version === 1 ? [] : disabled.filter(({ kind }) => kind === 'task');
+  const switchedOff = off.flatMap(({ held }) => held.slice(0, 1).map(({ had }) => had));
+  const extras = all.filter((extra) => !removals.includes(extra) && !off.includes(extra));
+  const pathsOf = new Map(entries.map(({ own, paths }) => [keyOfName(nameOf(own)), paths]));
+  const told = new Set<ProjectFinding>();
+  const changes = projectChanges(entries, members, { version, isOldRollout, removals, switchedOff }).map((change) => {
+    const own = findings.filter(({ path }) => pathsOf.get(keyOfName(change))?.includes(path));
+    for (const finding of own) told.add(finding);
+    return withChecks(change, [...own.map(checkOf), ...movedFrom(change, extras)]);
+  });
+  const others = findings.filter((finding) => !told.has(finding));
+  const isOverlay = (path: string): boolean =>
+    changes.length > 0 && path.includes(`environments/${source.environment}.`);
+  const unread = project.ignored.filter(({ isUnread }) => isUnread === true);
+  const withheld = extras.filter(({ spared }) => prunes && spared?.endsWith(readInPart) === true);
+  return {
+    changes,
+    extras,
+    remarks: [
+      ...folderRemarks(source),
+      ...others.map(({ isWarning, text }) => `${isWarning ? 'Warning' : 'Note'}: ${text}`),
+      ...disabled
+        .filter(({ kind }) => kind === 'handler')
+        .map(
+          (one) =>
+            `Warning: the ${changeName(one)} goes on sending. To end that, delete its file in disabled/, and prune it.`,
+        ),
+      ...(version === 1 ? keptLogins(entries, members, changes) : []),
+    ],
+    doubts: [
+      ...others
+        .filter(({ isPartial, isWarning, path }) => isPartial || (isWarning && isOverlay(path)))
+        .map(({ text }) => text),
+      ...ignoredLines(unread),
+    ],
+    left: [
+      ...(version === 1 && !isOldRollout ? stillRunning(disabled) : []),
+      ...(withheld.length === 0
+        ? []
+        : [`--prune does not delete ${namesOf(withheld)}, because ${withheld[0]?.spared}.`]),
+    ],
+  };
+}
+
+function checkOf({ text, isWarning }: ProjectFinding): RolloutCheck {
+  return { of: 'file', result: 'note', text, ...(isWarning ? { isWarning } : {}) };
+}
+
+/** A handler's topic is a part of its name, so a file with a changed topic adds a handler, and moves none. */
+function movedFrom({ kind, state, id }: Change, extras: readonly Extra[]): readonly RolloutCheck[] {
+  return extras
+    .filter((extra) => kind === 'handler' && state === 'new' && extra.kind === kind && extra.id === id)
+    .map((extra) => warning(`The ${changeName(extra)} stays, and goes on sending. If you meant to move it, prune it.`));
+}
+
+function folderRemarks({ project, entries, environment, isOldRollout }: PlanSource): readonly string[] {
+  const { top, environments, ignored, version } = project;
+  const off = ignored.filter(
+    ({ isDisabled, defines }) => version > 1 && isDisabled === true && defines?.isHandler === false,
+  );
+  const skipsEnvironments = environment === null && environments.length > 0 && !isOldRollout;
+  return [
+    ...(entries.length === 0 ? ['The folder has no tasks, templates or handlers.'] : []),
+    ...(top === undefined ? [] : [`This is only a part of the project in ${top}.`]),
+    ...(skipsEnvironments ? ['Without --env, no file in environments/ is used.'] : []),
+    ...(off.length === 0 ? [] : [`Switched off, and otherwise not read: ${off.map(({ path }) => path).join(', ')}`]),
+    ...ignoredLines(ignored.filter((one) => !off.includes(one))),
+  ];
+}
+
+function stillRunning(disabled: readonly Extra[]): readonly string[] {
+  return disabled
+    .filter(({ held }) => held.some(({ had }) => isTask(had) && had.status === 'enabled'))
+    .map(
+      ({ id }) =>
+        `The task ${id} still runs, although its only file is in disabled/. To switch it off, set version: 2 in ${settingsFile}.`,
+    );
+}
+
+function keptLogins(
+  entries: readonly ProjectEntry[],
+  members: readonly ComparedMember[],
+  changes: readonly Change[],
+): readonly string[] {
+  const blocked = new Set(
+    changes.filter(({ checks }) => checks.some(({ result }) => result === 'error')).map(keyOfName),
+  );
+  const owns = new Map(entries.map(({ own }) => [keyOfName(nameOf(own)), own]));
+  const lines = members
+    .flatMap(({ before }) => listOf(before))
+    .flatMap((had) => {
+      const key = keyOfName(nameOf(had));
+      const host = blocked.has(key) ? undefined : hostLackingLogin(had, owns.get(key) ?? null, hostsWithLogin([had]));
+      return host === undefined
+        ? []
+        : [
+            `Warning: the ${changeName(nameOf(had))} keeps a login for ${host} that its file lacks. With version: 2 in ${settingsFile}, the login is removed.`,
+          ];
+    });
+  return [...new Set(lines)];
+}
