@@ -85,10 +85,10 @@ const shots = {
   ],
   'topology-lost': ['scene=topology&still&lost', (page) => page.waitForTimeout(400)],
   alerts: ['scene=topology&still&screen=alerts&alert=taken'],
-  'alerts-normal': ['scene=topology&still&screen=alerts', openTab(/^Traces/)],
+  'alerts-normal': ['scene=topology&still&screen=alerts', openTab(/^History/)],
   'alerts-inline': ['scene=topology&still&screen=alerts&alert=inline'],
   'alerts-pending': ['scene=failover&still&screen=alerts&alert=held'],
-  'alerts-empty': ['scene=empty&still&screen=alerts', openTab(/^Traces/)],
+  'alerts-empty': ['scene=empty&still&screen=alerts', openTab(/^History/)],
   tasks: [
     'scene=topology&still&screen=tasks',
     async (page) => {
@@ -137,18 +137,18 @@ const shots = {
     },
   ],
   recordings: ['scene=topology&still&screen=tasks', compareVersions],
-  'recordings-full': ['scene=recordings-full&still&screen=tasks', openTab(/^Recordings/)],
+  'recordings-full': ['scene=recordings-full&still&screen=tasks', openRecordings()],
   'recordings-delete-old': [
     'scene=recordings-full&still&screen=tasks',
-    openTab(/^Recordings/, (page) => page.getByRole('button', { name: 'Delete old recordings' }).click()),
+    openRecordings((page) => page.getByRole('button', { name: 'Delete old recordings' }).click()),
   ],
-  'recordings-empty': ['scene=bare&still&screen=tasks', openTab(/^Recordings/)],
+  'recordings-empty': ['scene=bare&still&screen=tasks', openRecordings()],
   'tasks-empty': ['scene=bare&still&screen=tasks'],
   'topics-empty': ['scene=bare&still&screen=topics'],
   'inbox-empty': ['scene=bare&still&screen=alerts', openTab(/^Inbox/)],
   'recordings-new': [
     'scene=topology&still&screen=tasks',
-    openTab(/^Recordings/, (page) => page.getByRole('button', { name: 'Record a query' }).click()),
+    openRecordings((page) => page.getByRole('button', { name: 'Record a query' }).click()),
   ],
   terminals: ['scene=topology&dock=terminals', typeInTerminals],
   'terminals-failed': ['scene=refused&dock=terminals', (page) => page.waitForTimeout(500)],
@@ -194,7 +194,7 @@ const shots = {
   ],
   'recordings-stream': [
     'scene=topology&still&screen=tasks',
-    openTab(/^Recordings/, (page) => page.getByRole('button', { name: 'Record the stream' }).click()),
+    openRecordings((page) => page.getByRole('button', { name: 'Record the stream' }).click()),
   ],
   'connections-loading': [
     'scene=topology&still&labs',
@@ -223,7 +223,7 @@ function beforeReading(state, scene, wait) {
   ];
   return {
     [`tasks-${state}`]: at('tasks'),
-    [`recordings-${state}`]: at('tasks', openTab(/^Recordings/)),
+    [`recordings-${state}`]: at('tasks', openRecordings()),
     [`differences-${state}`]: at('tasks', openTab(/^Differences/)),
     [`topics-${state}`]: at('topics'),
     [`inbox-${state}`]: at('alerts', openTab(/^Inbox/)),
@@ -282,7 +282,7 @@ async function influx(page) {
 function openDelivery(title) {
   return async (page) => {
     await page.getByRole('tab', { name: /^Inbox/ }).click();
-    await page.getByRole('option', { name: title }).first().click();
+    await page.getByRole('row', { name: title }).first().click();
   };
 }
 
@@ -311,7 +311,7 @@ async function compareVersions(page) {
   const editor = page.getByRole('textbox', { name: 'TICKscript of cpu_high' });
   await editor.getByText('20.0', { exact: true }).dblclick();
   await page.keyboard.type('16');
-  await page.getByRole('tab', { name: /^Recordings/ }).click();
+  await openRecordings()(page);
   await page.waitForTimeout(1_500);
 }
 
@@ -376,6 +376,14 @@ async function writeWrongDelay(page) {
   await page.keyboard.press('Shift+End');
   await page.keyboard.insertText('delay-per-member = "2"');
   await page.getByRole('alert').waitFor();
+}
+
+function openRecordings(act) {
+  return async (page) => {
+    await page.evaluate(() => window.demo.session.setState({ views: { tasks: 'recordings' } }));
+    await page.waitForTimeout(800);
+    await act?.(page);
+  };
 }
 
 function openTab(name, act) {

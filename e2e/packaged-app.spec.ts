@@ -69,11 +69,11 @@ test('the packed app runs a lab with a failover, a terminal and the command line
       const own = deliveries.filter((each) => each.id === 'cpu_high:web-03' && each.level === level);
       return own.flatMap(({ by }) => by.map(({ member }) => members.find(({ id }) => id === member)?.name));
     };
-    await lab.runFromPalette('web-03', 'Make web-03 run hot');
+    await lab.runFromPalette('web-03', 'Raise an alert for web-03');
     await expect.poll(() => sendersOf('CRITICAL')).not.toEqual([]);
     const [first = ''] = await sendersOf('CRITICAL');
     command('fault', 'crash', first);
-    await lab.runFromPalette('web-03', 'Let web-03 cool down');
+    await lab.runFromPalette('web-03', 'End the alert for web-03');
     await expect.poll(() => sendersOf('OK')).not.toEqual([]);
     const [second = ''] = await sendersOf('OK');
     expect(members.map(({ name }) => name).filter((name) => name !== first)).toContain(second);

@@ -1,4 +1,4 @@
-/** The list of alert events, and the details of the selected one. */
+/** A lab's History, and the trace of the chosen entry. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export class Alerts {
@@ -10,24 +10,27 @@ export class Alerts {
 
   constructor(page: Page) {
     this.page = page;
-    this.list = page.getByRole('listbox', { name: 'Alert events' });
-    this.detail = page.getByRole('region', { name: 'Alert detail' });
+    this.list = page.getByRole('grid', { name: 'History' });
+    this.detail = page.getByRole('region', { name: 'Trace' });
     this.outcome = this.detail.getByRole('status', { name: 'What happened to this alert' });
     this.table = this.detail.getByRole('table', { name: 'What each member did' });
   }
 
   /** Events with this level and ID, newest first. */
   events(level: string, event: string): Locator {
-    return this.list.getByRole('option', { name: new RegExp(`^${level} ${event}, `) });
+    return this.list.getByRole('row').filter({ hasText: `${level} ${event} ` });
   }
 
   async choose(level: string, event: string): Promise<Locator> {
     const option = this.events(level, event).first();
     // A new event moves the rows, so a click may land on a neighbour.
     await expect(async () => {
+      // New rows wait while the pointer is over the list.
+      await this.page.mouse.move(0, 0);
       await option.click({ timeout: 30_000 });
       await expect(option).toHaveAttribute('aria-selected', 'true', { timeout: 2_000 });
     }).toPass({ timeout: 60_000 });
+    await this.page.mouse.move(0, 0);
     return option;
   }
 

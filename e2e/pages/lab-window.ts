@@ -18,7 +18,7 @@ export const screenNames = [
   'Troubleshooting',
 ] as const;
 export type ScreenName = (typeof screenNames)[number];
-export type DockTab = 'Timeline' | 'Terminals' | 'Logs' | 'Commands';
+export type DockTab = 'Timeline' | 'Inbox' | 'Terminals' | 'Logs' | 'Commands';
 
 export class LabWindow {
   readonly page: Page;
@@ -67,8 +67,8 @@ export class LabWindow {
     await this.sidebar.getByRole('link', { name: screen, exact: true }).click();
     await expect(this.page.getByRole('main', { name: screen, exact: true })).toBeVisible();
     // A screen reopens with the view that was last shown.
-    if (screen === 'Alerts') await this.page.getByRole('tab', { name: /^Traces/ }).click();
-    if (screen === 'Tasks') await this.page.getByRole('tab', { name: 'Scripts' }).click();
+    if (screen === 'Alerts') await this.page.getByRole('tab', { name: 'History' }).click();
+    if (screen === 'Tasks') await this.tasks.showList('narrow');
   }
 
   async openDock(tab: DockTab): Promise<void> {

@@ -1,7 +1,8 @@
-/** The screens that somebody on call uses: Firing, Events, Silences and the health of the tasks. */
+/** The screens that somebody on call uses: Firing, History, Silences and the health of the tasks. */
 import type { Locator, Page } from '@playwright/test';
 import type { Estate } from '../fixtures/estate.ts';
 import { connect } from './connect-wizard.ts';
+import { Tasks } from './tasks.ts';
 
 export class OnCall {
   readonly sidebar: Locator;
@@ -45,6 +46,11 @@ export class OnCall {
   async open(screen: string, view: string): Promise<void> {
     await this.link(screen).click();
     await this.view(view).click();
+  }
+
+  async openTasks(width: 'narrow' | 'table'): Promise<void> {
+    await this.link('Tasks').click();
+    await new Tasks(this.page).showList(width);
   }
 
   link(screen: string): Locator {

@@ -17,6 +17,23 @@ export class Tasks {
     this.underlined = page.locator('.cm-lintRange-error');
   }
 
+  /** Goes there from any view of the screen Tasks. */
+  async showList(width: 'narrow' | 'table'): Promise<void> {
+    const back = this.page.getByRole('button', { name: 'Back to the script' });
+    await back.or(this.page.getByRole('tab', { name: 'Scripts' })).click();
+    const toggle = this.page.getByRole('button', { name: 'Table', exact: true });
+    // The form for a new task hides the list.
+    await expect(toggle.or(this.page.getByRole('textbox', { name: /^(Task|Template) name$/ }))).toBeVisible();
+    if ((await toggle.isVisible()) && (await toggle.getAttribute('aria-pressed')) !== String(width === 'table'))
+      await toggle.click();
+  }
+
+  /** From the script that is open. */
+  async openRecordings(): Promise<void> {
+    await this.page.getByRole('radio', { name: 'Recording', exact: true }).click();
+    await this.page.getByRole('button', { name: 'Record and compare' }).click();
+  }
+
   task(id: string): Locator {
     return this.list.getByRole('option', { name: new RegExp(`^${id}, `) });
   }

@@ -58,14 +58,16 @@ test('topology: normal, with a member and a link selected, with a menu, with fau
 
 test('alerts with an event', async ({ lab }) => {
   await lab.goTo('Alerts');
-  await lab.runFromPalette('hot web-02', 'Make web-02 run hot');
+  await lab.runFromPalette('raise web-02', 'Raise an alert for web-02');
   await lab.alerts.choose('CRITICAL', 'cpu_high:web-02');
   await expect(lab.alerts.outcome).toContainText('Delivered once', { timeout: 20_000 });
   await expectNoViolation(lab.page, 'alerts');
-  await lab.runFromPalette('cool web-02', 'Let web-02 cool down');
-  await lab.page.getByRole('tab', { name: /^Inbox/ }).click();
+  await lab.runFromPalette('end web-02', 'End the alert for web-02');
+  await lab.openDock('Inbox');
+  await lab.page.getByRole('grid', { name: 'Deliveries' }).getByRole('row').nth(1).click();
   await expect(lab.page.getByRole('region', { name: 'Body' })).toBeVisible();
   await expectNoViolation(lab.page, 'inbox');
+  await lab.restoreDock();
 });
 
 test('topics and handlers, with a new handler', async ({ lab }) => {
@@ -83,7 +85,11 @@ test('tasks, recordings, differences and configuration', async ({ lab }) => {
   for await (const view of eachView(page, ['Tasks', 'Configuration'])) await expectNoViolation(page, view);
   await page.getByRole('tab', { name: 'File' }).click();
   await lab.goTo('Tasks');
-  await page.getByRole('tab', { name: /^Recordings/ }).click();
+  await lab.tasks.showList('table');
+  await expectNoViolation(page, 'the table of tasks');
+  await lab.runFromPalette('backtest', 'Backtest');
+  await expectNoViolation(page, 'a backtest');
+  await lab.runFromPalette('recordings', 'Recordings');
   await page.getByRole('button', { name: 'Record the stream' }).click();
   await expect(page.getByRole('dialog', { name: 'Record data' })).toBeVisible();
   await expectNoViolation(page, 'a new recording');
@@ -152,7 +158,7 @@ test('data with each of its sources, and troubleshooting with its report', async
 });
 
 test("the dock's tabs", async ({ lab }) => {
-  for (const tab of ['Terminals', 'Logs', 'Commands', 'Timeline'] as const) {
+  for (const tab of ['Inbox', 'Terminals', 'Logs', 'Commands', 'Timeline'] as const) {
     await lab.openDock(tab);
     await expectNoViolation(lab.page, `dock, ${tab}`);
   }

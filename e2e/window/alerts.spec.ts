@@ -8,11 +8,11 @@ import { taskRuns } from '../fixtures/member-api.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
 import { OnCall } from '../pages/on-call.ts';
 
-test('web-03 runs hot: one event, handled once by the first owner; the other members dropped it or were told', async ({
+test('an alert for web-03: one event, handled once by the first owner; the other members dropped it or were told', async ({
   lab,
 }) => {
   await lab.goTo('Alerts');
-  await lab.runFromPalette('hot web-03', 'Make web-03 run hot');
+  await lab.runFromPalette('raise web-03', 'Raise an alert for web-03');
   await lab.alerts.choose('CRITICAL', 'cpu_high:web-03');
   await expect(lab.alerts.outcome).toContainText(
     /^Delivered once, by kapacitor-\d, \d+(\.\d+)? m?s after the event\./,
@@ -28,16 +28,12 @@ test('web-03 runs hot: one event, handled once by the first owner; the other mem
     const published = rows.filter(([, , , did]) => did?.startsWith('Published'));
     expect(published.map(([, member]) => member).toSorted()).toEqual(['kapacitor-1', 'kapacitor-2', 'kapacitor-3']);
   }).toPass({ timeout: 15_000 });
-  await lab.runFromPalette('cool web-03', 'Let web-03 cool down');
+  await lab.runFromPalette('end web-03', 'End the alert for web-03');
   await lab.alerts.choose('OK', 'cpu_high:web-03');
 
-  await test.step('the history has the change too, and leads to its trace', async () => {
-    const onCall = new OnCall(lab.page);
-    await onCall.view('Events').click();
-    await onCall.history.filter({ hasText: 'CRITICAL cpu_high:web-03' }).first().click();
-    await expect(onCall.entry).toContainText(/delivered at .*Sent by kapacitor-\d/);
-    await onCall.entry.getByRole('button', { name: 'Show trace' }).click();
-    await expect(lab.alerts.events('CRITICAL', 'cpu_high:web-03').first()).toHaveAttribute('aria-selected', 'true');
+  await test.step('the same entry says what the members have recorded', async () => {
+    await lab.alerts.choose('CRITICAL', 'cpu_high:web-03');
+    await expect(new OnCall(lab.page).entry).toContainText(/delivered at .*Sent by kapacitor-\d/);
   });
 });
 
@@ -47,8 +43,7 @@ test('a test alert is sent to its topic and delivered once', async ({ lab }) => 
   const menu = lab.page.getByRole('menu');
   await menu.getByRole('menuitem', { name: 'From kapacitor-3' }).click();
   await expect(lab.note('Test alert sent.')).toBeVisible();
-  const newest = lab.alerts.list.getByRole('option').first();
-  await expect(newest).toContainText('delivered once');
+  await expect(await lab.alerts.choose('INFO', 'test:cpu-alerts')).toContainText('delivered once');
   await withHugeText(lab.page);
 });
 
@@ -59,7 +54,7 @@ test('each member that runs the inline example delivers its alert: three deliver
   for (const { api } of await runningMembers(lab.home)) await taskRuns(api, 'cpu_inline');
   await lab.openDock('Timeline');
   await lab.goTo('Alerts');
-  await lab.runFromPalette('hot web-05', 'Make web-05 run hot');
+  await lab.runFromPalette('raise web-05', 'Raise an alert for web-05');
   const option = await lab.alerts.choose('CRITICAL', 'cpu_inline:web-05');
   await expect(option).toContainText('delivered 3 times', { timeout: 20_000 });
   await expect(lab.alerts.detail.getByText('inline handler, one per member')).toBeVisible();
@@ -73,5 +68,5 @@ test('each member that runs the inline example delivers its alert: three deliver
         .toSorted(),
     ).toEqual(['kapacitor-1', 'kapacitor-2', 'kapacitor-3']);
   }).toPass({ timeout: 15_000 });
-  await lab.runFromPalette('cool web-05', 'Let web-05 cool down');
+  await lab.runFromPalette('end web-05', 'End the alert for web-05');
 });

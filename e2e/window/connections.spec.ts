@@ -121,15 +121,14 @@ test('tasks, handlers and alert services run in a new lab, and nobody is paged',
   await expect(
     page.getByRole('listbox', { name: 'Task list' }).getByRole('option', { name: /cpu_high/ }),
   ).toBeVisible();
-  await page.getByRole('link', { name: 'Alerts' }).click();
-  await page.getByRole('tab', { name: /Inbox/ }).click();
+  await page.getByRole('tab', { name: 'Inbox' }).click();
   const catches = page.getByRole('switch', { name: 'Redirect this lab’s alerts to the inbox' });
   await expect(catches).toBeChecked();
   await expect(catches).toBeDisabled();
   await write([member?.api ?? ''], 'door open=1');
-  const deliveries = page.getByRole('listbox', { name: 'Deliveries' });
+  const deliveries = page.getByRole('grid', { name: 'Deliveries' });
   for (const name of ['POST to /endpoint', 'POST to /handler', 'Slack, #door'])
-    await expect(deliveries.getByRole('option', { name }).first()).toBeVisible();
+    await expect(deliveries.getByRole('row', { name }).first()).toBeVisible();
   expect(receiver.asked).toEqual([]);
 });
 

@@ -8,7 +8,7 @@ test('three clicks from a fresh lab to the first alert', async ({ fresh }) => {
   const { page } = await fresh();
   await new FirstStart(page).start.click();
   await page.getByRole('link', { name: 'Data', exact: true }).click({ timeout: 20_000 });
-  await page.getByRole('button', { name: 'Make web-01 run hot' }).click();
+  await page.getByRole('button', { name: 'Raise an alert for web-01' }).click();
   await expect(page.getByRole('button', { name: /^CRITICAL cpu_high:web-01, / })).toBeVisible({ timeout: 15_000 });
 });
 

@@ -42,7 +42,7 @@ const size = { members: 2, tasks: 3, firingTasks: 0, hosts: 0 };
 
 async function expectAnswers(page: Page): Promise<void> {
   const onCall = new OnCall(page);
-  await onCall.open('Alerts', 'Events');
+  await onCall.open('Alerts', 'History');
   await onCall.historySearch.fill('host=web-1');
   await expect(onCall.history).toHaveText([
     /CRITICAL check_000:web-1 .*duty, pager: held back by the silence \w+ of ada: new disks$/,
@@ -54,7 +54,7 @@ async function expectAnswers(page: Page): Promise<void> {
   await grid.press('Home');
   await grid.press('Enter');
   await expect(onCall.entry).toContainText(/refused at .*Tried by 127\./);
-  await expectNoViolation(page, 'Events');
+  await expectNoViolation(page, 'History');
   await withHugeText(page, () => expectToFit(page.locator('[data-region=canvas]')));
   await onCall.entry.press('Escape');
   await expect(grid).toBeFocused();
@@ -121,7 +121,7 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
     await expect(onCall.inspector.getByRole('listitem').first()).toHaveText(/^duty HTTP POST delivered at/);
     expect(pager.accepted.toSorted()).toEqual(['/ check_000:web-2', '/ check_000:web-3']);
     expect(estate.received.toSorted()).toEqual(['check_000:web-2=CRITICAL', 'check_000:web-3=CRITICAL']);
-    await onCall.inspector.getByRole('button', { name: 'Show in Events' }).click();
+    await onCall.inspector.getByRole('button', { name: 'Show in History' }).click();
     await expect(onCall.history).toHaveText([/sent to duty again$/, /sent to duty again$/, /duty, pager: accepted$/]);
   });
 });
@@ -161,7 +161,7 @@ test('sends again through the member that was refused, and records who did what'
     await onCall.silences.getByText('paint').click();
     await page.getByRole('button', { name: 'End now' }).click();
     await expect(onCall.silences).toContainText(`Ended by ${me}`);
-    await onCall.view('Events').click();
+    await onCall.view('History').click();
     for (const deed of ['took the acknowledgement back', 'cleared the alert', 'ended the silence'])
       await expect(onCall.history.filter({ hasText: `${me} ${deed}` }).first()).toBeVisible();
   });

@@ -34,11 +34,9 @@ test('the inbox shows what each handler would send, while programs and files on 
   }
   await labCommand(lab.home, 'fault', 'alert', topic, 'kapacitor-1');
 
-  await lab.goTo('Alerts');
-  await page.getByRole('tab', { name: /^Inbox/ }).click();
-  const list = page.getByRole('listbox', { name: 'Deliveries' });
-  const from = (title: string) =>
-    list.getByRole('option', { name: new RegExp(`^${title.replace(/[./]/g, String.raw`\$&`)}, from kapacitor-\\d, `) });
+  await lab.openDock('Inbox');
+  const list = page.getByRole('grid', { name: 'Deliveries' }).getByRole('rowgroup');
+  const from = (title: string) => list.getByRole('row').filter({ hasText: `${title} kapacitor-` });
   for (const title of [
     'Slack, #sandbox',
     'Mail to lead@example.com',
@@ -55,8 +53,10 @@ test('the inbox shows what each handler would send, while programs and files on 
   await expect(headers).toContainText('X-Kapacitor-Member');
   await expect(page.getByRole('region', { name: 'Body' })).toContainText('"message": "Test alert from the lab"');
   await expect(page.getByRole('main')).not.toContainText('t0p5ecret');
-  await expect(page.getByRole('radio', { name: 'Slack' })).toHaveAttribute('title', 'Slack');
   await withHugeText(page);
+  await page.getByRole('combobox', { name: 'Type' }).selectOption('Only Slack');
+  await expect(list.getByRole('row')).toHaveText([/Slack, #sandbox/]);
+  await page.getByRole('button', { name: 'Close message' }).click();
 
   await expect.poll(() => receiver.asked.map((one) => one.path)).toEqual(['/alerts']);
   expect(readFileSync(log, 'utf8')).toContain('Test alert from the lab');
@@ -69,9 +69,8 @@ test('the inbox shows what each handler would send, while programs and files on 
 test('one switch decides for all members, and the inbox can be emptied and restored', async ({ lab }) => {
   const { page } = lab;
   await labCommand(lab.home, 'fault', 'alert', 'cpu-alerts', 'kapacitor-1');
-  await lab.goTo('Alerts');
-  await page.getByRole('tab', { name: /^Inbox/ }).click();
-  const options = page.getByRole('listbox', { name: 'Deliveries' }).getByRole('option');
+  await lab.openDock('Inbox');
+  const options = page.getByRole('grid', { name: 'Deliveries' }).getByRole('rowgroup').getByRole('row');
   await expect(options.first()).toBeVisible();
   const toggle = page.getByRole('switch', { name: 'Redirect this lab’s alerts to the inbox' });
   await expect(toggle).toBeChecked();

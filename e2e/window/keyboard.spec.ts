@@ -29,16 +29,17 @@ test('a script is written, defined on all members, and its alert is found', asyn
   await keys.activate(page.getByRole('button', { name: 'Define on 3 members' }));
   await expect(tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
 
-  await keys.runFromPalette('hot web-04', 'Make web-04 run hot');
-  await open(page, keys, 2, /^Traces/);
+  await keys.runFromPalette('raise web-04', 'Raise an alert for web-04');
+  await open(page, keys, 2, 'History');
   const event = alerts.events('CRITICAL', `${id}:web-04`).first();
   await expect(event).toBeVisible({ timeout: 30_000 });
   // An earlier test may have left an older alert selected.
   await keys.reach(alerts.list);
   await keys.press('Home');
   await keys.choose(alerts.list, event, 'ArrowDown');
+  await keys.press('Enter');
   await expect(alerts.outcome).toContainText('Delivered once');
-  await keys.runFromPalette('cool web-04', 'Let web-04 cool down');
+  await keys.runFromPalette('end web-04', 'End the alert for web-04');
   for (const { api } of await runningMembers(lab.home)) await kapacitor(api, 'delete', 'tasks', id);
 });
 

@@ -44,10 +44,10 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await expect(lab.tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
   for (const { api } of await runningMembers(lab.home))
     expect((await kapacitor(api, 'show', id)).stdout).toContain('var crit = 12.0');
-  await lab.runFromPalette('hot web-04', 'Make web-04 run hot');
+  await lab.runFromPalette('raise web-04', 'Raise an alert for web-04');
   await lab.goTo('Alerts');
   await lab.alerts.choose('CRITICAL', `${id}:web-04`);
-  await lab.runFromPalette('cool web-04', 'Let web-04 cool down');
+  await lab.runFromPalette('end web-04', 'End the alert for web-04');
 
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);

@@ -82,8 +82,8 @@ test('the last hour is saved as one small film without secrets, which opens with
   await expect(lab.page.getByRole('group', { name: 'Lanes' })).toContainText('two is down');
   await lab.topology.member('kapacitor-2').click();
   await lab.sidebar.getByRole('link', { name: 'Alerts', exact: true }).click();
-  // The members' history is that of the present.
-  await expect(lab.page.getByRole('tablist', { name: 'Views' }).getByRole('tab')).toHaveText([/^Traces/]);
+  await expect(lab.page.getByRole('tablist', { name: 'Views' }).getByRole('tab')).toHaveText(['History']);
+  await expect(lab.page.getByText('This is what the window saw.')).toBeVisible();
   const shared = join(lab.home, 'shared.kapfilm');
   await runningApp.save(shared, () => lab.page.getByRole('button', { name: 'Share moment' }).click());
   await own.returnToLive.click();

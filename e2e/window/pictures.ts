@@ -98,7 +98,7 @@ test('a lab, for the manual', async ({ fresh }) => {
   await isCalm(lab);
   await closeIfOpen(page, 'Close dock');
   await openTakeover(lab);
-  await takeForManual(page, 'traces');
+  await takeForManual(page, 'trace');
 
   await lab.goTo('Tasks');
   await lab.tasks.choose('cpu_high');
@@ -126,13 +126,13 @@ test('a connection, for the manual', async ({ fresh }) => {
     await reviewRollout(page);
     await takeForManual(page, 'rollout');
     await badNight(remote, onCall);
-    await takeForManual(page, 'events');
+    await takeForManual(page, 'history');
   } finally {
     await remote.stop();
   }
 });
 
-/** One host is silenced, and the pager refuses the alert of another. Opens the refusal in Events. */
+/** One host is silenced, and the pager refuses the alert of another. Opens the refusal in History. */
 async function badNight(remote: Awaited<ReturnType<typeof startLab>>, onCall: OnCall): Promise<void> {
   const api = remote.ready.members[0]?.api ?? '';
   const pager = createServer((request, response) => {
@@ -148,7 +148,7 @@ async function badNight(remote: Awaited<ReturnType<typeof startLab>>, onCall: On
     await post('/topics/cpu-alerts/handlers', { id: 'pager', kind: 'post', options: { url } });
     await post('/silences', { match: { tags: { host: 'web-04' } }, for: '2h', reason: 'new disks', author: 'ops' });
     for (const host of ['web-04', 'web-01']) await fault(remote, 'incident', host, 'hot');
-    await onCall.open('Alerts', 'Events');
+    await onCall.open('Alerts', 'History');
     await expect(onCall.history.filter({ hasText: 'held back' })).toHaveCount(1);
     await expect(onCall.history.filter({ hasText: 'refused' })).toHaveCount(1);
     await onCall.history.filter({ hasText: 'refused' }).click();
@@ -200,9 +200,9 @@ test('every screen in both themes', async ({ fresh }) => {
 
 async function picturesOf(lab: LabWindow): Promise<void> {
   const { page } = lab;
-  await lab.runFromPalette('hot web-05', 'Make web-05 run hot');
+  await lab.runFromPalette('raise web-05', 'Raise an alert for web-05');
   await expect(lab.story).toContainText('CRITICAL cpu_high:web-05', { timeout: 30_000 });
-  await lab.runFromPalette('cool web-05', 'Let web-05 cool down');
+  await lab.runFromPalette('end web-05', 'End the alert for web-05');
   await expect(lab.story).toContainText('OK cpu_high:web-05', { timeout: 30_000 });
   for (const theme of themes) {
     await show(page, theme);
@@ -293,7 +293,7 @@ async function failover(lab: LabWindow, shoot: () => Promise<void>): Promise<voi
 async function openTakeover(lab: LabWindow): Promise<void> {
   await lab.goTo('Alerts');
   await lab.alerts.list
-    .getByRole('option')
+    .getByRole('row')
     .filter({ hasText: /took over.*delivered once/ })
     .first()
     .click();

@@ -23,7 +23,7 @@ test('a stream is recorded, replayed at once and in real time, and the command l
   const { page } = lab;
   const [member] = await runningMembers(lab.home);
   await lab.goTo('Tasks');
-  await page.getByRole('tab', { name: /^Recordings/ }).click();
+  await lab.tasks.openRecordings();
   await page.getByRole('button', { name: 'Record the stream' }).click();
   const dialog = page.getByRole('dialog', { name: 'Record data' });
   await dialog.getByRole('textbox', { name: 'Name' }).fill('web-06 runs hot');
@@ -31,12 +31,12 @@ test('a stream is recorded, replayed at once and in real time, and the command l
   await dialog.getByRole('button', { name: 'Record', exact: true }).click();
   const row = page.getByRole('option', { name: /^web-06 runs hot, stream/ });
   await expect(row).toContainText(/\d+ points/);
-  await lab.runFromPalette('hot web-06', 'Make web-06 run hot');
+  await lab.runFromPalette('raise web-06', 'Raise an alert for web-06');
   await expect
     .poll(async () => (await kapacitor(member?.api ?? '', 'show-topic', 'cpu-alerts')).stdout, { timeout: 30_000 })
     .toMatch(/cpu_high:web-06\s+CRITICAL/);
   await page.getByRole('button', { name: 'Stop recording web-06 runs hot' }).click();
-  await lab.runFromPalette('cool web-06', 'Let web-06 cool down');
+  await lab.runFromPalette('end web-06', 'End the alert for web-06');
   expect((await kapacitor(member?.api ?? '', 'list', 'recordings')).stdout).toMatch(
     /web-06_runs_hot\s+stream\s+finished/,
   );
@@ -97,10 +97,9 @@ test('two versions of a script are compared on the same recording: lost, moved a
   expect(edited).not.toBe(script);
 
   await lab.goTo('Tasks');
-  await page.getByRole('tab', { name: /^Scripts/ }).click();
   await lab.tasks.choose('cpu_high');
   await lab.tasks.write('cpu_high', edited);
-  await page.getByRole('tab', { name: /^Recordings/ }).click();
+  await lab.tasks.openRecordings();
   await page.getByRole('option', { name: /^e2e data, stream, 2 min 29 s/ }).click();
   const table = page.getByRole('table', { name: 'Alerts compared' });
   await expect(table.getByRole('row', { name: /− lost.*WARNING.*web-02/ })).toBeVisible();

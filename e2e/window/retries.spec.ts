@@ -27,7 +27,7 @@ test('a failing receiver: its backlog, the retries and the handover, then recove
     const body = JSON.stringify({ id: 'pager', kind: 'post', options: { url } });
     expect((await fetch(handlers, { method: 'POST', body })).status).toBe(200);
     await lab.goTo('Alerts');
-    await lab.runFromPalette('hot web-03', 'Make web-03 run hot');
+    await lab.runFromPalette('raise web-03', 'Raise an alert for web-03');
     const option = await lab.alerts.choose('CRITICAL', 'cpu_high:web-03');
     await expect(lab.alerts.outcome).toContainText(/did not get through, so kapacitor-\d took over/, {
       timeout: 30_000,
@@ -45,7 +45,7 @@ test('a failing receiver: its backlog, the retries and the handover, then recove
     await expect(lab.alerts.outcome).toContainText(/^Delivered once.*Handler pager got through after/);
 
     status = 400;
-    await lab.runFromPalette('cool web-03', 'Let web-03 cool down');
+    await lab.runFromPalette('end web-03', 'End the alert for web-03');
     await expect(await lab.alerts.choose('OK', 'cpu_high:web-03')).toContainText('partly delivered');
     await expect(lab.alerts.outcome).toContainText('gave up after 1 failed attempt: the receiver refused it');
   } finally {

@@ -7,8 +7,8 @@ test('every list shows times as chosen: local, UTC or relative; a reload keeps t
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setTimezoneOverride', { timezoneId: 'Asia/Kolkata' });
   await page.reload();
-  await lab.runFromPalette('hot web-06', 'Make web-06 run hot');
-  await lab.runFromPalette('cool web-06', 'Let web-06 cool down');
+  await lab.runFromPalette('raise web-06', 'Raise an alert for web-06');
+  await lab.runFromPalette('end web-06', 'End the alert for web-06');
   await lab.goTo('Settings');
   await lab.openDock('Commands');
   const status = page.getByRole('contentinfo', { name: 'Status' });

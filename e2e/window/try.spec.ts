@@ -88,6 +88,9 @@ test('runs all tests that are saved in the lab, and shows the command that does 
   const dialog = lab.page.getByRole('dialog', { name: 'Script tests' });
   await expect(dialog.getByRole('status')).toHaveText(/^All \d+ tests passed\.$/);
   await expect(dialog).toContainText('samples/cpu_high');
-  await expect(dialog).toContainText('kapacitor-lab test /');
+  await expect(dialog.getByRole('button', { name: 'Copy as command' })).toHaveAttribute(
+    'title',
+    /^kapacitor-lab test \//,
+  );
   await lab.page.keyboard.press('Escape');
 });

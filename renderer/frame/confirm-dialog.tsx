@@ -4,13 +4,13 @@ import { answerChanges, askedChanges } from '../shared/api/confirm-change.ts';
 import { counted, listed } from '../state/selectors/words.ts';
 import { Button } from '../ui/button.tsx';
 import { Chip } from '../ui/chip.tsx';
-import { CommandLine } from '../ui/copy-button.tsx';
+import { CopyButton } from '../ui/copy-button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { TextField } from '../ui/fields.tsx';
 
 /**
  * Asks the user to confirm changes. For a production cluster, the user must type the cluster's name. For any other
- * cluster, one click is enough.
+ * cluster, one click is enough. The changes are shown as commands, because nothing says more exactly what will happen.
  */
 export function ConfirmDialog(): ReactElement | null {
   const asked = useStore(askedChanges);
@@ -52,7 +52,10 @@ export function ConfirmDialog(): ReactElement | null {
         </p>
         <div className="grid min-h-0 grid-cols-1 gap-1.5 overflow-y-auto">
           {[...new Set(changes.map(({ command }) => command))].map((command) => (
-            <CommandLine key={command} line={command} />
+            <p key={command} className="flex items-start gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2 shadow-line-1">
+              <span className="min-w-0 flex-1 py-1 font-mono text-2xs break-words text-ink-2">{command}</span>
+              <CopyButton label="Copy command" text={command} />
+            </p>
           ))}
         </div>
         {isProduction && (

@@ -1,9 +1,9 @@
 /**
- * The dock below the map and inspector, with tabs for Timeline, Terminals, Logs and Commands. The user can resize it by
+ * The dock below the map and inspector, with tabs for Timeline, Inbox, Terminals, Logs and Commands. The user can resize it by
  * dragging its top edge or with the arrow keys.
  */
 import { ChevronDown, ChevronUp, History, Maximize2, Minimize2 } from 'lucide-react';
-import { useRef, type KeyboardEvent, type PointerEvent, type ReactElement } from 'react';
+import { Suspense, useRef, type KeyboardEvent, type PointerEvent, type ReactElement } from 'react';
 import { Button } from '../ui/button.tsx';
 import { classes } from '../ui/class-names.ts';
 import { Icon } from '../ui/icon.tsx';
@@ -32,8 +32,7 @@ export function Dock(): ReactElement {
   const dockTabs = dockTabsFor(useIsLab());
   const pane = dockTabs.find((each) => each.id === active) ?? dockTabs[0];
   const isPast = useIsPast();
-  // The terminals are hidden in history view.
-  const isHidden = isPast && active === 'terminals';
+  const isHidden = isPast && pane?.isLive === true;
   const style = !isOpen
     ? { height: dockLimits.closed }
     : isMaximised
@@ -63,7 +62,7 @@ export function Dock(): ReactElement {
         <div className="ml-auto flex min-w-0 items-center gap-1.5">
           {/* Tools that don't fit scroll, so the dock's own buttons stay visible. The padding is for focus rings. */}
           <div className="relative -m-1 flex min-w-0 items-center gap-1.5 overflow-x-auto p-1 [scrollbar-width:none]">
-            {isOpen && !isHidden && pane?.tools}
+            <Suspense>{isOpen && !isHidden && pane?.tools}</Suspense>
           </div>
           {isOpen && (
             <Button
@@ -90,7 +89,7 @@ export function Dock(): ReactElement {
       </div>
       {isOpen && (
         <div role="tabpanel" aria-label={pane?.name} className="relative min-h-0 flex-1 overflow-hidden">
-          {isHidden ? <PresentOnly name={pane?.name} /> : pane?.body}
+          <Suspense>{isHidden ? <PresentOnly name={pane?.name} /> : pane?.body}</Suspense>
         </div>
       )}
     </section>
@@ -98,7 +97,7 @@ export function Dock(): ReactElement {
 }
 
 function PresentOnly({ name = '' }: { readonly name?: string | undefined }): ReactElement {
-  return <EmptyPanel icon={History} title={`${name} show live data only`} />;
+  return <EmptyPanel icon={History} title={`The ${name} tab shows live data only`} />;
 }
 
 function DockTabs({ isOpen, active }: { readonly isOpen: boolean; readonly active: DockTab }): ReactElement {

@@ -6,7 +6,7 @@ import { Overlays } from '../ui/overlays.tsx';
 import { EmptyPanel, LoadingPanel } from '../ui/panels.tsx';
 import { clearNotes } from '../ui/toasts.tsx';
 import { Dock } from './dock.tsx';
-import { bodyOf, screensFor, viewsOf, withUsableViews } from './places.tsx';
+import { bodyOf, screensFor, viewTabsOf, withUsableViews } from './places.tsx';
 import { classes } from '../ui/class-names.ts';
 import { ReturnToLive } from '../shared/history/past-actions.tsx';
 import { ScreenHeader, ViewsContext } from '../shared/screen/screen-header.tsx';
@@ -30,7 +30,7 @@ export function LabFrame(): ReactElement {
   const isPast = useIsPast();
   const isLab = useIsLab();
   const isShown = !isPast || withPast.includes(shown);
-  // While history is shown, leave out the lab-only screens, such as the inbox, because they can show only live data.
+  // While history is shown, leave out the lab-only screens, because they can show only live data.
   const places = screensFor(isLab && !(isPast && isShown));
   // If the previously open screen is not available for this cluster, fall back to the first screen.
   const place = places.find(({ id }) => id === shown) ?? places[0];
@@ -53,7 +53,7 @@ export function LabFrame(): ReactElement {
       <div className={isHidden ? 'hidden' : 'flex min-h-0 flex-1 flex-col'}>
         {isPast && !(isShown && wasRunning) && <NothingShown name={name} wasRunning={wasRunning} />}
         {screen !== undefined && isShown && (wasRunning || !isPast) && (
-          <ViewsContext value={viewsOf(screen)}>
+          <ViewsContext value={viewTabsOf(screen)}>
             <Suspense fallback={<Opening name={screen.name} />}>{bodyOf(screen, views)}</Suspense>
           </ViewsContext>
         )}

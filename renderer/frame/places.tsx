@@ -9,6 +9,7 @@ import {
   ChevronRight,
   Clapperboard,
   FileCode2,
+  Inbox,
   LifeBuoy,
   ScrollText,
   Settings,
@@ -19,7 +20,6 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import { lazy, type ReactElement, type ReactNode } from 'react';
-import { TracesView } from '../features/alerts/traces/traces-view.tsx';
 import { CommandsPane } from '../features/commands/commands-pane.tsx';
 import { LogsPane, LogsTools } from '../features/logs/logs-pane.tsx';
 import { ScenariosScreen } from '../features/scenarios/scenarios-screen.tsx';
@@ -32,6 +32,7 @@ import { useNewTask } from '../shared/rules/new-task.ts';
 import type { DockTab, Screen, Session } from '../shared/app/session.ts';
 import { FolderDialog } from '../shared/project/folder-dialog.tsx';
 import { useProject } from '../shared/project/use-project.ts';
+import { useIsTaskTable } from '../shared/tasks/table-toggle.tsx';
 
 /** Screens with an editor load when they are first opened, because CodeMirror is large. */
 const ConfigurationScreen = lazy(() => import('../features/configuration/configuration-screen.tsx'));
@@ -42,10 +43,10 @@ const TasksScreen = lazy(() => import('../features/tasks/tasks-screen.tsx'));
 const FiringView = lazy(() => import('../features/alerts/firing/firing-view.tsx'));
 const HistoryView = lazy(() => import('../features/alerts/history/history-view.tsx'));
 const SilencesView = lazy(() => import('../features/alerts/silences/silences-view.tsx'));
-const HealthView = lazy(() => import('../features/tasks/health/health-view.tsx'));
 const ProjectScreen = lazy(() => import('../features/tasks/project/project-screen.tsx'));
 const BacktestScreen = lazy(() => import('../features/backtest/backtest-screen.tsx'));
-const InboxView = lazy(() => import('../features/inbox/inbox-view.tsx'));
+const InboxPane = lazy(async () => ({ default: (await import('../features/inbox/inbox-pane.tsx')).InboxPane }));
+const InboxTools = lazy(async () => ({ default: (await import('../features/inbox/inbox-pane.tsx')).InboxTools }));
 const TopicsScreen = lazy(() => import('../features/topics/topics-screen.tsx'));
 const GeneratorView = lazy(() => import('../features/data/generator-view.tsx'));
 const LinesView = lazy(() => import('../features/data/lines-view.tsx'));
@@ -57,10 +58,10 @@ const RecordingsScreen = lazy(() => import('../features/recordings/recordings-sc
 /** The editor for a new task replaces the Tasks screen until the user defines or discards the task. */
 function Scripts(): ReactElement {
   const isNew = useNewTask()?.isShown === true;
-  const project = useProject();
+  const [project, isTable] = [useProject(), useIsTaskTable()];
   return (
     <>
-      {isNew ? <NewTaskScreen /> : project ? <ProjectScreen project={project} /> : <TasksScreen />}
+      {isNew ? <NewTaskScreen /> : project && !isTable ? <ProjectScreen project={project} /> : <TasksScreen />}
       <FolderDialog />
     </>
   );
@@ -80,6 +81,8 @@ export interface ScreenView {
   readonly isLive?: boolean;
   /** True if the view is left out for InfluxData's Kapacitor, except while history is shown. */
   readonly needsOurs?: boolean;
+  /** True for a source of *Try* that needs the whole screen. It has no tab. */
+  readonly isPartOfTry?: boolean;
 }
 
 export interface ScreenPlace {
@@ -103,10 +106,8 @@ const screens: readonly ScreenPlace[] = [
     icon: Bell,
     body: [
       { id: 'firing', name: 'Firing', body: <FiringView />, isLive: true },
-      { id: 'events', name: 'Events', body: <HistoryView />, isLive: true },
+      { id: 'history', name: 'History', body: <HistoryView /> },
       { id: 'silences', name: 'Silences', body: <SilencesView />, isLive: true, needsOurs: true },
-      { id: 'traces', name: 'Traces', body: <TracesView />, needsOurs: true },
-      { id: 'inbox', name: 'Inbox', body: <InboxView />, only: 'labs' },
     ],
   },
   {
@@ -114,12 +115,9 @@ const screens: readonly ScreenPlace[] = [
     name: 'Tasks',
     icon: FileCode2,
     body: [
-      // Connections open on Health, and labs on Scripts.
-      { id: 'health', name: 'Health', body: <HealthView />, only: 'connections' },
       { id: 'scripts', name: 'Scripts', body: <Scripts /> },
-      { id: 'health', name: 'Health', body: <HealthView />, only: 'labs' },
-      { id: 'recordings', name: 'Recordings', body: <RecordingsScreen /> },
-      { id: 'backtest', name: 'Backtest', body: <BacktestScreen /> },
+      { id: 'recordings', name: 'Recordings', body: <RecordingsScreen />, isPartOfTry: true },
+      { id: 'backtest', name: 'Backtest', body: <BacktestScreen />, isPartOfTry: true },
       { id: 'differences', name: 'Differences', body: <DifferencesView /> },
       { id: 'rollout', name: 'Roll out', body: <RolloutView />, only: 'connections' },
     ],
@@ -186,6 +184,10 @@ export function viewsOf({ body }: ScreenPlace): readonly ScreenView[] {
   return isViews(body) ? body : [];
 }
 
+export function viewTabsOf(screen: ScreenPlace): readonly ScreenView[] {
+  return viewsOf(screen).filter(({ isPartOfTry }) => isPartOfTry !== true);
+}
+
 /** The screen without the views that make no sense at the moment. */
 export function withUsableViews(screen: ScreenPlace, isPast: boolean, areOriginals: boolean): ScreenPlace {
   const isUsable = ({ isLive, needsOurs }: ScreenView): boolean => !(isPast ? isLive : areOriginals && needsOurs);
@@ -204,6 +206,8 @@ function isViews(body: ScreenPlace['body']): body is readonly ScreenView[] {
 export interface DockPlace {
   /** If set, the tab is only available for this kind of cluster. */
   readonly only?: ClusterKind;
+  /** True if the tab has nothing to show about the past. */
+  readonly isLive?: boolean;
   readonly id: DockTab;
   readonly name: string;
   readonly icon: LucideIcon;
@@ -214,6 +218,7 @@ export interface DockPlace {
 
 const dockTabs: readonly DockPlace[] = [
   { id: 'timeline', name: 'Timeline', icon: ChartNoAxesGantt, tools: <TimelineTools />, body: <TimelinePane /> },
+  { id: 'inbox', name: 'Inbox', icon: Inbox, tools: <InboxTools />, body: <InboxPane />, only: 'labs', isLive: true },
   {
     id: 'terminals',
     name: 'Terminals',
@@ -221,6 +226,7 @@ const dockTabs: readonly DockPlace[] = [
     tools: <TerminalsTools />,
     body: <TerminalsPane />,
     only: 'labs',
+    isLive: true,
   },
   { id: 'logs', name: 'Logs', icon: ScrollText, tools: <LogsTools />, body: <LogsPane /> },
   { id: 'commands', name: 'Commands', icon: ChevronRight, body: <CommandsPane /> },

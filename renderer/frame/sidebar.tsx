@@ -122,7 +122,9 @@ function LabHead(): ReactElement {
               <Icon of={ChevronsUpDown} size={14} className="ml-auto text-ink-3" />
             </span>
             <span className="block overflow-hidden text-xs text-ellipsis text-ink-3">
-              {state} · redundancy {plan.redundancy}
+              {state === 'initialized'
+                ? `${plan.redundancy === 1 ? 'one owner' : `${plan.redundancy} owners`} for each topic`
+                : state}
             </span>
           </Spoken>
         </button>

@@ -1,9 +1,8 @@
 import { Clock as ClockIcon, History, Radio, Unplug, Zap } from 'lucide-react';
 import { Fragment, type ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { clusterIdOf, type HostState } from '../../electron/contract/state.ts';
+import type { HostState } from '../../electron/contract/state.ts';
 import { allMembers, carriesOn } from '../state/selectors/members.ts';
-import { shortId } from '../state/selectors/names.ts';
 import { isDisconnected, staleFor } from '../state/selectors/remote-story.ts';
 import { answers, clusterSides } from '../state/selectors/sides.ts';
 import { age, clock, counted, figure, listed, span, zone } from '../state/selectors/words.ts';
@@ -24,7 +23,7 @@ import {
   useWorldParts,
 } from '../shared/app/lab-context.tsx';
 import { usePresent } from '../shared/history/use-present.ts';
-import { goTo, useSession } from '../shared/app/session.ts';
+import { openDock, useSession } from '../shared/app/session.ts';
 import { classes } from '../ui/class-names.ts';
 
 export function StatusBar({ isLabOpen }: { readonly isLabOpen: boolean }): ReactElement {
@@ -131,7 +130,6 @@ function RolloutFact(): ReactElement | null {
 function LabFacts(): ReactElement {
   const { isNarrow } = useFrame();
   const faults = useHost((host) => host.faults.length);
-  const clusterId = useHost((host) => clusterIdOf(host.members));
   const rate = useHost((host) => (host.members.some(answers) ? host.data.pointsPerSecond : null));
   const deliveries = useHost((host) => host.lab.deliveries);
   const isLab = useIsLab();
@@ -139,12 +137,6 @@ function LabFacts(): ReactElement {
   return (
     <>
       <ClusterFact isShort={isNarrow} />
-      {clusterId !== null && !isNarrow && (
-        <>
-          <Sep />
-          <span>{shortId(clusterId)}</span>
-        </>
-      )}
       {faults > 0 && !isNarrow && (
         <>
           <Sep />
@@ -166,7 +158,7 @@ function LabFacts(): ReactElement {
             {rate === null ? 'data rate unknown' : `${figure(rate)} points/s`}
           </span>
           <Sep />
-          <button type="button" onClick={() => goTo('alerts', 'inbox')} className="hover:text-ink-1">
+          <button type="button" onClick={() => openDock('inbox')} className="hover:text-ink-1">
             Inbox {figure(deliveries)}
           </button>
         </>
@@ -176,7 +168,7 @@ function LabFacts(): ReactElement {
 }
 
 /**
- * Shows the cluster's status, such as `initialized, 2 of 3 alive`, `split, 2 and 1 of 3` or `0 of 3 running`. Members
+ * Shows the cluster's status, such as `2 of 3 alive`, `split, 2 and 1 of 3` or `0 of 3 running`. Members
  * known to be down are not counted as alive.
  */
 function ClusterFact({ isShort }: { readonly isShort: boolean }): ReactElement {
@@ -211,7 +203,7 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
   const isUnlisted = host.connection?.lacks.includes('members') === true;
   const alive = `${well} of ${members.length} ${isUnlisted ? 'responding' : 'alive'}`;
   return [
-    isShort || isUnlisted ? alive : `${state ?? 'not started'}, ${alive}`,
+    isShort || isUnlisted || state === 'initialized' ? alive : `${state ?? 'not started'}, ${alive}`,
     bad?.status ?? (well < members.length ? 'unknown' : 'alive'),
   ];
 }

@@ -4,14 +4,13 @@ import { expect, test } from 'vitest';
 import '../features/alerts/history/history-view.tsx';
 import '../features/configuration/what-if/what-if-view.tsx';
 import '../features/differences/differences-view.tsx';
-import '../features/inbox/inbox-view.tsx';
+import '../features/inbox/inbox-pane.tsx';
 import '../features/recordings/recordings-screen.tsx';
 import '../features/topics/topics-screen.tsx';
 import { renderLab } from '../testing/render-lab.tsx';
 
 test.each([
-  ['alerts', 'events', 'The history could not be read.'],
-  ['alerts', 'inbox', 'The inbox could not be read.'],
+  ['alerts', 'history', 'The history could not be read.'],
   ['configuration', 'what-if', 'The settings could not be read.'],
   ['tasks', 'recordings', 'The recordings could not be read.'],
   ['tasks', 'differences', 'The members could not be compared.'],
@@ -28,6 +27,12 @@ test.each([
   expect(screen.getByText('Last tried at 14:36:04.')).toBeTruthy();
 });
 
+test('the inbox says why it could not be read', async () => {
+  const lab = await renderLab('unreadable', { dockTab: 'inbox' });
+  await lab.pass(300);
+  expect(screen.getByText('The inbox could not be read.')).toBeTruthy();
+});
+
 test('what has not been read is not counted as none', async () => {
   const lab = await renderLab('unreadable', { screen: 'topics' });
   await lab.pass(300);
@@ -36,7 +41,7 @@ test('what has not been read is not counted as none', async () => {
 });
 
 test('a slow read shows how long it has taken so far', async () => {
-  const lab = await renderLab('reading', { screen: 'alerts', views: { alerts: 'inbox' } });
+  const lab = await renderLab('reading', { dockTab: 'inbox' });
   await lab.pass(1_000);
   expect(screen.queryByText(/so far/)).toBeNull();
   await lab.pass(3_000);

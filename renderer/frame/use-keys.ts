@@ -5,7 +5,7 @@ import { isInTerminal, isTyping } from '../shared/app/keys.ts';
 import { presentHost, useLab } from '../shared/app/lab-context.tsx';
 import { goTo, openManual, openTerminal, session, toggleDock, togglePresenter } from '../shared/app/session.ts';
 import { chooseFile } from '../shared/files/open-file.ts';
-import { mainScreens, viewsOf, type ScreenPlace } from './places.tsx';
+import { mainScreens, viewTabsOf, type ScreenPlace } from './places.tsx';
 import type { Replay } from '../state/replay.ts';
 import { actionsOf, type Actions } from '../shared/app/use-actions.tsx';
 import { toggleInspector } from '../shared/app/use-inspector.ts';
@@ -88,7 +88,7 @@ function hasOverlay(): boolean {
 
 /** Pressing the shortcut for the current screen switches to that screen's next view. */
 function nextView(place: ScreenPlace): string | undefined {
-  const ids = viewsOf(place).map(({ id }) => id);
+  const ids = viewTabsOf(place).map(({ id }) => id);
   const shown = session.getState().views[place.id] ?? ids[0];
   return ids[(ids.findIndex((id) => id === shown) + 1) % ids.length];
 }

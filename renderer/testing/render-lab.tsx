@@ -12,6 +12,7 @@ import { App } from '../frame/app.tsx';
 import { freshSession, session, type Session } from '../shared/app/session.ts';
 import { ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import type { Feed } from '../state/store.ts';
+import { useCommandOffers } from '../ui/command-offer.tsx';
 import { clearNotes } from '../ui/toasts.tsx';
 import { wallNow } from '../ui/clock.ts';
 import type { FakeHost } from './fake-host.ts';
@@ -73,6 +74,11 @@ export async function renderLab(scene: string, part: Partial<Session> = {}, size
     asked: () => host.asked.map((each) => each.name),
     holdAnswers: (name) => holdAnswers(host, name),
   };
+}
+
+/** The command lines that the Commands tab would show for the screen. */
+export function offeredCommands(): string {
+  return Array.from(useCommandOffers.getState().values(), ({ line }) => line).join('\n');
 }
 
 function holdAnswers({ bridge }: FakeHost, held: RequestName): () => void {

@@ -10,11 +10,13 @@ export function CopyButton({
   text,
   size = 13,
   className,
+  children,
 }: {
   readonly label: string;
   readonly text: string;
   readonly size?: number;
   readonly className?: string;
+  readonly children?: string;
 }): ReactElement {
   const [isCopied, setCopied] = useState(false);
   useEffect(() => {
@@ -26,35 +28,24 @@ export function CopyButton({
     <button
       type="button"
       aria-label={label}
-      title={label}
+      title={children === undefined ? label : text}
       onClick={() => void copyText(text).then(setCopied)}
       className={classes(
-        'grid size-6 shrink-0 place-items-center rounded-sm text-ink-3 hover:bg-hover hover:text-ink-1',
+        'flex h-6 min-w-6 shrink-0 items-center justify-center rounded-sm text-ink-3 hover:bg-hover hover:text-ink-1',
         className,
       )}
     >
       <Icon of={isCopied ? Check : Copy} size={size} />
+      {children}
     </button>
   );
 }
 
-/** A command line with a copy button, shown at the end of menus and panels. */
-export function CommandLine({ line }: { readonly line: string }): ReactElement {
+/** For a form that hides the dock, where the Commands tab would show the line. */
+export function CopyCommand({ line }: { readonly line: string }): ReactElement {
   return (
-    <div className="flex items-start gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2 shadow-line-1">
-      <span className="min-w-0 flex-1 py-1 font-mono text-2xs break-words text-ink-2">
-        {/* Each flag is kept in one piece, because browsers would otherwise break the line after its dashes. */}
-        {line.split(/(?<= )(--?[a-z][\w-]*)/).map((part, index) =>
-          index % 2 === 0 ? (
-            part
-          ) : (
-            <span key={index} className="whitespace-nowrap">
-              {part}
-            </span>
-          ),
-        )}
-      </span>
-      <CopyButton label="Copy command" text={line} />
-    </div>
+    <CopyButton label="Copy as command" text={line} className="w-fit gap-1.5 text-xs">
+      Copy as command
+    </CopyButton>
   );
 }

@@ -2,15 +2,14 @@
  * Menus: lists of actions with icons and shortcut letters. A menu opens from a button or at given coordinates, as a
  * context menu does. Radix handles focus and keyboard input.
  */
-import { Check, Copy, type LucideIcon } from 'lucide-react';
+import { Check, type LucideIcon } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
-import { useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
+import { Fragment, useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
 import { classes } from './class-names.ts';
 import { copyText } from './clipboard.ts';
 import { Kbd } from './chip.tsx';
 import { Icon } from './icon.tsx';
 import { useOverlayPlace } from './overlays.tsx';
-import { Spoken } from './spoken.tsx';
 
 export interface MenuItem {
   readonly name: string;
@@ -22,7 +21,7 @@ export interface MenuItem {
   readonly isOff?: boolean;
   readonly isFault?: boolean;
   readonly isChecked?: boolean;
-  /** The equivalent command line, shown at the bottom of the menu while the item is highlighted. */
+  /** The equivalent command line, which Ctrl C copies while the item is highlighted. */
   readonly command?: string;
   readonly run: () => void;
 }
@@ -144,62 +143,41 @@ function MenuContent({
   );
 }
 
-/** React remounts this component each time the menu opens, which resets the highlighted item. */
 function MenuList({ groups: all }: Pick<MenuProps, 'groups'>): ReactElement {
-  // An enlarged menu fits on a projector only without its disabled items and its command line.
+  // An enlarged menu fits on a projector only without its disabled items and its hint.
   const isEnlarged = useOverlayPlace()?.hasAttribute('data-enlarged') === true;
   const groups = isEnlarged
     ? all.map((group) => group.filter(({ isOff }) => isOff !== true)).filter((group) => group.length > 0)
     : all;
-  const [pointedAt, setPointedAt] = useState<string | null>(null);
-  const items = groups.flat();
-  const lines = items.flatMap(({ command }) => (command === undefined ? [] : [command]));
-  const shown = items.find((item) => item.name === pointedAt) ?? items.find((item) => item.isOff !== true);
+  const [isCopied, setCopied] = useState(false);
   return (
     <>
       {groups.map((group, index) => (
-        <MenuGroup
-          key={group[0]?.name ?? index}
-          items={group}
-          hasLine={index > 0}
-          onHover={(item) => setPointedAt(item.name)}
-        />
+        <Fragment key={group[0]?.name ?? index}>
+          {index > 0 && <Line />}
+          {group.map((item) => (
+            <Item key={item.name} item={item} onCopied={setCopied} />
+          ))}
+        </Fragment>
       ))}
-      {lines.length > 0 && !isEnlarged && (
+      {!isEnlarged && groups.flat().some(({ command }) => command !== undefined) && (
         <>
           <Line />
-          <CommandItem line={shown?.command ?? ''} lines={lines} />
+          <DropdownMenu.Label className="px-2 py-0.5 text-2xs text-ink-3">
+            {isCopied ? 'Copied.' : `${/mac/i.test(navigator.userAgent) ? '⌘' : 'Ctrl'} C copies it as a command.`}
+          </DropdownMenu.Label>
         </>
       )}
     </>
   );
 }
 
-function MenuGroup({
-  items,
-  hasLine,
-  onHover,
-}: {
-  readonly items: readonly MenuItem[];
-  readonly hasLine: boolean;
-  readonly onHover: (item: MenuItem) => void;
-}): ReactElement {
-  return (
-    <>
-      {hasLine && <Line />}
-      {items.map((item) => (
-        <Item key={item.name} item={item} onHover={onHover} />
-      ))}
-    </>
-  );
-}
-
 function Item({
   item,
-  onHover,
+  onCopied,
 }: {
   readonly item: MenuItem;
-  readonly onHover: (item: MenuItem) => void;
+  readonly onCopied: (isCopied: boolean) => void;
 }): ReactElement {
   const look =
     item.isFault === true
@@ -209,8 +187,11 @@ function Item({
     <DropdownMenu.Item
       disabled={item.isOff === true}
       onSelect={() => item.run()}
-      onFocus={() => onHover(item)}
-      onPointerMove={() => onHover(item)}
+      onBlur={() => onCopied(false)}
+      onKeyDown={({ key, ctrlKey, metaKey }) => {
+        if ((ctrlKey || metaKey) && key === 'c' && item.command !== undefined)
+          void copyText(item.command).then(onCopied);
+      }}
       className={classes(
         'flex h-7 w-full items-center gap-[9px] rounded-sm px-2 whitespace-nowrap outline-none',
         'data-[disabled]:opacity-55 [&_svg]:text-ink-2',
@@ -224,39 +205,6 @@ function Item({
         {item.isChecked === true && <Icon of={Check} size={14} />}
         {(item.keyLabel ?? item.key) !== undefined && <Kbd isHint>{item.keyLabel ?? item.key?.toUpperCase()}</Kbd>}
       </span>
-    </DropdownMenu.Item>
-  );
-}
-
-/** In a large cluster a command may name every member. Four lines are shown, but the whole command is copied. */
-const commandPlace = 'col-start-1 row-start-1 min-w-0 line-clamp-4 break-words';
-
-/**
- * The menu's last row, which shows the command line equivalent to the highlighted item. Selecting the row copies the
- * command and leaves the menu open. The row is always tall enough for the longest command in `lines`. Otherwise a menu
- * that opens upwards would shift under the pointer, and a click would hit the wrong item.
- */
-function CommandItem({ line, lines }: { readonly line: string; readonly lines: readonly string[] }): ReactElement {
-  const [isCopied, setCopied] = useState(false);
-  return (
-    <DropdownMenu.Item
-      onSelect={(event) => {
-        event.preventDefault();
-        void copyText(line).then(setCopied);
-      }}
-      className="flex items-start gap-2 rounded-sm bg-sunken px-2 py-1.5 shadow-line-1 outline-none data-[highlighted]:shadow-line-ctl"
-    >
-      <Spoken layout="through" name="Copy command">
-        <span className="grid min-w-0 flex-1 font-mono text-2xs text-ink-2">
-          {lines.map((each, index) => (
-            <span key={index} className={classes(commandPlace, 'invisible')}>
-              {each}
-            </span>
-          ))}
-          <span className={commandPlace}>{line}</span>
-        </span>
-        <Icon of={isCopied ? Check : Copy} size={13} className="mt-0.5 text-ink-3" />
-      </Spoken>
     </DropdownMenu.Item>
   );
 }

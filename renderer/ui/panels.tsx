@@ -30,6 +30,15 @@ export function EmptyPanel({
   );
 }
 
+/** A line of small print at the bottom of a pane. */
+export function Foot({ children }: { readonly children: ReactNode }): ReactElement {
+  return (
+    <div className="flex min-h-9 shrink-0 items-center gap-2 border-t border-line-1 pr-4 pl-5 text-xs text-ink-2">
+      {children}
+    </div>
+  );
+}
+
 interface LoadingPanelProps {
   readonly what: string;
   /** The accessible name of the status. */

@@ -10,18 +10,21 @@ import { Icon } from '../../ui/icon.tsx';
 interface PaneProps {
   readonly label: string;
   readonly isDrawer: boolean;
+  readonly isWide?: boolean;
   readonly children: ReactNode;
 }
 
-export function InspectorPane({ label, isDrawer, children }: PaneProps): ReactElement {
+export function InspectorPane({ label, isDrawer, isWide = false, children }: PaneProps): ReactElement {
   return (
     <aside
       data-region="inspector"
       aria-label={label}
       tabIndex={0}
       className={classes(
-        'flex w-[min(400px,100%)] shrink-0 flex-col overflow-y-auto bg-raised text-xs [overflow-wrap:anywhere]',
-        isDrawer ? 'appear absolute inset-y-0 right-0 z-20 shadow-menu' : 'max-w-1/3 border-l border-line-1',
+        'flex shrink-0 flex-col overflow-x-hidden overflow-y-auto bg-raised text-xs [overflow-wrap:anywhere]',
+        isWide ? 'w-[min(860px,100%)]' : 'w-[min(400px,100%)]',
+        !isDrawer && (isWide ? 'max-w-2/3' : 'max-w-1/3'),
+        isDrawer ? 'appear absolute inset-y-0 right-0 z-20 shadow-menu' : 'border-l border-line-1',
       )}
     >
       {children}

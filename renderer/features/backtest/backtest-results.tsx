@@ -1,4 +1,4 @@
-import { useMemo, useState, type ReactElement, type ReactNode } from 'react';
+import { useMemo, useState, type ReactElement } from 'react';
 import {
   dayStart,
   lengthText,
@@ -23,10 +23,9 @@ interface BacktestResultsProps {
   readonly run: BacktestRun;
   /** True if running it again would use another script, InfluxDB or length of time. */
   readonly isOutdated: boolean;
-  readonly foot: ReactNode;
 }
 
-export function BacktestResults({ run, isOutdated, foot }: BacktestResultsProps): ReactElement {
+export function BacktestResults({ run, isOutdated }: BacktestResultsProps): ReactElement {
   const { job, report } = run;
   const { bridge } = useLab();
   const { isNarrow } = useFrame();
@@ -109,7 +108,6 @@ export function BacktestResults({ run, isOutdated, foot }: BacktestResultsProps)
           ) : (
             <div className="flex-1" />
           )}
-          {foot}
         </div>
         <BacktestFacts
           run={run}

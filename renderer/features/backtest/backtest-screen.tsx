@@ -8,11 +8,11 @@ import { useSession } from '../../shared/app/session.ts';
 import { startBacktest, useBacktest, type BacktestChoice } from '../../shared/backtest/backtest-run.ts';
 import { idOfFile } from '../../shared/project/use-project.ts';
 import { TroubleLine } from '../../shared/screen/list-parts.tsx';
-import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { StartInflux } from '../../shared/try/start-influx.tsx';
+import { TryHeader } from '../../shared/try/try-choice.tsx';
 import { Button } from '../../ui/button.tsx';
-import { CommandFoot } from '../../ui/command-foot.tsx';
-import { EmptyPanel, LoadingPanel } from '../../ui/panels.tsx';
+import { OfferCommand } from '../../ui/command-offer.tsx';
+import { EmptyPanel, Foot, LoadingPanel } from '../../ui/panels.tsx';
 import { Estimate, isRunOf, jobUntilNow, type PlannedJob } from './backtest-estimate.tsx';
 import { BacktestResults } from './backtest-results.tsx';
 import { BacktestToolbar, rangeName } from './backtest-toolbar.tsx';
@@ -38,8 +38,8 @@ export default function BacktestScreen(): ReactElement {
   const start = (): void => void (planned !== null && startBacktest(bridge, jobUntilNow(planned)));
   const against = deployed?.ok && deployed.value ? ['--against', choice.against ?? connection ?? 'deployed.tick'] : [];
   const last = choice.hours % 24 === 0 ? `${choice.hours / 24}d` : `${choice.hours}h`;
-  const foot = (
-    <CommandFoot
+  const offer = (
+    <OfferCommand
       line={commandLine(
         'kapacitor-lab',
         'backtest',
@@ -50,16 +50,15 @@ export default function BacktestScreen(): ReactElement {
         '--last',
         last,
       )}
-    >
-      Only reads history. No alert is sent.
-    </CommandFoot>
+    />
   );
   return (
     <div
       className="flex min-h-0 flex-1 flex-col"
       onKeyDown={(event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && start()}
     >
-      <ScreenHeader title="Tasks" />
+      <TryHeader source="backtest" />
+      {offer}
       <BacktestToolbar
         subjects={subjects ?? []}
         subject={subject}
@@ -72,7 +71,6 @@ export default function BacktestScreen(): ReactElement {
           key={`${run.job.toMs} ${run.job.fromMs}`}
           run={run}
           isOutdated={planned === null ? deployed !== null : !isRunOf(run.job, planned)}
-          foot={foot}
         />
       ) : (
         <>
@@ -106,7 +104,7 @@ export default function BacktestScreen(): ReactElement {
               </EmptyPanel>
             )}
           </div>
-          {foot}
+          <Foot>A backtest only reads history. No alert is sent.</Foot>
         </>
       )}
     </div>

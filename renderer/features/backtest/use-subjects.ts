@@ -33,7 +33,7 @@ const versionOf = ({
 export function useSubjects(): readonly Subject[] | null {
   const [member = null] = useAnswering();
   const tasks = useCatalog(member)?.tasks;
-  const [project, drafts, { given }] = [useProject(), useDrafts(), useBacktest()];
+  const [project, drafts, { given, unsaved }] = [useProject(), useDrafts(), useBacktest()];
   const subjects = new Map<string, Subject>();
   const add = (saved: ScriptVersion, text: string | undefined, path: string): void => {
     const running = tasks?.find(({ id }) => id === saved.task);
@@ -56,6 +56,7 @@ export function useSubjects(): readonly Subject[] | null {
         file.path,
       );
   }
+  if (unsaved !== null && !subjects.has(unsaved.task)) add(unsaved, undefined, `${unsaved.task}.tick`);
   if (given !== null) subjects.set(given.draft.task, { ...given, path: `${given.draft.task}.tick` });
   return tasks === undefined && subjects.size === 0 ? null : [...subjects.values()];
 }

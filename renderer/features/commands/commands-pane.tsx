@@ -3,28 +3,46 @@ import type { ReactElement } from 'react';
 import type { CommandLine } from '../../../electron/contract/state.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { Time } from '../../shared/text/time.tsx';
+import { useCommandOffers } from '../../ui/command-offer.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 
-/** Lists every change made in the UI as the equivalent command line, oldest first. */
+/** The commands for what the screen shows, and then every change made in the window, oldest first. */
 export function CommandsPane(): ReactElement {
   const commands = useHost((host) => host.commands);
-  if (commands.length === 0) {
-    return (
-      <EmptyPanel icon={ChevronRight} title="No commands yet">
-        Each change you make appears here as a command, ready to copy.
-      </EmptyPanel>
-    );
-  }
+  const offers = [...useCommandOffers()].filter(([, { line }]) => line !== '');
   return (
-    <ol aria-label="Commands" className="h-full overflow-y-auto py-1" tabIndex={0}>
-      {commands.map((command, index) => (
-        <CommandRow key={`${command.at}-${index}`} command={command} />
-      ))}
-      <li key={commands.length} ref={bringIntoView} aria-hidden="true" />
-    </ol>
+    <div className="flex h-full flex-col">
+      {offers.length > 0 && (
+        <ul
+          aria-label="For this screen"
+          tabIndex={0}
+          className="max-h-1/2 shrink-0 overflow-y-auto border-b border-line-1 bg-sunken py-1"
+        >
+          {offers.map(([id, { line, copied = line }]) => (
+            <li key={id} className="flex min-h-7 items-center gap-3 px-5">
+              <span className="shrink-0 text-2xs text-ink-3">For this screen</span>
+              <span className="min-w-0 font-mono text-xs break-words whitespace-pre-wrap">{line}</span>
+              <CopyButton label="Copy command" text={copied} className="ml-auto" />
+            </li>
+          ))}
+        </ul>
+      )}
+      {commands.length === 0 ? (
+        <EmptyPanel icon={ChevronRight} title="No commands yet">
+          Each change you make appears here as a command, ready to copy.
+        </EmptyPanel>
+      ) : (
+        <ol aria-label="Commands" className="min-h-0 flex-1 overflow-y-auto py-1" tabIndex={0}>
+          {commands.map((command, index) => (
+            <CommandRow key={`${command.at}-${index}`} command={command} />
+          ))}
+          <li key={commands.length} ref={bringIntoView} aria-hidden="true" />
+        </ol>
+      )}
+    </div>
   );
 }
 

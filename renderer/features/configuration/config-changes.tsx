@@ -6,7 +6,7 @@ import { tomlChanges } from '../../../member/base/toml-text.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import { configSecrets } from '../../shared/text/secrets.ts';
 import { Button } from '../../ui/button.tsx';
-import { CommandFoot } from '../../ui/command-foot.tsx';
+import { OfferCommand } from '../../ui/command-offer.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { TextDiffView, textDiff } from '../../ui/text-diff.tsx';
@@ -75,7 +75,7 @@ export function ConfigChanges({
         className="min-h-0 flex-1 pb-2"
       />
       {problem === null && changes.length > 0 && (
-        <CommandFoot line={configCommand(name, changes, (path) => optionAt(path)?.field.secret === true)} />
+        <OfferCommand line={configCommand(name, changes, (path) => optionAt(path)?.field.secret === true)} />
       )}
     </section>
   );

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 // The app lazy-loads this screen. Importing it here makes it open immediately.
 import './configuration-screen.tsx';
 import { present } from '../../../member/base/assert.ts';
-import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
+import { offeredCommands, renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 
 async function configuration(): Promise<RenderedLab> {
   const lab = await renderLab('topology', { screen: 'configuration' });
@@ -129,12 +129,12 @@ test('shows how long an alert waits with the running, the edited and the default
 test('offers no command for a wrong value, or for an option that the lab manages', async () => {
   const lab = await configuration();
   await write(lab, '"2s"', '"5s"');
-  expect(inspector().textContent).toContain('kapacitor-lab config kapacitor-1 alert.delay-per-member=5s');
+  expect(offeredCommands()).toContain('kapacitor-lab config kapacitor-1 alert.delay-per-member=5s');
   await write(lab, '"5s"', '"5"');
-  expect(inspector().textContent).not.toContain('kapacitor-lab config');
+  expect(offeredCommands()).not.toContain('kapacitor-lab config');
   await write(lab, 'hostname', 'hostname');
   expect(inspector().textContent).toContain('Managed by the lab.');
-  expect(inspector().textContent).not.toContain('kapacitor-lab config');
+  expect(offeredCommands()).not.toContain('kapacitor-lab config');
 });
 
 test('shows the position of the cursor in the status bar', async () => {

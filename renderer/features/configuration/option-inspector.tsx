@@ -14,7 +14,7 @@ import { setInspector } from '../../shared/app/use-inspector.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { CopyButton } from '../../ui/copy-button.tsx';
+import { OfferCommand } from '../../ui/command-offer.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { allowedText, defaultText, shownValue, tradeOffTitle } from './option-words.ts';
 import { OwnerDown } from './owner-down.tsx';
@@ -171,11 +171,7 @@ function Option({
           </Button>
         </Part>
       )}
-      {!isWrong && !isLocked && (
-        <Part title="On the command line">
-          <Command line={configCommand(name, [change], () => field.secret)} />
-        </Part>
-      )}
+      {!isWrong && !isLocked && <OfferCommand line={configCommand(name, [change], () => field.secret)} />}
     </>
   );
 }
@@ -240,15 +236,6 @@ function Overrides({
         ))}
       </ul>
     </Part>
-  );
-}
-
-function Command({ line }: { readonly line: string }): ReactElement {
-  return (
-    <div className="flex min-h-8 items-center gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2.5 text-xs shadow-line">
-      <span className="mono min-w-0 flex-1 break-words">{line}</span>
-      <CopyButton label="Copy command" text={line} />
-    </div>
   );
 }
 

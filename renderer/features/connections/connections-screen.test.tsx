@@ -33,15 +33,15 @@ test('the copy dialog shows the source and the chosen target', async () => {
   expect(screen.getByRole('button', { name: 'Copy into triangle-mon' })).toBeTruthy();
 });
 
-test('the copy dialog marks what cannot be copied, and shows the command only while everything is ticked', async () => {
+test('the copy dialog marks what cannot be copied, and offers the command only while everything is ticked', async () => {
   const { user, pass } = await connections();
   await user.click(screen.getByRole('button', { name: 'Copy into a lab' }));
   await pass(100);
   const dialog = screen.getByRole('dialog');
   expect(dialog.textContent).toContain('cannot be copied: unknown node anomaly');
-  expect(dialog.textContent).toContain('kapacitor-lab copy prod-eu');
+  expect(screen.getByRole('button', { name: 'Copy as command' }).title).toBe('kapacitor-lab copy prod-eu');
   await user.click(screen.getByRole('checkbox', { name: 'cpu_high' }));
-  expect(dialog.textContent).not.toContain('kapacitor-lab copy');
+  expect(screen.queryByRole('button', { name: 'Copy as command' })).toBeNull();
 });
 
 test('the list shows how many members of an open connection respond', async () => {

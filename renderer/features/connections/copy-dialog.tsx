@@ -9,7 +9,7 @@ import { grouped } from '../../../member/base/grouped.ts';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { counted, duration } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
-import { CommandLine } from '../../ui/copy-button.tsx';
+import { CopyCommand } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { CheckField } from '../../ui/fields.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
@@ -44,7 +44,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
       width={820}
       foot={
         <>
-          {isAll && !isBusy && <CommandLine line={`kapacitor-lab copy ${words.map(shellWord).join(' ')}`} />}
+          {isAll && !isBusy && <CopyCommand line={`kapacitor-lab copy ${words.map(shellWord).join(' ')}`} />}
           <span className="ml-auto flex items-center gap-2">
             {isBusy && (
               <span role="status" className="flex items-center gap-2 text-xs text-ink-2">

@@ -13,7 +13,7 @@ import { ranksOf } from '../../state/selectors/topics.ts';
 import { age, counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { CommandLine, CopyButton } from '../../ui/copy-button.tsx';
+import { CopyButton, CopyCommand } from '../../ui/copy-button.tsx';
 
 interface ReachInspectorProps {
   readonly host: HostState;
@@ -99,12 +99,14 @@ function FromTerminal({
   const { login, ca, certificate, tunnel, skipVerify } = connection.settings;
   const isPlain = login === 'none' && ca === null && certificate === null && tunnel === null;
   return (
-    <Section title="On the command line">
-      <CommandLine
+    <Section>
+      <CopyCommand
         line={`kapacitorctl member list -url ${shellWord(withoutSecret(url))}${skipVerify ? ' -skipVerify' : ''}`}
       />
       {!isPlain && (
-        <p className="mt-2 text-ink-3">This command doesn’t use the saved login, certificates or SSH tunnel.</p>
+        <p className="mt-2 text-ink-3">
+          The command lists the members. It doesn’t use the saved login, certificates or SSH tunnel.
+        </p>
       )}
     </Section>
   );

@@ -26,7 +26,7 @@ test('a shape is chosen with one click or key, and can be ended for all hosts', 
   expect(hosts.getByRole('row', { name: /^web-02, silent for another \d+ s$/ })).toBeTruthy();
   await lab.user.keyboard('{ArrowDown}h');
   await lab.pass(50);
-  expect(hosts.getByRole('row', { name: /^web-03, hot for another \d+ s$/ })).toBeTruthy();
+  expect(hosts.getByRole('row', { name: /^web-03, alerting for another \d+ s$/ })).toBeTruthy();
   await lab.user.keyboard('{ArrowDown}{Shift>}[Digit3]{/Shift}');
   await lab.pass(50);
   expect(hosts.getByRole('row', { name: /^web-04, goes silent in \d+ s$/ })).toBeTruthy();
@@ -58,9 +58,9 @@ test('only subscriptions that the lab can prove useless are ticked, and dropping
 
 test('a lab without data offers four shapes, and the chosen one begins at once', async () => {
   const lab = await data('generator', 'no-data');
-  await lab.user.click(screen.getByRole('button', { name: /^spike/ }));
+  await lab.user.click(screen.getByRole('button', { name: /^alert/ }));
   await lab.pass(50);
-  expect(screen.getByRole('row', { name: /^web-01, hot for another \d+ s$/ })).toBeTruthy();
+  expect(screen.getByRole('row', { name: /^web-01, alerting for another \d+ s$/ })).toBeTruthy();
   expect(commands(lab).at(-1)).toBe('kapacitor-lab data web-01 spike');
 });
 
@@ -92,7 +92,7 @@ test('controls are disabled while the connection to the lab is lost', async () =
     gap,
     screen.getByText('Pause'),
     screen.getByText('Calm all hosts'),
-    screen.getByText('Make web-01 run hot'),
+    screen.getByText('Raise an alert for web-01'),
   ];
   for (const control of controls) expect(control.closest('button')?.getAttribute('aria-disabled')).toBe('true');
   const before = lab.asked().length;

@@ -11,13 +11,14 @@ import { useActions } from '../../shared/app/use-actions.tsx';
 import { hourMinute, percent } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
+import { OfferCommand } from '../../ui/command-offer.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { hostAlerts, hostLine, nextSeconds, pastSeconds, shapeOf, shapeWords, type DataHost } from './host-data.ts';
 import { HostPlot } from './host-plot.tsx';
 import { LastPoints } from './last-points.tsx';
-import { HowItArrives, MemberRates, Readers, ShapeCommand, WrittenAs } from './member-rates.tsx';
-import { onHostKey, ShapeChoice, ShapeDrawing } from './shapes.tsx';
+import { HowItArrives, MemberRates, Readers, WrittenAs } from './member-rates.tsx';
+import { onHostKey, ShapeChoice, ShapeDrawing, shapeName } from './shapes.tsx';
 import { OpenSideColumn, SideColumn } from './side-column.tsx';
 import { useTaken } from './use-taken.ts';
 
@@ -77,7 +78,7 @@ function FirstShape(): ReactElement {
             className="flex flex-col rounded-md bg-raised p-4 whitespace-normal shadow-line enabled:hover:bg-overlay disabled:opacity-50"
           >
             <ShapeDrawing of={each} scale={2} />
-            <span className="mt-3 block font-semibold">{each}</span>
+            <span className="mt-3 block font-semibold">{shapeName(each)}</span>
             <span className="block text-xs text-pretty text-ink-2">{sentences[each]}</span>
           </button>
         ))}
@@ -156,7 +157,7 @@ function Generator(): ReactElement {
           <WrittenAs />
           <Readers />
           <HowItArrives />
-          <ShapeCommand line={`kapacitor-lab data ${chosen.join(' ')}`} />
+          <OfferCommand line={`kapacitor-lab data ${chosen.join(' ')}`} />
         </SideColumn>
       </div>
     </>
@@ -164,7 +165,7 @@ function Generator(): ReactElement {
 }
 
 const hostColumns =
-  'grid grid-cols-[128px_196px_minmax(0,1fr)_72px_112px] items-center pr-3.5 pl-5 border-b border-line-1';
+  'grid grid-cols-[128px_196px_minmax(0,1fr)_72px_128px] items-center pr-3.5 pl-5 border-b border-line-1';
 
 interface HostsProps {
   readonly second: number;
@@ -287,10 +288,10 @@ function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps):
             icon={isHot ? Wind : Flame}
             className="text-xs!"
             isOff={isLost}
-            spokenName={isHot ? `Cool ${name} down` : `Make ${name} run hot`}
+            spokenName={`${isHot ? 'End the alert' : 'Raise an alert'} for ${name}`}
             onClick={() => onChoose(isHot ? 'steady' : 'spike')}
           >
-            {isHot ? 'Cool down' : 'Run hot'}
+            {isHot ? 'End the alert' : 'Raise an alert'}
           </Button>
         )}
       </span>

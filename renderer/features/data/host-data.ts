@@ -27,11 +27,15 @@ export function shapeOf({ spans }: DataHost, second: number): Shape {
   return span === undefined ? 'steady' : shapeOfIncident[span.incident];
 }
 
-const going: Readonly<Record<Incident, string>> = { hot: 'hot', gap: 'silent', flapping: 'flapping' };
-const coming: Readonly<Record<Incident, string>> = { hot: 'runs hot', gap: 'goes silent', flapping: 'starts flapping' };
+const going: Readonly<Record<Incident, string>> = { hot: 'alerting', gap: 'silent', flapping: 'flapping' };
+const coming: Readonly<Record<Incident, string>> = {
+  hot: 'raises an alert',
+  gap: 'goes silent',
+  flapping: 'starts flapping',
+};
 
 /**
- * Describes what a host's data is doing or will do next, such as `steady`, `hot for another 12 s`,
+ * Describes what a host's data is doing or will do next, such as `steady`, `alerting for another 12 s`,
  * `goes silent in 42 s` or `changes every 6 s`.
  */
 export function shapeWords({ spans }: DataHost, second: number): string {

@@ -18,7 +18,7 @@ import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { FileButton } from '../../ui/file-button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
-import { CommandFoot } from '../../ui/command-foot.tsx';
+import { OfferCommand } from '../../ui/command-offer.tsx';
 import { CodeEditor } from '../../ui/editor/code-editor.tsx';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
 import { CheckField } from '../../ui/fields.tsx';
@@ -249,9 +249,15 @@ function Mistake({
   );
 }
 
-function Command({ members, place }: { readonly members: readonly string[]; readonly place: string }): ReactElement {
+function Command({
+  members,
+  place,
+}: {
+  readonly members: readonly string[];
+  readonly place: string;
+}): ReactElement | null {
   const first = useHost((host) => host.members.find(({ name }) => name === members[0]));
-  return <CommandFoot line={first === undefined ? 'Choose a running member.' : writeCommand(first, place)} />;
+  return first === undefined ? null : <OfferCommand line={writeCommand(first, place)} />;
 }
 
 function writeCommand({ api }: LabMember, place: string): string {

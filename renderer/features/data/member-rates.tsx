@@ -9,7 +9,6 @@ import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useHost, useIsLost } from '../../shared/app/lab-context.tsx';
 import { goTo } from '../../shared/app/session.ts';
 import { Button } from '../../ui/button.tsx';
-import { CopyButton } from '../../ui/copy-button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { SideSection } from './side-section.tsx';
 import { useReceivers, type Taken } from './use-taken.ts';
@@ -166,17 +165,6 @@ export function HowItArrives(): ReactElement {
     <SideSection title="Through InfluxDB">
       <p className="mb-2 text-xs text-ink-2">InfluxDB sends each point to every member that has subscribed.</p>
       <Button onClick={() => goTo('data', 'influxdb')}>Show subscriptions</Button>
-    </SideSection>
-  );
-}
-
-export function ShapeCommand({ line }: { readonly line: string }): ReactElement {
-  return (
-    <SideSection title="On the command line">
-      <div className="flex items-center gap-2 rounded-sm bg-sunken py-0.5 pr-1 pl-2 shadow-line">
-        <span className="mono min-w-0 truncate text-xs text-ink-2">{line}</span>
-        <CopyButton label="Copy command" text={line} className="ml-auto" />
-      </div>
     </SideSection>
   );
 }

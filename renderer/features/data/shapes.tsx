@@ -10,6 +10,9 @@ const drawings: Readonly<Record<Shape, string>> = {
   flapping: 'M2 12h4V3h5v9h5V3h5v9h5',
 };
 
+/** `spike` is the command's word. The window says everywhere that it raises an alert. */
+export const shapeName = (shape: Shape): string => (shape === 'spike' ? 'alert' : shape);
+
 export function ShapeDrawing({ of, scale = 1 }: { readonly of: Shape; readonly scale?: number }): ReactElement {
   return (
     <svg
@@ -48,8 +51,8 @@ export function ShapeChoice({
       onChange={onChange}
       segments={shapes.options.map((value) => ({
         value,
-        name: value,
-        title: value,
+        name: shapeName(value),
+        title: shapeName(value),
         label: <ShapeDrawing of={value} />,
       }))}
     />

@@ -3,7 +3,7 @@ import { alignCommand, itemName } from '../../../electron/contract/alignment.ts'
 import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { measured } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
-import { CopyButton } from '../../ui/copy-button.tsx';
+import { OfferCommand } from '../../ui/command-offer.tsx';
 import { itemCommand, type Choice, type Step } from './rows.ts';
 import type { Align } from './use-align.ts';
 
@@ -65,10 +65,7 @@ export function StepList({
           );
         })}
       </ol>
-      <div className="mt-3 flex min-h-8 items-center gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2.5 text-xs shadow-line">
-        <span className="mono min-w-0 flex-1 break-words whitespace-pre-wrap">{command}</span>
-        <CopyButton label="Copy command" text={command} />
-      </div>
+      <OfferCommand line={command} />
     </section>
   );
 }

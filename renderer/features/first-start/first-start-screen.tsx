@@ -10,7 +10,6 @@ import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { connectTo, session } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
-import { startCommand } from '../../state/selectors/commands.ts';
 import { capital, duration, inWords } from '../../state/selectors/words.ts';
 import { OpenFilm } from '../../shared/history/open-film.tsx';
 import { OpenProfile } from '../../shared/files/open-profile.tsx';
@@ -98,7 +97,7 @@ function Plan(): ReactElement {
         {feeds[lab.plan.data]}. Break links, crash members and watch what happens to your alerts.
       </p>
       <div className="flex gap-2.5">
-        <Button look="primary" large icon={Play} isOff={isAsked} title={startCommand(lab)} onClick={start}>
+        <Button look="primary" large icon={Play} isOff={isAsked} onClick={start}>
           Start lab
         </Button>
         <Button large icon={Plug} onClick={() => connectTo('new')}>

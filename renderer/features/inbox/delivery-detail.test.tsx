@@ -18,7 +18,15 @@ function show(part: Partial<InboxDelivery>, owners: string[] = []): void {
     ...openScene('topics', now).cluster.state,
     alerts: fakeEvents(now).map((alert) => ({ ...alert, owners })),
   };
-  render(<DeliveryDetail delivery={{ ...post, ...part }} before={undefined} host={host} bodyRef={null} />);
+  render(
+    <DeliveryDetail
+      delivery={{ ...post, ...part }}
+      before={undefined}
+      host={host}
+      bodyRef={null}
+      onClose={() => undefined}
+    />,
+  );
 }
 
 test('shows rounded numbers and no HTML escapes, and the exact body under Raw', () => {

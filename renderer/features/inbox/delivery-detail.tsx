@@ -1,4 +1,4 @@
-import { Bell, Copy, Download } from 'lucide-react';
+import { Bell, Copy, Download, X } from 'lucide-react';
 import { useState, type ReactElement, type Ref } from 'react';
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
@@ -20,21 +20,24 @@ import { CopyButton } from '../../ui/copy-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { JsonText } from '../../ui/json-text.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { senderOf } from './delivery-list.tsx';
-import { alertOf, delayOf } from './groups.ts';
+import { alertOf, delayOf, senderOf } from './deliveries.ts';
 
 interface DetailProps {
   readonly delivery: InboxDelivery;
   readonly before: InboxDelivery | undefined;
   readonly host: HostState;
   readonly bodyRef: Ref<HTMLDivElement>;
+  readonly onClose: () => void;
 }
 
-export function DeliveryDetail({ delivery, before, host, bodyRef }: DetailProps): ReactElement {
+export function DeliveryDetail({ delivery, before, host, bodyRef, onClose }: DetailProps): ReactElement {
   const { isNarrow, isSlim } = useFrame();
   return (
-    <section aria-label={titleOf(delivery)} className="flex min-w-0 flex-1 flex-col overflow-y-auto">
-      <DetailHead delivery={delivery} host={host} />
+    <section
+      aria-label={titleOf(delivery)}
+      className="flex min-w-0 flex-2 flex-col overflow-y-auto border-l border-line-1"
+    >
+      <DetailHead delivery={delivery} host={host} onClose={onClose} />
       <div
         className={classes(
           'relative grid flex-[1_0_auto] place-items-center dotted-canvas px-5 pt-9',
@@ -56,7 +59,7 @@ export function DeliveryDetail({ delivery, before, host, bodyRef }: DetailProps)
   );
 }
 
-function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>): ReactElement {
+function DetailHead({ delivery, host, onClose }: Pick<DetailProps, 'delivery' | 'host' | 'onClose'>): ReactElement {
   const { handler, topic, to, isExample, kind } = delivery;
   const alert = alertOf(delivery, host.alerts);
   const { isSlim } = useFrame();
@@ -83,6 +86,7 @@ function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>):
             <Button look="ghost" icon={Download} {...named('Save as .eml')} onClick={() => saveMail(delivery)} />
           )}
           {alert !== null && <Button icon={Bell} {...named('Show the alert')} onClick={() => openAlert(alert.key)} />}
+          <Button look="ghost" bare icon={X} aria-label="Close message" onClick={onClose} />
         </span>
       </div>
       <p className="mt-1.5 text-md">

@@ -4,7 +4,6 @@ import { textOf } from '../../../member/handlers/json-parts.ts';
 import { useHandlers } from '../../shared/api/topics.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
-import { Fact } from '../../shared/screen/screen-header.tsx';
 import { counted } from '../../state/selectors/words.ts';
 
 /** Shown while alerts are allowed to leave this computer. Counts the topic handlers that send to external targets. */
@@ -15,9 +14,7 @@ export function OutsideTargets(): ReactElement {
   const all = [...useHandlers(member, names).values()].flatMap(({ handlers }) => handlers ?? []);
   const count = all.filter(leavesComputer).length;
   return (
-    <Fact>
-      <span className={count > 0 ? 'text-suspect' : undefined}>{counted(count, 'target')} outside this computer</span>
-    </Fact>
+    <span className={count > 0 ? 'text-suspect' : undefined}>{counted(count, 'target')} outside this computer</span>
   );
 }
 

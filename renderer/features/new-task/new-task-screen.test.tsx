@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import './new-task-screen.tsx';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { changeNewTask, discardNewTask, openNewTask, openVariables } from '../../shared/rules/new-task.ts';
-import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
+import { offeredCommands, renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 
 // Discards the draft left by the previous test.
 beforeEach(discardNewTask);
@@ -148,7 +148,7 @@ test("keeps all of a task's databases when its variables are changed", async () 
   const lab = await renderLab('topology');
   act(() => openVariables(fromTemplate, 'host_threshold'));
   await lab.pass(500);
-  expect(document.body.textContent).toContain('-dbrp a.x -dbrp b.y');
+  expect(offeredCommands()).toContain('-dbrp a.x -dbrp b.y');
 });
 
 test('restores an unfinished task that an existing one has replaced', async () => {

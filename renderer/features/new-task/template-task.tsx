@@ -17,11 +17,12 @@ import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { CommandLine, CopyButton } from '../../ui/copy-button.tsx';
+import { OfferCommand } from '../../ui/command-offer.tsx';
+import { CopyButton } from '../../ui/copy-button.tsx';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
 import { SelectField, TextField } from '../../ui/fields.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
+import { EmptyPanel, ErrorPanel, Foot, LoadingPanel } from '../../ui/panels.tsx';
 import { TaskHead, useNameProblem } from './task-head.tsx';
 import { exampleOf, templateRows, varsToSend, type TemplateRow } from '../../shared/rules/template-vars.ts';
 
@@ -275,13 +276,10 @@ function OnTheCommandLine({ content }: { readonly content: TaskContent }): React
   const [answering] = useAnswering();
   const member = useHost((host) => host.members.find(({ name }) => name === answering));
   return (
-    <div className="shrink-0 border-t border-line-2 px-5 pt-3.5 pb-4">
-      <div className="mb-2.5 flex items-center gap-2">
-        <h2 className="font-[550]">On the command line</h2>
-        <span className="text-xs text-ink-3">save these values in a file next to your scripts</span>
-        <CopyButton label="Copy values" text={`${JSON.stringify(content.vars ?? {}, null, 2)}\n`} />
-      </div>
-      <CommandLine line={kapacitorCommand(member, ...defineWords({ ...content, id: content.id || 'NAME' }))} />
-    </div>
+    <Foot>
+      To keep these values in a file next to your scripts, copy them.
+      <CopyButton label="Copy values" text={`${JSON.stringify(content.vars ?? {}, null, 2)}\n`} />
+      <OfferCommand line={kapacitorCommand(member, ...defineWords({ ...content, id: content.id || 'NAME' }))} />
+    </Foot>
   );
 }

@@ -7,7 +7,7 @@ import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
-import { CommandLine } from '../../ui/copy-button.tsx';
+import { CopyCommand } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { SelectField, TextField } from '../../ui/fields.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
@@ -142,7 +142,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
         <TextField
           label="Name"
           value={filled.name}
-          hint="For example: web-03 runs hot"
+          hint="For example: alert for web-03"
           onChange={(name) => set({ name })}
         />
         {kind === 'stream' ? (
@@ -188,7 +188,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
             {error}
           </span>
         )}
-        <CommandLine line={command} />
+        <CopyCommand line={command} />
       </div>
     </Dialog>
   );

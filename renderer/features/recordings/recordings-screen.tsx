@@ -1,4 +1,4 @@
-/** The Recordings view on the Tasks screen. It lists all members' recordings and shows how a script behaves on each. */
+/** *Try* with a recording, at full size. It lists all members' recordings and compares two versions of a script on each. */
 import { CircleDot, Database, Film, PanelRightOpen } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
@@ -6,7 +6,7 @@ import { useMemberApi } from '../../shared/api/member-api.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
-import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { TryHeader } from '../../shared/try/try-choice.tsx';
 import { useCanChange, useIsLab, useLab } from '../../shared/app/lab-context.tsx';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { withoutSecret } from '../../state/selectors/commands.ts';
@@ -31,9 +31,8 @@ export default function RecordingsScreen(): ReactElement {
   const useLastMinutes = useLastMinutesAsRecording((member, id) => setChosen(keyOf({ member, id })));
   return (
     <>
-      <ScreenHeader
-        title="Tasks"
-        counts={recordings === null && error !== null ? {} : { recordings: recordings?.length ?? null }}
+      <TryHeader
+        source="recording"
         actions={
           <>
             {canChange && (

@@ -18,7 +18,7 @@ import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.t
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { CommandLine } from '../../ui/copy-button.tsx';
+import { OfferCommand } from '../../ui/command-offer.tsx';
 import { TextDiffView } from '../../ui/text-diff.tsx';
 import { recordedData, type Recorded } from './recorded.ts';
 import { countChanges, type Compared } from './replay-words.ts';
@@ -159,7 +159,7 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
         )}
       </div>
       {isLab && (
-        <CommandLine line={commandLine('kapacitor-lab', 'replay', recorded.id, '--task', task.id, ...compare)} />
+        <OfferCommand line={commandLine('kapacitor-lab', 'replay', recorded.id, '--task', task.id, ...compare)} />
       )}
       {define.dialog}
       {isSaving && (

@@ -5,7 +5,7 @@ import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
 import { varsOf } from '../../shared/tickscript/script-vars.ts';
 import { whySilent, type Silence } from '../../shared/tickscript/why-silent.ts';
 import { useTryData } from '../../shared/try/try-data.ts';
-import { useTryChoice } from '../../shared/try/try-panel.tsx';
+import { useTryChoice } from '../../shared/try/try-choice.tsx';
 import { useTry } from '../../shared/try/use-try.ts';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';

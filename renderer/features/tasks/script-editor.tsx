@@ -24,6 +24,8 @@ interface ScriptEditorProps extends Figures, Omit<DraftState, 'text'> {
   readonly holders: readonly string[];
   readonly chips?: ReactNode;
   readonly menu: ReactNode;
+  /** Shown above the script. */
+  readonly notice?: ReactNode;
   /** The last control in the editor's bar. */
   readonly last?: ReactNode;
   readonly isBeside?: boolean;
@@ -37,7 +39,7 @@ interface ScriptEditorProps extends Figures, Omit<DraftState, 'text'> {
  */
 export function ScriptEditor(props: ScriptEditorProps): ReactElement {
   const { content, status, saved, holders, edit, onSaved, base, isOutdated, ...rest } = props;
-  const { chips, menu, last, isBeside = false, children, ...figures } = rest;
+  const { chips, menu, notice, last, isBeside = false, children, ...figures } = rest;
   const { id, script } = content;
   const canChange = useCanChange();
   const define = useDefine();
@@ -110,6 +112,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
         )}
         <span className={classes('flex empty:hidden', !canChange && 'ml-auto')}>{last}</span>
       </div>
+      {notice}
       <LoadNotice content={content} holders={holders} isEdited={script !== saved} />
       <div className={classes('flex min-h-0 flex-1', !isBeside && 'flex-col')}>
         <TickEditor

@@ -4,14 +4,17 @@ import { taskFigures } from '../../shared/api/task-figures.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useValues } from '../../shared/api/use-source.ts';
 import { templateKey } from '../../shared/app/session.ts';
-import { factsOf, isFromChronograf } from '../../shared/tasks/task-facts.ts';
+import { isFromChronograf } from '../../shared/tasks/task-facts.ts';
 import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Spoken } from '../../ui/spoken.tsx';
-import type { Row, TaskRow, TemplateRow } from './task-rows.ts';
+import { isProblem, problems } from './health/diagnosis.ts';
+import { lookOf } from './health/health-table.tsx';
+import type { HealthRow } from './health/use-health.ts';
+import type { Row, TemplateRow } from './task-rows.ts';
 
 interface TaskListProps {
-  readonly tasks: readonly TaskRow[];
+  readonly tasks: readonly HealthRow[];
   readonly templates: readonly TemplateRow[];
   readonly members: readonly string[];
   /** The selected task's ID, or the selected template's key (see `templateKey`). */
@@ -40,9 +43,8 @@ export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskLi
     ...tasks.map((row, index) => {
       const isFirst = prefixOf(row.id) !== prefixOf(tasks[index - 1]?.id ?? '');
       const group = isGrouped && isFirst ? prefixOf(row.id) : null;
-      const name = isFromChronograf(row.id) ? factsOf(row.model).name : row.id;
       const events = figures.flatMap((each) => each.get(row.id)?.alerts ?? []);
-      return { key: row.id, name, row, kind: row.model.type, group, state: stateOf(row, events) };
+      return { key: row.id, name: row.facts.name, row, kind: row.model.type, group, state: stateOf(row, events) };
     }),
     ...templates.map((row, index) => ({
       key: templateKey(row.id),
@@ -143,9 +145,10 @@ function ItemRow({ id, item, members, isChosen, onChoose }: ItemRowProps): React
 }
 
 /** `events` has the number of events that the task has raised since it started, for each member that has said so. */
-function stateOf(row: TaskRow, events: readonly number[]): Item['state'] {
-  const { error, status } = row.model;
-  if (error !== '') return { text: 'stopped by an error', ink: 'text-dead' };
+function stateOf(row: HealthRow, events: readonly number[]): Item['state'] {
+  const [worst] = row.diagnoses;
+  if (isProblem(worst.kind) && worst.kind !== 'differs') return { text: problems[worst.kind], ink: lookOf(worst).ink };
+  const { status } = row.model;
   const count = events.length === 0 ? 'events unknown' : counted(Math.max(...events), 'event');
   const text = status === 'disabled' ? status : count;
   return driftOf(row) ?? { text, ink: 'text-ink-2' };

@@ -1,5 +1,5 @@
 import { PanelRightOpen } from 'lucide-react';
-import { useDeferredValue, useMemo, useState, type ReactElement } from 'react';
+import { useDeferredValue, useMemo, useState, type ReactElement, type ReactNode } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import type { Dbrp } from '../../shared/api/tasks.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
@@ -19,7 +19,7 @@ import { Chip } from '../../ui/chip.tsx';
 import { useStable } from '../../ui/use-stable.ts';
 
 /** One task: its script, and its pipeline with live statistics. */
-export function TaskView({ row }: { readonly row: TaskRow }): ReactElement {
+export function TaskView({ row, notice }: { readonly row: TaskRow; readonly notice?: ReactNode }): ReactElement {
   const { id, model, holders } = row;
   const { isNarrow, isLow } = useFrame();
   const isPipelineOpen = useInspectorOpen();
@@ -56,6 +56,7 @@ export function TaskView({ row }: { readonly row: TaskRow }): ReactElement {
         isReadOnly={templateId !== ''}
         chips={<Chips dbrps={model.dbrps} templateId={templateId} />}
         menu={<TaskMenu row={row} templateId={templateId} />}
+        notice={notice}
         isBeside={isBeside}
         last={
           !isPipelineOpen && (

@@ -9,7 +9,7 @@ import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 import './tasks-screen.tsx';
 
 async function tasks(scene = 'topology'): Promise<RenderedLab> {
-  const lab = await renderLab(scene, { screen: 'tasks', views: { tasks: 'scripts' } });
+  const lab = await renderLab(scene, { screen: 'tasks', isTaskTable: false });
   await lab.pass(100);
   return lab;
 }
@@ -136,7 +136,7 @@ test('after a failure, only the member that failed is asked again', async () => 
 });
 
 test('a read-only connection shows scripts and figures, and offers no change', async () => {
-  const lab = await renderLab('remote', { screen: 'tasks', views: { tasks: 'scripts' } });
+  const lab = await renderLab('remote', { screen: 'tasks', isTaskTable: false });
   await lab.pass(100);
   const editor = screen.getByLabelText('TICKscript of cpu_high');
   expect(editor.getAttribute('aria-readonly')).toBe('true');
@@ -185,7 +185,7 @@ test('a new task can start from a template', async () => {
 test('in a small window, the list stays beside the script, and the outcome of Try is short', async () => {
   const lab = await renderLab('topology', { screen: 'tasks' }, { width: 788, height: 538 });
   await lab.pass(1_000);
-  expect(document.querySelector('[data-region=canvas]')?.classList).not.toContain('flex-col');
+  expect(document.querySelector('[data-region=canvas] > div')?.classList).not.toContain('flex-col');
   expect(screen.getByLabelText('Trial run result').textContent).toMatch(/^\d+ events would fire\.$/);
 });
 
@@ -195,4 +195,15 @@ test('takes the count of events from the members, and not from the events that i
   feed.live.setState({ host: { ...host.cluster.state, alerts } });
   await pass(1);
   expect(option(/^cpu_high/).textContent).toMatch(/, 12 events$/);
+});
+
+test('the list names a task’s problem, also above its script, and widens to a table', async () => {
+  const lab = await tasks();
+  fireEvent.click(option(/^deadman_hosts/));
+  expect(screen.getByLabelText('Problems').textContent).toContain(
+    'Differs between members: kapacitor-3 has another version.',
+  );
+  click('Table');
+  await lab.pass(100);
+  expect(screen.getByLabelText('Task health').textContent).toContain('kapacitor-3 has another version.');
 });

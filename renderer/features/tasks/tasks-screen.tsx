@@ -1,67 +1,120 @@
-import { ChevronDown, FileCode2, Plus, SearchX } from 'lucide-react';
+/** The task list. It is either narrow, beside a script, or a table of all that is known about each task's health. */
+import { ChevronDown, FileCode2, Plus } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
+import { commandLine } from '../../../electron/contract/shell-word.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { catalogs, useCatalogs } from '../../shared/api/catalog.ts';
+import { useAnswering } from '../../shared/api/use-live.ts';
 import { useLives } from '../../shared/api/use-source.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useCanChange, useHost } from '../../shared/app/lab-context.tsx';
+import { useCanChange, useHost, useLacks } from '../../shared/app/lab-context.tsx';
+import { greyWhenStale, NoMatches } from '../../shared/screen/list-parts.tsx';
 import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { openNewTask } from '../../shared/rules/new-task.ts';
 import { goTo, session, templateKey, useSession } from '../../shared/app/session.ts';
+import { TableToggle, useIsTaskTable } from '../../shared/tasks/table-toggle.tsx';
 import { RunTests } from '../../shared/try/run-tests.tsx';
-import { factsOf, isFromChronograf } from '../../shared/tasks/task-facts.ts';
 import { figure } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
+import { OfferCommand } from '../../ui/command-offer.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
-import { EmptyPanel, ErrorPanel } from '../../ui/panels.tsx';
+import { EmptyPanel, ErrorPanel, Foot } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
+import { filtered, Filters, noFilter, Summary } from './health/health-filters.tsx';
+import { HealthTable, Problems } from './health/health-table.tsx';
+import { MemberDifferences } from './health/member-differences.tsx';
+import { useHealth, type HealthRow } from './health/use-health.ts';
 import { TaskList } from './task-list.tsx';
-import { taskRows, templateRows, type TaskRow, type TemplateRow } from './task-rows.ts';
+import { templateRows, type TaskRow, type TemplateRow } from './task-rows.ts';
 import { TaskView } from './task-view.tsx';
 import { TemplateView } from './template-view.tsx';
 import { FolderButton } from '../../shared/project/folder-dialog.tsx';
 
 export default function TasksScreen(): ReactElement {
+  const answering = useAnswering();
   const names = useHost((host) => host.members.map(({ name }) => name).join('\n'));
-  const members = useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
+  const all = useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
+  const [canChange, isTable, areOriginals] = [useCanChange(), useIsTaskTable(), useLacks('alerts')];
+  // The table shows old figures only if no member responds. A script is still defined on a member that is down.
+  const members = isTable && answering.length > 0 ? answering : all;
+  const { rows, deliveryReadAt } = useHealth(members);
   const read = useCatalogs(members);
-  const canChange = useCanChange();
-  const rows = useMemo(() => taskRows(new Map(Array.from(read, ([name, { tasks }]) => [name, tasks]))), [read]);
   const templates = useMemo(
     () => templateRows(new Map(Array.from(read, ([name, one]) => [name, one.templates]))),
     [read],
   );
-  const isRead = read.size > 0;
-  const isEmpty = rows.length + templates.length === 0;
+  const chosen = useSession((state) => state.task);
+  const [filter, setFilter] = useState(noFilter);
+  // The narrow list has no room for the other filters.
+  const shown = useMemo(
+    () => filtered(rows ?? [], isTable ? filter : { ...noFilter, text: filter.text }),
+    [rows, filter, isTable],
+  );
+  const isEmpty = (rows?.length ?? 0) + templates.length === 0;
+  const clear = (): void => setFilter(noFilter);
+  const body = (tasks: readonly HealthRow[]): ReactElement => {
+    const wanted = templates.filter(({ id }) => id.toLowerCase().includes(filter.text.trim().toLowerCase()));
+    if (!isTable) return <TaskBody rows={shown} templates={wanted} members={all} onClear={clear} />;
+    return (
+      <>
+        <Summary rows={tasks} away={all.filter((name) => !answering.includes(name))} />
+        <MemberDifferences members={members} />
+        <Filters rows={tasks} members={members} deliveryReadAt={deliveryReadAt} filter={filter} onFilter={setFilter} />
+        {shown.length === 0 ? (
+          <NoMatches what="tasks" onClear={clear} />
+        ) : (
+          <HealthTable rows={shown} members={members} chosen={chosen} onChoose={(task) => session.setState({ task })} />
+        )}
+        {areOriginals && <Foot>This Kapacitor doesn’t report failing or missing handlers.</Foot>}
+      </>
+    );
+  };
   return (
-    <>
+    <div className={classes('flex min-h-0 flex-1 flex-col', greyWhenStale)}>
       <ScreenHeader
         title="Tasks"
-        facts={isRead && <TaskFacts rows={rows} />}
+        facts={rows !== null && <TaskFacts rows={rows} />}
         actions={
           <>
-            {(!isRead || isEmpty) && <FolderButton />}
+            {isEmpty ? (
+              <FolderButton />
+            ) : (
+              <SearchField
+                label="Filter tasks"
+                value={filter.text}
+                onChange={(text) => setFilter({ ...filter, text })}
+                className="w-40 min-w-16 [&>input]:text-ellipsis"
+              />
+            )}
+            <TableToggle />
             {canChange && <NewTaskButton />}
           </>
         }
       />
-      {isRead ? (
-        isEmpty ? (
-          <NoTasks />
-        ) : (
-          <TaskBody rows={rows} templates={templates} members={members} />
-        )
-      ) : (
+      {rows === null ? (
         <TasksUnread members={members} />
+      ) : isEmpty ? (
+        <NoTasks />
+      ) : (
+        <div data-region="canvas" className="flex min-h-0 flex-1 flex-col">
+          {body(rows)}
+        </div>
       )}
-    </>
+      <OfferCommand
+        line={
+          chosen !== null && shown.some(({ id }) => id === chosen)
+            ? commandLine('kapacitor', 'show', chosen)
+            : 'kapacitor list tasks'
+        }
+      />
+    </div>
   );
 }
 
 /** Shown until the first member's tasks have been read. */
-export function TasksUnread({ members }: { readonly members: readonly string[] }): ReactElement {
+function TasksUnread({ members }: { readonly members: readonly string[] }): ReactElement {
   const lives = [...useLives(catalogs, members).values()];
   const progress = lives.find((live) => live.progress !== undefined)?.progress;
   const error = lives.find((live) => live.error !== null)?.error ?? null;
@@ -89,7 +142,7 @@ const starts = [
   ['script', 'From an empty script'],
 ] as const;
 
-export function NewTaskButton(): ReactElement {
+function NewTaskButton(): ReactElement {
   return (
     <span className="flex">
       <Button icon={Plus} className="rounded-r-none" onClick={() => openNewTask()}>
@@ -115,7 +168,7 @@ export function NewTaskButton(): ReactElement {
   );
 }
 
-export function TaskFacts({ rows }: { readonly rows: readonly TaskRow[] }): ReactElement | null {
+function TaskFacts({ rows }: { readonly rows: readonly TaskRow[] }): ReactElement | null {
   const { isSlim } = useFrame();
   const differing = rows.filter((row) => row.differing.length > 0).length;
   // The slim layout has no room for the task counts.
@@ -143,7 +196,7 @@ export function TaskFacts({ rows }: { readonly rows: readonly TaskRow[] }): Reac
   );
 }
 
-export function NoTasks(): ReactElement {
+function NoTasks(): ReactElement {
   const canChange = useCanChange();
   return (
     <div data-region="canvas" className="min-h-0 flex-1">
@@ -158,47 +211,35 @@ export function NoTasks(): ReactElement {
           )
         }
       >
-        A task watches data and raises alerts. Define one here, or in a terminal with kapacitor define.
+        A task watches data and raises alerts.
       </EmptyPanel>
     </div>
   );
 }
 
 interface TaskBodyProps {
-  readonly rows: readonly TaskRow[];
+  readonly rows: readonly HealthRow[];
   readonly templates: readonly TemplateRow[];
   readonly members: readonly string[];
+  readonly onClear: () => void;
 }
 
-function TaskBody({ rows, templates, members }: TaskBodyProps): ReactElement {
-  const [filter, setFilter] = useState('');
+function TaskBody({ rows: shown, templates: shownTemplates, members, onClear }: TaskBodyProps): ReactElement {
   const { isStacked } = useFrame();
   const wanted = useSession((state) => state.task);
-  const isShown = ({ id }: { readonly id: string }): boolean => id.toLowerCase().includes(filter.trim().toLowerCase());
-  const shown = rows.filter(
-    (row) => isShown(row) || (isFromChronograf(row.id) && isShown({ id: factsOf(row.model).name })),
-  );
-  const shownTemplates = templates.filter(isShown);
   const template =
     shownTemplates.find(({ id }) => templateKey(id) === wanted) ?? (shown.length === 0 ? shownTemplates[0] : undefined);
   const task = template === undefined ? (shown.find(({ id }) => id === wanted) ?? shown[0]) : undefined;
   return (
-    <div data-region="canvas" className={classes('flex min-h-0 flex-1', isStacked && 'flex-col')}>
+    <div className={classes('flex min-h-0 flex-1', isStacked && 'flex-col')}>
       <div
         className={classes(
           'flex min-h-0 shrink-0 flex-col border-line-1',
           isStacked ? 'h-1/3 border-b' : 'w-[200px] border-r',
         )}
       >
-        <div className="flex h-11 shrink-0 items-center border-b border-line-1 px-2">
-          <SearchField label="Filter tasks" value={filter} onChange={setFilter} className="w-full" />
-        </div>
         {task === undefined && template === undefined ? (
-          <EmptyPanel
-            icon={SearchX}
-            title="No matching tasks"
-            action={<Button onClick={() => setFilter('')}>Clear filter</Button>}
-          />
+          <NoMatches what="tasks" onClear={onClear} />
         ) : (
           <TaskList
             tasks={shown}
@@ -213,7 +254,7 @@ function TaskBody({ rows, templates, members }: TaskBodyProps): ReactElement {
           <FolderButton />
         </div>
       </div>
-      {task !== undefined && <TaskView key={task.id} row={task} />}
+      {task !== undefined && <TaskView key={task.id} row={task} notice={<Problems row={task} />} />}
       {template !== undefined && <TemplateView key={template.id} row={template} />}
     </div>
   );

@@ -8,7 +8,7 @@ import { usePresent } from '../../shared/history/use-present.ts';
 import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
-import { CommandLine } from '../../ui/copy-button.tsx';
+import { CopyCommand } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/fields.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
@@ -66,7 +66,7 @@ function MarkDialog({ at, onClose }: { readonly at: number; readonly onClose: ()
     >
       <form onSubmit={submit} className="grid grid-cols-1 gap-3.5 px-[22px] pb-[18px]">
         <TextField label="Name" autoFocus maxLength={markNameLength} value={typed} onChange={setTyped} error={error} />
-        <CommandLine line={markCommand({ at, name: name || 'NAME' })} />
+        <CopyCommand line={markCommand({ at, name: name || 'NAME' })} />
       </form>
     </Dialog>
   );

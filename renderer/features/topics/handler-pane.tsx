@@ -9,7 +9,7 @@ import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { CommandFoot } from '../../ui/command-foot.tsx';
+import { OfferCommand } from '../../ui/command-offer.tsx';
 import { changedLines } from '../../ui/editor/changed-lines.ts';
 import { CodeEditor } from '../../ui/editor/code-editor.tsx';
 import { yamlLanguage } from '../../ui/editor/yaml-language.ts';
@@ -110,7 +110,7 @@ export function HandlerPane({ editing, others, events }: HandlerPaneProps): Reac
         )}
       </div>
       {shown !== null && (
-        <CommandFoot
+        <OfferCommand
           line={kapacitorCommand(editing.address, 'define-topic-handler', `${shown.id}.yaml`)}
           copied={defineCommand(shown, editing.address)}
         />

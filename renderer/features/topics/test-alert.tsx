@@ -12,7 +12,7 @@ import { titleOf } from '../../shared/deliveries/message.ts';
 import { DeliveryPreview } from '../../shared/deliveries/preview.tsx';
 import { useInbox } from '../../shared/deliveries/use-inbox.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
-import { goTo } from '../../shared/app/session.ts';
+import { openDock } from '../../shared/app/session.ts';
 import { postCommand } from '../../state/selectors/commands.ts';
 import { memberFacts } from '../../state/selectors/members.ts';
 import { memberOf } from '../../state/selectors/names.ts';
@@ -164,7 +164,7 @@ function OutcomeLine({ outcome, handler }: { readonly outcome: Outcome; readonly
           <div className="flex items-center gap-1.5 text-xs text-ink-2">
             <Icon of={Inbox} size={14} />
             Handlers in this lab deliver to the lab’s inbox.
-            <Button look="ghost" className="ml-auto text-xs" onClick={() => goTo('alerts', 'inbox')}>
+            <Button look="ghost" className="ml-auto text-xs" onClick={() => openDock('inbox')}>
               Show in inbox
             </Button>
           </div>

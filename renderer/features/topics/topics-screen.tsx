@@ -13,8 +13,8 @@ import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, SeverityChip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { CommandFoot } from '../../ui/command-foot.tsx';
-import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
+import { OfferCommand } from '../../ui/command-offer.tsx';
+import { EmptyPanel, ErrorPanel, Foot, LoadingPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { BacklogList } from './backlog-list.tsx';
@@ -169,14 +169,13 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
             />
           )}
         </div>
-        <CommandFoot line={kapacitorCommand(editing.address, 'show-topic', topic.topic)}>
-          {!isNarrow && events.length > 0 && (
-            <>
-              <i className="size-[9px] rounded-full bg-ink-1" />
-              receives it
-            </>
-          )}
-        </CommandFoot>
+        <OfferCommand line={kapacitorCommand(editing.address, 'show-topic', topic.topic)} />
+        {!isNarrow && events.length > 0 && (
+          <Foot>
+            <i className="size-[9px] rounded-full bg-ink-1" />
+            receives it
+          </Foot>
+        )}
       </div>
       <div className={classes('flex min-w-0 flex-col', isSlim ? 'shrink-0' : 'min-h-0 max-w-[542px] basis-[44%]')}>
         {choice === null && topic.state.handlers === null ? null : choice === null ? (

@@ -2,7 +2,7 @@
 import { Inbox, Zap } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useCanBreak, useHost } from '../../shared/app/lab-context.tsx';
-import { goTo } from '../../shared/app/session.ts';
+import { openDock } from '../../shared/app/session.ts';
 import type { Point } from '../../state/layout/map-geometry.ts';
 import { mapCard } from '../../state/layout/map-places.ts';
 import type { TopicScene } from '../../state/selectors/deliveries.ts';
@@ -32,7 +32,7 @@ export function LabInbox({ at, scene }: { readonly at: Point; readonly scene: To
     <div className="absolute -translate-y-1/2" style={{ left: at.x, top: at.y, width: mapCard.width }}>
       <button
         type="button"
-        onClick={() => goTo('alerts', 'inbox')}
+        onClick={() => openDock('inbox')}
         className={classes(
           'block w-full rounded-md bg-raised py-2.5 pr-2 pl-3 hover:bg-overlay',
           inboxOutline(scene, hasFault),

@@ -9,7 +9,7 @@ import { allLinks, type Lane, type LaneState } from '../../state/selectors/links
 import { duration, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, type ChipTone } from '../../ui/chip.tsx';
-import { CommandLine } from '../../ui/copy-button.tsx';
+import { CopyCommand } from '../../ui/copy-button.tsx';
 import { faultDefaults } from './fault-menus.tsx';
 import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -108,7 +108,7 @@ function BreakSection({
         </Button>
       </div>
       <div className="mt-auto pt-2">
-        <CommandLine line={linkCommand(a, b, { ...healthyLink, delayMs, jitterMs })} />
+        <CopyCommand line={linkCommand(a, b, { ...healthyLink, delayMs, jitterMs })} />
       </div>
     </Section>
   );

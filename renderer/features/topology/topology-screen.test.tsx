@@ -32,7 +32,7 @@ describe('given three members that agree', () => {
   });
 
   test("a right click opens a member's fault menu; items that do not apply are disabled, so letters never change", async () => {
-    await renderLab('topology');
+    const { user } = await renderLab('topology');
     fireEvent.contextMenu(ring('kapacitor-2, alive'));
     const menu = screen.getByRole('menu', { name: 'Faults for kapacitor-2' });
     const items = within(menu).getAllByRole('menuitem');
@@ -48,9 +48,10 @@ describe('given three members that agree', () => {
       ['Start', 'true'],
       ['Heal this', 'true'],
       ['Remove from cluster', null],
-      ['Copy command', null],
     ]);
-    expect(menu.textContent).toContain('kapacitor-lab fault crash kapacitor-2');
+    const written = vi.spyOn(navigator.clipboard, 'writeText');
+    await user.keyboard('{ArrowDown}{Control>}c{/Control}');
+    expect(written).toHaveBeenCalledWith('kapacitor-lab fault crash kapacitor-2');
   });
 });
 

@@ -118,7 +118,7 @@ export function paletteSources(lab: LabHandle, tabs: ClusterTabs): Sources {
   return { host: presentHost(store.getState()), selection, topic, actions: actionsOf(lab), tabs, replay };
 }
 
-/** The palette lists only the newest alerts. The view Traces has the rest. */
+/** The palette lists only the newest alerts. History has the rest. */
 const alertRows = 20;
 
 export function paletteEntries(sources: Sources): readonly PaletteEntry[] {
@@ -273,16 +273,15 @@ function dataEntries({ data }: HostState, actions: Actions): readonly PaletteEnt
             id: `hot.${each.host}`,
             group: 'Lab',
             icon: Flame,
-            title: `Make ${each.host} run hot`,
-            detail: 'raises its CPU above the thresholds',
+            title: `Raise an alert for ${each.host}`,
+            detail: 'its CPU use goes above the thresholds',
             run: () => void actions.incident(each.host, 'hot'),
           }
         : {
             id: `cool.${each.host}`,
             group: 'Lab',
             icon: Flame,
-            title: `Let ${each.host} cool down`,
-            detail: each.incident,
+            title: each.incident === 'hot' ? `End the alert for ${each.host}` : `Make ${each.host} steady again`,
             run: () => void actions.incident(each.host, null),
           },
     ),
@@ -447,7 +446,7 @@ function screenEntries(isLab: boolean): readonly PaletteEntry[] {
           group: 'Screens',
           icon: screen.icon,
           title: view.name,
-          detail: screen.name,
+          detail: view.isPartOfTry === true ? 'Try' : screen.name,
           run: () => goTo(screen.id, view.id),
         })),
     ),

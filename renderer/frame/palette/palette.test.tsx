@@ -1,5 +1,5 @@
 import { screen, within } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { session } from '../../shared/app/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
@@ -9,15 +9,17 @@ const titles = () =>
     .getAllByRole('option')
     .map((option) => option.querySelector('span')?.textContent);
 
-test('three letters find the faults, with their command lines', async () => {
+test('three letters find the faults, and Ctrl C copies one as a command', async () => {
   const { user } = await renderLab('topology');
   await user.keyboard('{Control>}k{/Control}');
   await user.keyboard('cra');
   expect(titles()).toEqual(['Crash kapacitor-1', 'Crash kapacitor-2', 'Crash kapacitor-3']);
-  expect(palette().textContent).toContain('kapacitor-lab fault crash kapacitor-1');
+  const written = vi.spyOn(navigator.clipboard, 'writeText');
+  await user.keyboard('{Control>}c{/Control}');
+  expect(written).toHaveBeenCalledWith('kapacitor-lab fault crash kapacitor-1');
 });
 
-test('an entry without a command line shows the keys instead', async () => {
+test('an entry without a command line offers none', async () => {
   const { user } = await renderLab('topology');
   await user.keyboard('{Control>}k{/Control}');
   await user.keyboard('settings');

@@ -1,4 +1,4 @@
-/** The command palette. It searches all of the app's actions and shows the equivalent command line for each. */
+/** The command palette. It searches all of the app's actions and can copy each as a command line. */
 import { Command } from 'cmdk';
 import { Search } from 'lucide-react';
 import { Dialog } from 'radix-ui';
@@ -117,17 +117,13 @@ function PaletteBody(): ReactElement {
         })}
       </Command.List>
       <div className="flex h-10 items-center gap-2 border-t border-line-2 px-[18px] text-xs text-ink-3">
-        {entry?.command === undefined ? (
-          <span className="flex items-center gap-[5px]">
-            <Kbd>Up</Kbd> <Kbd>Down</Kbd> to select <Kbd>Enter</Kbd> to run <Kbd>Esc</Kbd> to close
+        <span className="flex items-center gap-[5px]">
+          <Kbd>Up</Kbd> <Kbd>Down</Kbd> to select <Kbd>Enter</Kbd> to run <Kbd>Esc</Kbd> to close
+        </span>
+        {entry?.command !== undefined && (
+          <span className="ml-auto flex shrink-0 items-center gap-[5px]">
+            <Kbd>{keyText('Ctrl')}</Kbd> <Kbd>C</Kbd> to copy as a command
           </span>
-        ) : (
-          <>
-            <span className="mono overflow-hidden text-ellipsis whitespace-nowrap">{entry.command}</span>
-            <span className="ml-auto flex shrink-0 items-center gap-[5px]">
-              <Kbd>{keyText('Ctrl')}</Kbd> <Kbd>C</Kbd> to copy command
-            </span>
-          </>
         )}
       </div>
     </Command>

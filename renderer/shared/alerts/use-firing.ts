@@ -4,14 +4,19 @@ import { readFiring, type MemberFiring } from '../../../electron/contract/firing
 import type { TopicOwners } from '../../../electron/contract/state.ts';
 import { silencesPath } from '../../../member/api/paths.ts';
 import { silenceList } from '../../../member/api/silences.ts';
+import { ok } from '../../../member/base/result.ts';
 import type { z } from 'zod';
 import { useAnswering } from '../api/use-live.ts';
 import { SharedSource, useValues } from '../api/use-source.ts';
 import { useHost, useIsPast, useLacks } from '../app/lab-context.tsx';
 import { mergeFiring, withWorstLevels, type Firing } from './firing.ts';
+import { withSeenLevels, type SeenFiring } from './seen-levels.ts';
 
-export const firingLists = new SharedSource<MemberFiring>({
-  read: readFiring,
+export const firingLists = new SharedSource<SeenFiring>({
+  async read(reading, before) {
+    const read = await readFiring(reading, before);
+    return read.ok ? ok(withSeenLevels(before, read.value, reading.now)) : read;
+  },
   // A long list costs the member and the page more, so it is read less often.
   everyMs: (value) => 1_500 + (value?.alerts.length ?? 0) / 3,
 });
@@ -26,7 +31,7 @@ export interface ClusterFiring {
   readonly alerts: readonly Firing[] | null;
   /** The members whose lists count: those that respond, or the last ones that did. */
   readonly members: readonly string[];
-  readonly lists: ReadonlyMap<string, MemberFiring>;
+  readonly lists: ReadonlyMap<string, SeenFiring>;
   /** The members that have silences, acknowledgements and delivery states. */
   readonly capable: readonly string[];
   readonly topics: { readonly unread: number; readonly all: number };
@@ -87,12 +92,8 @@ export function useTopics(): readonly TopicOwners[] {
 export function useAlertViewCounts(): Readonly<Record<string, number | null>> {
   const { alerts, capable } = useFiring();
   const [silences] = useValues(silenceLists, capable.slice(0, 1)).values();
-  const traces = useHost((host) => (host.connection === null ? host.alerts.length : null));
-  const inbox = useHost((host) => host.lab.deliveries);
   return {
     firing: alerts?.length ?? null,
     silences: silences?.silences.filter(({ status }) => status === 'active').length ?? null,
-    // For a remote cluster, the app only has the events that it happened to see.
-    ...(traces === null ? {} : { traces, inbox }),
   };
 }

@@ -18,7 +18,7 @@ export type Screen =
   | 'scenarios'
   | 'settings'
   | 'troubleshooting';
-export type DockTab = 'timeline' | 'terminals' | 'logs' | 'commands';
+export type DockTab = 'timeline' | 'inbox' | 'terminals' | 'logs' | 'commands';
 export type ThemeChoice = 'system' | 'dark' | 'light';
 export type MotionChoice = 'system' | 'on' | 'off';
 export type Density = 'comfortable' | 'compact';
@@ -51,6 +51,8 @@ export interface Session {
   readonly topic: string | null;
   /** The ID of the task that the Tasks screen shows, or a template's key (see `templateKey`). */
   readonly task: string | null;
+  /** Whether the task list fills the screen. Null until the user has chosen. */
+  readonly isTaskTable: boolean | null;
   readonly dockTab: DockTab;
   /** The height of the open dock, per dock tab. The Terminals tab takes all the height that the map does not need. */
   readonly dockHeights: Readonly<Record<DockTab, number>>;
@@ -98,8 +100,9 @@ export const freshSession: Session = {
   alertKey: null,
   topic: null,
   task: null,
+  isTaskTable: null,
   dockTab: 'timeline',
-  dockHeights: { timeline: 213, terminals: dockLimits.largest, logs: 300, commands: 213 },
+  dockHeights: { timeline: 213, inbox: 213, terminals: dockLimits.largest, logs: 300, commands: 213 },
   isDockMaximised: false,
   panes: {
     topology: { isInspectorOpen: true, isDockOpen: true },
@@ -195,12 +198,17 @@ export function openLog(member: string | null): void {
 }
 
 export function openAlert(alertKey: string): void {
-  session.setState({ alertKey });
-  goTo('alerts', 'traces');
+  session.setState({ alertKey, isDockMaximised: false });
+  goTo('alerts', 'history');
 }
 
 export function openTask(task: string): void {
   session.setState({ task });
+  openScripts();
+}
+
+export function openScripts(): void {
+  session.setState({ isTaskTable: false });
   goTo('tasks', 'scripts');
 }
 
@@ -217,6 +225,7 @@ const tabKeys = [
   'alertKey',
   'topic',
   'task',
+  'isTaskTable',
   'dockTab',
   'isDockMaximised',
   'panes',

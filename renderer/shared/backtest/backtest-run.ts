@@ -11,6 +11,8 @@ export interface BacktestChoice {
   readonly subject: string | null;
   /** The two versions of a change that is about to be rolled out. They replace those of the task. */
   readonly given: { readonly draft: ScriptVersion; readonly deployed: ScriptVersion } | null;
+  /** The script that *Try* was showing. It is used only if no task or file has its name. */
+  readonly unsaved: ScriptVersion | null;
   readonly isCompared: boolean;
   /** The connection that has the deployed version. Null for the cluster of this tab. */
   readonly against: string | null;
@@ -36,6 +38,7 @@ type State = BacktestChoice & { readonly run: BacktestRun | null };
 const fresh: State = {
   subject: null,
   given: null,
+  unsaved: null,
   isCompared: true,
   against: null,
   influx: null,
@@ -57,7 +60,7 @@ export function changeBacktest(part: Partial<State>, cluster = session.getState(
 }
 
 export function openBacktest(part: Partial<BacktestChoice>): void {
-  changeBacktest({ given: null, ...part });
+  changeBacktest({ given: null, unsaved: null, ...part });
   goTo('tasks', 'backtest');
 }
 

@@ -6,7 +6,7 @@ import type { FolderListing, ProjectState } from '../../../electron/contract/pro
 import { commandLine } from '../../../electron/contract/shell-word.ts';
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
-import { CommandLine } from '../../ui/copy-button.tsx';
+import { CopyCommand } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { CheckField, TextField } from '../../ui/fields.tsx';
 import { Icon } from '../../ui/icon.tsx';
@@ -126,7 +126,7 @@ function Chooser({ isExport }: { readonly isExport: boolean }): ReactElement {
             onChange={setForOriginal}
           />
         )}
-        <CommandLine
+        <CopyCommand
           line={commandLine('kapacitor-lab', ...(isExport ? ['export', dir, ...options] : ['project', dir]))}
         />
       </div>

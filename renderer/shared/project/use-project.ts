@@ -5,7 +5,7 @@ import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { FollowedFile, ProjectState } from '../../../electron/contract/project.ts';
 import { listedTask, type ListedTask } from '../api/tasks.ts';
 import { useIsLab, useLab } from '../app/lab-context.tsx';
-import { goTo } from '../app/session.ts';
+import { openScripts } from '../app/session.ts';
 
 const useProjects = create<ReadonlyMap<LabBridge, ProjectState | null>>(() => new Map());
 const followers = new Map<LabBridge, { count: number; readonly stop: () => void }>();
@@ -57,11 +57,11 @@ export function chooseFolder(purpose: 'open' | 'export'): void {
     void window.desktop.chooseFolder('Open folder').then((dir) => dir === null || openFolder(dir));
     return;
   }
-  goTo('tasks', 'scripts');
+  openScripts();
   useFolderDialog.setState({ purpose });
 }
 
 export function openFolder(picked: string): void {
-  goTo('tasks', 'scripts');
+  openScripts();
   useFolderDialog.setState({ picked });
 }

@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import { showNote } from '../../ui/toasts.tsx';
 import type { ListedTask } from '../api/tasks.ts';
-import { goTo, session, useSession } from '../app/session.ts';
+import { openScripts, session, useSession } from '../app/session.ts';
 import { freshRule, type Rule } from './rule.ts';
 import { ruleOf } from './rule-script.ts';
 import { textOf } from './template-vars.ts';
@@ -79,7 +79,7 @@ export function useNewTask(): NewTask | null {
 /** Opens this cluster's draft, or starts a new one. */
 export function openNewTask(part: Partial<NewTask> = {}): void {
   changeNewTask({ isShown: true, ...part });
-  goTo('tasks', 'scripts');
+  openScripts();
 }
 
 /** Whether a script can be shown as a form. */

@@ -24,6 +24,7 @@ interface RowGridProps<T> {
   readonly isTree?: boolean;
   /** A value for `grid-template-columns`. */
   readonly columns: string;
+  readonly className?: string;
   /** One element with the role `columnheader` for each column. */
   readonly head: ReactNode;
   readonly rows: readonly T[];
@@ -68,7 +69,7 @@ export function RowGrid<T extends { readonly key: string }>(props: RowGridProps<
     virtual.scrollToIndex(index);
   };
   return (
-    <div className={focusFrame}>
+    <div className={classes(focusFrame, props.className)}>
       <div
         ref={box}
         role={isTree ? 'treegrid' : 'grid'}

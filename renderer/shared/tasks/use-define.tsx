@@ -10,7 +10,7 @@ import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { capital, duration, inWords } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
-import { CommandLine } from '../../ui/copy-button.tsx';
+import { CopyCommand } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { CheckField } from '../../ui/fields.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
@@ -182,7 +182,7 @@ function DefineDialog({ shown, onChoose, onRun, onClose }: DefineDialogProps): R
             />
           ))}
         </div>
-        {first !== undefined && <CommandLine line={kapacitorCommand(first, ...defineWords(order.content))} />}
+        {first !== undefined && <CopyCommand line={kapacitorCommand(first, ...defineWords(order.content))} />}
       </div>
     </Dialog>
   );

@@ -8,7 +8,7 @@ import type { RequestOutput, TestResult } from '../../../electron/contract/reque
 import { shellWord } from '../../../electron/contract/shell-word.ts';
 import { clock, counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
-import { CommandFoot } from '../../ui/command-foot.tsx';
+import { CopyCommand } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { SeverityGlyph, type SeverityShape } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
@@ -125,7 +125,9 @@ export function RunTests(): ReactElement | null {
           )}
           {answer?.ok === true && <Results of={answer.value.tests} />}
         </div>
-        <CommandFoot line={`kapacitor-lab test ${shellWord(folder)}`} />
+        <div className="px-[22px] pb-3">
+          <CopyCommand line={`kapacitor-lab test ${shellWord(folder)}`} />
+        </div>
       </Dialog>
     </>
   );

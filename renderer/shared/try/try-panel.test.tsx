@@ -7,7 +7,8 @@ import { giveLayout } from '../../testing/layout-stand-in.ts';
 import { WorkerStandIn } from '../../testing/worker-stand-in.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { LabProvider } from '../app/lab-context.tsx';
-import { TryPanel, useTryChoice } from './try-panel.tsx';
+import { useTryChoice } from './try-choice.tsx';
+import { TryPanel } from './try-panel.tsx';
 
 const script = `var warn = 20.0
 stream

@@ -3,7 +3,6 @@
  * recording. Nothing is sent, and no member is affected.
  */
 import { memo, useMemo, useRef, type ReactElement } from 'react';
-import { create } from 'zustand';
 import type { TaskType } from '../../../member/pipeline/definition.ts';
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
 import type { PreviewOutcome, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
@@ -15,12 +14,14 @@ import { useSize } from '../../ui/use-size.ts';
 import type { Dbrp, ListedTask } from '../api/tasks.ts';
 import { useFrame } from '../app/frame-context.tsx';
 import { useHost, useLacks } from '../app/lab-context.tsx';
+import { openBacktest } from '../backtest/backtest-run.ts';
 import { fileName } from '../project/use-project.ts';
 import { varsOf } from '../tickscript/script-vars.ts';
 import { whySilent } from '../tickscript/why-silent.ts';
 import { OutcomeLine } from './outcome-line.tsx';
 import type { Tried } from './run-try.ts';
 import { tryChart } from './try-chart.ts';
+import { TrySources, useTryChoice, type TryChoice, type View } from './try-choice.tsx';
 import { cutNotice, useTryData, type TryData, type TryDataState, type TrySource } from './try-data.ts';
 import { TryEvents } from './try-events.tsx';
 import { TryPoints } from './try-points.tsx';
@@ -47,33 +48,7 @@ export interface TryPanelProps {
   readonly isBeside?: boolean;
 }
 
-type View = 'chart' | 'points' | 'events';
-
-interface TryChoice {
-  readonly kind: 'recent' | 'lines' | 'recording' | 'test';
-  readonly text: string;
-  readonly recording: { readonly member: string; readonly id: string } | null;
-  /** The test that the user has asked to see, and the task that it tests. */
-  readonly test: { readonly task: string; readonly path: string } | null;
-  readonly view: View;
-  /** The height of the chart or list. Null until the user has changed it. */
-  readonly height: number | null;
-}
-
 const recentSeconds = 300;
-
-/**
- * The input data and view that the user has chosen. All scripts share this choice, so another script can be tried on
- * the same pasted lines.
- */
-export const useTryChoice = create<TryChoice>(() => ({
-  kind: 'recent',
-  text: '',
-  recording: null,
-  test: null,
-  view: 'chart',
-  height: null,
-}));
 
 function sourceOf(
   { kind, text, recording, test }: TryChoice,
@@ -98,9 +73,13 @@ function offered(choice: TryChoice, task: string, isLab: boolean): TryChoice {
   return { ...choice, test, kind: kind === 'recent' && !isLab ? 'lines' : kind };
 }
 
+function backtest({ task: name, script, dbrps, vars }: TryPanelProps): void {
+  const task = name || 'new_task';
+  openBacktest({ subject: task, unsaved: { task, script, dbrps: [...dbrps], vars: vars ?? {} } });
+}
+
 export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactElement {
   const { script, type, task, dbrps, vars, node = null, isBeside = false } = props;
-  // Recent data is offered only for a lab, because a remote cluster does not record what its members receive.
   const isLab = useHost(({ connection }) => connection === null);
   const choice = offered(useTryChoice(), task, isLab);
   const influx = useHost(({ data }) => data.url);
@@ -156,18 +135,11 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
         className={classes('flex min-h-[38px] shrink-0 items-center gap-2.5 pr-3.5 pl-5', isBeside && 'flex-wrap py-2')}
       >
         <span className="font-semibold">Try</span>
-        <Segmented
-          label="Test data"
+        <TrySources
           value={choice.kind}
-          segments={[
-            ...(isLab
-              ? [{ value: 'recent', label: source?.kind === 'queries' ? 'InfluxDB' : 'Last 5 min' } as const]
-              : []),
-            { value: 'lines', label: 'Pasted lines' },
-            { value: 'recording', label: 'Recording' },
-            ...(choice.test === null ? [] : [{ value: 'test', label: 'Test' } as const]),
-          ]}
-          onChange={(kind) => useTryChoice.setState({ kind })}
+          isBatch={source?.kind === 'queries'}
+          hasTest={choice.test !== null}
+          onChange={(kind) => (kind === 'backtest' ? backtest(props) : useTryChoice.setState({ kind }))}
         />
         {shown !== null && <Outcome tried={shown} isOld={isRunning} />}
       </div>
@@ -327,7 +299,7 @@ function Missing({
   if (choice.kind === 'lines' && choice.text.trim() === '')
     return <Note>Paste line protocol or CSV to see what this script does with it.</Note>;
   if (choice.kind === 'recording' && choice.recording === null)
-    return <Note>Choose a recording. You can create one under Recordings.</Note>;
+    return <Note>Choose a recording below, or make one.</Note>;
   if (isEmpty && choice.kind === 'test') return <Note>This test has no data.</Note>;
   if (isEmpty && read.data?.recorded !== undefined) return <Note>The script’s queries return no rows.</Note>;
   if (isEmpty) return <Note>No data has arrived in the last 5 minutes. Paste line protocol or use a recording.</Note>;

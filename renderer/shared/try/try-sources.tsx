@@ -1,9 +1,12 @@
 /** Input fields for trying out a script on pasted lines or a recording, instead of on the lab's recent data. */
+import { Maximize2 } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { z } from 'zod';
+import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { control } from '../../ui/fields.tsx';
 import { useAnswering, useEachLive } from '../api/use-live.ts';
+import { goTo } from '../app/session.ts';
 
 export function PastedLines({
   isAbove,
@@ -55,18 +58,23 @@ export function RecordingChoice({
   );
   const keyOf = ({ member, id }: Recording): string => `${member}/${id}`;
   return (
-    <select
-      aria-label="Recording to use"
-      value={chosen === null ? '' : keyOf(chosen)}
-      onChange={(event) => onChoose(recordings.find((each) => keyOf(each) === event.target.value) ?? null)}
-      className="h-6 max-w-[200px] rounded-sm bg-sunken px-1 text-ink-1 shadow-line-ctl outline-none [&>option]:bg-overlay"
-    >
-      <option value="">{recordings.length === 0 ? 'No recordings yet' : 'Choose a recording'}</option>
-      {recordings.map((each) => (
-        <option key={keyOf(each)} value={keyOf(each)}>
-          {each.id} on {each.member}
-        </option>
-      ))}
-    </select>
+    <>
+      <select
+        aria-label="Recording to use"
+        value={chosen === null ? '' : keyOf(chosen)}
+        onChange={(event) => onChoose(recordings.find((each) => keyOf(each) === event.target.value) ?? null)}
+        className="h-6 max-w-[200px] rounded-sm bg-sunken px-1 text-ink-1 shadow-line-ctl outline-none [&>option]:bg-overlay"
+      >
+        <option value="">{recordings.length === 0 ? 'No recordings yet' : 'Choose a recording'}</option>
+        {recordings.map((each) => (
+          <option key={keyOf(each)} value={keyOf(each)}>
+            {each.id} on {each.member}
+          </option>
+        ))}
+      </select>
+      <Button look="ghost" icon={Maximize2} className="text-xs" onClick={() => goTo('tasks', 'recordings')}>
+        Record and compare
+      </Button>
+    </>
   );
 }

@@ -1,4 +1,4 @@
-/** UI text for individual alert events and for the whole list: counts, sentences, table rows and text to copy. */
+/** UI text for alert events: sentences, table rows and text to copy. */
 import {
   accountOf,
   fateOf,
@@ -10,7 +10,7 @@ import {
   type Fate,
 } from '../../../electron/contract/alert-account.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
-import type { AlertRecord, AlertStep, HostState, LevelName } from '../../../electron/contract/state.ts';
+import type { AlertRecord, AlertStep, HostState } from '../../../electron/contract/state.ts';
 import { processFaultAt, statusAt, type ProcessFaultSpan, type History } from '../history.ts';
 import { nameOf } from './names.ts';
 import type { StoryPart } from './story-parts.ts';
@@ -29,73 +29,6 @@ import {
 } from './words.ts';
 import { isRetried } from '../../../electron/contract/handler-results.ts';
 import { failureText, gaveUpText, lateHandler, retrySentences } from './retries.ts';
-
-export interface AlertCounts {
-  readonly events: number;
-  readonly once: number;
-  readonly inline: number;
-  /** The number of events that were delivered exactly once, but only after a lower-ranked owner took over. */
-  readonly takenOver: number;
-  readonly duplicates: number;
-  readonly lost: number;
-  /** The number of events that an owner handled but that no handler sent. */
-  readonly unsent: number;
-  /** The number of events that some handlers delivered and others gave up on. */
-  readonly partial: number;
-  /**
-   * The number of events that an owner dropped, either because the level was unchanged or because the topic already had
-   * a newer event with the same ID.
-   */
-  readonly unchanged: number;
-  readonly pending: number;
-  readonly deliveries: number;
-  readonly byLevel: Readonly<Record<LevelName, number>>;
-}
-
-export function countAlerts(alerts: readonly AlertRecord[]): AlertCounts {
-  const byLevel: Record<LevelName, number> = { OK: 0, INFO: 0, WARNING: 0, CRITICAL: 0 };
-  for (const alert of alerts) byLevel[alert.level] += 1;
-  const having = (outcome: AlertRecord['outcome']): number =>
-    alerts.filter((alert) => alert.outcome === outcome).length;
-  return {
-    events: alerts.length,
-    once: having('once'),
-    inline: having('inline'),
-    takenOver: alerts.filter((alert) => alert.outcome === 'once' && wasTakenOver(alert)).length,
-    duplicates: having('duplicate'),
-    lost: having('lost'),
-    unsent: having('unsent') + having('failed'),
-    partial: having('partial'),
-    unchanged: having('unchanged'),
-    pending: having('pending'),
-    deliveries: alerts.reduce((sum, alert) => sum + alert.deliveries.length, 0),
-    byLevel,
-  };
-}
-
-function wasTakenOver(alert: AlertRecord): boolean {
-  return alert.steps.some((step) => step.did === 'took-over');
-}
-
-export interface AlertFilter {
-  readonly level: LevelName | null;
-  readonly topic: string | null;
-  /** The search text. It is matched against any part of the event ID, the task name or a member's name. */
-  readonly text: string;
-}
-
-export function filterAlerts(alerts: readonly AlertRecord[], filter: AlertFilter): readonly AlertRecord[] {
-  const text = filter.text.trim().toLowerCase();
-  return alerts.filter(
-    (alert) =>
-      (filter.level === null || alert.level === filter.level) &&
-      (filter.topic === null || alert.topic === filter.topic) &&
-      (text === '' ||
-        [alert.event, alert.task, ...alert.steps.map((step) => step.member)].some((part) =>
-          part.toLowerCase().includes(text),
-        )),
-  );
-}
 
 /** The second line of a row in the alert list: which member handled the event, and how long that took. */
 export function handledBy(

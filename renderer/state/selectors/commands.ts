@@ -1,7 +1,4 @@
-/**
- * The equivalent command line for each button. Menus and the command palette show it, and
- * it can be copied.
- */
+/** The equivalent command line for each button. The Commands tab shows it, and menus and the palette copy it. */
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import type { Lab, LabMember } from '../../../electron/contract/state.ts';
 

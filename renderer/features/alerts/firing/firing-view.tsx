@@ -25,9 +25,9 @@ import { counted, figure, listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Kbd } from '../../../ui/chip.tsx';
 import { classes } from '../../../ui/class-names.ts';
-import { CommandFoot } from '../../../ui/command-foot.tsx';
+import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
-import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../../ui/panels.tsx';
+import { EmptyPanel, ErrorPanel, Foot, LoadingPanel } from '../../../ui/panels.tsx';
 import { SearchField } from '../../../ui/search-field.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { FiringInspector } from './firing-inspector.tsx';
@@ -240,13 +240,12 @@ function FiringBody({
             actions={actions}
           />
         )}
-        <CommandFoot line={alert === undefined ? 'kapacitor list topics' : showTopicCommand(alert.topic)}>
-          {actions !== null && !isNarrow && (
-            <>
-              <Kbd>A</Kbd> acknowledge <Kbd>S</Kbd> silence <Kbd>Space</Kbd> select
-            </>
-          )}
-        </CommandFoot>
+        <OfferCommand line={alert === undefined ? 'kapacitor list topics' : showTopicCommand(alert.topic)} />
+        {actions !== null && !isNarrow && (
+          <Foot>
+            <Kbd>A</Kbd> acknowledge <Kbd>S</Kbd> silence <Kbd>Space</Kbd> select
+          </Foot>
+        )}
       </div>
       {alert !== undefined && (isDrawerOpen || !isNarrow) && (
         <FiringInspector

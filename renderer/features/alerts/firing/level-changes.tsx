@@ -4,7 +4,6 @@ import type { Firing } from '../../../shared/alerts/firing.ts';
 import { firingLists } from '../../../shared/alerts/use-firing.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
-import { openAlert } from '../../../shared/app/session.ts';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
 import { dayAndTime, figure, hourMinute } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
@@ -26,9 +25,6 @@ export function LevelChanges({
   readonly past: AlertPast;
 }): ReactElement {
   const oneIn = useHost((host) => host.connection?.eventsOneIn ?? 1);
-  const trace = useHost(
-    (host) => host.alerts.find((one) => one.topic === alert.topic && one.event === alert.id)?.key ?? '',
-  );
   const now = useNow(1000);
   // The current level is known only up to the member's last answer.
   const readAt = useLives(firingLists, [alert.member]).get(alert.member)?.readAt ?? 0;
@@ -64,12 +60,8 @@ export function LevelChanges({
             </li>
           ))}
       </ul>
-      <button
-        type="button"
-        className="mt-1.5 h-6 font-[550] hover:underline"
-        onClick={() => (keeper === null ? openAlert(trace) : openHistoryOf(alert))}
-      >
-        Show in {keeper === null ? 'Traces' : 'Events'}
+      <button type="button" className="mt-1.5 h-6 font-[550] hover:underline" onClick={() => openHistoryOf(alert)}>
+        Show in History
       </button>
     </Section>
   );

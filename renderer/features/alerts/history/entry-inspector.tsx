@@ -1,10 +1,10 @@
-/** All that the history says about one entry. */
-import { History, Route, X } from 'lucide-react';
+/** All that is known about one row of History. */
+import { Filter, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { actText, remarksOn } from '../../../../member/api/history-text.ts';
-import type { HistoryAct, HistoryChange, HistoryEntry, HistoryPage } from '../../../../member/api/history.ts';
-import { useHost } from '../../../shared/app/lab-context.tsx';
-import { openAlert } from '../../../shared/app/session.ts';
+import type { HistoryAct, HistoryChange, HistoryPage } from '../../../../member/api/history.ts';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { useIsPast, useLacks } from '../../../shared/app/lab-context.tsx';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
 import { capital, dayAndTime, zone } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -14,13 +14,14 @@ import { useNow } from '../../../ui/use-now.ts';
 import { AlertFacts, HandlerItem, InspectorPane } from '../inspector-pane.tsx';
 import { MatchChips } from '../silences/silence-list.tsx';
 import { hasGivenUp, isAboutSilence, resultWords } from './entry-words.ts';
+import { subjectOf, type HistoryRow } from './history-rows.ts';
 import { openHistoryOf } from './open-history.ts';
+import { Trace, TraceActions } from './trace.tsx';
 import { useMemberNames } from './use-history.ts';
 
 interface InspectorProps {
-  readonly entry: HistoryEntry;
+  readonly row: HistoryRow;
   readonly addresses: HistoryPage['members'];
-  readonly isDrawer: boolean;
   readonly onClose: () => void;
 }
 
@@ -33,49 +34,41 @@ interface DetailsProps<Entry> {
 const timeText = (time: string, now: number): string =>
   `${dayAndTime(Date.parse(time), now)} ${zone(Date.parse(time))}`;
 
-export function EntryInspector({ entry, addresses, isDrawer, onClose }: InspectorProps): ReactElement {
+export function EntryInspector({ row, addresses, onClose }: InspectorProps): ReactElement {
   const shared = { nameOf: useMemberNames(addresses), now: useNow(1000) };
-  const isChange = entry.kind === 'change';
-  const trace = useHost((host) =>
-    isChange
-      ? host.alerts.find(
-          ({ topic, event, level, at }) =>
-            event === entry.id &&
-            topic === entry.topic &&
-            level === entry.level &&
-            Math.abs(at - Date.parse(entry['event-time'])) <= 1,
-        )?.key
-      : undefined,
-  );
+  const { isNarrow, isSlim } = useFrame();
+  const { entry, trace } = row;
+  const { topic, id, level } = subjectOf(row);
+  const isAct = entry !== null && entry.kind !== 'change';
+  const text = entry === null ? `Topic ${topic}` : entry.kind === 'change' ? entry.message : entry.reason;
+  const isPast = useIsPast();
   return (
-    <InspectorPane label="History entry" isDrawer={isDrawer}>
+    <InspectorPane label="History entry" isWide={trace !== null} isDrawer={trace === null ? isNarrow : isSlim}>
       <Section>
         <div className="mt-1 flex items-center gap-2">
-          {isChange && <SeverityChip of={entry.level} />}
-          <h2 className="line-clamp-3 min-w-0 flex-1 text-md font-semibold">{isChange ? entry.id : actText(entry)}</h2>
-          {isChange && <CopyButton label="Copy ID" text={entry.id} />}
+          {level !== null && <SeverityChip of={level} />}
+          <h2 className="line-clamp-3 min-w-0 flex-1 text-md font-semibold">{isAct ? actText(entry) : id}</h2>
+          {!isAct && <CopyButton label="Copy ID" text={id} />}
           <Button look="ghost" bare icon={X} aria-label="Close inspector" onClick={onClose} />
         </div>
-        <p className="mt-1.5 text-sm whitespace-pre-wrap select-text">{isChange ? entry.message : entry.reason}</p>
-        {!isAboutSilence(entry) && (
-          <div className="mt-2.5 flex flex-wrap gap-2">
-            <Button icon={History} onClick={() => openHistoryOf(entry)}>
+        <p className="mt-1.5 text-sm whitespace-pre-wrap select-text">{text}</p>
+        <div className="mt-2.5 flex flex-wrap gap-2 empty:hidden">
+          {!(isAct && isAboutSilence(entry)) && !isPast && (
+            <Button icon={Filter} onClick={() => openHistoryOf({ topic, id })}>
               Only this alert
             </Button>
-            {trace !== undefined && (
-              <Button icon={Route} onClick={() => openAlert(trace)}>
-                Show trace
-              </Button>
-            )}
-          </div>
-        )}
+          )}
+          {trace !== null && <TraceActions key={trace.key} alert={trace} />}
+        </div>
       </Section>
-      {isChange ? <ChangeDetails entry={entry} {...shared} /> : <ActDetails entry={entry} {...shared} />}
+      {trace !== null && <Trace alert={trace} />}
+      {isAct ? <ActDetails entry={entry} {...shared} /> : entry && <ChangeDetails entry={entry} {...shared} />}
     </InspectorPane>
   );
 }
 
 function ChangeDetails({ entry, nameOf, now }: DetailsProps<HistoryChange>): ReactElement {
+  const areOriginals = useLacks('alerts');
   return (
     <>
       <Section title="What each handler did" className="grid gap-1.5">
@@ -96,11 +89,11 @@ function ChangeDetails({ entry, nameOf, now }: DetailsProps<HistoryChange>): Rea
         {entry.member !== undefined && <p>{nameOf(entry.member)} keeps this alert for itself.</p>}
       </Section>
       <Section>
-        <AlertFacts alert={entry}>
+        <AlertFacts alert={areOriginals ? { ...entry, tags: undefined } : entry}>
           <dt>Time</dt>
           <dd className="num">{timeText(entry.time, now)}</dd>
           <dt>Data</dt>
-          <dd className="num">from {timeText(entry['event-time'], now)}</dd>
+          <dd className="num">{areOriginals ? 'unknown' : `from ${timeText(entry['event-time'], now)}`}</dd>
           <dt>Before</dt>
           <dd>{entry['previous-level']}</dd>
         </AlertFacts>

@@ -1,4 +1,7 @@
 /** Turns what a person has typed and chosen into a search of the history. This module has no side effects. */
+import type { LevelName } from '../../../../electron/contract/state.ts';
+import { compileMatch, type Matched } from '../../../../member/alerts/silences/matching.ts';
+import { readTagTerms } from '../../../../member/alerts/silences/tag-terms.ts';
 import { historyPath } from '../../../../member/api/paths.ts';
 import type { HistoryOutcome } from '../../../../member/base/history-words.ts';
 import { err, ok, type Result } from '../../../../member/base/result.ts';
@@ -8,6 +11,11 @@ export interface HistoryFilter {
   readonly text: string;
   readonly topic: string;
   readonly task: string;
+  /** Whether the user has asked for what the window saw, although the members keep a history. */
+  readonly isSeen: boolean;
+  /** Only for what the window saw. */
+  readonly level: LevelName | null;
+  /** Only for the members' history, like `time`. */
   readonly outcome: HistoryOutcome | null;
   /** How far back to search, like `24h`, or the two ends in milliseconds. */
   readonly time: string | { readonly from: number; readonly to: number };
@@ -15,7 +23,15 @@ export interface HistoryFilter {
 
 export const wholeHistory = '30d';
 
-export const freshFilter: HistoryFilter = { text: '', topic: '', task: '', outcome: null, time: '24h' };
+export const freshFilter: HistoryFilter = {
+  text: '',
+  topic: '',
+  task: '',
+  isSeen: false,
+  level: null,
+  outcome: null,
+  time: '24h',
+};
 
 /** The parameters of `GET /alerts/history`, which are also the flags of `kapacitor history`. */
 export type Search = readonly (readonly [name: string, value: string])[];
@@ -53,6 +69,19 @@ export function searchOf({ text, topic, task, outcome, time }: HistoryFilter): R
     ['outcome', outcome ?? ''],
   ];
   return ok(all.filter(([, value]) => value !== ''));
+}
+
+type Seen = Matched & { readonly level: LevelName | null; readonly members: readonly string[] };
+
+/** The same search in what the window saw. There, a member's name also finds the events that it has had a part in. */
+export function seenFilter(search: Search, { text, level }: HistoryFilter): (seen: Seen) => boolean {
+  const all = (name: string): readonly string[] => search.flatMap(([one, value]) => (one === name ? value : []));
+  const [[topic = ''], [id = ''], [task = ''], tags] = [all('topic'), all('id'), all('task'), readTagTerms(all('tag'))];
+  const others = { topic, task, ...(tags.ok ? tags.value : { tags: {} }) };
+  const [matches, matchesButId] = [compileMatch({ ...others, id }), compileMatch({ ...others, id: '' })];
+  return (seen) =>
+    (level === null || seen.level === level) &&
+    (matches(seen) || (matchesButId(seen) && termsOf(text).some((term) => seen.members.includes(term))));
 }
 
 export function pathOf(search: Search): string {

@@ -28,8 +28,21 @@ function lastDay(): HistoryFilter['time'] {
   return { from: to - 86_400_000, to };
 }
 
-export function HistoryFilters({ filter }: { readonly filter: HistoryFilter }): ReactElement {
-  const { text, topic, task, outcome, time } = filter;
+const levels = ['CRITICAL', 'WARNING', 'INFO', 'OK'] as const;
+
+const sources = [
+  { value: 'members', name: 'Members' },
+  { value: 'window', name: 'This window' },
+];
+
+interface FiltersProps {
+  readonly filter: HistoryFilter;
+  /** False if there is only what the window saw. */
+  readonly hasHistory: boolean;
+}
+
+export function HistoryFilters({ filter, hasHistory }: FiltersProps): ReactElement {
+  const { text, topic, task, level, isSeen } = filter;
   const set = (part: Partial<HistoryFilter>): void => setHistoryFilter({ ...filter, ...part });
   return (
     <>
@@ -41,6 +54,33 @@ export function HistoryFilters({ filter }: { readonly filter: HistoryFilter }): 
       />
       <SearchField label="Topic" value={topic} onChange={(topic) => set({ topic })} className="min-w-24 flex-1" />
       <SearchField label="Task" value={task} onChange={(task) => set({ task })} className="min-w-24 flex-1" />
+      {isSeen || !hasHistory ? (
+        <Choice
+          label="Level"
+          value={level ?? 'Any'}
+          options={['Any', ...levels].map((name) => ({ value: name, name }))}
+          onChange={(value) => set({ level: levels.find((one) => one === value) ?? null })}
+        />
+      ) : (
+        <MemberFilters filter={filter} />
+      )}
+      {hasHistory && (
+        <Choice
+          label="From"
+          value={isSeen ? 'window' : 'members'}
+          options={sources}
+          onChange={(value) => set({ isSeen: value === 'window' })}
+        />
+      )}
+    </>
+  );
+}
+
+function MemberFilters({ filter }: Pick<FiltersProps, 'filter'>): ReactElement {
+  const { outcome, time } = filter;
+  const set = (part: Partial<HistoryFilter>): void => setHistoryFilter({ ...filter, ...part });
+  return (
+    <>
       <Choice
         label="Outcome"
         value={outcome ?? 'any'}

@@ -23,9 +23,9 @@ const act = (second: number) => ({
 
 type Answer = (member: string, query: URLSearchParams) => object | 404;
 
-/** Opens Events on a lab whose members answer a search of the history like this. */
+/** Opens History on a lab whose members answer a search of the history like this. */
 async function open(answer: Answer) {
-  const lab = await renderLab('topology', { screen: 'alerts', views: { alerts: 'events' } });
+  const lab = await renderLab('topology', { screen: 'alerts', views: { alerts: 'history' } });
   setHistoryFilter(freshFilter);
   const { bridge, cluster } = lab.host;
   const members = Object.fromEntries(cluster.state.members.map(({ id, api }) => [id, api]));
@@ -54,11 +54,21 @@ test('asks the next member if the first is too old, and names the one that was n
   expect(screen.getByText('old could not be asked, because it is down.')).toBeTruthy();
 });
 
-test('members without a history say so, and lead to the events that the app has seen', async () => {
-  const { user } = await open(() => 404);
-  expect(screen.getByText('These members keep no history')).toBeTruthy();
-  await user.click(screen.getByRole('button', { name: 'Show the events that the app has seen' }));
-  expect(screen.getByRole('listbox', { name: 'Alert events' })).toBeTruthy();
+test('for members without a history, the same list shows what the window saw, and says so', async () => {
+  await open(() => 404);
+  expect(screen.getByRole('note').textContent).toBe(
+    'This is what the window saw. Members keep a history from version 0.3.0 on.',
+  );
+  expect(within(grid()).getAllByRole('row')).toHaveLength(11);
+});
+
+test('only the Commands tab shows the command for the search', async () => {
+  const { user } = await open(() => ({ entries: [act(1)] }));
+  expect(screen.queryByText(/history -since/)).toBeNull();
+  await user.click(screen.getByRole('tab', { name: 'Commands' }));
+  expect(screen.getByRole('list', { name: 'For this screen' }).textContent).toMatch(
+    /kapacitor -url \S+ history -since 24h$/,
+  );
 });
 
 test('new entries wait while the pointer is over the list, and appear when it leaves', async () => {

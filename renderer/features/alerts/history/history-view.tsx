@@ -1,12 +1,14 @@
-/** What has happened to alerts, as the members have recorded it. */
-import { History, SearchX } from 'lucide-react';
-import { useState, type ReactElement, type ReactNode } from 'react';
+/** What has happened to alerts: as the members have recorded it, or else as the window has seen it. */
+import { History, SearchX, Send } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
 import type { HistoryPage } from '../../../../member/api/history.ts';
+import { RaiseAlert } from '../../../shared/alerts/raise-alert.tsx';
 import { useAlertViewCounts } from '../../../shared/alerts/use-firing.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
-import { useAddress, useHost, useLacks } from '../../../shared/app/lab-context.tsx';
-import { goTo, useSession } from '../../../shared/app/session.ts';
+import { useAddress, useHost, useIsLab, useIsPast, useLacks } from '../../../shared/app/lab-context.tsx';
+import { useSession } from '../../../shared/app/session.ts';
+import { useActions } from '../../../shared/app/use-actions.tsx';
 import { Choice, FilterBar, greyWhenStale, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
@@ -14,96 +16,118 @@ import { dayAndTime, dayName, hourMinute, listed } from '../../../state/selector
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { wallNow } from '../../../ui/clock.ts';
-import { CommandFoot } from '../../../ui/command-foot.tsx';
+import { OfferCommand } from '../../../ui/command-offer.tsx';
+import { ButtonMenu } from '../../../ui/menu.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../../ui/panels.tsx';
 import { freshFilter, isNarrowed, pathOf, searchOf, wholeHistory, type HistoryFilter } from './history-filter.ts';
 import { HistoryFilters } from './history-filters.tsx';
 import { HistoryList } from './history-list.tsx';
+import { MemberEntries } from './member-entries.tsx';
 import { setHistoryFilter, useHistoryFilter } from './open-history.ts';
+import { SeenEntries } from './seen-entries.tsx';
 import { useHistory, useMemberNames } from './use-history.ts';
 
-/** A search over many days may make every member read its whole history, so it is repeated less often. */
-const everyMs = ({ time }: HistoryFilter): number => (typeof time === 'string' && time.endsWith('h') ? 2_000 : 10_000);
+/** A search for a word, or over many days, costs every member more, so it is repeated less often. */
+const everyMs = (path: string): number => (/since=\d+h/.test(path) && !path.includes('*') ? 2_000 : 10_000);
+
+const noHolding = { unseen: 0, setHolding: () => undefined, showNew: () => undefined };
 
 export default function HistoryView(): ReactElement {
   const filter = useHistoryFilter();
   const cluster = useSession((state) => state.cluster);
-  const [answering, areOriginals] = [useAnswering(), useLacks('alerts')];
+  const [answering, areOriginals, isPast, isLab] = [useAnswering(), useLacks('alerts'), useIsPast(), useIsLab()];
   const [first, setFirst] = useState<string | null>(null);
   const members = answering.toSorted((a, b) => Number(b === first) - Number(a === first));
   const search = searchOf(filter);
   const path = search.ok ? pathOf(search.value) : '';
-  const { answer, error, isAbsent } = useHistory(search.ok && !areOriginals ? members : [], path, everyMs(filter));
+  const isAsking = search.ok && !areOriginals && !isPast && !filter.isSeen;
+  const { answer, error, isAbsent } = useHistory(isAsking ? members : [], path, everyMs(path));
   const address = useAddress(answer?.member ?? null);
-  const header = (
-    <ScreenHeader
-      title="Alerts"
-      counts={useAlertViewCounts()}
-      facts={
-        answer !== null && (
-          <Fact>
-            <ReadAge at={answer.at} />
-          </Fact>
-        )
-      }
-    />
-  );
-  const hasNone = isAbsent || areOriginals;
+  const reasons = [
+    [isPast, 'The members’ own history can be searched only live.'],
+    [areOriginals, 'InfluxData’s Kapacitor keeps no history, so these are the changes in Firing since you connected.'],
+    [isAbsent, 'Members keep a history from version 0.3.0 on.'],
+    [answer === null && answering.length === 0, 'No member is responding, so their history can’t be read.'],
+  ] as const;
+  const whyNone = reasons.find(([applies]) => applies)?.[1];
+  const why = whyNone ?? (filter.isSeen ? 'It includes repeats, and lacks what happened while it was closed.' : null);
   const problem = answering.length === 0 ? 'No member is responding.' : error;
-  const missing = (notAsked: HistoryPage['not-asked']): ReactNode =>
-    answer !== null && <Missing {...answer} notAsked={notAsked} onAsk={setFirst} />;
   const body = (): ReactElement => {
     if (!search.ok) return <EmptyPanel icon={SearchX} title={search.error} />;
-    if (answer === null && problem === null) return <LoadingPanel what="Reading the history" />;
-    if (answer === null)
-      return (
-        <ErrorPanel
-          title="The history could not be read."
-          original={problem ?? ''}
-          onRetry={error === null ? undefined : readAgain}
-        />
+    if (why !== null) return <SeenEntries key={cluster} filter={filter} search={search.value} why={why} />;
+    if (answer === null) {
+      const failed = error && (
+        <ErrorPanel title="The history could not be read." original={error} onRetry={readAgain} />
       );
-    if (answer.page.entries.length > 0)
-      return <HistoryList key={`${cluster} ${path}`} answer={answer} search={search.value} missing={missing} />;
+      return (
+        <HistoryList rows={[]} holding={noHolding} empty={failed || <LoadingPanel what="Reading the history" />} />
+      );
+    }
     return (
       <>
-        {missing(answer.page['not-asked'])}
-        <NoEntries page={answer.page} filter={filter} />
+        {problem !== null && (
+          <TroubleLine isBad>
+            <span className="min-w-0 truncate" title={problem}>
+              <b className="font-semibold">This is the history as of {dayAndTime(answer.at, wallNow())}.</b> {problem}
+            </span>
+          </TroubleLine>
+        )}
+        <MemberEntries
+          key={`${cluster} ${path}`}
+          answer={answer}
+          search={search.value}
+          missing={(notAsked) => <Missing {...answer} notAsked={notAsked} onAsk={setFirst} />}
+          empty={<NoEntries page={answer.page} filter={filter} />}
+        />
+        <OfferCommand
+          line={kapacitorCommand(address, 'history', ...search.value.flatMap(([name, value]) => [`-${name}`, value]))}
+        />
       </>
     );
   };
   return (
     <div className={classes('flex min-h-0 flex-1 flex-col', greyWhenStale)}>
-      {header}
+      <ScreenHeader
+        title="Alerts"
+        counts={useAlertViewCounts()}
+        facts={
+          answer !== null &&
+          why === null && (
+            <Fact>
+              <ReadAge at={answer.at} />
+            </Fact>
+          )
+        }
+        actions={isLab && <SendTest />}
+      />
       <div data-region="canvas" className="flex min-h-0 flex-1 flex-col">
-        {hasNone ? (
-          <NoHistory areOriginals={areOriginals} />
-        ) : (
-          <>
-            <FilterBar>
-              <HistoryFilters filter={filter} />
-            </FilterBar>
-            {answer !== null && problem !== null && (
-              <TroubleLine isBad>
-                <span className="min-w-0 truncate" title={problem}>
-                  <b className="font-semibold">This is the history as of {dayAndTime(answer.at, wallNow())}.</b>{' '}
-                  {problem}
-                </span>
-              </TroubleLine>
-            )}
-            <div className="flex min-h-0 flex-1 flex-col">{body()}</div>
-            <CommandFoot
-              line={kapacitorCommand(
-                address,
-                'history',
-                ...(search.ok ? search.value.flatMap(([name, value]) => [`-${name}`, value]) : []),
-              )}
-            />
-          </>
-        )}
+        <FilterBar>
+          <HistoryFilters filter={filter} hasHistory={whyNone === undefined} />
+        </FilterBar>
+        {body()}
       </div>
     </div>
   );
+}
+
+/** Sends a test alert from a member that the user chooses, to show how that member's alerts reach the owners. */
+function SendTest(): ReactElement {
+  const [actions, running] = [useActions(), useAnswering()];
+  const wanted = useSession((state) => state.topic);
+  const topic = useHost(({ topics }) => (topics.find((each) => each.topic === wanted) ?? topics[0])?.topic);
+  const isOff = topic === undefined || running.length === 0;
+  const trigger = (
+    <Button icon={Send} isOff={isOff}>
+      Send test alert
+    </Button>
+  );
+  if (isOff) return trigger;
+  const items = running.map((name) => ({
+    name: `From ${name}`,
+    detail: topic,
+    run: () => void actions.testAlert(topic, name),
+  }));
+  return <ButtonMenu label="Send test alert" width={220} groups={[items]} trigger={trigger} />;
 }
 
 interface MissingProps {
@@ -154,7 +178,7 @@ function Missing({ page, member, notAsked, onAsk }: MissingProps): ReactElement 
 function NoEntries({ page, filter }: { readonly page: HistoryPage; readonly filter: HistoryFilter }): ReactElement {
   if (page.oldest === null)
     return (
-      <EmptyPanel icon={History} title="The history is empty">
+      <EmptyPanel icon={History} title="The history is empty" action={<RaiseAlert />}>
         The members record each change of an alert’s level, also while the app is closed.
       </EmptyPanel>
     );
@@ -164,7 +188,7 @@ function NoEntries({ page, filter }: { readonly page: HistoryPage; readonly filt
   return (
     <EmptyPanel
       icon={SearchX}
-      title={isNarrowed(filter) ? 'No matching events' : 'No events in this time'}
+      title={isNarrowed(filter) ? 'No matching entries' : 'No entries in this time'}
       action={
         <span className="flex gap-2">
           {filter.time !== wholeHistory && (
@@ -176,24 +200,6 @@ function NoEntries({ page, filter }: { readonly page: HistoryPage; readonly filt
     >
       The history begins {/^\d/.test(day) ? `on ${day}` : day.toLowerCase()} at {hourMinute(oldest)}.
       {hasId && ' Words are looked for in alert IDs. To search by a tag, write it like host=db-01.'}
-    </EmptyPanel>
-  );
-}
-
-function NoHistory({ areOriginals }: { readonly areOriginals: boolean }): ReactElement {
-  return (
-    <EmptyPanel
-      icon={History}
-      title="These members keep no history"
-      action={
-        <Button onClick={() => goTo('alerts', areOriginals ? 'firing' : 'traces')}>
-          {areOriginals ? 'Show what is firing' : 'Show the events that the app has seen'}
-        </Button>
-      }
-    >
-      {areOriginals
-        ? 'InfluxData’s Kapacitor lists only the current state of each alert.'
-        : 'Members keep one from version 0.3.0 on.'}
     </EmptyPanel>
   );
 }

@@ -1,4 +1,4 @@
-/** The search that Events shows. It outlasts a visit to another view, and Firing sets it too. */
+/** The search that History shows. It outlasts a visit to another view, and Firing sets it too. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { goTo, session, useSession } from '../../../shared/app/session.ts';
@@ -17,5 +17,6 @@ export function useHistoryFilter(): HistoryFilter {
 
 export function openHistoryOf({ topic, id }: { readonly topic: string; readonly id: string }): void {
   setHistoryFilter({ ...freshFilter, text: quoted(id), topic: quoted(topic), time: wholeHistory });
-  goTo('alerts', 'events');
+  session.setState({ alertKey: null });
+  goTo('alerts', 'history');
 }

@@ -15,7 +15,7 @@ import { Button } from '../../../ui/button.tsx';
 import { Kbd } from '../../../ui/chip.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { wallNow } from '../../../ui/clock.ts';
-import { CommandLine } from '../../../ui/copy-button.tsx';
+import { CopyCommand } from '../../../ui/copy-button.tsx';
 import { TextField } from '../../../ui/fields.tsx';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
@@ -153,7 +153,7 @@ function Form({ silence, alerts, member, onClose }: PaneProps): ReactElement {
             that was sent before still sends its recovery. Afterwards, handlers get any level that has changed.
           </span>
         </p>
-        {command !== null && <CommandLine line={command} />}
+        {command !== null && <CopyCommand line={command} />}
       </div>
       {refusal !== null && (
         <p role="alert" className="mono bg-dead-soft px-4 py-2 text-xs break-words">

@@ -16,8 +16,8 @@ import { counted, figure, zone } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { wallNow } from '../../../ui/clock.ts';
-import { CommandFoot } from '../../../ui/command-foot.tsx';
-import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../../ui/panels.tsx';
+import { OfferCommand } from '../../../ui/command-offer.tsx';
+import { EmptyPanel, ErrorPanel, Foot, LoadingPanel } from '../../../ui/panels.tsx';
 import { SearchField } from '../../../ui/search-field.tsx';
 import { closeSilence, openSilence, useOpenSilence } from './silence-draft.ts';
 import { SilenceList } from './silence-list.tsx';
@@ -106,7 +106,8 @@ export default function SilencesView(): ReactElement {
           ) : (
             <SilenceList silences={shown} alerts={alerts} canChange={canChange} />
           )}
-          {value !== null && <CommandFoot line="kapacitor silence list">Times are in {zone(wallNow())}</CommandFoot>}
+          {value !== null && <Foot>Times are in {zone(wallNow())}</Foot>}
+          <OfferCommand line="kapacitor silence list" />
         </div>
         {open !== undefined && (
           <SilencePane key={open.serial} silence={open.silence} alerts={alerts} member={member} onClose={close} />

@@ -18,7 +18,7 @@ import { goTo } from '../../../shared/app/session.ts';
 import { figure, goDuration, hourMinute } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
-import { CommandFoot } from '../../../ui/command-foot.tsx';
+import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { CheckField } from '../../../ui/fields.tsx';
 import { ErrorPanel } from '../../../ui/panels.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
@@ -134,7 +134,7 @@ function WhatIf({ running, members, onPut }: WhatIfProps): ReactElement {
           <Figures running={running} settings={settings} members={members} />
           <CrashChart settings={settings} members={members} measured={then} />
           <Effects running={running} settings={settings} members={members} now={now} then={then} />
-          <CommandFoot line={measureCommand(changes, isKept)} />
+          <OfferCommand line={measureCommand(changes, isKept)} />
         </div>
       </div>
     </>

@@ -108,7 +108,7 @@ export function HealthTable({ rows, members, chosen, onChoose }: HealthTableProp
   );
 }
 
-function lookOf(diagnosis: Diagnosis) {
+export function lookOf(diagnosis: Diagnosis) {
   if (isProblem(diagnosis.kind))
     return isSevere(diagnosis) ? { icon: CircleX, ink: 'text-dead' } : { icon: CircleAlert, ink: 'text-suspect' };
   if (diagnosis.kind === 'well') return { icon: Check, ink: 'text-alive' };
@@ -234,5 +234,23 @@ function Evidence({
         )}
       </div>
     </div>
+  );
+}
+
+/** What is wrong with the task whose script is open. */
+export function Problems({ row: { diagnoses } }: { readonly row: HealthRow }): ReactElement | null {
+  if (!isProblem(diagnoses[0].kind)) return null;
+  return (
+    <ul
+      aria-label="Problems"
+      tabIndex={0}
+      className="max-h-20 shrink-0 overflow-y-auto border-b border-line-1 py-2 pr-3.5 pl-5 text-xs select-text"
+    >
+      {diagnoses.map((one) => (
+        <li key={one.text}>
+          <Said of={one} />
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -11,6 +11,7 @@ import { session, templateKey, useSession } from '../../../shared/app/session.ts
 import { setInspector, useInspectorOpen } from '../../../shared/app/use-inspector.ts';
 import { chooseFolder, idOfFile } from '../../../shared/project/use-project.ts';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { TableToggle } from '../../../shared/tasks/table-toggle.tsx';
 import { RunTests, useCurrentResults } from '../../../shared/try/run-tests.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
@@ -59,6 +60,7 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
         actions={
           <>
             <SearchField label="Find a file" value={filter} onChange={setFilter} className="w-36 min-w-16" />
+            <TableToggle />
             <RunTests />
             <Button icon={Plus} bare={isSlim} aria-label="New file" onClick={() => setCreating(true)}>
               {isSlim ? null : 'New file'}

@@ -13,11 +13,11 @@ import { setInspector } from '../../../shared/app/use-inspector.ts';
 import { fileDraftName, idOfFile } from '../../../shared/project/use-project.ts';
 import { runTests, TestOutcome, useTestResults } from '../../../shared/try/run-tests.tsx';
 import { testBases } from '../../../shared/try/test-basis.ts';
-import { useTryChoice } from '../../../shared/try/try-panel.tsx';
+import { useTryChoice } from '../../../shared/try/try-choice.tsx';
 import { counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
-import { CommandFoot } from '../../../ui/command-foot.tsx';
+import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { textDiff, TextDiffView } from '../../../ui/text-diff.tsx';
 import { useStable } from '../../../ui/use-stable.ts';
@@ -98,7 +98,7 @@ export function TestsPane({ head, project, files, file }: TestsPaneProps): React
           ))}
         {file.draft !== undefined && <Unsaved project={project} file={file} text={file.draft.text} />}
       </div>
-      <CommandFoot
+      <OfferCommand
         line={commandLine('kapacitor-lab', 'test', project.name)}
         copied={commandLine('kapacitor-lab', 'test', project.dir)}
       />

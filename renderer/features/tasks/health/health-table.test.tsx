@@ -4,12 +4,12 @@ import { aHost } from '../../../../electron/contract/testing/states.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
 // This view is lazy-loaded. Importing it here makes it open immediately.
-import './health-view.tsx';
+import '../tasks-screen.tsx';
 
 test.each(['fields=modified', '/alerts/topics'])(
   'shows the age of its oldest reading while the answers for %s stay away',
   async (part) => {
-    const { host, pass } = await renderLab('topology', { screen: 'tasks', views: { tasks: 'health' } });
+    const { host, pass } = await renderLab('topology', { screen: 'tasks', isTaskTable: true });
     const shownAge = () => screen.getByText(/^Errors since each task started/).querySelector('span');
     host.options.api['GET /alerts/topics'] = () => ({ topics: [] });
     readAgain();
@@ -27,7 +27,7 @@ test.each(['fields=modified', '/alerts/topics'])(
 );
 
 test("shows the members' warnings about their differences by name, and says what is unknown", async () => {
-  const { host, pass } = await renderLab('topology', { screen: 'tasks', views: { tasks: 'health' } });
+  const { host, pass } = await renderLab('topology', { screen: 'tasks', isTaskTable: true });
   const members = aHost().members.map(({ id }, index) => ({ id, api: `10.0.0.${index + 1}:9092` }));
   const differences = ['owners differ in [smtp] port: one version on 10.0.0.1:9092, another on 10.0.0.2:9092'];
   const unknown = [{ api: '10.0.0.3:9092', reason: 'it runs an older release' }];

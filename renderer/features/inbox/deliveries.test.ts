@@ -2,28 +2,24 @@ import { expect, test } from 'vitest';
 import { anAlert, idOf } from '../../../electron/contract/testing/states.ts';
 import { fakeDeliveries } from '../../testing/fake-inbox.ts';
 import { fakeEvents } from '../../testing/fake-topics.ts';
-import { alertOf, delayOf, groupByEvent, messageBefore } from './groups.ts';
+import { alertOf, delayOf, inboxRows, messageBefore } from './deliveries.ts';
 import { leavesComputer } from './outside-targets.tsx';
 
 const now = 1_000_000;
 const deliveries = fakeDeliveries(now).toReversed();
 const alerts = fakeEvents(now);
 
-test('deliveries of an event are one group, newest event first', () => {
-  const groups = groupByEvent(deliveries, alerts);
-  expect(groups.slice(0, 3).map(({ event, level, deliveries: all }) => [event, level, all.length])).toEqual([
-    ['cpu_high:web-03', 'CRITICAL', 4],
-    ['cpu_high:web-03', 'WARNING', 2],
-    ['cpu_high:web-05', 'OK', 2],
-  ]);
-  expect(groups.every(({ repeated }) => repeated === null)).toBe(true);
+const repeats = (all, known) => inboxRows(all, known).map(({ repeat }) => repeat);
+
+test('the messages of several handlers for one event are no repeats', () => {
+  expect(new Set(repeats(deliveries, alerts))).toEqual(new Set([null]));
 });
 
-test('says when two members have delivered the same thing, and when that is as it should be', () => {
+test('marks a message that has arrived before, and says when that is as it should be', () => {
   const [newest] = deliveries;
   if (newest === undefined) throw new Error('there are no deliveries');
   const twice = [{ ...newest, seq: 99, member: idOf(1) }, newest];
-  expect(groupByEvent(twice, alerts)[0]?.repeated).toBe('twice');
+  expect(repeats(twice, alerts)).toEqual(['doubled', null]);
   const inline = anAlert({
     event: newest.event,
     level: newest.level,
@@ -31,7 +27,8 @@ test('says when two members have delivered the same thing, and when that is as i
     inline: true,
     topic: 'main:a:b',
   });
-  expect(groupByEvent(twice, [inline])[0]?.repeated).toBe('inline');
+  expect(repeats(twice, [inline])).toEqual(['inline', null]);
+  expect(repeats([{ ...newest, seq: 100 }, ...twice], [inline])).toEqual(['doubled', 'inline', null]);
 });
 
 test('finds the alert, the time that passed since, and the message before', () => {

@@ -1,9 +1,10 @@
-import { Check, Copy, History, SquareTerminal, Zap } from 'lucide-react';
-import { Fragment, useState, type ReactElement } from 'react';
+/** An event's way through the members, as the window saw it. */
+import { Check, Copy, History, Zap } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
 import { startOf } from '../../../../electron/contract/alert-times.ts';
 import { filmMs } from '../../../../electron/contract/film.ts';
 import type { AlertRecord } from '../../../../electron/contract/state.ts';
-import { useIsLab, useLab, useWorld } from '../../../shared/app/lab-context.tsx';
+import { useHost, useLab, useWorld } from '../../../shared/app/lab-context.tsx';
 import { Sentence } from '../../../shared/text/sentence.tsx';
 import { goTo, select, session } from '../../../shared/app/session.ts';
 import { usePresent } from '../../../shared/history/use-present.ts';
@@ -14,55 +15,38 @@ import {
   type AlertRow,
   type OutcomeTone,
 } from '../../../state/selectors/alerts.ts';
-import { showTopicCommand } from '../../../state/selectors/commands.ts';
-import { zone } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
-import { Chip, SeverityChip, type ChipTone } from '../../../ui/chip.tsx';
+import { Chip, type ChipTone } from '../../../ui/chip.tsx';
 import { copyText } from '../../../ui/clipboard.ts';
-import { CopyButton } from '../../../ui/copy-button.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { LifePicture } from './life-picture.tsx';
 import { classes } from '../../../ui/class-names.ts';
 
-export function AlertDetail({ alert }: { readonly alert: AlertRecord }): ReactElement | null {
-  const host = useWorld((world) => world.host);
-  const history = useWorld((world) => world.history);
-  const isLab = useIsLab();
-  if (host === null) return null;
+export function Trace({ alert }: { readonly alert: AlertRecord }): ReactElement {
+  const [host, history] = [useHost((state) => state), useWorld((world) => world.history)];
   return (
-    <section
-      aria-label="Alert detail"
-      className="flex min-h-0 min-w-0 flex-1 flex-col overflow-x-hidden overflow-y-auto"
-      tabIndex={0}
-    >
-      <div className="px-5 pt-4 pb-3.5">
-        <div className="flex flex-wrap items-center gap-x-2 gap-y-1">
-          <Fragment key={`title ${alert.key}`}>
-            <SeverityChip of={alert.level} />
-            <h2 className="overflow-hidden text-lg font-semibold tracking-[-.012em] text-ellipsis whitespace-nowrap">
-              {alert.event}
-            </h2>
-            <span className="text-xs whitespace-nowrap text-ink-3">topic {alert.topic}</span>
-            {alert.inline && <Chip tone="suspect">inline handler, one per member</Chip>}
-          </Fragment>
-          <span className="ml-auto flex items-center">
-            {isLab && <ShowMoment alert={alert} />}
-            <CopyAsText key={alert.key} text={() => alertAsText(host, history, alert)} />
-          </span>
-        </div>
-        <p role="status" aria-label="What happened to this alert" className="mt-2 max-w-[780px] text-md">
-          <Sentence parts={alertSentence(host, history, alert)} />
-        </p>
-      </div>
+    <section aria-label="Trace" className="shrink-0 border-b border-line-1">
+      <p role="status" aria-label="What happened to this alert" className="px-4 py-3 text-md">
+        <Sentence parts={alertSentence(host, history, alert)} />
+        {alert.inline && (
+          <Chip tone="suspect" className="ml-2">
+            inline handler, one per member
+          </Chip>
+        )}
+      </p>
       <LifePicture alert={alert} />
       <DidTable rows={alertRows(host, history, alert)} />
-      <div className="mt-auto flex items-center gap-2.5 border-t border-line-1 px-5 py-2 text-xs text-ink-2">
-        <Icon of={SquareTerminal} size={14} className="text-ink-3" />
-        <span className="mono overflow-hidden text-ellipsis whitespace-nowrap">{showTopicCommand(alert.topic)}</span>
-        <CopyButton label="Copy command" text={showTopicCommand(alert.topic)} />
-        <span className="ml-auto whitespace-nowrap text-ink-3">Times are in {zone(alert.at)}</span>
-      </div>
     </section>
+  );
+}
+
+export function TraceActions({ alert }: { readonly alert: AlertRecord }): ReactElement {
+  const [host, history] = [useHost((state) => state), useWorld((world) => world.history)];
+  return (
+    <>
+      {host.connection === null && <ShowMoment alert={alert} />}
+      <CopyAsText text={() => alertAsText(host, history, alert)} />
+    </>
   );
 }
 
@@ -77,7 +61,6 @@ function ShowMoment({ alert }: { readonly alert: AlertRecord }): ReactElement {
   };
   return (
     <Button
-      look="ghost"
       icon={History}
       isOff={!isKept}
       title={isKept ? undefined : 'The timeline only covers the last hour.'}
@@ -92,7 +75,6 @@ function CopyAsText({ text }: { readonly text: () => string }): ReactElement {
   const [isCopied, setCopied] = useState(false);
   return (
     <Button
-      look="ghost"
       icon={isCopied ? Check : Copy}
       onClick={() => void copyText(text()).then(setCopied)}
       onBlur={() => setCopied(false)}

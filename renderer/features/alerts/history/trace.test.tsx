@@ -1,12 +1,23 @@
 import { act, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
+import { openAlert } from '../../../shared/app/session.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
+import { freshFilter } from './history-filter.ts';
+// This view is lazy-loaded. Importing it here makes it open immediately.
+import './history-view.tsx';
+import { setHistoryFilter } from './open-history.ts';
 
-const list = () => screen.getByRole('listbox', { name: 'Alert events' });
-const options = () =>
-  within(list())
-    .getAllByRole('option')
-    .map((option) => option.querySelector('.sr-only')?.textContent?.replace(/, .*/, ''));
+async function open(scene: string, filter = freshFilter) {
+  const lab = await renderLab(scene, { screen: 'alerts', views: { alerts: 'history' } });
+  act(() => setHistoryFilter(filter));
+  await lab.pass(600);
+  return lab;
+}
+
+const list = () => screen.getByRole('grid', { name: 'History' });
+const rows = () => within(list()).getAllByRole('row').slice(1);
+const row = (name: RegExp) => within(list()).getByRole('row', { name });
+const options = () => rows().map(({ children }) => /^\S+ \S+/.exec(children[1].textContent)?.[0]);
 const table = () =>
   within(screen.getByRole('table', { name: 'What each member did' }))
     .getAllByRole('row')
@@ -18,25 +29,19 @@ const table = () =>
     );
 
 describe('given ten events within a quarter of an hour', () => {
-  test('the header counts deliveries, duplicates and losses', async () => {
-    await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
-    const banner = screen.getByRole('heading', { name: 'Alerts' }).parentElement;
-    for (const fact of [
-      'Traces 10',
-      '9 delivered once',
-      '1 of them after a takeover',
-      '1 inline',
-      '0 duplicates',
-      '0 lost',
-    ])
-      expect(banner?.textContent).toContain(fact);
+  test('another screen can open a trace, even if the filter hides its entry', async () => {
+    const { host } = await open('topology', { ...freshFilter, text: 'nothing' });
+    act(() => openAlert(host.cluster.state.alerts[1].key));
+    expect(screen.getByText('No matching entries')).toBeTruthy();
+    expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toMatch(/by kapacitor-3/);
   });
 
-  test('selects the newest event; its sentence, picture and table agree', async () => {
-    await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
+  test('an entry has its trace; its sentence, picture and table agree', async () => {
+    const { user } = await open('topology');
+    await user.click(rows()[0]);
     expect(options()[0]).toBe('OK cpu_high:web-03');
     expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toBe(
-      'Delivered once, by kapacitor-2, 38 ms after the event. ',
+      'Delivered once, by kapacitor-2, 38 ms after the event.',
     );
     expect(screen.getByRole('img', { name: 'Life of the alert cpu_high:web-03' })).toBeTruthy();
     expect(table()).toEqual([
@@ -51,8 +56,8 @@ describe('given ten events within a quarter of an hour', () => {
   });
 
   test('names the silent owner of an event that another owner took over', async () => {
-    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
-    await user.click(within(list()).getByRole('option', { name: /^CRITICAL cpu_high:web-03/ }));
+    const { user } = await open('topology');
+    await user.click(row(/CRITICAL ?cpu_high:web-03/));
     expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toBe(
       'Delivered once, by kapacitor-3, 2.03 s after the event. The first owner, kapacitor-2, did not respond.',
     );
@@ -60,8 +65,8 @@ describe('given ten events within a quarter of an hour', () => {
   });
 
   test('shows one delivery per member for inline handlers', async () => {
-    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
-    const option = within(list()).getByRole('option', { name: /^CRITICAL cpu_inline:web-05/ });
+    const { user } = await open('topology');
+    const option = row(/CRITICAL ?cpu_inline:web-05/);
     expect(option.textContent).toContain('delivered 3 times');
     await user.click(option);
     expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toMatch(
@@ -70,28 +75,34 @@ describe('given ten events within a quarter of an hour', () => {
   });
 
   test('arrow keys move through the list', async () => {
-    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
+    const { user } = await open('topology', { ...freshFilter, isSeen: true });
     act(() => list().focus());
-    await user.keyboard('{ArrowDown}');
-    expect(within(list()).getByRole('option', { selected: true }).textContent).toContain('took over');
+    await user.keyboard('{ArrowDown}{ArrowDown}');
+    expect(within(list()).getByRole('row', { selected: true }).textContent).toContain('took over');
     await user.keyboard('{End}');
-    expect(within(list()).getByRole('option', { selected: true }).textContent).toContain('web-06');
+    expect(within(list()).getByRole('row', { selected: true }).textContent).toContain('web-06');
   });
 
-  test('filters by severity, topic and text; an empty result says so and offers to clear the filter', async () => {
-    const { user } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
-    await user.click(screen.getByRole('radio', { name: 'CRITICAL' }));
+  test('what the window saw can be filtered by level, text and member', async () => {
+    const { user } = await open('topology', { ...freshFilter, isSeen: true, level: 'CRITICAL' });
     expect(options()).toEqual(['CRITICAL cpu_high:web-03', 'CRITICAL cpu_inline:web-05']);
-    await user.type(screen.getByRole('searchbox', { name: 'Filter by ID or member' }), 'no such thing');
-    expect(screen.getByText('No matching events')).toBeTruthy();
-    await user.click(screen.getByRole('button', { name: 'Clear filter' }));
+    const search = screen.getByLabelText('Search ID or tag=value');
+    await user.type(search, 'inline');
+    expect(options()).toEqual(['CRITICAL cpu_inline:web-05']);
+    await user.clear(search);
+    await user.type(search, 'kapacitor-3');
+    expect(options()).toHaveLength(2);
+    await user.type(search, '0');
+    expect(screen.getByText('No matching entries')).toBeTruthy();
+    await user.click(screen.getByRole('button', { name: 'Clear filters' }));
     expect(options()).toHaveLength(10);
   });
 
   test('Copy as text copies the sentence and the table', async () => {
-    const { user, pass } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
+    const { user, pass } = await open('topology');
     const written = vi.fn<(text: string) => Promise<void>>(async () => undefined);
     vi.stubGlobal('navigator', { userAgent: '', clipboard: { writeText: written } });
+    await user.click(rows()[0]);
     await user.click(screen.getByRole('button', { name: 'Copy as text' }));
     await pass(50);
     const text = written.mock.calls[0]?.[0] ?? '';
@@ -106,9 +117,11 @@ describe('given ten events within a quarter of an hour', () => {
 });
 
 test('an unfinished event names the member that holds it, and then becomes a delivery', async () => {
-  const { pass } = await renderLab('failover', { screen: 'alerts', views: { alerts: 'traces' } });
+  const { pass, host } = await renderLab('failover');
+  act(() => openAlert(host.cluster.state.alerts[0].key));
+  await pass(50);
   expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toBe(
-    'Not delivered yet. The first owner, kapacitor-2, did not respond: you crashed it two seconds earlier.',
+    'Not delivered yet: kapacitor-3 is waiting for its turn. The first owner, kapacitor-2, did not respond: you crashed it two seconds earlier.',
   );
   await pass(1_500);
   expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toMatch(
@@ -117,29 +130,31 @@ test('an unfinished event names the member that holds it, and then becomes a del
 });
 
 test('an empty list offers a way to raise an alert', async () => {
-  const { user, pass } = await renderLab('empty', { screen: 'alerts', views: { alerts: 'traces' } });
-  expect(screen.getByText('No alerts yet')).toBeTruthy();
-  await user.click(screen.getByRole('button', { name: 'Make web-03 run hot' }));
-  await pass(2_000);
+  const { user, pass } = await open('empty');
+  expect(screen.getByText('The history is empty')).toBeTruthy();
+  await user.click(screen.getByRole('button', { name: 'Raise an alert for web-03' }));
+  await pass(4_000);
   expect(options()).toEqual(['CRITICAL cpu_high:web-03']);
 });
 
 test('the moment of an alert shows that alert, not the time before it', async () => {
-  const { user, pass } = await renderLab('empty', { screen: 'alerts', views: { alerts: 'traces' } });
-  await user.click(screen.getByRole('button', { name: 'Make web-03 run hot' }));
-  await pass(2_000);
+  const { user, pass } = await open('empty');
+  await user.click(screen.getByRole('button', { name: 'Raise an alert for web-03' }));
+  await pass(4_000);
+  await user.click(rows()[0]);
   await user.click(screen.getByRole('button', { name: 'Show this moment' }));
   expect(screen.getByRole('main', { name: 'Topology, past' })).toBeTruthy();
   expect(screen.getByRole('status', { name: 'What was happening' }).textContent).toContain(
-    'This alert, CRITICAL cpu_high:web-03, was handled once, by kapacitor-2',
+    'CRITICAL cpu_high:web-03 was delivered once, by kapacitor-2',
   );
 });
 
 test('sends a test alert from the selected member', async () => {
-  const { user, pass, host } = await renderLab('topology', { screen: 'alerts', views: { alerts: 'traces' } });
+  const { user, pass, host } = await open('topology');
   await user.click(screen.getByRole('button', { name: 'Send test alert' }));
   await user.click(screen.getByRole('menuitem', { name: 'From kapacitor-3' }));
   await pass(300);
-  expect(host.asked.at(-1)).toEqual({ name: 'alerts.test', input: { topic: 'cpu-alerts', member: 'kapacitor-3' } });
+  expect(host.asked).toContainEqual({ name: 'alerts.test', input: { topic: 'cpu-alerts', member: 'kapacitor-3' } });
+  await pass(2_100);
   expect(options()[0]).toBe('INFO test:cpu-alerts');
 });

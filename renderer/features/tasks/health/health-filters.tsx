@@ -1,0 +1,114 @@
+/** What the task list says about all its tasks, and its filters. */
+import type { ReactElement } from 'react';
+import { Choice, countedSegment, FilterBar, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { counted, figure, listed } from '../../../state/selectors/words.ts';
+import { Segmented } from '../../../ui/segmented.tsx';
+import { isProblem, problems, type Diagnosis } from './diagnosis.ts';
+import { useOldestReading, type HealthRow } from './use-health.ts';
+
+const parts = {
+  all: () => true,
+  attention: ({ diagnoses }: HealthRow) => isProblem(diagnoses[0].kind),
+  firing: ({ firing }: HealthRow) => firing !== null && firing.length > 0,
+  disabled: ({ enabledOn }: HealthRow) => enabledOn.length === 0,
+};
+
+export const noFilter = { part: 'all' as keyof typeof parts, problem: '', source: '', text: '' };
+export type Filter = typeof noFilter;
+
+export function filtered(rows: readonly HealthRow[], { part, problem, source, text }: Filter): readonly HealthRow[] {
+  const wanted = text.trim().toLowerCase();
+  return rows.filter(
+    (row) =>
+      parts[part](row) &&
+      (problem === '' || row.diagnoses.some(({ kind }) => kind === problem)) &&
+      (source === '' || row.source === source) &&
+      [row.id, row.facts.name, ...row.facts.topics].some((one) => one.toLowerCase().includes(wanted)),
+  );
+}
+
+const effects: readonly (readonly [kinds: readonly Diagnosis['kind'][], text: string])[] = [
+  [['failing', 'stopped', 'silent'], 'can’t raise alerts'],
+  [['undelivered', 'untold'], 'can’t deliver alerts'],
+  [['differs', 'outdated', 'loaded'], 'may not run the script you expect'],
+  [['filtered'], 'may filter out too much'],
+  [['errors'], 'can’t use some points'],
+];
+
+export function Summary({
+  rows,
+  away,
+}: {
+  readonly rows: readonly HealthRow[];
+  readonly away: readonly string[];
+}): ReactElement | null {
+  const ailing = rows.filter(parts.attention);
+  if (ailing.length === 0 && away.length === 0) return null;
+  const said = effects.flatMap(([kinds, text]) => {
+    const count = ailing.filter(({ diagnoses }) => kinds.includes(diagnoses[0].kind)).length;
+    return count === 0 ? [] : [`${figure(count)} ${text}`];
+  });
+  return (
+    <TroubleLine isBad={false}>
+      <span>
+        {ailing.length > 0 && (
+          <>
+            <b className="font-semibold">
+              {figure(ailing.length)} of {counted(rows.length, 'task')} {ailing.length === 1 ? 'needs' : 'need'}{' '}
+              attention.
+            </b>{' '}
+            {listed(said)}.{' '}
+          </>
+        )}
+        {away.length > 0 && `The figures of ${listed(away)} are unknown.`}
+      </span>
+    </TroubleLine>
+  );
+}
+
+interface FiltersProps {
+  readonly rows: readonly HealthRow[];
+  readonly members: readonly string[];
+  readonly deliveryReadAt: number;
+  readonly filter: Filter;
+  readonly onFilter: (filter: Filter) => void;
+}
+
+export function Filters({ rows, members, deliveryReadAt, filter, onFilter }: FiltersProps): ReactElement {
+  const readAt = Math.min(useOldestReading(members), deliveryReadAt);
+  const segment = (part: keyof typeof parts, name: string) =>
+    countedSegment(part, name, rows.filter(parts[part]).length);
+  const any = { value: '', name: 'Any' };
+  return (
+    <FilterBar>
+      <Segmented
+        label="Which tasks"
+        value={filter.part}
+        onChange={(part) => onFilter({ ...filter, part })}
+        segments={[
+          segment('all', 'All'),
+          segment('attention', 'Need attention'),
+          ...(rows.some(({ firing }) => firing !== null) ? [segment('firing', 'Firing')] : []),
+          segment('disabled', 'Disabled'),
+        ]}
+      />
+      <Choice
+        label="Problem"
+        value={filter.problem}
+        options={[any, ...Object.entries(problems).map(([value, name]) => ({ value, name }))]}
+        onChange={(problem) => onFilter({ ...filter, problem })}
+      />
+      <Choice
+        label="Source"
+        value={filter.source}
+        options={[any, ...[...new Set(rows.map(({ source }) => source))].sort().map((name) => ({ value: name, name }))]}
+        onChange={(source) => onFilter({ ...filter, source })}
+      />
+      {readAt !== Infinity && (
+        <span className="ml-auto text-xs text-ink-3">
+          Errors since each task started, on the worst member, <ReadAge at={readAt} />
+        </span>
+      )}
+    </FilterBar>
+  );
+}
