@@ -12,6 +12,7 @@ export interface PlanCommand extends PlanOrder {
   readonly isConfirmed: boolean;
   /** Whether a warning about a change blocks it. */
   readonly isStrict: boolean;
+  readonly clearsAlerts: boolean;
   readonly isMarkdown: boolean;
   readonly isJson: boolean;
 }
@@ -52,6 +53,7 @@ export function planCommand(
     watchMs: watchMs.value,
     isConfirmed: values.has('yes'),
     isStrict: values.has('strict'),
+    clearsAlerts: values.has('clear-alerts'),
     isMarkdown: values.has('markdown'),
     isJson: values.has('json'),
   });

@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { errorText } from '../../member/base/error-text.ts';
 import { ok } from '../../member/base/result.ts';
 import { StateStore } from '../clusters/state-store.ts';
-import { canRollOut, namesOf, oldFileName } from '../contract/connections.ts';
+import { canRollOut, namesOf, oldFileName, type RolloutCheck } from '../contract/connections.ts';
 import type { Audit } from '../deploy/server/kapacitor-api.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import type { Programs } from '../lab/processes/programs.ts';
@@ -60,7 +60,10 @@ export async function runPlan(command: PlanCommand, surroundings: Surroundings):
     if (work.signal.aborted) return fail('interrupted; nothing was changed');
     if (!plan.ok) return fail(plan.error);
     const { left, doubts } = plan.value;
-    const changes = command.isStrict ? plan.value.changes.map(withoutWarnings) : plan.value.changes;
+    const changes = plan.value.changes.map((change) => ({
+      ...change,
+      checks: change.checks.map((one) => flagged(one, command)),
+    }));
     const shown = shownPlan({ ...plan.value, changes });
     output.event({ event: 'plan', ...shown });
     output.text(planText(shown, command.isMarkdown));
@@ -93,16 +96,18 @@ async function changeLogFile(home: string, output: Output): Promise<string | nul
   }
 }
 
-function withoutWarnings(change: Change): Change {
-  const checks = change.checks.map((check) =>
-    check.isWarning === true ? { ...check, result: 'error' as const, text: `${check.text} (--strict)` } : check,
-  );
-  return { ...change, checks };
+/** The check as the flags make it. */
+function flagged(check: RolloutCheck, { isStrict, clearsAlerts }: PlanCommand): RolloutCheck {
+  if (check.isWarning !== true) return check;
+  if (check.of === 'alerts' && clearsAlerts)
+    return { ...check, isWarning: false, text: `${check.text} They will be cleared.` };
+  const text = check.of === 'alerts' ? `${check.text} They stay open, unless you add --clear-alerts.` : check.text;
+  return isStrict ? { ...check, result: 'error', text: `${text} (--strict)` } : { ...check, text };
 }
 
 function unfinished(left: readonly string[], output: Output): number {
   output.event({ event: 'unfinished', left });
-  output.trouble(`the cluster still differs from the files:\n  ${left.join('\n  ')}`);
+  output.trouble(`this is left to do:\n  ${left.join('\n  ')}`);
   return 3;
 }
 
@@ -137,7 +142,11 @@ interface Agreed {
   readonly cluster: AllMembers;
 }
 
-async function apply({ dir, watchMs }: PlanCommand, agreed: Agreed, { output, interrupted }: Surroundings) {
+async function apply(
+  { dir, watchMs, clearsAlerts }: PlanCommand,
+  agreed: Agreed,
+  { output, interrupted }: Surroundings,
+) {
   const { plan, cluster } = agreed;
   let told = 0;
   const rollout = new Rollout({
@@ -145,6 +154,7 @@ async function apply({ dir, watchMs }: PlanCommand, agreed: Agreed, { output, in
     lab: dir,
     sharesHandlers: cluster.isCluster,
     watchMs,
+    clearsAlerts,
     now: Date.now,
     wait: pause,
     // The way back is to apply the earlier files.
@@ -170,7 +180,8 @@ async function apply({ dir, watchMs }: PlanCommand, agreed: Agreed, { output, in
     );
   const doubt = await unappliedPart(agreed);
   if (doubt !== null) return refuse(`the plan was applied, but ${doubt}`, output);
-  if (plan.left.length > 0) return unfinished(plan.left, output);
+  const left = [...plan.left, ...rollout.left];
+  if (left.length > 0) return unfinished(left, output);
   output.text('Applied. Every member has what the files define.');
   return 0;
 }

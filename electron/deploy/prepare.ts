@@ -79,10 +79,10 @@ async function prepareProject(
   );
   const plan = files.ok ? await preparePlan({ ...files.value, isOldRollout: true }, reached, programs, work) : files;
   if (!plan.ok) return plan;
-  const { members, changes, remarks } = plan.value;
+  const { members, changes, alerts, remarks } = plan.value;
   const record: Prepared['record'] = async (done) =>
     ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members)));
-  return ok({ members, changes, record, ignored: remarks });
+  return ok({ members, changes, alerts, record, ignored: remarks });
 }
 
 /** Prepares a rollout that takes the last one back. The lab need not be running, and may be gone. */

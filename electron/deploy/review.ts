@@ -17,7 +17,8 @@ import { requestsFor, riskOf } from './write/requests.ts';
 const key = randomBytes(32);
 
 function fingerprintOf({ steps, checks }: Change): string {
-  const notes = checks.filter(({ result }) => result === 'note');
+  // Alerts open and end all the time, and are looked at again after the rollout.
+  const notes = checks.filter(({ of, result }) => result === 'note' && of !== 'alerts');
   return createHmac('sha256', key)
     .update(JSON.stringify([steps, notes]))
     .digest('hex');

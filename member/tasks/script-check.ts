@@ -4,6 +4,7 @@ import { definePipeline } from '../pipeline/define.ts';
 import type { DefineError } from '../pipeline/definition.ts';
 import { encodeUtf8 } from '../tick/text/utf8.ts';
 import { jsonVars } from './json-vars.ts';
+import { alertOutlets } from '../pipeline/check/alert-outlets.ts';
 import { findProblems } from '../pipeline/check/check-script.ts';
 import type { Original } from '../pipeline/check/finding.ts';
 import { handlerDifferences, type HandlerToCheck } from '../pipeline/check/handler-differences.ts';
@@ -19,6 +20,17 @@ export interface ScriptCheck {
   readonly text: string;
   /** True if a trial gives a reason to doubt the change, without blocking it. */
   readonly isWarning?: true;
+}
+
+/** Null if the script does not compile here. */
+export function outletsOf({
+  id,
+  script,
+  vars: json,
+}: ScriptToCheck & { readonly id: string }): ReturnType<typeof alertOutlets> | null {
+  const vars = jsonVars(json);
+  const defined = vars.ok ? definePipeline(script, { vars: vars.value }) : vars;
+  return defined.ok ? alertOutlets(id, defined.value) : null;
 }
 
 export function checkScript({ script, vars: json, isTemplate }: ScriptToCheck): ScriptCheck {

@@ -1,12 +1,12 @@
 /** Runs the pre-rollout checks. Only GET requests are sent to the cluster. */
-import { execFile } from 'node:child_process';
 import { z } from 'zod';
 import { loadedList, type LoadedDefinition } from '../../../member/api/loaded.ts';
 import { loadedPath } from '../../../member/api/paths.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
-import { childEnvironment } from '../../lab/processes/child-environment.ts';
 import { recentElsewhere } from '../../remote/recent-data.ts';
+import { runChecker } from './checker.ts';
+import { OpenAlerts } from './open-alerts.ts';
 import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
 import { affectedTasks, cleaned, isTask } from '../definition.ts';
 import { withChecks, withDependentsBlocked, type Change, type Step } from '../change.ts';
@@ -22,6 +22,7 @@ import { riskOf } from '../write/requests.ts';
 export interface CheckedRollout {
   readonly members: readonly RolloutMember[];
   readonly changes: readonly Change[];
+  readonly alerts: OpenAlerts;
 }
 
 export type ReadMember = ReachedMember & { readonly before: Definitions };
@@ -48,6 +49,9 @@ export async function checkedRollout(
   const checked = await checkChanges(await withReplacements(changes, read), read, programs.checkScripts);
   if (!checked.ok) return checked;
   const steps = checked.value.flatMap((change) => change.steps);
+  const alerts = new OpenAlerts(read, programs.checkScripts);
+  const warned = await alerts.withWarnings(checked.value);
+  if (!warned.ok) return warned;
   const members = await Promise.all(
     read.map(async (member): Promise<RolloutMember> => {
       const health = healthOf(member.name, member.api, Date.now);
@@ -55,7 +59,7 @@ export async function checkedRollout(
       return { ...member, health, earlier: await health.counts(), earlierTasks };
     }),
   );
-  return ok({ members, changes: checked.value });
+  return ok({ members, changes: warned.value, alerts });
 }
 
 /** Finds the steps for which a member can replace a task whole, so that it need not be deleted. */
@@ -129,7 +133,7 @@ async function checkForOriginal(
   const given = subjects.filter((subject) => subject !== null);
   const checks = subjects.map((): RolloutCheck[] => []);
   for (const release of new Set(given.length === 0 ? [] : await Promise.all(members.map(releaseOf)))) {
-    const answer = release === null ? ok([]) : await runChecker([program, '--for', release], given);
+    const answer = release === null ? ok([]) : await runChecker(answerSchema, [program, '--for', release], given);
     if (!answer.ok) return answer;
     for (const [at, check] of answer.value.entries())
       checks[subjects.indexOf(given[at] ?? null)]?.push({ of: 'original', ...check });
@@ -166,7 +170,7 @@ async function tryOnRecentData(
     return ok(new Map(tasks.map(({ change }) => [change, [{ of: 'data', result: 'unknown', text }]])));
   }
   const writes = recent.value.map(({ db, rp, lines }) => ({ place: { db, rp }, points: lines }));
-  const results = await runChecker([program, '--trials'], {
+  const results = await runChecker(answerSchema, [program, '--trials'], {
     writes,
     trials: tasks.map(({ before, after }) => ({ before, after })),
   });
@@ -183,7 +187,6 @@ export async function loadedBy({ api }: ReadMember): Promise<readonly LoadedDefi
   return (await api.read(loadedPath, loadedList))?.loaded ?? null;
 }
 
-const compileLimitMs = 60_000;
 const answerSchema = z.array(rolloutCheck.omit({ of: true }));
 
 /**
@@ -195,7 +198,7 @@ async function compile(
   scripts: readonly ReturnType<typeof scriptOf>[],
 ): Promise<Result<readonly (readonly RolloutCheck[])[], string>> {
   const given = scripts.filter((script) => script !== null);
-  const answer = given.length === 0 ? ok([]) : await runChecker([program], given);
+  const answer = given.length === 0 ? ok([]) : await runChecker(answerSchema, [program], given);
   if (!answer.ok) return answer;
   const results = answer.value.values();
   return ok(
@@ -204,23 +207,6 @@ async function compile(
       return result === undefined ? [] : [{ of: 'script', ...result }];
     }),
   );
-}
-
-function runChecker(args: readonly string[], input: unknown): Promise<Result<z.infer<typeof answerSchema>, string>> {
-  const options = { env: childEnvironment(), maxBuffer: 64 << 20, timeout: compileLimitMs, windowsHide: true };
-  return new Promise((resolve) => {
-    const child = execFile(process.execPath, args, options, (error, stdout, stderr) =>
-      resolve(
-        error === null
-          ? ok(answerSchema.parse(JSON.parse(stdout)))
-          : err(`the scripts could not be checked: ${stderr.trim() || error.message}`),
-      ),
-    );
-    // Writing fails if the program exits before reading all its input. Ignore that error, because the `execFile`
-    // callback above reports the cause.
-    child.stdin?.on('error', () => undefined);
-    child.stdin?.end(JSON.stringify(input));
-  });
 }
 
 /**

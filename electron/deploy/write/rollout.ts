@@ -8,6 +8,7 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { namesOf, type RolloutState } from '../../contract/connections.ts';
 import type { Definitions } from '../server/definitions.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
+import type { Firing, OpenAlerts } from '../checks/open-alerts.ts';
 import { affectedTasks, fileOf } from '../definition.ts';
 import { figuresBetween, type MemberCounts } from './figures.ts';
 import type { Health, Judgement, Readings } from './health.ts';
@@ -32,6 +33,9 @@ export interface RolloutOptions {
   readonly changes: readonly Change[];
   /** True if changing a handler on one member changes it on all members. Kapacitor 1.5.4 does not share handlers. */
   readonly sharesHandlers: boolean;
+  readonly alerts?: Pick<OpenAlerts, 'read' | 'settle'>;
+  /** Whether to send OK for the open alerts that no task can end any more. */
+  readonly clearsAlerts?: boolean;
   /** How long a member must stay healthy before the next one is changed. */
   readonly watchMs: number;
   readonly now: () => number;
@@ -55,6 +59,8 @@ export class Rollout {
   state: RolloutState;
   /** True if the rollback has left something, because somebody else had changed it. */
   keepsSome = false;
+  /** What the rollout was to do, and has not done. */
+  readonly left: string[] = [];
   private readonly options: RolloutOptions;
   private isPaused = false;
   private isSkipped = false;
@@ -108,12 +114,20 @@ export class Rollout {
     await Promise.all(members.map((member) => this.measure(member, 'before', member.earlier)));
     const early = await this.changeShared(shared.filter(({ had }) => had === null));
     if (early !== null) return this.restore(early);
+    const firing = (await this.options.alerts?.read()) ?? null;
     for (const member of members) {
       const own = this.stepsOf(member);
       if (own.length === 0 && shared.length === 0) this.mark(member.name, 'skipped');
       const failure = own.length === 0 ? null : await this.changeMember(member, own);
       if (failure !== null) return this.restore(failure);
     }
+    if (this.backReason !== null) return this.restore(this.backReason);
+    // The handlers that have sent an alert must get its OK before they change.
+    await this.settleAlerts(
+      members.flatMap((member) => this.stepsOf(member)),
+      false,
+      firing,
+    );
     const late = (await this.changeShared(shared.filter(({ had }) => had !== null))) ?? this.backReason;
     if (late !== null) return this.restore(late);
     for (const { name, state } of this.state.members) if (state === 'waiting') this.mark(name, 'changed');
@@ -214,8 +228,12 @@ export class Rollout {
     this.tell(reason);
     const [stuck, kept] = [new Set<string>(), [] as string[]];
     const oldFiles: RolloutState['oldFiles'] = [];
-    for (const { member, writer } of this.writers.toReversed()) {
+    const firing = (await this.options.alerts?.read()) ?? null;
+    const takenBack: Step[] = [];
+    const undo = async (member: string | null, writer: Writer): Promise<void> => {
       const undone = await writer.undo();
+      const staying = new Set([...undone.kept, ...undone.stuck]);
+      takenBack.push(...writer.steps.filter((step) => !staying.has(step)));
       const isStuck = undone.stuck.length > 0;
       const names = (steps: readonly Step[]): string => namesOf(steps.map(nameOfStep), Infinity);
       const where = member === null ? '' : ` on ${member}`;
@@ -225,19 +243,30 @@ export class Rollout {
         this.tell(
           `${member} has been restored${undone.kept.length === 0 ? '' : `, except for ${names(undone.kept)}`}.`,
         );
-      if (!isStuck) continue;
+      if (!isStuck) return;
       const subject = member === null ? 'The handlers were' : `${member} was`;
       this.tell(`${subject} not restored: ${undone.errors.join('; ')}. This concerns ${names(undone.stuck)}.`);
       stuck.add(member ?? 'the handlers');
       oldFiles.push(
         ...undone.stuck.map((step) => ({ ...nameOfStep(step), member, text: step.had && fileOf(step.had) })),
       );
-    }
+    };
+    const writers = this.writers.toReversed();
+    for (const { member, writer } of writers) if (member !== null) await undo(member, writer);
+    await this.settleAlerts(takenBack, true, firing);
+    for (const { member, writer } of writers) if (member === null) await undo(member, writer);
     const theirs =
       kept.length === 0 ? '' : ` Not taken back, because of a later change by somebody else: ${kept.join('; ')}.`;
     const still = stuck.size === 0 ? '' : ` Still changed: ${[...stuck].join(', ')}.`;
     this.keepsSome = kept.length > 0;
     this.show({ status: stuck.size === 0 ? 'rolled-back' : 'stuck', reason: reason + theirs + still, oldFiles });
+  }
+
+  private async settleAlerts(steps: readonly Step[], isBack: boolean, earlier: Firing): Promise<void> {
+    const { alerts, clearsAlerts: clears = false } = this.options;
+    const { lines = [], hasFailed = false } = (await alerts?.settle({ steps, isBack, earlier, clears })) ?? {};
+    for (const line of lines) this.tell(line);
+    if (hasFailed) this.left.push('Some alerts were not cleared.');
   }
 
   private stepsOf({ name }: RolloutMember): readonly Step[] {

@@ -1,0 +1,57 @@
+/** Decides which open alerts no task can end any more after a change. This module has no side effects. */
+import { isDeepStrictEqual } from 'node:util';
+import type { AlertOutlet } from '../../../member/api/alert-outlets.ts';
+import type { FiringAlert } from '../../../member/api/firing.ts';
+import type { Step } from '../change.ts';
+import { definitionsOf, isTask } from '../definition.ts';
+import type { Definitions, TaskDefinition } from '../server/definitions.ts';
+import type { Outlined } from './checker.ts';
+
+/** An original doesn't say which task has raised an alert. */
+export type OpenAlert = Pick<FiringAlert, 'topic' | 'id' | 'task' | 'tags'>;
+
+/** A member's tasks after its steps. A changed template changes the tasks that use it. */
+export function tasksAfter({ tasks }: Definitions, steps: readonly Step[]): readonly TaskDefinition[] {
+  const wanted = definitionsOf(steps.flatMap((step) => step.wanted ?? []));
+  const replaced = new Set(steps.flatMap(({ had }) => (isTask(had) ? [had.id] : [])));
+  const scripts = new Map(wanted.templates.map(({ id, script }) => [id, script]));
+  const kept = tasks.filter(({ id }) => !replaced.has(id));
+  return [
+    ...kept.map((task) => ({ ...task, script: scripts.get(task['template-id']) ?? task.script })),
+    ...wanted.tasks,
+  ];
+}
+
+/**
+ * The ID of the task that leaves this alert behind, or undefined if none does. `gone` has the versions that stop running,
+ * and `running` every task that runs afterwards. A renamed task takes over the alerts whose IDs it makes in the same way.
+ */
+export function strandedBy(
+  alert: OpenAlert,
+  gone: readonly Outlined[],
+  running: readonly Outlined[],
+): string | undefined {
+  const topic = alert.topic.replace(/^(main:.*):[^:]*$/, '$1');
+  const here = ({ outlets }: Outlined): readonly AlertOutlet[] => (outlets ?? []).filter((one) => one.topic === topic);
+  const fits = (outlet: AlertOutlet): boolean => patternOf(outlet, alert).test(alert.id);
+  const owners = gone.filter((task) => (alert.task === undefined ? here(task).some(fits) : task.id === alert.task));
+  const [owner] = owners;
+  if (owner === undefined) return undefined;
+  const all = owners.flatMap(here);
+  const makers = all.some(fits) ? all.filter(fits) : all;
+  const isExact = ({ id }: AlertOutlet): boolean =>
+    id.every(({ kind, text }) => kind === 'text' || (kind === 'tag' && alert.tags?.[text] !== undefined));
+  const canEnd = (task: Outlined): boolean =>
+    (task.id === owner.id && task.outlets === null) ||
+    here(task).some(
+      (outlet) =>
+        makers.some((maker) => isDeepStrictEqual(maker, outlet)) ||
+        (fits(outlet) && (isExact(outlet) || (task.id === owner.id && owner.outlets === null))),
+    );
+  return running.some(canEnd) ? undefined : owner.id;
+}
+
+function patternOf({ id }: AlertOutlet, { tags }: OpenAlert): RegExp {
+  const known = id.map(({ kind, text }) => (kind === 'text' ? text : kind === 'tag' ? tags?.[text] : undefined));
+  return new RegExp(`^${known.map((text) => text?.replace(/[^\w\s]/g, String.raw`\$&`) ?? '.*').join('')}$`, 's');
+}
