@@ -13,6 +13,7 @@ export interface PlanCommand extends PlanOrder {
   /** Whether a warning about a change blocks it. */
   readonly isStrict: boolean;
   readonly clearsAlerts: boolean;
+  readonly skipsUnreachable: boolean;
   readonly isMarkdown: boolean;
   readonly isJson: boolean;
 }
@@ -54,6 +55,7 @@ export function planCommand(
     isConfirmed: values.has('yes'),
     isStrict: values.has('strict'),
     clearsAlerts: values.has('clear-alerts'),
+    skipsUnreachable: values.has('skip-unreachable'),
     isMarkdown: values.has('markdown'),
     isJson: values.has('json'),
   });

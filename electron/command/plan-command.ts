@@ -3,9 +3,9 @@ import { appendFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorText } from '../../member/base/error-text.ts';
-import { ok } from '../../member/base/result.ts';
+import { ok, type Result } from '../../member/base/result.ts';
 import { StateStore } from '../clusters/state-store.ts';
-import { canRollOut, namesOf, oldFileName, type RolloutCheck } from '../contract/connections.ts';
+import { canRollOut, isSameName, namesOf, oldFileName, type RolloutCheck } from '../contract/connections.ts';
 import type { Audit } from '../deploy/server/kapacitor-api.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import type { Programs } from '../lab/processes/programs.ts';
@@ -16,6 +16,8 @@ import type { Change } from '../deploy/change.ts';
 import type { PlanSource } from '../deploy/folder/project-plan.ts';
 import { comparePlan, preparePlan, readPlanSource, type Plan } from '../deploy/plan.ts';
 import { shownChange } from '../deploy/review.ts';
+import type { LongWork } from '../remote/read-connection.ts';
+import { handlerNeeds } from '../deploy/write/hold-back.ts';
 import { Rollout } from '../deploy/write/rollout.ts';
 import { refuse, showProgress, type Output } from './output.ts';
 import type { PlanCommand } from './plan-arguments.ts';
@@ -33,7 +35,7 @@ interface Surroundings {
 
 /** Returns the exit code. For `plan`, 2 means that there are changes. For `apply`, 3 means that something is left to do. */
 export async function runPlan(command: PlanCommand, surroundings: Surroundings): Promise<number> {
-  const { home, output, programs, variables, interrupted } = surroundings;
+  const { home, output, variables, interrupted } = surroundings;
   const fail = (message: string): number => {
     if (command.isMarkdown) output.text(`## The plan failed\n\n${fenced('', message)}`);
     return refuse(message, output);
@@ -45,26 +47,21 @@ export async function runPlan(command: PlanCommand, surroundings: Surroundings):
     return fail(`${settings.name} is read-only, so nothing was changed`);
   const file = command.kind === 'apply' ? await changeLogFile(home, output) : null;
   const auditOf = (member: string): Audit => (file === null ? noAudit : changeLog(file, settings, { member }));
-  const cluster = await reachAllMembers({ ...target.value, store: new StateStore(connectionHost(settings)) }, auditOf);
+  const store = new StateStore(connectionHost(settings));
+  const cluster = await reachAllMembers({ ...target.value, store }, auditOf, command.skipsUnreachable);
   if (!cluster.ok) return fail(cluster.error);
   try {
     const interruption = new AbortController();
     void interrupted.then(() => interruption.abort());
-    const work = { signal: interruption.signal, onProgress: showProgress };
-    const { reached, isCluster } = cluster.value;
-    const check = { isCluster: isCluster && reached.length > 1 };
-    const source = await readPlanSource(command, { variables, check }, programs);
-    if (!source.ok) return fail(source.error);
-    const plan = await preparePlan(source.value, reached, programs, work);
+    const planned = await planFor(command, cluster.value, surroundings, {
+      signal: interruption.signal,
+      onProgress: showProgress,
+    });
     showProgress('');
-    if (work.signal.aborted) return fail('interrupted; nothing was changed');
-    if (!plan.ok) return fail(plan.error);
-    const { left, doubts } = plan.value;
-    const changes = plan.value.changes.map((change) => ({
-      ...change,
-      checks: change.checks.map((one) => flagged(one, command)),
-    }));
-    const shown = shownPlan({ ...plan.value, changes });
+    if (interruption.signal.aborted) return fail('interrupted; nothing was changed');
+    if (!planned.ok) return fail(planned.error);
+    const { changes, left, doubts } = planned.value.plan;
+    const shown = shownPlan(planned.value.plan);
     output.event({ event: 'plan', ...shown });
     output.text(planText(shown, command.isMarkdown));
     const blocked = changes.filter((change) => !canRollOut(change));
@@ -75,10 +72,35 @@ export async function runPlan(command: PlanCommand, surroundings: Surroundings):
     if (changes.length === 0) return left.length === 0 ? 0 : unfinished(left, output);
     if (!command.isConfirmed && !(await Promise.race([isAgreed(target.value), interrupted])))
       return refuse('nothing was changed. To apply a plan without a question, add --yes', output);
-    return await apply(command, { plan: plan.value, source: source.value, cluster: cluster.value }, surroundings);
+    return await apply(command, planned.value, surroundings);
   } finally {
     cluster.value.close();
   }
+}
+
+async function planFor(
+  command: PlanCommand,
+  cluster: AllMembers,
+  { variables, programs }: Surroundings,
+  work: LongWork,
+): Promise<Result<Planned, string>> {
+  const { reached, away, isCluster } = cluster;
+  const check = { isCluster: isCluster && reached.length + away.length > 1 };
+  const files = await readPlanSource(command, { variables, check }, programs);
+  if (!files.ok) return files;
+  const source = { ...files.value, away: away.map(({ url }) => url) };
+  const plan = await preparePlan(source, reached, programs, work);
+  if (!plan.ok) return plan;
+  const changes = plan.value.changes.map((change) => ({
+    ...change,
+    checks: change.checks.map((one) => flagged(one, command)),
+  }));
+  const mayWait = isCluster && away.length > 0 && changes.some(({ kind }) => kind === 'handler');
+  const waiting =
+    "A handler can't be changed while an owner of its topic is away. It is then held back, with the tasks that need it.";
+  const remarks = [...plan.value.remarks, ...(mayWait ? [waiting] : [])];
+  const left = [...plan.value.left, ...away.map(({ problem }) => `Apply again once every member is back. ${problem}`)];
+  return ok({ plan: { ...plan.value, changes, remarks, left }, source, cluster });
 }
 
 const noAudit: Audit = async () => async () => undefined;
@@ -136,7 +158,7 @@ async function isAgreed({ settings: { name, isProduction } }: Target): Promise<b
   return (await ask(`\n${question} to apply this plan: `)).trim() === (isProduction ? name : 'yes');
 }
 
-interface Agreed {
+interface Planned {
   readonly plan: Plan;
   readonly source: PlanSource;
   readonly cluster: AllMembers;
@@ -144,10 +166,13 @@ interface Agreed {
 
 async function apply(
   { dir, watchMs, clearsAlerts }: PlanCommand,
-  agreed: Agreed,
-  { output, interrupted }: Surroundings,
+  planned: Planned,
+  { output, interrupted, programs }: Surroundings,
 ) {
-  const { plan, cluster } = agreed;
+  const { plan, cluster } = planned;
+  const isPartial = cluster.isCluster && cluster.away.length > 0;
+  const needs = isPartial ? await handlerNeeds(plan.changes, plan.members, programs.checkScripts) : ok(undefined);
+  if (!needs.ok) return refuse(`${needs.error}; nothing was changed`, output);
   let told = 0;
   const rollout = new Rollout({
     ...plan,
@@ -155,6 +180,7 @@ async function apply(
     sharesHandlers: cluster.isCluster,
     watchMs,
     clearsAlerts,
+    needs: needs.value,
     now: Date.now,
     wait: pause,
     // The way back is to apply the earlier files.
@@ -178,9 +204,13 @@ async function apply(
       `${status === 'stuck' ? 'the rollback is incomplete' : `${rollout.keepsSome ? 'the rest' : 'everything'} was rolled back`}. ${reason}`,
       output,
     );
-  const doubt = await unappliedPart(agreed);
+  const doubt = await unappliedPart(planned, rollout.held);
   if (doubt !== null) return refuse(`the plan was applied, but ${doubt}`, output);
-  const left = [...plan.left, ...rollout.left];
+  const held =
+    rollout.held.length === 0
+      ? []
+      : [`Held back, because an owner of a topic is away: ${namesOf(rollout.held, Infinity)}.`];
+  const left = [...plan.left, ...held, ...rollout.left];
   if (left.length > 0) return unfinished(left, output);
   output.text('Applied. Every member has what the files define.');
   return 0;
@@ -190,13 +220,14 @@ async function apply(
 const spreadLimitMs = 15_000;
 
 /** Compares again. Returns null once the plan is empty, and otherwise what is wrong. */
-async function unappliedPart({ source, cluster }: Agreed): Promise<string | null> {
+async function unappliedPart({ source, cluster }: Planned, held: readonly Change[]): Promise<string | null> {
   const deadline = Date.now() + spreadLimitMs;
   for (;;) {
     const remaining = await comparePlan(source, cluster.reached);
     if (!remaining.ok) return `the result is unknown: ${remaining.error}`;
-    if (remaining.value.changes.length === 0) return null;
-    if (Date.now() > deadline) return `these still differ from their files: ${namesOf(remaining.value.changes)}`;
+    const open = remaining.value.changes.filter((change) => !held.some((one) => isSameName(one, change)));
+    if (open.length === 0) return null;
+    if (Date.now() > deadline) return `these still differ from their files: ${namesOf(open)}`;
     await pause(500);
   }
 }

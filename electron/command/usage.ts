@@ -49,6 +49,7 @@ export const options: Readonly<Record<string, Option>> = {
     null,
     'send OK for the open alerts that no task can end after the changes, or after a rollback',
   ),
+  'skip-unreachable': option(null, 'go on without the members that do not answer, and say what is left to do'),
   markdown: option(null, 'write the plan as Markdown, for a pull request'),
   yes: option(null, 'ask nothing, and apply changes that have only a warning'),
   task: option('TASK', 'the task to replay the recording into'),
@@ -272,14 +273,14 @@ export const commands = {
   plan: {
     words: '[FOLDER] --to URL',
     text: 'Show what would change on each member if it had the definitions in a folder. It only reads.',
-    options: ['to', 'env', 'prune', 'strict', 'clear-alerts', 'markdown', 'skipVerify', 'json'],
+    options: ['to', 'env', 'prune', 'strict', 'clear-alerts', 'skip-unreachable', 'markdown', 'skipVerify', 'json'],
     meanings: forCluster,
     more: ['The exit status is 0 for no change, 2 for changes, and 1 for any error or a blocked change.', ...loginHelp],
   },
   apply: {
     words: '[FOLDER] --to URL',
     text: 'Carry out the plan, one member at a time.',
-    options: ['to', 'env', 'prune', 'strict', 'clear-alerts', 'yes', 'pause', 'skipVerify', 'json'],
+    options: ['to', 'env', 'prune', 'strict', 'clear-alerts', 'skip-unreachable', 'yes', 'pause', 'skipVerify', 'json'],
     meanings: forCluster,
     more: [
       'If one change is blocked, nothing is applied. The exit status is 3 if it did what it could, and something is left to do.',

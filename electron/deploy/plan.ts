@@ -34,7 +34,7 @@ export async function readPlanSource(
   if (!entries.ok) return entries;
   if (prunes && entries.value.length === 0)
     return err(`${dir} has no tasks, templates or handlers, so --prune would delete everything`);
-  return ok({ project, entries: entries.value, environment, prunes, isOldRollout: false });
+  return ok({ project, entries: entries.value, environment, prunes });
 }
 
 export async function preparePlan(

@@ -9,6 +9,8 @@ import type { ReachedMember } from './remote-comparison.ts';
 export interface AllMembers {
   /** Each is named by its address, which is the same in every run. */
   readonly reached: readonly ReachedMember[];
+  /** The members that can't be used. Empty unless the caller allows any. */
+  readonly away: readonly { readonly url: string; readonly problem: string }[];
   readonly isCluster: boolean;
   readonly close: () => void;
 }
@@ -23,6 +25,7 @@ const memberList = z.object({
 export async function reachAllMembers(
   options: Pick<RemoteOptions, 'settings' | 'secrets' | 'store'>,
   auditOf: (member: string) => Audit,
+  allowsAway: boolean,
 ): Promise<Result<AllMembers, string>> {
   const { store } = options;
   const cluster = new RemoteCluster({ ...options, network: realNetwork, onNoticed: () => undefined });
@@ -35,15 +38,24 @@ export async function reachAllMembers(
     .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
   const silent = store.state.members
     .filter(({ name }) => away.includes(name))
-    .map(({ name, reason }) => `${addressOf(name)} can't be used: ${reason ?? 'it is not responding'}`);
-  const isCluster = silent.length > 0 ? err(silent.join('\n')) : await formOneCluster(reached);
-  if (isCluster.ok) return ok({ reached, isCluster: isCluster.value, close: () => cluster.close() });
+    .map(({ name, api, reason }) => ({
+      url: api,
+      problem: `${addressOf(name)} can't be used: ${reason ?? 'it is not responding'}`,
+    }));
+  const problems = silent.map(({ problem }) => problem);
+  const advice = reached.length === 0 ? [] : ['To deploy to the other members, add --skip-unreachable.'];
+  const isRefused = silent.length > 0 && (!allowsAway || reached.length === 0);
+  const isCluster = isRefused ? err([...problems, ...advice].join('\n')) : await formOneCluster(reached, silent);
+  if (isCluster.ok) return ok({ reached, away: silent, isCluster: isCluster.value, close: () => cluster.close() });
   cluster.close();
   return isCluster;
 }
 
 /** Fails unless every member has listed the others, or is an original. A failed listing looks like a lone server. */
-async function formOneCluster(reached: readonly ReachedMember[]): Promise<Result<boolean, string>> {
+async function formOneCluster(
+  reached: readonly ReachedMember[],
+  away: AllMembers['away'],
+): Promise<Result<boolean, string>> {
   const lists: z.infer<typeof memberList>[] = [];
   for (const { name, api } of reached) {
     const answer = await api.call('GET', '/cluster');
@@ -56,7 +68,10 @@ async function formOneCluster(reached: readonly ReachedMember[]): Promise<Result
   }
   const missing = lists
     .flatMap(({ members }) => members)
-    .find(({ id }) => lists.every((one) => one['member-id'] !== id));
+    .find(
+      ({ id, api }) =>
+        lists.every((one) => one['member-id'] !== id) && !away.some(({ url }) => url.endsWith(`//${api}`)),
+    );
   if (missing !== undefined) return err(`the member ${missing.api} was not reached; try again`);
   return ok(lists.length === reached.length && new Set(lists.map((one) => one['cluster-id'])).size === 1);
 }

@@ -32,6 +32,8 @@ export interface ComparedMember extends Member {
 export interface ProjectPolicy extends Pick<Project, 'version'> {
   /** How `kapacitor-lab rollout` treats a project of version 1: it enables no task, and sends `${NAME}` as it is. */
   readonly isOldRollout?: boolean;
+  /** The addresses of the members that can't be reached. */
+  readonly away?: readonly string[];
   /** What `--prune` deletes. It is checked together with the other changes, because it may be half of a rename. */
   readonly removals?: readonly DefinitionName[];
   /** The tasks that are switched off wherever they run, and otherwise stay as they are. */
@@ -70,6 +72,7 @@ export function projectChanges(
 ): readonly Change[] {
   const { removals = [], isOldRollout = false } = policy;
   const logins = hostsWithLogin(members.flatMap(({ before }) => listOf(before)));
+  const everybody = [...members, ...(policy.away ?? []).map((shown) => ({ api: { shown } }))];
   const wishes: readonly Wish[] = [
     ...project.map((entry) => ({ name: nameOf(entry.own), own: entry.own, entry })),
     ...removals.map(({ kind, id, topic }) => ({ name: { kind, id, topic }, own: null })),
@@ -82,7 +85,7 @@ export function projectChanges(
     explain(change, { entry }) {
       const steps = change.steps.map((step) => masked(step, entry, isOldRollout));
       if (entry === undefined) return { ...change, steps };
-      if (!members.some((member) => belongsOn(entry, member)))
+      if (!everybody.some((member) => belongsOn(entry, member)))
         return withChecks(change, [error(`No member fits its members: ${entry.members?.join(', ')}.`)]);
       return withChecks(
         { ...change, steps },

@@ -15,8 +15,9 @@ export interface PlanSource {
   readonly entries: readonly ProjectEntry[];
   readonly environment: string | null;
   readonly prunes: boolean;
-  /** See `ProjectPolicy`. */
-  readonly isOldRollout: boolean;
+  /** See `ProjectPolicy` for these two. */
+  readonly isOldRollout?: boolean;
+  readonly away?: readonly string[];
 }
 
 export interface ProjectPlan {
@@ -37,7 +38,7 @@ export function projectPlan(
   members: readonly ComparedMember[],
   loaded: readonly LoadedDefinition[],
 ): ProjectPlan {
-  const { project, entries, prunes, isOldRollout } = source;
+  const { project, entries, prunes, isOldRollout = false, away = [] } = source;
   const { version, findings = [] } = project;
   const all = extrasOf(entries, project, members, loaded);
   const removals = all.filter(({ spared }) => prunes && spared === null);
@@ -52,11 +53,13 @@ export function projectPlan(
   const extras = all.filter((extra) => !removals.includes(extra) && !off.includes(extra));
   const pathsOf = new Map(entries.map(({ own, paths }) => [keyOfName(nameOf(own)), paths]));
   const told = new Set<ProjectFinding>();
-  const changes = projectChanges(entries, members, { version, isOldRollout, removals, switchedOff }).map((change) => {
-    const own = findings.filter(({ path }) => pathsOf.get(keyOfName(change))?.includes(path));
-    for (const finding of own) told.add(finding);
-    return withChecks(change, [...own.map(checkOf), ...movedFrom(change, extras)]);
-  });
+  const changes = projectChanges(entries, members, { version, isOldRollout, away, removals, switchedOff }).map(
+    (change) => {
+      const own = findings.filter(({ path }) => pathsOf.get(keyOfName(change))?.includes(path));
+      for (const finding of own) told.add(finding);
+      return withChecks(change, [...own.map(checkOf), ...movedFrom(change, extras)]);
+    },
+  );
   const others = findings.filter((finding) => !told.has(finding));
   const isOverlay = (path: string): boolean =>
     changes.length > 0 && path.includes(`environments/${source.environment}.`);

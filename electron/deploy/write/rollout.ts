@@ -13,6 +13,7 @@ import { affectedTasks, fileOf } from '../definition.ts';
 import { figuresBetween, type MemberCounts } from './figures.ts';
 import type { Health, Judgement, Readings } from './health.ts';
 import { nameOfStep, type Change, type Step } from '../change.ts';
+import { heldBack, isOwnerAway, type Needs } from './hold-back.ts';
 import { failureText, Writer } from './writer.ts';
 
 export interface RolloutMember {
@@ -36,6 +37,8 @@ export interface RolloutOptions {
   readonly alerts?: Pick<OpenAlerts, 'read' | 'settle'>;
   /** Whether to send OK for the open alerts that no task can end any more. */
   readonly clearsAlerts?: boolean;
+  /** Given if some member is away. A handler that can't be changed then holds back what needs it, and fails nothing. */
+  readonly needs?: Needs | undefined;
   /** How long a member must stay healthy before the next one is changed. */
   readonly watchMs: number;
   readonly now: () => number;
@@ -61,6 +64,8 @@ export class Rollout {
   keepsSome = false;
   /** What the rollout was to do, and has not done. */
   readonly left: string[] = [];
+  /** The changes that wait for a member that is away. */
+  held: readonly Change[] = [];
   private readonly options: RolloutOptions;
   private isPaused = false;
   private isSkipped = false;
@@ -109,10 +114,13 @@ export class Rollout {
   }
 
   async run(): Promise<void> {
-    const { members, changes, record } = this.options;
-    const shared = this.changes(true).flatMap(({ steps }) => steps.slice(0, 1));
+    const { members, changes, record, needs } = this.options;
+    const shared = this.changes(true);
+    // Only an attempt shows whether a handler can be changed while a member is away, so those come first then.
+    const isEarly = ({ steps: [step] }: Change): boolean =>
+      step?.had === null || (needs !== undefined && step?.wanted !== null);
     await Promise.all(members.map((member) => this.measure(member, 'before', member.earlier)));
-    const early = await this.changeShared(shared.filter(({ had }) => had === null));
+    const early = await this.changeShared(shared.filter(isEarly));
     if (early !== null) return this.restore(early);
     const firing = (await this.options.alerts?.read()) ?? null;
     for (const member of members) {
@@ -128,7 +136,7 @@ export class Rollout {
       false,
       firing,
     );
-    const late = (await this.changeShared(shared.filter(({ had }) => had !== null))) ?? this.backReason;
+    const late = (await this.changeShared(shared.filter((change) => !isEarly(change)))) ?? this.backReason;
     if (late !== null) return this.restore(late);
     for (const { name, state } of this.state.members) if (state === 'waiting') this.mark(name, 'changed');
     const recorded = await record(changes).catch((error: unknown) => err(String(error)));
@@ -138,19 +146,25 @@ export class Rollout {
   }
 
   /** Sends each step to the member that it was worked out for. Returns the reason for a rollback, or null. */
-  private async changeShared(steps: readonly Step[]): Promise<string | null> {
-    for (const member of this.options.members) {
-      const own = steps.filter((step) => step.member === member.name);
-      if (own.length === 0) continue;
+  private async changeShared(changes: readonly Change[]): Promise<string | null> {
+    const { members, needs } = this.options;
+    const needed = (change: Change): number => needs?.get(change)?.length ?? 0;
+    let count = 0;
+    // A handler that passes alerts on comes after the handlers that it passes them to.
+    for (const change of changes.toSorted((a, b) => needed(a) - needed(b))) {
+      const member = members.find(({ name }) => name === change.steps[0]?.member);
+      if (member === undefined || this.held.includes(change)) continue;
       const writer = new Writer(member.api);
-      const open = await this.awaitTurn(member.name, writer, own);
+      const open = await this.awaitTurn(member.name, writer, change.steps.slice(0, 1));
       if (!open.ok) return open.error;
       this.writers.push({ member: null, writer });
       const applied = await writer.write(open.value);
-      if (!applied.ok) return `The handlers were not changed: ${failureText(applied.error)}`;
+      if (applied.ok) count += 1;
+      else if (needs !== undefined && isOwnerAway(applied.error.text))
+        this.held = heldBack(needs, [...this.held, change]);
+      else return `The handlers were not changed: ${failureText(applied.error)}`;
     }
-    if (steps.length > 0)
-      this.tell(`Changed ${steps.length === 1 ? '1 handler' : `${steps.length} handlers`} in the cluster.`);
+    if (count > 0) this.tell(`Changed ${count === 1 ? '1 handler' : `${count} handlers`} in the cluster.`);
     return null;
   }
 
@@ -279,7 +293,9 @@ export class Rollout {
    */
   private changes(areShared: boolean): readonly Change[] {
     const { changes, sharesHandlers } = this.options;
-    return changes.filter(({ kind }) => (sharesHandlers && kind === 'handler') === areShared);
+    return changes.filter(
+      (change) => (sharesHandlers && change.kind === 'handler') === areShared && !this.held.includes(change),
+    );
   }
 
   private mark(name: string, state: MemberState['state'], healthyAt: number | null = null): void {
