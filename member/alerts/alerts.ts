@@ -68,7 +68,7 @@ import { followMembers } from './peers/membership.ts';
 import type { PeerAnswer, PeerRequest } from './peers/messages.ts';
 import { flushPeers, hear, noteFailedCall, peerAnswered, peerFailed, peersDeadlineMs, resume } from './peers/peers.ts';
 import { fromWireCopy } from './peers/wire.ts';
-import type { Publication } from './publication.ts';
+import { isNodeKind, type Publication } from './publication.ts';
 import { acknowledged, pruneOutbox, publishShared } from './publishing/outbox.ts';
 import { restoreTables } from './restore.ts';
 import { armCheck, firstCheckMs, mergeRecords, pruneRecords, shareRecords } from './silences/book.ts';
@@ -350,10 +350,11 @@ function publish(context: StepContext, given: Publication, origin: Origin | null
 /** While some member knows no places, owners order events by their time, and drop only those of `stateChangesOnly`. */
 function withoutPlace(state: AlertsState, publication: Publication): Publication {
   const { level, kind, timeNs } = publication;
-  const told = level === 'OK' && kind !== null ? toldOf(state, publication) : undefined;
+  if (!isNodeKind(kind)) return { ...publication, placeNs: timeNs };
+  const told = level === 'OK' ? toldOf(state, publication) : undefined;
   // Another member has ended the alert before, for example while this one was down.
   const stateChangesOnly = publication.stateChangesOnly || (told?.level === 'OK' && told.timeNs < timeNs);
-  return { ...publication, placeNs: timeNs, kind: null, afterNs: 0n, stateChangesOnly };
+  return { ...publication, placeNs: timeNs, kind: 'unplaced', afterNs: 0n, stateChangesOnly };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { formatRfc3339 } from '../base/rfc3339.ts';
 import { textHash } from './ownership/murmur3.ts';
 import type { EventFacts, EventRef } from '../base/observation.ts';
-import type { Publication } from './publication.ts';
+import { isNodeKind, type Publication } from './publication.ts';
 
 /** Keys longer than this many UTF-8 bytes are shortened with a hash, because the store allows at most 1024 bytes. */
 const longestKeyBytes = 1000;
@@ -36,7 +36,7 @@ export function twinKey(publication: Publication, ordinal: string): string {
 export function eventKey(publication: Publication, ordinal: string): string {
   const { kind, timeNs, placeNs, afterNs } = publication;
   const twin = twinKey(publication, ordinal);
-  return kind === null || (placeNs === timeNs && kind !== 'repeat')
+  return !isNodeKind(kind) || (placeNs === timeNs && kind !== 'repeat')
     ? twin
     : `${twin}@${textHash(`${placeNs} ${afterNs}`)}`;
 }

@@ -45,5 +45,5 @@ function publicationOf(row: StoredRegister): Publication {
   const { task = '', node = 0, name = '', group = '', tags = {} } = origin ?? {};
   const state = { topic: row.topic, event: row.event, level, timeNs, placeNs, durationNs, message, details };
   const data = { series: [], fields: {}, recoverable: true, stateChangesOnly: false };
-  return { ...ofNoNode, ...state, ...data, task, node, name, group, tags };
+  return { ...ofNoNode, ...state, ...data, kind: 'unplaced', task, node, name, group, tags };
 }

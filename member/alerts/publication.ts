@@ -29,7 +29,31 @@ export interface DataSeries {
  * - `repeat`: an unchanged level from a window, a query, a deadman or an interval.
  * - `change`: any other event of an alert node.
  */
-export type EventKind = 'point' | 'repeat' | 'change';
+export type NodeKind = 'point' | 'repeat' | 'change';
+
+/**
+ * What an event is. A `group` handler's events are repeats, and a held event is released as a change.
+ * - `forwarded`: a `publish` handler has passed it on from another topic.
+ * - `cleared`: the OK of an alert that a person has ended.
+ * - `summary`: an `aggregate` handler has made it.
+ * - `carried`: the level that an alert had on the server from which it was imported.
+ * - `correction`: the current level, after an older one may have arrived late (rule D31).
+ * - `resent`: the current level, because a person has asked for it.
+ * - `unplaced`: an alert node's event while some member is too old to know places.
+ */
+export type EventKind =
+  | NodeKind
+  | 'forwarded'
+  | 'cleared'
+  | 'summary'
+  | 'carried'
+  | 'correction'
+  | 'resent'
+  | 'unplaced';
+
+export function isNodeKind(kind: EventKind): kind is NodeKind {
+  return kind === 'point' || kind === 'repeat' || kind === 'change';
+}
 
 export interface Publication {
   readonly topic: string;
@@ -39,8 +63,7 @@ export interface Publication {
   readonly timeNs: bigint;
   /** The event's place in the order of its source. It is usually the time of the evaluation (rule D16). */
   readonly placeNs: bigint;
-  /** Null if no alert node has made the event, or if some member is too old to know places. */
-  readonly kind: EventKind | null;
+  readonly kind: EventKind;
   /** For a repeat, the place of its publisher's previous event. Otherwise 0. */
   readonly afterNs: bigint;
   readonly durationNs: bigint;
@@ -60,7 +83,7 @@ export interface Publication {
   readonly node: number;
   readonly category: string;
   readonly recoverable: boolean;
-  /** The alert node's `stateChangesOnly` setting. Owners judge an event by it only if the event has no `kind`. */
+  /** The alert node's `stateChangesOnly` setting. Owners judge an event by it only if the event is `unplaced`. */
   readonly stateChangesOnly: boolean;
   /** The interval passed to `stateChangesOnly`, as in `.stateChangesOnly(10m)`. 0 if there is none. */
   readonly stateChangesIntervalNs: bigint;
@@ -80,7 +103,6 @@ export interface Publication {
 /** The other fields of an event that the member makes itself, without an alert node. */
 export const ofNoNode = {
   node: 0,
-  kind: null,
   afterNs: 0n,
   category: '',
   stateChangesIntervalNs: 0n,
@@ -91,5 +113,5 @@ export const ofNoNode = {
 
 /** Members that know no places let an unchanged level make older events late, unless an interval needs the last send. */
 export function movesHeadUnchanged({ kind, stateChangesIntervalNs }: Publication): boolean {
-  return kind === null && stateChangesIntervalNs === 0n;
+  return kind === 'unplaced' && stateChangesIntervalNs === 0n;
 }

@@ -7,6 +7,7 @@ export function simPublication(said: SimEvent): Publication {
   return {
     ...ofNoNode,
     ...said,
+    kind: 'unplaced',
     placeNs: said.timeNs,
     durationNs: 0n,
     message: `is ${said.level}`,

@@ -103,6 +103,7 @@ export function flushAggregate(context: StepContext, queue: HandlerQueue): void 
   context.publish(
     {
       ...ofNoNode,
+      kind: 'summary',
       topic: effect.topic,
       event: effect.event,
       level,

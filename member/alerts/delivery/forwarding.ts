@@ -36,7 +36,13 @@ function forward(
       continue;
     }
     // The first topic's owners have judged the event, and a `match` may have left out those before it.
-    const forwarded = { ...publication, topic, kind: null, stateChangesOnly: false, stateChangesIntervalNs: 0n };
+    const forwarded = {
+      ...publication,
+      topic,
+      kind: 'forwarded' as const,
+      stateChangesOnly: false,
+      stateChangesIntervalNs: 0n,
+    };
     context.publish(forwarded, { trail: { ordinal, via, cause: trail.cause }, previousLevel });
   }
 }

@@ -16,8 +16,11 @@ export function sendAgain(context: StepContext, topic: string, event: string, ha
   // The state of a recovered alert keeps no tags.
   const { tags = origin?.tags ?? {} } = state.history.open.get({ topic, event })?.change ?? {};
   const ordinal = `again from ${state.options.self} at ${state.wallMs}.${state.nextDelivery++}`;
-  context.publish(restatement(seen, { topic, event, task, node, name, group, tags, recoverable: true, roster }), {
-    trail: { ordinal, via: via === null ? [] : [via], cause: 'first-owner', corrects: level, only: handler },
-    previousLevel: level,
-  });
+  context.publish(
+    restatement('resent', seen, { topic, event, task, node, name, group, tags, recoverable: true, roster }),
+    {
+      trail: { ordinal, via: via === null ? [] : [via], cause: 'first-owner', corrects: level, only: handler },
+      previousLevel: level,
+    },
+  );
 }

@@ -83,7 +83,12 @@ export function renewCorrection(context: StepContext, { publication, trail, sour
   const { topic, event } = publication;
   const known = findHead(context.state, topic, event, source);
   const renewals = trail.ordinal.split('+').length;
-  if (trail.corrects !== undefined && trail.only === undefined && known !== undefined && renewals <= mostRenewals)
+  if (
+    publication.kind === 'correction' &&
+    trail.corrects !== undefined &&
+    known !== undefined &&
+    renewals <= mostRenewals
+  )
     correct(context, publication, { ...publication, level: trail.corrects }, known, renewals);
 }
 
@@ -105,8 +110,11 @@ function correct(
   const { name, group, tags, task, recoverable } = overtaken;
   const ordinal = `after ${overtaken.level} from ${context.state.options.self} at ${context.state.wallMs}.${context.state.nextDelivery}${'+'.repeat(renewals)}`;
   const [node, roster] = [stored.origin?.node ?? 0, (current === stored ? stored.origin : pending)?.roster ?? null];
-  context.publish(restatement(current, { topic, event, task, node, name, group, tags, recoverable, roster }), {
-    trail: { ordinal, via: [], cause: 'owner-failed', corrects: overtaken.level },
-    previousLevel: overtaken.level,
-  });
+  context.publish(
+    restatement('correction', current, { topic, event, task, node, name, group, tags, recoverable, roster }),
+    {
+      trail: { ordinal, via: [], cause: 'owner-failed', corrects: overtaken.level },
+      previousLevel: overtaken.level,
+    },
+  );
 }

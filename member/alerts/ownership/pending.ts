@@ -9,7 +9,7 @@ import { eventRef, sourceOf } from '../event-key.ts';
 import type { Outgoing } from '../outgoing.ts';
 import type { StoredPending } from '../peers/message-reader.ts';
 import { toHandlerProgress, toWireCopy } from '../peers/wire.ts';
-import { movesHeadUnchanged } from '../publication.ts';
+import { isNodeKind, movesHeadUnchanged } from '../publication.ts';
 import { currentOwners } from '../publishing/outbox.ts';
 import { publicationBytes } from '../size.ts';
 import type { AlertsState, EventCopy, Pending, Register } from '../state.ts';
@@ -75,7 +75,7 @@ export function holdPending(state: AlertsState, pending: Pending): void {
   if (lane === undefined) lanes.set(event, (lane = []));
   const newestNs = lane.at(-1)?.publication.placeNs ?? placeNs;
   const completeNs = ensureTopic(state, topic).events.get(event)?.placeNs ?? placeNs;
-  const isAlwaysSent = kind === null && !stateChangesOnly;
+  const isAlwaysSent = !isNodeKind(kind) && !stateChangesOnly;
   pending.isBackdated = isAlwaysSent && pending.askFirst === null && (newestNs > placeNs || completeNs > placeNs);
   lane.splice(lane.findLastIndex(({ publication }) => publication.placeNs <= placeNs) + 1, 0, pending);
 }

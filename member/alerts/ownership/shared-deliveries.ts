@@ -16,7 +16,7 @@ import { announce, takeProgress, tellOwners } from './progress.ts';
 import { joinSends, noSends, sendOf, sendsTo } from './sends.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release } from './turns.ts';
-import { isPointLate, lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
+import { isLateAfter, lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
 
 const pendingOf = ({ pending }: Delivery): Pending => present(pending, 'a shared delivery has an event');
 
@@ -91,9 +91,12 @@ export const sharedStore: DeliveryStore = {
 /** For a delivery whose handler has already dealt with a newer event from the same source. */
 function isLateInLine(state: AlertsState, delivery: Delivery): boolean {
   const { publication } = delivery;
-  if (publication.kind !== 'point') return publication.kind !== null || publication.stateChangesOnly;
+  // The newer event may be complete by now, and is then no longer in the lane.
+  const { kind, stateChangesOnly } = publication;
+  if (kind === 'repeat' || kind === 'change' || kind === 'correction' || (kind === 'unplaced' && stateChangesOnly))
+    return true;
   const newest = overtakerOf(state, delivery);
-  return newest !== undefined && isPointLate(publication, newest.publication);
+  return newest !== undefined && isLateAfter(state, publication, newest.publication);
 }
 
 function overtakerOf(state: AlertsState, delivery: Delivery): Pending | undefined {

@@ -7,7 +7,7 @@ import { never } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { levelRank } from '../level.ts';
 import { canAnswer } from '../peers/peers.ts';
-import type { Level } from '../publication.ts';
+import { isNodeKind, type Level, type Publication } from '../publication.ts';
 import type { AlertsState, Pending, Register } from '../state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
 import { findHead, newerOf } from '../topics/topics.ts';
@@ -15,6 +15,7 @@ import { isBefore, isDropped, pendingBefore } from './pending.ts';
 import { hasSentTwin } from './twins.ts';
 
 type Head = Pick<Register, 'level' | 'placeNs' | 'confirmedMs'>;
+type Placed = Pick<Head, 'level' | 'placeNs'>;
 type DropReason = 'late' | 'no-change';
 
 /** The newest complete event from this event's source, as far as this member and those that it asked know. */
@@ -27,13 +28,14 @@ export function reasonToDrop(state: AlertsState, pending: Pending): DropReason |
   const { publication, key } = pending;
   const { kind, level, placeNs, afterNs, isStateOnly } = publication;
   if (hasOutlivedRecoveries(state, pending.receivedWallMs)) return 'late';
-  if (kind === null && !publication.stateChangesOnly) return null;
   const complete = lastComplete(state, pending);
-  // A member of an earlier version records an event's state before it has sent the event.
-  if (complete?.key === key) return kind === null ? null : 'late';
-  if (kind === null) return reasonWithoutKind(state, pending, complete);
-  if (hasSentTwin(state, key)) return 'late';
-  if (kind === 'point') return complete !== undefined && isPointLate(publication, complete) ? 'late' : null;
+  if (!isNodeKind(kind)) {
+    if (complete === undefined || complete.key !== key) return reasonForOtherKind(state, pending, complete);
+    // A member of an earlier version records an event's state before it has sent the event.
+    return null;
+  }
+  if (complete?.key === key || hasSentTwin(state, key)) return 'late';
+  if (kind === 'point') return complete !== undefined && isLateAfter(state, publication, complete) ? 'late' : null;
   const head = headBefore(state, pending, complete);
   if (head === undefined) return isStateOnly && level !== 'OK' ? 'late' : null;
   if (placeNs <= head.placeNs) return 'late';
@@ -43,18 +45,40 @@ export function reasonToDrop(state: AlertsState, pending: Pending): DropReason |
   return level === head.level && !mayHaveChanged(state, pending, head) ? 'no-change' : null;
 }
 
+/** Whether an event is out of date once the handlers have had this one, which is not placed before it. */
+export function isLateAfter({ view }: AlertsState, event: Publication, head: Placed): boolean {
+  switch (event.kind) {
+    case 'point':
+      return isPointLate(event, head);
+    case 'forwarded':
+    case 'cleared':
+    case 'carried':
+    case 'resent':
+      return view.hasPlaces && isPointLate(event, head);
+    // It speaks of other events than the later summary does, so it is only left out if it would be a false recovery.
+    case 'summary':
+      return view.hasPlaces && event.placeNs < head.placeNs && levelRank(event.level) < levelRank(head.level);
+    case 'unplaced':
+      return event.stateChangesOnly && event.placeNs < head.placeNs;
+    case 'correction':
+      return event.placeNs < head.placeNs;
+    case 'repeat':
+    case 'change':
+      return event.placeNs <= head.placeNs;
+  }
+}
+
 /** Each member may get other points, and all are reported. But only the newest one says what the level is. */
-export function isPointLate(point: Pick<Head, 'level' | 'placeNs'>, head: Pick<Head, 'level' | 'placeNs'>): boolean {
+function isPointLate(point: Placed, head: Placed): boolean {
   if (point.placeNs === head.placeNs) return levelRank(point.level) < levelRank(head.level);
   return point.placeNs < head.placeNs && point.level !== head.level;
 }
 
-/** For a correction, and for a `stateChangesOnly` node while some member knows no places. */
-function reasonWithoutKind(state: AlertsState, pending: Pending, complete: Register | undefined): DropReason | null {
-  const { stateChangesIntervalNs: intervalNs, level, placeNs } = pending.publication;
-  if (complete !== undefined && placeNs < complete.placeNs) return 'late';
-  const head = headBefore(state, pending, complete);
-  if (head === undefined || pending.trail.corrects !== undefined) return null;
+function reasonForOtherKind(state: AlertsState, pending: Pending, complete: Register | undefined): DropReason | null {
+  const { kind, stateChangesOnly, stateChangesIntervalNs: intervalNs, level, placeNs } = pending.publication;
+  if (complete !== undefined && isLateAfter(state, pending.publication, complete)) return 'late';
+  const head = kind === 'unplaced' && stateChangesOnly ? headBefore(state, pending, complete) : undefined;
+  if (head === undefined) return null;
   const isSame = level === head.level && (intervalNs === 0n || placeNs - head.placeNs < intervalNs);
   return isSame && !mayHaveChanged(state, pending, head) ? 'no-change' : null;
 }

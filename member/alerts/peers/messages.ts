@@ -7,7 +7,7 @@ import type { HandlingCause } from '../../base/observation.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Outcome } from '../delivery/delivery.ts';
 import type { Note } from '../history/notes.ts';
-import type { DataSeries, Level, Publication } from '../publication.ts';
+import type { DataSeries, Level, NodeKind, Publication } from '../publication.ts';
 import type { SilenceRecord } from '../silences/records.ts';
 
 export type PeerRequest = PublicationsRequest | CompletionsRequest | AskRequest | DeletionRequest | SyncRequest;
@@ -274,11 +274,14 @@ export type WirePublication = Omit<
   | 'series'
   | 'fields'
   | 'isStateOnly'
+  | 'kind'
   | AddedFields
 > &
   Partial<Pick<Publication, AddedFields>> & {
     /** The name of `isStateOnly` in stored rows. */
     readonly isSilent?: boolean;
+    /** Missing or null for the other kinds. */
+    readonly kind?: NodeKind | null;
     /** Missing or null if the place is the time. */
     readonly placeNs?: string | null;
     readonly afterNs?: string;
@@ -290,6 +293,6 @@ export type WirePublication = Omit<
   };
 
 /** Earlier store formats lack these. */
-type AddedFields = 'node' | 'isCleared' | 'kind';
+type AddedFields = 'node' | 'isCleared';
 
 export type WireSeries = Omit<DataSeries, 'values'> & { readonly values: readonly (readonly JsonValue[])[] };

@@ -2,8 +2,8 @@ import { setOwn } from '../../base/own-members.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Delivery } from '../delivery/delivery.ts';
 import type { HandlerProgress, PublicationCopy, WirePublication, WireSeries } from './messages.ts';
-import type { DataSeries, DataValue, Publication } from '../publication.ts';
-import type { EventCopy } from '../state.ts';
+import { isNodeKind, type DataSeries, type DataValue, type EventKind, type Publication } from '../publication.ts';
+import type { EventCopy, Trail } from '../state.ts';
 
 /**
  * Converts a data value to JSON. Integers, NaN and infinities are tagged, because JSON can't distinguish integers from
@@ -51,7 +51,7 @@ export function toWirePublication(publication: Publication): WirePublication {
     node: publication.node,
     isSilent: publication.isStateOnly,
     isCleared: publication.isCleared,
-    kind: publication.kind,
+    kind: isNodeKind(publication.kind) ? publication.kind : null,
     timeNs: publication.timeNs.toString(),
     placeNs: toWirePlace(publication),
     afterNs: publication.afterNs.toString(),
@@ -68,7 +68,7 @@ export function toWirePlace({ timeNs, placeNs }: Pick<Publication, 'timeNs' | 'p
 }
 
 /** Converts a validated message back to a publication. */
-export function fromWirePublication(wire: WirePublication): Publication {
+export function fromWirePublication(wire: WirePublication, trail?: Trail): Publication {
   const publication: Publication = {
     topic: wire.topic,
     event: wire.event,
@@ -88,7 +88,7 @@ export function fromWirePublication(wire: WirePublication): Publication {
     isCleared: wire.isCleared ?? false,
     timeNs: BigInt(wire.timeNs),
     placeNs: BigInt(wire.placeNs ?? wire.timeNs),
-    kind: wire.kind ?? null,
+    kind: wire.kind ?? kindOf(wire, trail),
     afterNs: BigInt(wire.afterNs ?? 0),
     durationNs: BigInt(wire.durationNs),
     stateChangesIntervalNs: BigInt(wire.stateChangesIntervalNs),
@@ -96,6 +96,16 @@ export function fromWirePublication(wire: WirePublication): Publication {
     fields: mapValues(wire.fields, (value) => fromWireValue(value) ?? null),
   };
   return wire.roster ? { ...publication, roster: wire.roster } : publication;
+}
+
+/** Earlier versions reject a call with a kind that they don't know, so the others are told by the event's fields. */
+function kindOf(wire: WirePublication, trail: Trail | undefined): EventKind {
+  if (trail?.corrects !== undefined) return trail.only === undefined ? 'correction' : 'resent';
+  if (wire.stateChangesOnly) return 'unplaced';
+  if (trail !== undefined && trail.via.length > 0) return 'forwarded';
+  if (wire.isCleared === true) return 'cleared';
+  if (wire.task === '' && !wire.roster) return 'summary';
+  return wire.isSilent === true && wire.level !== 'OK' ? 'carried' : 'unplaced';
 }
 
 export function toWireCopy({ key, trail, owners, ownersVersion, publication }: EventCopy): PublicationCopy {
@@ -117,7 +127,7 @@ export function fromWireCopy(wire: PublicationCopy): EventCopy {
   const { key, ordinal, via, cause, corrects = null, only = null, owners, ownersVersion, publication } = wire;
   const trail =
     corrects === null ? { ordinal, via, cause } : { ordinal, via, cause, corrects, ...(only !== null && { only }) };
-  return { key, trail, owners, ownersVersion, publication: fromWirePublication(publication) };
+  return { key, trail, owners, ownersVersion, publication: fromWirePublication(publication, trail) };
 }
 
 export function toHandlerProgress({

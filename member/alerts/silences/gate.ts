@@ -160,6 +160,6 @@ export function releaseHeld(
   if (verdict === 'gone') return;
   if (!isNews) return moveHead(context, held);
   // Each member publishes its own last event. The owners send only one of them.
-  const asChange = { kind: publication.kind && 'change', stateChangesOnly: true, stateChangesIntervalNs: 0n } as const;
+  const asChange = { kind: 'change', stateChangesOnly: true, stateChangesIntervalNs: 0n } as const;
   context.publish({ ...publication, ...asChange }, origin);
 }

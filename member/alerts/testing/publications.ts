@@ -8,7 +8,7 @@ export function publication(changes: Partial<Publication> & { readonly topic: st
     level,
     timeNs: 1_500_000_000_000_000_000n,
     placeNs: changes.timeNs ?? 1_500_000_000_000_000_000n,
-    kind: null,
+    kind: 'unplaced',
     afterNs: 0n,
     durationNs: 0n,
     message: `is ${level}`,

@@ -79,6 +79,7 @@ function publishCleared(
   context.publish(
     {
       ...ofNoNode,
+      kind: 'cleared',
       topic,
       event,
       level: 'OK',

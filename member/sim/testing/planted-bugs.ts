@@ -240,7 +240,7 @@ export const groupBugs: readonly PlantedBug[] = [
     name: 'a group is heard from a member that has not seen its last event',
     file: 'alerts/groups/group-event.ts',
     right: "kind: 'repeat',",
-    wrong: 'kind: null,',
+    wrong: "kind: 'unplaced',",
     seed: 30,
   },
 ];

@@ -1,6 +1,6 @@
 /** Decides whether an evaluation is an event, and renders and publishes it. */
 import { levelOfRank, levelRank } from '../../../alerts/level.ts';
-import type { EventKind, Level, Publication } from '../../../alerts/publication.ts';
+import type { Level, NodeKind, Publication } from '../../../alerts/publication.ts';
 import type { InhibitingAlert } from '../../../alerts/publishing/inhibitors.ts';
 import { nextPlace } from '../../../alerts/publishing/place.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
@@ -118,7 +118,7 @@ export class AlertEvents {
     return { verdict: isSent ? 'send' : 'inhibited', by };
   }
 
-  private kindOf({ level }: Evaluation, isUnchanged: boolean): EventKind {
+  private kindOf({ level }: Evaluation, isUnchanged: boolean): NodeKind {
     if (level !== 0 && this.reportsPoints) return 'point';
     return isUnchanged ? 'repeat' : 'change';
   }

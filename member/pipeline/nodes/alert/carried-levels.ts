@@ -67,6 +67,7 @@ export class CarriedLevels {
       ...ofNoNode,
       ...carried,
       ...subject,
+      kind: 'carried',
       topic,
       event: state.id,
       timeNs,
