@@ -7,7 +7,7 @@ import { levelRank } from './level.ts';
 import { ownersIn, type RankedOwner } from './ownership/owners.ts';
 import { levels, type Level } from './publication.ts';
 import { isWithNoOwner } from './publishing/unreached.ts';
-import { seenState, shownState, undeliveredIds, type SeenState } from './topics/seen.ts';
+import { otherOpenSources, seenState, shownState, undeliveredIds, type SeenState } from './topics/seen.ts';
 import type { AlertsState, Pending, Topic } from './state.ts';
 
 export interface TopicSummary {
@@ -74,6 +74,14 @@ export function eventState(state: AlertsState, topicId: string, event: string): 
   const found = state.topics.get(topicId);
   const seen = found === undefined ? undefined : shownState(state, found, event);
   return seen === undefined ? undefined : stateOf(seen);
+}
+
+/** Whether any source of this event ID is not OK. */
+export function isOpen(state: AlertsState, topicId: string, event: string): boolean {
+  const found = state.topics.get(topicId);
+  const last = found && shownState(state, found, event);
+  if (found === undefined || last === undefined) return false;
+  return last.level !== 'OK' || otherOpenSources(state, found, event, last).length > 0;
 }
 
 /** Like `eventState`, but without a level that is held back. */

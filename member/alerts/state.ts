@@ -179,7 +179,7 @@ export interface Register extends PlacedState {
   readonly updatedWallMs: number;
   /** When the event was completed, by the wall clock of the owner that did it. */
   readonly completedMs: number;
-  /** See `sourceOf`. Null if the event was handled without involving the topic's owners. */
+  /** See `sourceOf`. Null if no alert node and no owner has had a part in the event. */
   readonly source: string | null;
   /**
    * When this member last sent this level. Null if another member sent it, or if it was sent before this member last

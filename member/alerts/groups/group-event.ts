@@ -1,11 +1,10 @@
 /** Writes the event that reports a group to its target topic. */
 import type { GroupedAlert } from '../event.ts';
-import { levelRank } from '../level.ts';
 import { ofNoNode, type Level, type Publication } from '../publication.ts';
 import type { SeenState } from '../topics/seen.ts';
 import type { GroupHandler } from './group-handlers.ts';
 import type { GroupName } from './open-alerts.ts';
-import { isLive, type Listed } from './roster.ts';
+import { liveAndWorstFirst, type Listed } from './roster.ts';
 
 export type Member = Listed & GroupedAlert;
 
@@ -22,9 +21,7 @@ export interface GroupNews {
 export function groupEvent({ queue: { spec }, effect }: GroupHandler, news: GroupNews, wallMs: number): Publication {
   const { name, level, last, afterNs } = news;
   const { id, group, tags } = name;
-  const alerts = news.alerts.toSorted(
-    (a, b) => Number(isLive(b)) - Number(isLive(a)) || levelRank(b.level) - levelRank(a.level),
-  );
+  const alerts = news.alerts.toSorted(liveAndWorstFirst);
   const timeNs = BigInt(Math.trunc(wallMs)) * 1_000_000n;
   const sinceNs = last === undefined || last.level === 'OK' ? timeNs : last.timeNs - last.durationNs;
   const count = BigInt(alerts.length);

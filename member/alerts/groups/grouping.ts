@@ -10,12 +10,12 @@ import type { Witness } from '../publishing/opinions.ts';
 import { silenceOf } from '../silences/book.ts';
 import { findHeld, heldOf } from '../silences/held.ts';
 import { ofTask, type AlertsState } from '../state.ts';
-import { seenState, shownState, stateOfPublication, type SeenState } from '../topics/seen.ts';
+import { possiblyOpen, seenState, shownState, stateOfPublication, type SeenState } from '../topics/seen.ts';
 import { hasChanged, hasRisen, levelOf } from './difference.ts';
 import { groupEvent, type Member } from './group-event.ts';
 import type { GroupHandler } from './group-handlers.ts';
-import { heldAlerts, openAlerts, possiblyOpen, type GroupName, type OpenAlert } from './open-alerts.ts';
-import { isAbove, keyOf, worstLevel, type Listed } from './roster.ts';
+import { heldAlerts, openAlerts, sourceKey, type GroupName, type OpenAlert } from './open-alerts.ts';
+import { isAbove, keyOf, liveAndWorstFirst, worstLevel, type Listed } from './roster.ts';
 import { isBehind, patienceMs, turnMs } from './turn.ts';
 
 /** What the tasks say about an open alert, on all members together. */
@@ -60,8 +60,8 @@ interface Group {
 }
 
 interface Found {
-  /** By `keyOf`. */
-  readonly open: ReadonlyMap<string, OpenAlert>;
+  /** The open sources of each ID, by `keyOf`. */
+  readonly open: ReadonlyMap<string, readonly OpenAlert[]>;
   /** The keys of the alerts that match, by the group's ID. */
   readonly matched: ReadonlyMap<string, readonly string[]>;
   readonly held: ReadonlyMap<string, Level>;
@@ -76,7 +76,7 @@ export class Grouping {
   readonly #state: AlertsState;
   readonly #handler: GroupHandler;
   readonly #groups = new Map<string, Group>();
-  /** For each open alert, when a task was last able to end it. */
+  /** For each open alert, by `sourceKey`, when a task was last able to end it. */
   readonly #ableMs = new Map<string, Millis>();
 
   constructor(state: AlertsState, handler: GroupHandler) {
@@ -94,7 +94,8 @@ export class Grouping {
       if (typeof planned === 'number') nextMs = Math.min(nextMs, planned);
       else due.push(planned);
     }
-    for (const key of this.#ableMs.keys()) if (!found.open.has(key)) this.#ableMs.delete(key);
+    const sources = new Set([...found.open.values()].flat().map(sourceKey));
+    for (const key of this.#ableMs.keys()) if (!sources.has(key)) this.#ableMs.delete(key);
     return { due, nextMs: Math.max(nextMs, state.nowMs), size: found.open.size + this.#groups.size };
   }
 
@@ -110,9 +111,12 @@ export class Grouping {
   #find({ standingOf, witnesses }: Evidence): Found {
     const state = this.#state;
     const { queue, effect } = this.#handler;
-    const open = new Map(openAlerts(state, this.#handler).map((alert) => [keyOf(alert.id), alert]));
+    const counts = (alert: OpenAlert): boolean => alert.isLast || !this.#cannotEnd(alert, standingOf(alert));
+    const open = new Map<string, OpenAlert[]>();
     const matched = new Map<string, string[]>();
-    for (const [key, { name }] of open) {
+    for (const alert of openAlerts(state, this.#handler).filter(counts)) {
+      const [key, { name }] = [keyOf(alert.id), alert];
+      if (open.get(key)?.push(alert) === undefined) open.set(key, [alert]);
       if (name === null || matched.get(name.id)?.push(key) !== undefined) continue;
       matched.set(name.id, [key]);
       this.#add(name);
@@ -203,9 +207,12 @@ export class Grouping {
     const alerts: Member[] = [];
     const held = [{ level: found.held.get(name.id) ?? 'OK' }];
     for (const key of keys) {
-      const open = found.open.get(key);
-      if (open === undefined) continue;
-      const alert = this.#judge(key, open, found.standingOf(open), listed.get(key));
+      const sources = found.open.get(key) ?? [];
+      const own = sources.filter((one) => one.name?.id === name.id);
+      const [alert] = (own.length > 0 ? own : sources)
+        .map((one) => this.#judge(key, one, found.standingOf(one), listed.get(key)))
+        .sort(liveAndWorstFirst);
+      if (alert === undefined) continue;
       // Somebody has cleared the group. Only a live alert, or a new one, opens it again.
       if (!isOpen && listed.has(key) && alert.isStale) continue;
       (alert.isHeld && !(isOpen && listed.has(key)) ? held : alerts).push(alert);
@@ -213,17 +220,25 @@ export class Grouping {
     return { alerts, heldLevel: worstLevel(held) };
   }
 
-  #judge(key: string, { topic, id, seen }: OpenAlert, standing: Standing, listed: Listed | undefined): Member {
+  #cannotEnd(alert: OpenAlert, { canEnd }: Standing): boolean {
+    const { nowMs, startedMs } = this.#state;
+    if (canEnd === true) this.#ableMs.set(sourceKey(alert), nowMs);
+    return (
+      canEnd === false && nowMs >= (this.#ableMs.get(sourceKey(alert)) ?? startedMs + startMs - reloadMs) + reloadMs
+    );
+  }
+
+  #judge(key: string, alert: OpenAlert, standing: Standing, listed: Listed | undefined): Member {
     const state = this.#state;
+    const { topic, id, seen, isLast } = alert;
     const { task = '', tags = {}, via = null } = seen.origin ?? {};
-    if (standing.canEnd === true) this.#ableMs.set(key, state.nowMs);
-    const staleFromMs = (this.#ableMs.get(key) ?? state.startedMs + startMs - reloadMs) + reloadMs;
     // A restarted task takes every group for alive, so only data makes a stale alert live again.
-    const staysStale = listed?.isStale === true && !standing.isHeard;
-    const isStale = staysStale || (standing.canEnd === false && state.nowMs >= staleFromMs);
+    const isStale = this.#cannotEnd(alert, standing) || (listed?.isStale === true && !standing.isHeard);
+    // Another task may have taken the alert over. Until that is known, it keeps a group open, but opens none.
+    const isInDoubt = !isLast && !standing.isHeard;
     const isSilenced = (name: string | null): boolean =>
       name !== null && silenceOf(state, { topic: name, event: id, task, tags }, state.wallMs) !== undefined;
-    const isHeld = standing.isInhibited || isSilenced(topic) || isSilenced(via);
+    const isHeld = isInDoubt || standing.isInhibited || isSilenced(topic) || isSilenced(via);
     return { key, id, level: seen.level, message: seen.message, tags, isStale, isHeld };
   }
 

@@ -2,13 +2,22 @@
 import { byteOrder } from '../../base/byte-order.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { HandlerQueue } from '../delivery/delivery.ts';
+import { sourceOf } from '../event-key.ts';
 import { levelRank } from '../level.ts';
 import { fromWireValue, mapValues } from '../peers/wire.ts';
 import type { Publication } from '../publication.ts';
 import type { Witness } from '../publishing/opinions.ts';
 import { heldIn } from '../silences/held.ts';
+import { alertKey } from '../silences/records.ts';
 import { ofTask, type AlertsState } from '../state.ts';
-import { seenState, shownState, stateOfPublication, undeliveredIds, type SeenState } from '../topics/seen.ts';
+import {
+  otherOpenSources,
+  possiblyOpen,
+  seenState,
+  shownState,
+  stateOfPublication,
+  type SeenState,
+} from '../topics/seen.ts';
 import { findCycle, groupHandlers, type GroupHandler } from './group-handlers.ts';
 import { isAbove } from './roster.ts';
 
@@ -24,8 +33,15 @@ export interface OpenAlert {
   readonly topic: string;
   readonly id: string;
   readonly seen: SeenState;
+  /** False if another source has had a later event with this ID. This one then counts only while it is live. */
+  readonly isLast: boolean;
   /** Null if the handler's `match` doesn't select the alert. */
   readonly name: GroupName | null;
+}
+
+/** Tells apart the sources that share an ID. */
+export function sourceKey({ topic, id, seen: { origin } }: OpenAlert): string {
+  return `${alertKey({ topic, event: id })}\n${origin === null ? '' : sourceOf(origin)}`;
 }
 
 export function nameOf({ queue, effect }: GroupHandler, all: Readonly<Record<string, string>>): GroupName {
@@ -47,14 +63,7 @@ function isMatched({ prepared }: HandlerQueue, { level, name, task, durationNs, 
   return result === undefined || (result.ok && result.value);
 }
 
-/** The IDs in a topic whose stored, pending or held level may not be OK. */
-export function possiblyOpen(state: AlertsState, id: string): ReadonlySet<string> {
-  const ids = new Set(undeliveredIds(state, id));
-  for (const [event, { level }] of state.topics.get(id)?.events ?? []) if (level !== 'OK') ids.add(event);
-  return ids;
-}
-
-/** The alerts whose last published level is not OK. */
+/** Each source whose last published level is not OK. */
 export function openAlerts(state: AlertsState, handler: GroupHandler): readonly OpenAlert[] {
   const { queue, effect } = handler;
   const topic = state.topics.get(queue.spec.topic);
@@ -62,12 +71,14 @@ export function openAlerts(state: AlertsState, handler: GroupHandler): readonly 
   const isInCycle = findCycle(state, queue.spec, effect) !== null;
   const alerts: OpenAlert[] = [];
   for (const id of possiblyOpen(state, topic.id)) {
-    const seen = seenState(state, topic, id);
-    if (seen === undefined || seen.level === 'OK' || (isInCycle && seen.origin?.roster)) continue;
-    const { name = '', task = '', tags = {} } = seen.origin ?? {};
-    const fields = mapValues(seen.origin?.fields ?? {}, (value) => fromWireValue(value) ?? null);
-    const isIn = isMatched(queue, { level: seen.level, durationNs: seen.durationNs, name, task, tags, fields });
-    alerts.push({ topic: topic.id, id, seen, name: isIn ? nameOf(handler, tags) : null });
+    const last = seenState(state, topic, id);
+    for (const seen of last === undefined ? [] : [last, ...otherOpenSources(state, topic, id, last)]) {
+      if (seen.level === 'OK' || (isInCycle && seen.origin?.roster)) continue;
+      const { name = '', task = '', tags = {} } = seen.origin ?? {};
+      const fields = mapValues(seen.origin?.fields ?? {}, (value) => fromWireValue(value) ?? null);
+      const isIn = isMatched(queue, { level: seen.level, durationNs: seen.durationNs, name, task, tags, fields });
+      alerts.push({ topic: topic.id, id, seen, isLast: seen === last, name: isIn ? nameOf(handler, tags) : null });
+    }
   }
   return alerts.sort((a, b) => byteOrder(a.id, b.id));
 }
@@ -83,7 +94,7 @@ export function heldAlerts(state: AlertsState, handler: GroupHandler): readonly 
       const isCurrent = level !== 'OK' && (shownState(state, topic, event)?.placeNs ?? placeNs) <= placeNs;
       if (!isCurrent || !isMatched(queue, publication) || !reaches(state, id, queue.spec.topic, publication)) return [];
       const seen = stateOfPublication(state, publication, ofTask.trail);
-      return [{ topic: id, id: event, seen, name: nameOf(handler, tags) }];
+      return [{ topic: id, id: event, seen, isLast: true, name: nameOf(handler, tags) }];
     });
   });
 }

@@ -32,6 +32,10 @@ export function isLive({ isStale, isHeld }: Listed): boolean {
   return !isStale && !isHeld;
 }
 
+export function liveAndWorstFirst(a: Listed, b: Listed): number {
+  return Number(isLive(b)) - Number(isLive(a)) || levelRank(b.level) - levelRank(a.level);
+}
+
 export function areAllStale(alerts: readonly Listed[]): boolean {
   return alerts.length > 0 && alerts.every(({ isStale }) => isStale);
 }

@@ -1,12 +1,9 @@
 /** Ends an alert because a person says so, for example that of a retired host (rule D35). */
 import type { StepContext } from '../context.ts';
-import { sourceOf } from '../event-key.ts';
-import { laneOf } from '../ownership/pending.ts';
 import { ofNoNode, type Publication } from '../publication.ts';
 import { dropAllHeld, heldOf } from '../silences/held.ts';
-import type { AlertsState, Topic } from '../state.ts';
-import { seenHead, seenState, shownState, type SeenState } from './seen.ts';
-import { headsOf } from './topics.ts';
+import type { Topic } from '../state.ts';
+import { otherOpenSources, seenState, shownState, type SeenState } from './seen.ts';
 
 export function clearEvent(context: StepContext, id: string, event: string, evaluatedNs: bigint): void {
   const { state } = context;
@@ -30,7 +27,9 @@ function clearHere(context: StepContext, topic: Topic, event: string, evaluatedN
   const shown = shownState(state, topic, event);
   if (shown === undefined) return;
   const told = seenState(state, topic, event);
-  const others = otherOpenSources(state, topic, event, shown);
+  const isTold = told !== undefined && told.level !== 'OK';
+  const cleared = isTold ? told : shown;
+  const others = otherOpenSources(state, topic, event, cleared.level === 'OK' ? { ...cleared, origin: null } : cleared);
   dropAllHeld(
     context,
     heldOf(state, { topic: id, event }).filter(({ isSilenced }) => !isSilenced),
@@ -39,25 +38,8 @@ function clearHere(context: StepContext, topic: Topic, event: string, evaluatedN
     timeNs: shown.timeNs + 1n,
     placeNs: [head.placeNs, shown.placeNs, evaluatedNs].reduce((a, b) => (a > b ? a : b)) + 1n,
   });
-  for (const other of others) publishCleared(context, id, event, other, at(other), true);
-  const isTold = told !== undefined && told.level !== 'OK';
-  const cleared = isTold ? told : shown;
   if (cleared.level !== 'OK') publishCleared(context, id, event, cleared, at(cleared), !isTold);
-}
-
-function otherOpenSources(
-  state: AlertsState,
-  topic: Topic,
-  event: string,
-  { origin }: SeenState,
-): readonly SeenState[] {
-  const sources = new Set(
-    [...laneOf(state, { topic: topic.id, event }), ...headsOf(topic, event)].map(({ source }) => source),
-  );
-  if (origin !== null) sources.delete(sourceOf(origin));
-  return [...sources]
-    .flatMap((source) => (source === null ? [] : (seenHead(state, topic, event, source) ?? [])))
-    .filter((head) => head.level !== 'OK' && head.origin !== null);
+  for (const other of others) publishCleared(context, id, event, other, at(other), true);
 }
 
 /**

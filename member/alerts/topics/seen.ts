@@ -19,7 +19,7 @@ import {
   type Topic,
   type Trail,
 } from '../state.ts';
-import { deletedWallMs, ensureTopic, findHead, fromWireRegister, newerOf, originOf } from './topics.ts';
+import { deletedWallMs, ensureTopic, findHead, fromWireRegister, headsOf, newerOf, originOf } from './topics.ts';
 
 /** An event's state, with the node that it came from. */
 export interface SeenState extends PlacedState {
@@ -70,6 +70,33 @@ export function shownState(state: AlertsState, topic: Topic, event: string): See
   const head = seen?.origin === null || topic.isInline ? seen : seenHead(state, topic, event, sourceOf(publication));
   const isOvertaken = state.view.isInitialized && head !== undefined && head.placeNs > publication.placeNs;
   return isOvertaken ? seen : stateOfPublication(state, publication, (origin ?? ofTask).trail);
+}
+
+const none: readonly SeenState[] = [];
+
+/** If other sources share the ID with the one of `last`, the newest published state of each that is open. */
+export function otherOpenSources(
+  state: AlertsState,
+  topic: Topic,
+  event: string,
+  last: SeenState,
+): readonly SeenState[] {
+  const lane = laneOf(state, { topic: topic.id, event });
+  if (topic.isInline || (!topic.events.has(event) && lane.length === 0)) return none;
+  const sources = new Set([...lane, ...headsOf(topic, event)].map(({ source }) => source));
+  if (last.origin !== null) sources.delete(sourceOf(last.origin));
+  return [...sources]
+    .flatMap((source) => (source === null ? [] : (seenHead(state, topic, event, source) ?? [])))
+    .filter((head) => head.level !== 'OK' && head.origin !== null);
+}
+
+/** The IDs in a topic of which some source's stored, pending or held level may not be OK. */
+export function possiblyOpen(state: AlertsState, id: string): ReadonlySet<string> {
+  const ids = new Set(undeliveredIds(state, id));
+  const topic = state.topics.get(id);
+  for (const [event, { level }] of topic?.events ?? []) if (level !== 'OK') ids.add(event);
+  for (const event of topic?.otherSources.keys() ?? []) ids.add(event);
+  return ids;
 }
 
 /** The event IDs whose shown state may differ from the stored one. */

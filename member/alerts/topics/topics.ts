@@ -203,12 +203,33 @@ export function setLocalState(
   event: string,
   register: Register,
 ): void {
-  setRegister(topic, event, register);
-  persistRegister(state, out, topic, event, register);
-  noteCleared(out, topic, event, register);
+  const newest = topic.isInline ? register : keepOtherSource(state, out, topic, event, register);
+  setRegister(topic, event, newest);
+  persistRegister(state, out, topic, event, newest);
+  noteCleared(out, topic, event, newest);
 }
 
-/** A state that no owner has had a part in. It has no key or source, because only owners use those. */
+/** Keeps the open state of another source that this one replaces. Returns the new state, dated after the others. */
+function keepOtherSource(state: AlertsState, out: Outgoing, topic: Topic, event: string, register: Register): Register {
+  const before = topic.events.get(event);
+  const { source } = register;
+  if (before === undefined || (before.source === source && !topic.otherSources.has(event))) return register;
+  const others = topic.otherSources.get(event) ?? new Map<string, Register>();
+  if (source !== null && others.delete(source)) out.write('alert-registers', rowKey(topic, event, source), null);
+  if (source !== null && before.source !== null && before.source !== source && before.level !== 'OK') {
+    others.set(before.source, before);
+    const row = toStoredRegister(topic.id, event, before);
+    if (state.options.persistTopics) out.write('alert-registers', rowKey(topic, event, before.source), row);
+  }
+  if (others.size === 0) {
+    topic.otherSources.delete(event);
+    return register;
+  }
+  topic.otherSources.set(event, others);
+  return { ...register, updatedWallMs: Math.max(register.updatedWallMs, before.updatedWallMs + 1) };
+}
+
+/** A state that no owner has had a part in. It has no key, because only owners use those. */
 export function localRegister(
   state: AlertsState,
   given: PlacedState,
@@ -221,7 +242,7 @@ export function localRegister(
     previousLevel,
     updatedWallMs: state.wallMs,
     completedMs: state.wallMs,
-    source: null,
+    source: origin && sourceOf(origin),
     confirmedMs: null,
     origin,
     sends: noSends,
@@ -320,7 +341,7 @@ export function fromWireRegister(wire: StoredRegister): Register {
     previousLevel,
     updatedWallMs,
     completedMs: wire.completedMs ?? updatedWallMs,
-    source: origin === null || group === null ? group : sourceOf(origin),
+    source: origin === null ? group : sourceOf(origin),
     confirmedMs: null,
     origin,
     sends: wire.sends ?? noSends,

@@ -1,6 +1,6 @@
 /** Finds out whether, and from when on, any member can end an open alert (rules D32 and D35). */
 import type { Millis } from '../../base/deadline.ts';
-import { joinKey } from '../../alerts/event-key.ts';
+import { joinKey, sourceOf } from '../../alerts/event-key.ts';
 import type { EventOrigin } from '../../alerts/peers/messages.ts';
 import type { Opinion, Question } from '../../alerts/publishing/opinions.ts';
 import type { SeenState } from '../../alerts/topics/seen.ts';
@@ -50,7 +50,7 @@ export class AlertOutlooks {
     const own = this.#outlookOf([this.#opinionOf(question)]);
     if (own === canEnd || (isShared && this.#peers.hasOld())) return canEnd;
     if (!isShared || this.#peers.list().length === 0) return own;
-    const key = joinKey([topic, event, origin.group]);
+    const key = joinKey([topic, event, sourceOf(origin)]);
     const answer = this.#answers.get(key) ?? { outlook: canEnd, askedMs: Number.NEGATIVE_INFINITY };
     this.#answers.set(key, answer);
     const nowMs = this.#clock.nowMs();

@@ -1,4 +1,5 @@
 /** Lists the alerts that are not OK, and says what has become of their messages. Nothing is guessed. */
+import { isAbove } from '../../alerts/groups/roster.ts';
 import { unreachedEvents } from '../../alerts/publishing/unreached.ts';
 import { personText } from '../../base/history-words.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
@@ -6,7 +7,13 @@ import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import { lastResults, type Change } from '../../alerts/history/notes.ts';
 import { acknowledgementsOf, silenceOf } from '../../alerts/silences/book.ts';
 import type { AlertsState, Topic } from '../../alerts/state.ts';
-import { shownState, stateOfPublication, undeliveredIds, type SeenState } from '../../alerts/topics/seen.ts';
+import {
+  otherOpenSources,
+  possiblyOpen,
+  shownState,
+  stateOfPublication,
+  type SeenState,
+} from '../../alerts/topics/seen.ts';
 import type { FiringAlert } from '../../api/firing.ts';
 import type { Outlook } from './alert-outlooks.ts';
 
@@ -16,10 +23,9 @@ export function firingAlerts(state: AlertsState, wallMs: number, outlookOf: Outl
   const alerts: FiringAlert[] = [];
   const unreached = unreachedStates(state);
   for (const topic of state.topics.values()) {
-    const ids = new Set([...undeliveredIds(state, topic.id), ...(unreached.get(topic.id)?.keys() ?? [])]);
-    for (const [id, { level }] of topic.events) if (level !== 'OK') ids.add(id);
+    const ids = new Set([...possiblyOpen(state, topic.id), ...(unreached.get(topic.id)?.keys() ?? [])]);
     for (const id of ids) {
-      const shown = shownState(state, topic, id);
+      const shown = worstSource(state, topic, id, outlookOf);
       const own = unreached.get(topic.id)?.get(id);
       const hasNoOwner = own !== undefined && own.level !== 'OK' && own.placeNs > (shown?.placeNs ?? own.placeNs - 1n);
       const seen = hasNoOwner ? own : shown;
@@ -43,6 +49,16 @@ export function firingAlerts(state: AlertsState, wallMs: number, outlookOf: Outl
     }
   }
   return alerts;
+}
+
+/** An ID is open while any of its sources is. One that nothing can end counts only if it was the last to be heard. */
+function worstSource(state: AlertsState, topic: Topic, id: string, outlookOf: OutlookOf): SeenState | undefined {
+  const last = shownState(state, topic, id);
+  if (last === undefined) return undefined;
+  return otherOpenSources(state, topic, id, last).reduce(
+    (worst, other) => (isAbove(other.level, worst.level) && !outlookOf(topic.id, id, other).isStale ? other : worst),
+    last,
+  );
 }
 
 const withNoOwner = { delivery: 'waiting', 'no-owner': true } as const;

@@ -4,10 +4,9 @@ import type { MemberId } from '../../base/ids.ts';
 import type { PreparedHandler } from '../../alerts/event.ts';
 import { canGroupEnd, groupHandlers } from '../../alerts/groups/group-handlers.ts';
 import { Grouping, type Standing } from '../../alerts/groups/grouping.ts';
-import { isUnknownHere, type OpenAlert } from '../../alerts/groups/open-alerts.ts';
+import { isUnknownHere, sourceKey, type OpenAlert } from '../../alerts/groups/open-alerts.ts';
 import { isOwner } from '../../alerts/groups/turn.ts';
 import type { Opinion, Question, Witness } from '../../alerts/publishing/opinions.ts';
-import { alertKey } from '../../alerts/silences/records.ts';
 import { questionAbout } from './alert-outlooks.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import type { OpinionPeers } from './opinion-peers.ts';
@@ -36,7 +35,7 @@ export class GroupsLink {
   #pausedUntilMs: Millis = 0;
   #askedMs: Millis = Number.NEGATIVE_INFINITY;
   #status: 'idle' | 'asking' | 'stopped' = 'idle';
-  /** What the other members have said about the alerts that this one can't end, by `alertKey`. Null for no answer. */
+  /** What the other members have said about the alerts that this one can't end, by `sourceKey`. Null for no answer. */
   #opinions = new Map<string, (Opinion | null)[]>();
   readonly #witnesses = new Map<MemberId, readonly Witness[]>();
 
@@ -104,7 +103,9 @@ export class GroupsLink {
   }
 
   /** Adds to `questions` what only the other members can answer. */
-  #standingOf({ topic, id, seen: { origin } }: OpenAlert, questions: Map<string, Question>): Standing {
+  #standingOf(alert: OpenAlert, questions: Map<string, Question>): Standing {
+    const { topic, id, seen } = alert;
+    const { origin } = seen;
     const { alerts, peers, opinionOf } = this.#options;
     if (origin === null || origin.roster) {
       const canEnd = !origin?.roster || canGroupEnd(alerts.state, origin.via ?? topic, origin.roster);
@@ -112,7 +113,7 @@ export class GroupsLink {
     }
     const question = questionAbout(topic, id, origin);
     const own = opinionOf(question);
-    const key = alertKey({ topic, event: id });
+    const key = sourceKey(alert);
     const needsOthers = !isHeard(own) && peers.list().length > 0;
     if (needsOthers) questions.set(key, question);
     const all = [own, ...(needsOthers ? (this.#opinions.get(key) ?? [null]) : [])];

@@ -2,6 +2,7 @@ import { handlerBacklogs } from '../../alerts/delivery/handler-backlogs.ts';
 import {
   backlog,
   eventState,
+  isOpen,
   pendingCount,
   publishedState,
   topic,
@@ -36,7 +37,7 @@ export function topicsApi(alerts: AlertsLink, tasks: LiveTasks, clock: ClockPort
     },
     published: (id, event) => publishedState(alerts.state, id, event),
     clear(id, event, person = nobody) {
-      if ((eventState(alerts.state, id, event)?.level ?? 'OK') !== 'OK')
+      if (isOpen(alerts.state, id, event))
         alerts.step({ kind: 'acts', acts: [actOnAlert(alerts.state, 'cleared', { topic: id, event }, person)] });
       return tasks.clear(id, event);
     },
