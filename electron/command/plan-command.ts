@@ -3,7 +3,7 @@ import { appendFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorText } from '../../member/base/error-text.ts';
-import { ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import { StateStore } from '../clusters/state-store.ts';
 import { canRollOut, isSameName, namesOf, oldFileName, type RolloutCheck } from '../contract/connections.ts';
 import type { Audit } from '../deploy/server/kapacitor-api.ts';
@@ -15,6 +15,7 @@ import { asSent } from '../deploy/definition.ts';
 import type { Change } from '../deploy/change.ts';
 import type { PlanSource } from '../deploy/folder/project-plan.ts';
 import { comparePlan, preparePlan, readPlanSource, type Plan } from '../deploy/plan.ts';
+import { onlyPlans, onlyReads } from '../deploy/server/definitions.ts';
 import { shownChange } from '../deploy/review.ts';
 import type { LongWork } from '../remote/read-connection.ts';
 import { handlerNeeds } from '../deploy/write/hold-back.ts';
@@ -84,11 +85,18 @@ async function planFor(
   { variables, programs }: Surroundings,
   work: LongWork,
 ): Promise<Result<Planned, string>> {
-  const { reached, away, isCluster } = cluster;
+  const { reached, away, isCluster, limits } = cluster;
+  const isBlind = limits.length > 0;
+  if (limits.includes('hidden')) return err(onlyReads);
+  if (isBlind && command.kind === 'apply') return err(onlyPlans);
   const check = { isCluster: isCluster && reached.length + away.length > 1 };
-  const files = await readPlanSource(command, { variables, check }, programs);
+  const files = await readPlanSource(
+    command,
+    { check, ...(isBlind ? { variables: {}, leavesUnset: true } : { variables }) },
+    programs,
+  );
   if (!files.ok) return files;
-  const source = { ...files.value, away: away.map(({ url }) => url) };
+  const source = { ...files.value, isBlind, away: away.map(({ url }) => url) };
   const plan = await preparePlan(source, reached, programs, work);
   if (!plan.ok) return plan;
   const changes = plan.value.changes.map((change) => ({
@@ -133,11 +141,12 @@ function unfinished(left: readonly string[], output: Output): number {
   return 3;
 }
 
-function shownPlan({ members, changes, extras, remarks, left }: Plan): ShownPlan {
+function shownPlan({ members, changes, extras, remarks, left, uncompared }: Plan): ShownPlan {
   return {
     members: members.map(({ name }) => name),
     remarks,
     left,
+    uncompared,
     changes: changes
       .map((change) => shownChange(withoutTemplateText(change)))
       .map(({ kind, id, topic, state, risk, diffs, checks }) => ({ kind, id, topic, state, risk, diffs, checks })),

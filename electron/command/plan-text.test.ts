@@ -2,7 +2,14 @@ import { expect, test } from 'vitest';
 import { planText } from './plan-text.ts';
 
 const change = { kind: 'task', id: 'cpu_high', topic: null, state: 'changed', risk: null, checks: [] };
-const plan = (part) => ({ members: ['a', 'b'], remarks: [], left: [], extras: [], changes: [{ ...change, ...part }] });
+const plan = (part) => ({
+  members: ['a', 'b'],
+  remarks: [],
+  left: [],
+  uncompared: [],
+  extras: [],
+  changes: [{ ...change, ...part }],
+});
 
 test('shows a diff for each version that members have', () => {
   const diffs = [

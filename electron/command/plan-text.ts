@@ -7,6 +7,7 @@ export interface ShownPlan {
   readonly remarks: readonly string[];
   /** How the cluster will still differ from the files afterwards. */
   readonly left: readonly string[];
+  readonly uncompared: readonly string[];
   readonly changes: readonly Pick<RolloutChange, keyof DefinitionName | 'state' | 'risk' | 'diffs' | 'checks'>[];
   /** `spared` says why `--prune` leaves it alone, and is null if it doesn't. */
   readonly extras: readonly (DefinitionName & {
@@ -49,7 +50,7 @@ const markdown: Style = {
 
 export function planText(plan: ShownPlan, isMarkdown: boolean): string {
   const style = isMarkdown ? markdown : plain;
-  const { members, remarks, changes, extras, left } = plan;
+  const { members, remarks, changes, extras, left, uncompared } = plan;
   const where = (some: readonly string[]): string =>
     some.length === members.length && some.length > 1 ? `all ${some.length} members` : some.join(', ');
   const changeLines = (change: ShownChange): readonly string[] => [
@@ -69,6 +70,9 @@ export function planText(plan: ShownPlan, isMarkdown: boolean): string {
     ...[`Members: ${members.join(', ')}`, ...remarks].map(style.line),
     ...changes.flatMap(changeLines),
     ...(extras.length === 0 ? [] : [style.heading('Only in the cluster, and left as it is:'), ...extraLines]),
+    ...(uncompared.length === 0
+      ? []
+      : [style.heading("This login can't compare secrets:"), ...uncompared.map(style.item)]),
     ...(left.length === 0 ? [] : [style.heading('Left to do:'), ...left.map(style.item)]),
     ...(isMarkdown ? [] : ['', summary]),
   ].join('\n');
@@ -92,8 +96,9 @@ function diffLines({ kind }: ShownChange, before: string, after: string): readon
   return hunks.flatMap(({ lines }, index) => (index === 0 ? lines : [' …', ...lines]));
 }
 
-function summaryOf({ changes, left }: ShownPlan): string {
+function summaryOf({ changes, left, uncompared }: ShownPlan): string {
   if (changes.length === 0 && left.length > 0) return 'No changes can be made, but something is left to do.';
+  if (changes.length === 0 && uncompared.length > 0) return 'No changes in what was compared.';
   if (changes.length === 0) return 'No changes. Every member has what the files define.';
   const count = (wanted: ShownChange['state']): number => changes.filter(({ state }) => state === wanted).length;
   const blocked = changes.filter((change) => !canRollOut(change)).length;

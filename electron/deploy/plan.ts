@@ -58,7 +58,7 @@ export async function comparePlan(
   reached: readonly ReachedMember[],
   work?: LongWork,
 ): Promise<Result<ProjectPlan & { readonly members: readonly ReadMember[] }, string>> {
-  const members = await readMembers(reached, work);
+  const members = await readMembers(reached, work, source.isBlind);
   if (!members.ok) return members;
   const loaded = (await Promise.all(members.value.map(loadedBy))).flatMap((own) => own ?? []);
   return ok({ ...projectPlan(source, members.value, loaded), members: members.value });

@@ -12,6 +12,8 @@ export interface AllMembers {
   /** The members that can't be used. Empty unless the caller allows any. */
   readonly away: readonly { readonly url: string; readonly problem: string }[];
   readonly isCluster: boolean;
+  /** What a limited login gets instead of the definitions, from each member that limits it. */
+  readonly limits: readonly string[];
   readonly close: () => void;
 }
 
@@ -20,6 +22,7 @@ const memberList = z.object({
   'cluster-id': z.string(),
   'member-id': z.string(),
   members: z.array(z.object({ id: z.string(), api: z.string() })),
+  definitions: z.string().optional(),
 });
 
 export async function reachAllMembers(
@@ -45,17 +48,17 @@ export async function reachAllMembers(
   const problems = silent.map(({ problem }) => problem);
   const advice = reached.length === 0 ? [] : ['To deploy to the other members, add --skip-unreachable.'];
   const isRefused = silent.length > 0 && (!allowsAway || reached.length === 0);
-  const isCluster = isRefused ? err([...problems, ...advice].join('\n')) : await formOneCluster(reached, silent);
-  if (isCluster.ok) return ok({ reached, away: silent, isCluster: isCluster.value, close: () => cluster.close() });
+  const formed = isRefused ? err([...problems, ...advice].join('\n')) : await formOneCluster(reached, silent);
+  if (formed.ok) return ok({ reached, away: silent, ...formed.value, close: () => cluster.close() });
   cluster.close();
-  return isCluster;
+  return formed;
 }
 
 /** Fails unless every member has listed the others, or is an original. A failed listing looks like a lone server. */
 async function formOneCluster(
   reached: readonly ReachedMember[],
   away: AllMembers['away'],
-): Promise<Result<boolean, string>> {
+): Promise<Result<Pick<AllMembers, 'isCluster' | 'limits'>, string>> {
   const lists: z.infer<typeof memberList>[] = [];
   for (const { name, api } of reached) {
     const answer = await api.call('GET', '/cluster');
@@ -73,5 +76,6 @@ async function formOneCluster(
         lists.every((one) => one['member-id'] !== id) && !away.some(({ url }) => url.endsWith(`//${api}`)),
     );
   if (missing !== undefined) return err(`the member ${missing.api} was not reached; try again`);
-  return ok(lists.length === reached.length && new Set(lists.map((one) => one['cluster-id'])).size === 1);
+  const isCluster = lists.length === reached.length && new Set(lists.map((one) => one['cluster-id'])).size === 1;
+  return ok({ isCluster, limits: lists.flatMap(({ definitions }) => definitions ?? []) });
 }

@@ -30,6 +30,8 @@ export const projectFile = z.object({
   variableOptions: z.array(z.string()).optional(),
   /** For a handler: each `NAME` in its options. */
   variableNames: z.array(z.string()).optional(),
+  /** For a handler: true if it stays as it is written, because of `leavesUnset`. */
+  isUnfilled: z.boolean().optional(),
   /** What `check` warns of. */
   warnings: z.array(z.string()).optional(),
 });
@@ -51,6 +53,8 @@ export interface ProjectRequest {
   readonly environment?: string | undefined;
   /** The values for `${NAME}` in handlers' options. Without them, it stays text. */
   readonly variables?: Readonly<Record<string, string | undefined>>;
+  /** If true, a handler that needs a variable without a value stays as it is written. Otherwise that is an error. */
+  readonly leavesUnset?: boolean;
   /** If true, only the files in the layout of `[load]` and the scripts at the top are loaded. */
   readonly isFlat?: boolean;
   /** Asks for the project's `findings`. */

@@ -52,6 +52,7 @@ export const kapacitordHelp = {
         'WriteData            write points, to one database as in WriteData:telegraf, or to all',
         'KapacitorRead        only read alerts, silences, tasks and the cluster, without secrets',
         'KapacitorSilence     the same, and make or end silences and acknowledgements',
+        'KapacitorPlan        read as KapacitorRead does, and compare definitions with kapacitor-lab plan',
       ],
       options: [
         option('permissions', 'LIST', 'for add: what the user may do, separated by commas (default: everything)'),

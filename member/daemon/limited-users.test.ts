@@ -31,7 +31,7 @@ test('a limited login sees what is firing and failing, but no key from a script,
   };
   const url = `${receiver.url}/hook/${secret}`;
   const script = `var url = '${url}'\nstream|from().groupBy(*)|httpPost(url).captureResponse()|alert().id('a').crit(lambda: TRUE).topic('t')`;
-  for (const name of ['read', 'silence']) await post('users', { name, password: 'pw', permissions: [name] });
+  for (const name of ['read', 'silence', 'plan']) await post('users', { name, password: 'pw', permissions: [name] });
   for (const name of ['write_points', 'config_api']) await post('users', { name, password: 'pw', permissions: [name] });
   await post('alerts/topics/t/handlers', { id: 'h', kind: 'post', options: { url } });
   await post('templates', { id: 'p', type: 'stream', script });
@@ -59,7 +59,7 @@ test('a limited login sees what is firing and failing, but no key from a script,
       () => read('root', path),
       (text) => text.includes(secret),
     );
-    for (const name of ['read', 'silence']) expect(await read(name, path)).not.toContain(secret);
+    for (const name of ['read', 'silence', 'plan']) expect(await read(name, path)).not.toContain(secret);
   }
   for (const name of ['write_points', 'config_api']) {
     const metrics = await read(name, '/metrics');

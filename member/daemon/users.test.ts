@@ -112,6 +112,7 @@ const users: Readonly<Record<string, { readonly permissions: string; readonly op
   writer: { permissions: 'WriteData:telegraf', opens: ['ping', 'write'] },
   stranger: { permissions: 'WriteData:other', opens: ['ping'] },
   reader: { permissions: 'KapacitorRead', opens: ['ping', ...reading] },
+  planner: { permissions: 'KapacitorPlan', opens: ['ping', ...reading, 'GET /kapacitor/v1/cluster/tasks/'] },
   silencer: { permissions: 'KapacitorSilence', opens: ['ping', ...reading, ...silencing] },
 };
 

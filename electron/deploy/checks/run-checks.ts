@@ -13,7 +13,7 @@ import { withChecks, withDependentsBlocked, type Change, type Step } from '../ch
 import type { RolloutMember } from '../write/rollout.ts';
 import { healthOf } from '../write/health.ts';
 import { withReplacement } from '../write/writer.ts';
-import type { Definitions } from '../server/definitions.ts';
+import { hiddenRefusal, type Definitions } from '../server/definitions.ts';
 import type { Programs } from '../../lab/processes/programs.ts';
 import { readMember, type LongWork } from '../../remote/read-connection.ts';
 import type { ReachedMember } from '../../remote/remote-comparison.ts';
@@ -30,11 +30,14 @@ export type ReadMember = ReachedMember & { readonly before: Definitions };
 export async function readMembers(
   reached: readonly ReachedMember[],
   work: LongWork | undefined,
+  takesDigests = false,
 ): Promise<Result<readonly ReadMember[], string>> {
   const read: ReadMember[] = [];
   for (const { name, api } of reached) {
     const before = await readMember({ name, api }, work);
     if (!before.ok) return err(`${name}: ${before.error}`);
+    const refusal = hiddenRefusal(before.value, takesDigests);
+    if (refusal !== null) return err(`${name}: ${refusal}`);
     read.push({ name, api, before: before.value });
   }
   return read.length === 0 ? err('no member of this cluster is responding') : ok(read);

@@ -9,7 +9,7 @@ import { errorText } from '../../../member/base/error-text.ts';
 import { settingsFile, testEnding } from '../../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
-import type { Definitions, TaskDefinition } from '../server/definitions.ts';
+import { hiddenRefusal, type Definitions, type TaskDefinition } from '../server/definitions.ts';
 import { declaresDatabases } from '../definition.ts';
 import { valueWithoutSecrets } from '../../../member/base/find-secrets.ts';
 import { withoutSecrets } from '../secrets.ts';
@@ -111,6 +111,8 @@ export async function exportProject(
   wanted: string,
   tests: ExportedTests | null,
 ): Promise<Result<ExportResult, string>> {
+  const refusal = hiddenRefusal(all);
+  if (refusal !== null) return err(refusal);
   const { definitions, removed } = withoutSecrets(all, withMark);
   const [dir, secrets] = [fullPath(wanted), [...removed]];
   const files: Files = new Map();

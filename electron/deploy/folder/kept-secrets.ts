@@ -112,3 +112,23 @@ export function marksIn(definition: Definition | null): { readonly certain: numb
   const marks = textsIn(sent).join().split(secretMark).length - 1;
   return { certain: marks + count('name') + count('assignment'), doubtful: count('path') };
 }
+
+/**
+ * Where `${NAME}` has no value, the member keeps its own text, provided that the rest of the text fits. Undefined if it
+ * doesn't. With `isBlind`, the member's text is unknown, so it always fits.
+ */
+export function withUnsetKept(value: unknown, theirs: unknown, isBlind: boolean): unknown {
+  if (typeof value === 'string') {
+    const parts = value.split(/(?<!\$)\$\{[A-Za-z_]\w*\}/).map((part) => part.replaceAll('$${', '${'));
+    if (parts.length === 1) return parts[0];
+    const pattern = new RegExp(`^${parts.map((part) => part.replace(/[^\w\s]/g, String.raw`\$&`)).join('.+')}$`, 's');
+    return typeof theirs === 'string' && (isBlind || pattern.test(theirs)) ? theirs : isBlind ? value : undefined;
+  }
+  if (typeof value !== 'object' || value === null) return value;
+  const inTheirs = new Map(Object.entries(typeof theirs === 'object' ? (theirs ?? {}) : {}));
+  const kept = Object.entries(value).map(
+    ([key, one]) => [key, withUnsetKept(one, inTheirs.get(key), isBlind)] as const,
+  );
+  if (kept.some(([, one]) => one === undefined)) return undefined;
+  return Array.isArray(value) ? kept.map(([, one]) => one) : Object.fromEntries(kept);
+}

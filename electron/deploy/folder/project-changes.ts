@@ -8,6 +8,7 @@ import { parseGoDuration } from '../../../member/base/duration.ts';
 import { belongsAt, matchesAny } from '../../../member/base/placement.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { isObject } from '../../../member/base/shape.ts';
 import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
 import { error, note, warning, withChecks, type Change, type Member, type Step } from '../change.ts';
 import { compare, type Conflict, type Place } from '../compare.ts';
@@ -15,11 +16,14 @@ import { declaresDatabases, isHandler, isTask, keyOfName, listOf, nameOf, type D
 import { hostLackingLogin, hostsWithLogin } from '../lab/placeholders.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 import { scriptWithDatabases } from './export-project.ts';
-import { marksIn, secretMark, withKeptSecrets } from './kept-secrets.ts';
+import { marksIn, secretMark, withKeptSecrets, withUnsetKept } from './kept-secrets.ts';
 import { definitionOf } from './member-sync.ts';
 import { withPlainEndings } from './project-folder.ts';
 
-export interface ProjectEntry extends Pick<ProjectFile, 'members' | 'guessesDatabase' | 'variableOptions'> {
+export interface ProjectEntry extends Pick<
+  ProjectFile,
+  'members' | 'guessesDatabase' | 'variableOptions' | 'variableNames' | 'isUnfilled'
+> {
   readonly own: Definition;
   /** The files that define it. */
   readonly paths: readonly string[];
@@ -32,6 +36,8 @@ export interface ComparedMember extends Member {
 export interface ProjectPolicy extends Pick<Project, 'version'> {
   /** How `kapacitor-lab rollout` treats a project of version 1: it enables no task, and sends `${NAME}` as it is. */
   readonly isOldRollout?: boolean;
+  /** True if neither side has its secrets, because the login may only plan. */
+  readonly isBlind?: boolean;
   /** The addresses of the members that can't be reached. */
   readonly away?: readonly string[];
   /** What `--prune` deletes. It is checked together with the other changes, because it may be half of a rename. */
@@ -100,16 +106,23 @@ const lacksSecret: Conflict = (where) =>
 const lacksLogin: Conflict = (where) =>
   `On ${where}, it would lack a secret, because the file has a URL without the login that the cluster uses for this host. If that is meant, set version: 2 in ${settingsFile}.`;
 
+const lacksValue: Conflict = (where) =>
+  `On ${where}, it needs the value of a \${NAME} that is not known here. Use kapacitor-lab apply, with that variable set.`;
+
 function wantedOf(
   entry: ProjectEntry,
   { member, had }: Place<ComparedMember>,
   all: readonly Place[],
-  { version, isOldRollout = false, logins }: ProjectPolicy & { readonly logins: readonly string[] },
+  { version, isOldRollout = false, isBlind = false, logins }: ProjectPolicy & { readonly logins: readonly string[] },
 ): Result<Definition | null, Conflict> {
   const isOff = isTask(entry.own) && entry.own.status === 'disabled';
   if (!belongsOn(entry, member)) return ok(isOff ? switchedOff(had) : had);
   const model = had ?? all.find((place) => place.had !== null)?.had ?? null;
-  const own = likeDeployed(entry, model, isOldRollout && !isOff);
+  const like = likeDeployed(entry, model, isOldRollout && !isOff);
+  const options = entry.isUnfilled === true ? withUnsetKept(optionsOf(like), optionsOf(had), isBlind) : null;
+  if (options === undefined) return err(lacksValue);
+  const own = isObject(options) ? { ...like, options } : like;
+  if (isBlind) return ok(placed(own, entry, member.before));
   const secretOptions = isHandler(own) ? { secretOptions: entry.variableOptions ?? [] } : {};
   const wanted = had === null ? own : withKeptSecrets({ ...own, ...secretOptions }, had, version === 1);
   const [before, after] = [marksIn(had), marksIn(wanted)];
@@ -206,7 +219,8 @@ function secretNotes(
   const hidden = had !== null && isHandler(had) ? (had.secretOptions ?? []) : [];
   const changed = hidden.filter((name) => name in after && !isDeepStrictEqual(before[name], after[name]));
   const host = had === null ? undefined : hostLackingLogin(had, wanted, hostsWithLogin([had]));
-  const isDoubtful = policy.version === 2 && marksIn(wanted).doubtful > marksIn(had).doubtful;
+  const isDoubtful =
+    policy.version === 2 && policy.isBlind !== true && marksIn(wanted).doubtful > marksIn(had).doubtful;
   return [
     ...changed.map((name) =>
       note(

@@ -3,10 +3,11 @@ import { ignoredLines } from '../../../member/api/ignored-lines.ts';
 import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import type { Project, ProjectFinding } from '../../../member/api/project.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
-import { changeName, namesOf, type RolloutCheck } from '../../contract/connections.ts';
+import { changeName, namesOf, type DefinitionName, type RolloutCheck } from '../../contract/connections.ts';
 import { warning, withChecks, type Change } from '../change.ts';
 import { isTask, keyOfName, listOf, nameOf } from '../definition.ts';
 import { hostLackingLogin, hostsWithLogin } from '../lab/placeholders.ts';
+import { comparable } from './digests.ts';
 import { extrasOf, readInPart, type Extra } from './extras.ts';
 import { projectChanges, type ComparedMember, type ProjectEntry } from './project-changes.ts';
 
@@ -15,7 +16,8 @@ export interface PlanSource {
   readonly entries: readonly ProjectEntry[];
   readonly environment: string | null;
   readonly prunes: boolean;
-  /** See `ProjectPolicy` for these two. */
+  /** See `ProjectPolicy` for these three. */
+  readonly isBlind?: boolean;
   readonly isOldRollout?: boolean;
   readonly away?: readonly string[];
 }
@@ -26,6 +28,8 @@ export interface ProjectPlan {
   readonly extras: readonly Extra[];
   /** What the user should know, and that belongs to no change. */
   readonly remarks: readonly string[];
+  /** The secrets that could not be compared. */
+  readonly uncompared: readonly string[];
   /** The warnings among the remarks that may concern the changes, or mean that some are missing. */
   readonly doubts: readonly string[];
   /** How the cluster will still differ from the files afterwards. */
@@ -35,10 +39,13 @@ export interface ProjectPlan {
 /** `loaded` has what the `[load]` folder of any member owns. */
 export function projectPlan(
   source: PlanSource,
-  members: readonly ComparedMember[],
+  read: readonly ComparedMember[],
   loaded: readonly LoadedDefinition[],
 ): ProjectPlan {
-  const { project, entries, prunes, isOldRollout = false, away = [] } = source;
+  const { project, prunes, isOldRollout = false, isBlind = false, away = [] } = source;
+  const { entries, members, uncompared } = isBlind
+    ? comparable(source.entries, read)
+    : { entries: source.entries, members: read, uncompared: [] };
   const { version, findings = [] } = project;
   const all = extrasOf(entries, project, members, loaded);
   const removals = all.filter(({ spared }) => prunes && spared === null);
@@ -53,7 +60,7 @@ export function projectPlan(
   const extras = all.filter((extra) => !removals.includes(extra) && !off.includes(extra));
   const pathsOf = new Map(entries.map(({ own, paths }) => [keyOfName(nameOf(own)), paths]));
   const told = new Set<ProjectFinding>();
-  const changes = projectChanges(entries, members, { version, isOldRollout, away, removals, switchedOff }).map(
+  const changes = projectChanges(entries, members, { version, isOldRollout, isBlind, away, removals, switchedOff }).map(
     (change) => {
       const own = findings.filter(({ path }) => pathsOf.get(keyOfName(change))?.includes(path));
       for (const finding of own) told.add(finding);
@@ -68,6 +75,7 @@ export function projectPlan(
   return {
     changes,
     extras,
+    uncompared: uncomparedIn(entries, uncompared),
     remarks: [
       ...folderRemarks(source),
       ...others.map(({ isWarning, text }) => `${isWarning ? 'Warning' : 'Note'}: ${text}`),
@@ -92,6 +100,16 @@ export function projectPlan(
         : [`--prune does not delete ${namesOf(withheld)}, because ${withheld[0]?.spared}.`]),
     ],
   };
+}
+
+function uncomparedIn(entries: readonly ProjectEntry[], withSecrets: readonly DefinitionName[]): readonly string[] {
+  const keys = new Set(withSecrets.map(keyOfName));
+  return entries.flatMap(({ own, isUnfilled, variableNames = [] }) => {
+    const name = nameOf(own);
+    const variables = isUnfilled === true ? [...new Set(variableNames)].map((one) => `\${${one}}`) : [];
+    const parts = [...variables, ...(keys.has(keyOfName(name)) ? ['secrets'] : [])];
+    return parts.length === 0 ? [] : [`${changeName(name)}: ${parts.join(', ')} not compared`];
+  });
 }
 
 function checkOf({ text, isWarning }: ProjectFinding): RolloutCheck {

@@ -1,5 +1,6 @@
 /** Reads the templates, tasks and topic handlers from a running Kapacitor. Sends only GET requests. */
 import { z } from 'zod';
+import { digests, hiddenText } from '../../../member/api/hidden.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { KapacitorApi, Query } from './kapacitor-api.ts';
 
@@ -193,3 +194,14 @@ export function definitionIn(answer: unknown, { kind, topic }: ItemName) {
   if (topic === null) return (kind === 'task' ? taskSchema : templateSchema).safeParse(answer).data;
   return handlerSchema.transform((handler): HandlerDefinition => ({ ...handler, topic })).safeParse(answer).data;
 }
+
+/** Why these are not the real definitions, if the login gets something else in their place. Otherwise null. */
+export function hiddenRefusal({ templates, tasks, handlers }: Definitions, takesDigests = false): string | null {
+  const text = JSON.stringify([templates, tasks, handlers]);
+  if (text.includes(hiddenText)) return onlyReads;
+  return takesDigests || text.search(digests) < 0 ? null : onlyPlans;
+}
+
+export const onlyReads =
+  "this login can't see scripts and options; ask an admin for the permission KapacitorAPI, or for KapacitorPlan if you only plan";
+export const onlyPlans = 'this login may only run kapacitor-lab plan; ask an admin for the permission KapacitorAPI';

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { changeOf, type Policy, type Wanted } from '../compare.ts';
 import { definitionsOf, isHandler, isSame, isTask, nameOf, type Definition } from '../definition.ts';
-import type { Definitions, ItemName } from '../server/definitions.ts';
+import { hiddenRefusal, type Definitions, type ItemName } from '../server/definitions.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
 import { lookAt, withReplacement, Writer } from './writer.ts';
 
@@ -48,6 +48,8 @@ type CopyAt = Copied & { readonly target: string };
 export async function copyDefinitions(definitions: Definitions, options: CopyOptions): Promise<Result<void, string>> {
   const { targets, isLab, signal, onItem } = options;
   const [first] = targets;
+  const refusal = hiddenRefusal(definitions);
+  if (refusal !== null) return err(refusal);
   const busy = isLab ? ok(new Set<string>()) : await busyTopics(first.api);
   if (!busy.ok) return busy;
   for (const { reason, ...name } of definitions.unreadable) onItem({ ...name, outcome: 'failed', reason });

@@ -30,7 +30,7 @@ import type { Router } from './router.ts';
 import { laterWriteError } from './routes/later-writes.ts';
 import type { FastWrite } from './write-lane.ts';
 import type { Admission } from '../users/admission.ts';
-import { areaOf, maySeeSecrets, type Refusal, type User } from '../users/permissions.ts';
+import { areaOf, maySeeSecrets, seesDigests, type Refusal, type User } from '../users/permissions.ts';
 import { withoutSecrets } from '../users/without-secrets.ts';
 import { basePath, previewPath } from '../../api/paths.ts';
 
@@ -302,6 +302,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
     user = admitted.value;
   }
   const hidesSecrets = user !== undefined && !maySeeSecrets(user);
+  const showsDigests = user !== undefined && seesDigests(user);
   if (route === undefined) {
     request.resume();
     return send(response, headers, failure(404, 'Not Found'), isGzipped);
@@ -312,6 +313,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
     uri,
     query,
     hidesSecrets,
+    showsDigests,
     login: user?.name,
     hasLeft: () => request.socket.destroyed,
     header: (name) => {
@@ -328,7 +330,12 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
     return reply.write(response).finally(() => serving.streams.delete(response));
   }
   const isCleaned = hidesSecrets && reply.kind === 'json' && reply.status === 200 && areaOf(path) === 'api';
-  send(response, headers, isCleaned ? { ...reply, value: withoutSecrets(reply.value) } : reply, isGzipped);
+  send(
+    response,
+    headers,
+    isCleaned ? { ...reply, value: withoutSecrets(reply.value, showsDigests) } : reply,
+    isGzipped,
+  );
   serving.limits.holdAnswer(response);
 }
 

@@ -14,6 +14,8 @@ export interface Exchange {
   readonly query: Query;
   /** True if the user must see no secret. The server cleans `json` replies; a route must clean any other kind itself. */
   readonly hidesSecrets?: boolean;
+  /** True if the user gets digests of what is hidden in definitions. */
+  readonly showsDigests?: boolean;
   /** The user who has logged in, if the member has logins. */
   readonly login?: string | undefined;
   /** True once the client has closed its connection, so that long work can stop. */

@@ -72,7 +72,12 @@ const examples = ['/a', '1s', '1', 'http://localhost', 'crc32'];
 export function readHandler(
   source: Source,
   environment: Environment,
-  { original, variables, version }: Pick<CheckOptions, 'original'> & ProjectRequest & Pick<Project, 'version'>,
+  {
+    original,
+    variables: offered,
+    leavesUnset,
+    version,
+  }: Pick<CheckOptions, 'original'> & ProjectRequest & Pick<Project, 'version'>,
 ): CheckedFile {
   const document = documentOf(source);
   const handler = document.ok ? handlerDefinition(document.value) : document;
@@ -85,8 +90,10 @@ export function readHandler(
   const written = !isOverlaid ? given : version === 1 ? { ...given, ...more } : merged(given, more);
   const names = variablesIn(written);
   // `echo` and the files of secret stores end a value with a line break, which no URL, header or key may have.
-  const valueOf = (name: string): string => (ownOf(variables ?? {}, name) ?? '').replace(/[\r\n]+$/, '');
+  const valueOf = (name: string): string => (ownOf(offered ?? {}, name) ?? '').replace(/[\r\n]+$/, '');
   const secrets = names.map(valueOf);
+  const isUnfilled = leavesUnset === true && secrets.includes('');
+  const variables = isUnfilled ? undefined : offered;
   if (variables !== undefined && secrets.includes(''))
     return broken(source, `the environment variable "${names[secrets.indexOf('')]}" is not set, or is empty`);
   const options = variables === undefined ? written : filled(written, valueOf);
@@ -110,6 +117,7 @@ export function readHandler(
     ...fileOf(source, { name: { kind: 'handler', id, topic }, body }, findings),
     variableOptions: entries.filter(([, value]) => variablesIn(value).length > 0).map(([key]) => key),
     variableNames: [...names],
+    ...(isUnfilled ? { isUnfilled } : {}),
   };
 }
 

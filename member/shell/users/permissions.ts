@@ -2,13 +2,13 @@
  * What a user may do (rule D27). These are the InfluxDB Enterprise permissions that are relevant to Kapacitor. They
  * apply to all databases (scope "") or to a single one; the distinction matters only for writing points.
  */
-import { acknowledgementsPath, basePath, silencesPath } from '../../api/paths.ts';
+import { acknowledgementsPath, basePath, silencesPath, wholeTasksPath } from '../../api/paths.ts';
 import { writePaths } from '../network/write-target.ts';
 
 export const knownPermissions = ['KapacitorAPI', 'KapacitorConfigAPI', 'WriteData'] as const;
 
-/** Parts of `KapacitorAPI` that show no secret. The second includes the first. InfluxDB Enterprise has neither. */
-export const limitedPermissions = ['KapacitorRead', 'KapacitorSilence'] as const;
+/** Parts of `KapacitorAPI` that show no secret. The others include the first. InfluxDB Enterprise has none of them. */
+export const limitedPermissions = ['KapacitorRead', 'KapacitorSilence', 'KapacitorPlan'] as const;
 
 /** Marks a user of the type `admin`, who has every permission. InfluxDB Enterprise has no permission of this name. */
 export const adminPermission = 'KapacitorAdmin';
@@ -88,7 +88,9 @@ const readablePaths = [
 const silencingPaths = [silencesPath, acknowledgementsPath].flatMap((path) => [path, `${path}/`]);
 
 function isWithinLimits(user: User, method: string, path: string): boolean {
-  if (method === 'GET') return isLimited(user) && isAmong(path, readablePaths);
+  // A plan asks this route whether a task can be replaced without deleting it.
+  const paths = seesDigests(user) ? [...readablePaths, `${wholeTasksPath}/`] : readablePaths;
+  if (method === 'GET') return isLimited(user) && isAmong(path, paths);
   return has(user, 'KapacitorSilence', '') && isAmong(path, silencingPaths);
 }
 
@@ -110,6 +112,10 @@ function beyondLimits(user: User, method: string, path: string): string {
 /** Even a login that only writes points may read `/metrics`, where a handler's error can quote a secret. */
 export function maySeeSecrets(user: User): boolean {
   return mayEnter(user, 'api');
+}
+
+export function seesDigests(user: User): boolean {
+  return isLimited(user) && has(user, 'KapacitorPlan', '');
 }
 
 /** True if the user reads the API only through one of the limited permissions. */

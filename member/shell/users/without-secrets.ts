@@ -3,28 +3,30 @@
  * anywhere in a script, in a handler's URL, or in the words of a receiver that echoes the request. So these parts are
  * hidden whole, instead of searched.
  */
+import { hiddenText } from '../../api/hidden.ts';
 import { isObject } from '../../base/shape.ts';
 import type { GoJson } from '../json/go-json.ts';
+import { optionDigests, scriptDigests, varDigests } from './as-digests.ts';
 
-export const hiddenText = '[hidden: needs the permission KapacitorAPI]';
-
-export function withoutSecrets(value: unknown): GoJson {
-  if (Array.isArray(value)) return value.map(withoutSecrets);
+/** With `showsDigests`, scripts, vars and options keep their form, so that a plan can compare them. */
+export function withoutSecrets(value: unknown, showsDigests = false): GoJson {
+  if (Array.isArray(value)) return value.map((one) => withoutSecrets(one, showsDigests));
   // Every answer consists of values that can be written as JSON.
   if (!isObject(value)) return value as GoJson;
   return Object.fromEntries(
-    Object.entries(value).map(([key, member]) => [key, shownMember(key, member, value['kind'])]),
+    Object.entries(value).map(([key, member]) => [key, shownMember(key, member, value['kind'], showsDigests)]),
   );
 }
 
 /** `kind` is that of the observation, if the key belongs to one. */
-function shownMember(key: string, value: unknown, kind: unknown): GoJson {
+function shownMember(key: string, value: unknown, kind: unknown, showsDigests: boolean): GoJson {
   switch (key) {
     case 'script':
-      return `// ${hiddenText}\n`;
+      return showsDigests ? scriptDigests(String(value)) : `// ${hiddenText}\n`;
     case 'vars':
-      return {};
+      return showsDigests ? varDigests(value) : {};
     case 'options':
+      if (showsDigests) return optionDigests(value);
       return isObject(value) ? Object.fromEntries(Object.keys(value).map((name) => [name, hiddenText])) : null;
     case 'error':
     case 'last-error':
@@ -39,7 +41,7 @@ function shownMember(key: string, value: unknown, kind: unknown): GoJson {
     case 'match':
       return value as GoJson;
     default:
-      return withoutSecrets(value);
+      return withoutSecrets(value, showsDigests);
   }
 }
 

@@ -60,7 +60,12 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
     {
       method: 'GET',
       pattern: cluster,
-      handle: () => json({ ...viewJson(api.view(), api.warnings()), comparison: api.comparison() ?? undefined }),
+      handle: ({ hidesSecrets, showsDigests }) =>
+        json({
+          ...viewJson(api.view(), api.warnings()),
+          comparison: api.comparison() ?? undefined,
+          definitions: showsDigests === true ? 'digests' : hidesSecrets === true ? 'hidden' : undefined,
+        }),
     },
     { method: 'POST', pattern: `${cluster}/members`, handle: (exchange) => addMember(exchange, api) },
     {

@@ -2,7 +2,7 @@
 import { json } from '../exchange.ts';
 import type { Route } from '../router.ts';
 import type { Statistic } from '../../statistics/statistics.ts';
-import { hiddenText } from '../../users/without-secrets.ts';
+import { hiddenText } from '../../../api/hidden.ts';
 
 export interface HealthApi {
   /** Reasons why this member should not currently receive requests. */

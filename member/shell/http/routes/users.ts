@@ -21,6 +21,7 @@ const ownNames = {
   write_points: 'WriteData',
   read: 'KapacitorRead',
   silence: 'KapacitorSilence',
+  plan: 'KapacitorPlan',
 } as const;
 
 /** `accounts` is null if the users come from a meta service. */
