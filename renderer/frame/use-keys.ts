@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import type { HostState } from '../../electron/contract/state.ts';
 import { useTabs, type ClusterTabs } from '../shared/app/cluster-tabs.ts';
-import { isInTerminal, isTyping } from '../shared/app/keys.ts';
+import { hasMod, isInTerminal, isTyping } from '../shared/app/keys.ts';
 import { presentHost, useLab } from '../shared/app/lab-context.tsx';
 import { goTo, openManual, openTerminal, session, toggleDock, togglePresenter } from '../shared/app/session.ts';
 import { chooseFile } from '../shared/files/open-file.ts';
@@ -13,13 +13,15 @@ import { chooseFolder } from '../shared/project/use-project.ts';
 
 type Run = () => void;
 
-/** The app's keyboard shortcuts. While a terminal has focus, any shortcut that a shell might use is disabled. */
+/** The app's keyboard shortcuts. None takes a key that the text field or the shell with the focus needs. */
 export function useKeys(isLabOpen: boolean): void {
   const lab = useLab();
   const tabs = useTabs();
   useEffect(() => {
     const actions = actionsOf(lab);
     const onKey = (event: KeyboardEvent): void => {
+      // Windows reports AltGr, which types characters, as Ctrl and Alt.
+      if (event.isComposing || event.getModifierState('AltGraph')) return;
       const run =
         everywhere(event, tabs) ??
         (isLabOpen ? inLab(event, actions, lab.feed.replay, () => presentHost(lab.feed.store.getState())) : null);
@@ -33,20 +35,16 @@ export function useKeys(isLabOpen: boolean): void {
   }, [lab, tabs, isLabOpen]);
 }
 
-function isMod(event: KeyboardEvent): boolean {
-  return event.ctrlKey || event.metaKey;
-}
-
 function everywhere(event: KeyboardEvent, tabs: ClusterTabs): Run | null {
   const key = event.key.toLowerCase();
-  if (isMod(event) && !event.altKey && ((key === 'k' && !event.shiftKey) || (key === 'p' && event.shiftKey)))
+  if (hasMod(event) && !event.altKey && ((key === 'k' && !event.shiftKey) || (key === 'p' && event.shiftKey)))
     return () => session.setState({ isPaletteOpen: true });
-  if (isMod(event) && key === 'o' && !event.altKey && !event.shiftKey && !isInTerminal(event.target))
+  if (hasMod(event) && key === 'o' && !event.altKey && !event.shiftKey && !isInTerminal(event.target))
     return () => chooseFile(tabs);
   // A browser keeps this key for its own tabs.
-  if (isMod(event) && key === 'w' && !event.altKey && !event.shiftKey && !isInTerminal(event.target))
+  if (hasMod(event) && key === 'w' && !event.altKey && !event.shiftKey && !isInTerminal(event.target))
     return session.getState().isListShown ? null : () => tabs.close(session.getState().cluster);
-  if (event.key === '?' && !isTyping(event.target) && !isMod(event))
+  if (event.key === '?' && !isTyping(event.target) && !hasMod(event))
     return () => session.setState({ isKeyTableOpen: true });
   if (event.ctrlKey && event.key === 'Tab') return () => tabs.openNext(event.shiftKey ? -1 : 1);
   if (event.key === 'F1' && !isInTerminal(event.target)) return () => openManual();
@@ -57,27 +55,28 @@ function everywhere(event: KeyboardEvent, tabs: ClusterTabs): Run | null {
 function inLab(event: KeyboardEvent, actions: Actions, replay: Replay, host: () => HostState): Run | null {
   const key = event.key.toLowerCase();
   const { screen } = session.getState();
-  if (event.key === 'F11' || (isMod(event) && event.shiftKey && key === 'e'))
+  if (event.key === 'F11' || (hasMod(event) && event.shiftKey && key === 'e'))
     return replay.isPast ? null : togglePresenter;
   // On a Mac, ⌥ turns a digit into another character, so use the key's position.
   const digit = event.metaKey ? event.code.replace('Digit', '') : key;
-  if (isMod(event) && event.altKey && /^[1-9]$/.test(digit)) {
+  if (hasMod(event) && event.altKey && /^[1-9]$/.test(digit)) {
     const name = host().members[Number(digit) - 1]?.name;
     return name === undefined ? null : () => openTerminal(name);
   }
   if (isInTerminal(event.target)) return null;
   if (event.key === 'Escape' && replay.isPast && !replay.isFilm && !isTyping(event.target) && !hasOverlay())
     return () => replay.leave();
-  if (isMod(event) && event.shiftKey && key === 'h') return () => void actions.healAll();
-  if (isMod(event) && event.shiftKey && key === 'o' && host().connection === null && !replay.isPast)
+  if (hasMod(event) && event.shiftKey && key === 'h') return () => void actions.healAll();
+  if (hasMod(event) && event.shiftKey && key === 'o' && host().connection === null && !replay.isPast)
     return () => chooseFolder('open');
-  if (event.altKey && event.key === 'ArrowLeft') return () => window.history.back();
-  if (event.altKey && event.key === 'ArrowRight') return () => window.history.forward();
-  if (!isMod(event) || event.shiftKey || event.altKey) return null;
+  const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+  if (event.altKey && step !== undefined) return isTyping(event.target) ? null : () => window.history.go(step);
+  if (!hasMod(event) || event.shiftKey || event.altKey) return null;
   if (key === 'z') return isTyping(event.target) ? null : () => void actions.undo();
   if (key === 'j') return toggleDock;
   if (key === 'i') return toggleInspector;
-  if (key === 'f') return focusFilter();
+  // An editor has a search of its own.
+  if (key === 'f') return event.target instanceof Element && event.target.closest('.cm-editor') ? null : focusFilter();
   const target = mainScreens(host().connection === null)[Number(key) - 1];
   return target === undefined ? null : () => goTo(target.id, target.id === screen ? nextView(target) : undefined);
 }

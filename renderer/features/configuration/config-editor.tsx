@@ -5,6 +5,7 @@ import { createPortal } from 'react-dom';
 import type { ConfigCheck, MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import { tomlEntries, valueText, type TomlEntry } from '../../../member/base/toml-text.ts';
 import { optionAt } from '../../../member/config/schema.ts';
+import { hasMod } from '../../shared/app/keys.ts';
 import type { Configs } from '../../shared/api/use-configs.ts';
 import { useCursorWords } from '../../shared/app/editing.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
@@ -69,7 +70,7 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
     view?.focus();
   };
   const keys = (event: KeyboardEvent): void => {
-    if (!(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 's') return;
+    if (!hasMod(event) || event.key.toLowerCase() !== 's') return;
     event.preventDefault();
     onApply();
   };

@@ -10,7 +10,7 @@ import { useSamples } from '../../shared/api/use-samples.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { readChosenFile } from '../../shared/files/chosen-file.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { keyText } from '../../shared/app/keys.ts';
+import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useCanChange, useHost, useIsLost, useLab } from '../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { withoutSecret } from '../../state/selectors/commands.ts';
@@ -84,7 +84,7 @@ export default function LinesView(): ReactElement {
         <div
           className="flex min-h-0 min-w-0 flex-1 flex-col"
           onKeyDownCapture={(event) => {
-            if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+            if (event.key !== 'Enter' || !hasMod(event)) return;
             event.preventDefault();
             event.stopPropagation();
             void send();

@@ -2,6 +2,7 @@
 import { Equal, RefreshCw } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { Comparison } from '../../../electron/contract/configuration.ts';
+import { hasMod } from '../../shared/app/keys.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { Comparing } from '../../shared/connections/comparing.tsx';
@@ -91,8 +92,7 @@ function Body({
   };
   const keys = (event: KeyboardEvent): void => {
     if (event.key === 'F7') go(different, event.shiftKey ? -1 : 1);
-    else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && canChange && target?.isClear === true)
-      void run(target);
+    else if (event.key === 'Enter' && hasMod(event) && canChange && target?.isClear === true) void run(target);
     else return;
     event.preventDefault();
   };

@@ -2,7 +2,7 @@ import { Bell, SquarePen, TriangleAlert, Undo2 } from 'lucide-react';
 import { useMemo, useRef, type ReactElement, type RefObject } from 'react';
 import type { EditorView } from '@codemirror/view';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { keyText } from '../../shared/app/keys.ts';
+import { hasMod, keyText } from '../../shared/app/keys.ts';
 import type { NewTask } from '../../shared/rules/new-task.ts';
 import { missingIn, withAmount, type Rule } from '../../shared/rules/rule.ts';
 import { Sentence } from '../../shared/text/sentence.tsx';
@@ -55,7 +55,7 @@ export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {
     <div
       className="flex min-h-0 flex-1 flex-col"
       onKeyDown={(event) => {
-        if (!(event.ctrlKey || event.metaKey) || event.shiftKey || event.key.toLowerCase() !== 'e') return;
+        if (!hasMod(event) || event.shiftKey || event.key.toLowerCase() !== 'e') return;
         event.preventDefault();
         editor.current?.focus();
       }}

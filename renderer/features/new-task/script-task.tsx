@@ -1,6 +1,6 @@
 import { WandSparkles } from 'lucide-react';
 import { useId, type ReactElement } from 'react';
-import { keyText } from '../../shared/app/keys.ts';
+import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { useDataNames } from '../../shared/tickscript/use-data-names.ts';
@@ -33,7 +33,7 @@ export function ScriptTask({ task }: { readonly task: NewTask }): ReactElement {
         data-region="canvas"
         className="flex min-h-0 flex-1 flex-col"
         onKeyDown={(event) => {
-          if (!(event.ctrlKey || event.metaKey) || !event.shiftKey || event.key.toLowerCase() !== 'f') return;
+          if (!hasMod(event) || !event.shiftKey || event.key.toLowerCase() !== 'f') return;
           event.preventDefault();
           changeNewTask({ own: formatScript(script) });
         }}

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef, type ReactElement } from 'react';
 import { taskNames, taskNamesPath } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { changeDraft } from '../../shared/app/drafts.ts';
-import { keyText } from '../../shared/app/keys.ts';
+import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { changeNewTask, discardNewTask, type NewTask } from '../../shared/rules/new-task.ts';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
@@ -120,7 +120,7 @@ export function TaskHead({ task, content, isOff }: TaskHeadProps): ReactElement 
   });
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
-      if (!(event.ctrlKey || event.metaKey) || event.shiftKey || event.key.toLowerCase() !== 's') return;
+      if (!hasMod(event) || event.shiftKey || event.key.toLowerCase() !== 's') return;
       event.preventDefault();
       if (!latest.current.isOff) void latest.current.run();
     };

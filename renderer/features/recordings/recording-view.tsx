@@ -1,5 +1,6 @@
 import { ChevronDown, FileCode2, Play, Send } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { hasMod } from '../../shared/app/keys.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
@@ -47,7 +48,7 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     const differences = replayed.rows.filter(({ change }) => change !== 'same');
-    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) playhead.play(speed);
+    if (event.key === 'Enter' && hasMod(event)) playhead.play(speed);
     else if (event.target !== event.currentTarget) return;
     else if (event.key === ' ') playhead.toggle();
     else if (step !== undefined && differences.length > 0) {

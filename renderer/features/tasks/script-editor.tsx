@@ -1,6 +1,6 @@
 import { ChevronDown, Undo2, WandSparkles } from 'lucide-react';
 import type { ComponentProps, ReactElement, ReactNode } from 'react';
-import { keyText } from '../../shared/app/keys.ts';
+import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { LoadNotice } from '../../shared/tasks/load-notice.tsx';
 import type { TaskContent } from '../../shared/tasks/task-changes.ts';
@@ -51,7 +51,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
       aria-label={`Script of ${id}`}
       className="@container flex min-h-0 min-w-0 flex-1 flex-col"
       onKeyDown={(event) => {
-        if (!canChange || !(event.ctrlKey || event.metaKey)) return;
+        if (!canChange || !hasMod(event)) return;
         const key = event.key.toLowerCase();
         if (key !== 's' && !(key === 'f' && event.shiftKey)) return;
         event.preventDefault();

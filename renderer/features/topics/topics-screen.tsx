@@ -1,6 +1,7 @@
 import { FileCode, Plus, SearchX, Split } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import { hasMod } from '../../shared/app/keys.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useLacks } from '../../shared/app/lab-context.tsx';
@@ -126,11 +127,11 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
   const own = useMemo(() => lastEvents(alerts, ownTopic, count), [alerts, ownTopic, count]);
   const others = (data.handlers.get(choice?.topic ?? '') ?? []).filter(({ id }) => id !== choice?.id);
   const onKey = (event: KeyboardEvent): void => {
-    if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 's') {
+    if (hasMod(event) && event.key.toLowerCase() === 's') {
       event.preventDefault();
       if (editing.isEdited) void editing.save();
     }
-    if ((event.ctrlKey || event.metaKey) && event.key === 'Enter') {
+    if (hasMod(event) && event.key === 'Enter') {
       event.preventDefault();
       event.currentTarget.querySelector<HTMLElement>('[data-send-test]')?.click();
     }

@@ -9,7 +9,7 @@ import { copyText } from '../../ui/clipboard.ts';
 import { FocusReturn } from '../../ui/focus-return.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
-import { keyText } from '../../shared/app/keys.ts';
+import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../shared/app/session.ts';
 import { groupOrder, matchEntries, paletteEntries, paletteSources, type PaletteEntry } from './palette-entries.ts';
@@ -56,7 +56,7 @@ function PaletteBody(): ReactElement {
     each.run();
   };
   const onKey = (event: KeyboardEvent): void => {
-    if (!(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 'c' || entry?.command === undefined) return;
+    if (!hasMod(event) || event.key.toLowerCase() !== 'c' || entry?.command === undefined) return;
     if ((window.getSelection()?.toString() ?? '') !== '') return;
     event.preventDefault();
     void copyText(entry.command);

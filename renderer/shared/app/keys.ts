@@ -6,6 +6,11 @@ export function keyText(keys: string): string {
   return isMac ? keys.replaceAll('Ctrl', '⌘').replaceAll('Alt', '⌥') : keys;
 }
 
+/** Whether the system's key for shortcuts is down. On a Mac that is only ⌘, because text fields need Ctrl there. */
+export function hasMod(event: Pick<KeyboardEvent, 'ctrlKey' | 'metaKey'>): boolean {
+  return isMac ? event.metaKey : event.ctrlKey;
+}
+
 export interface KeyLine {
   readonly keys: string;
   readonly does: string;
@@ -25,7 +30,7 @@ export const keyTable: readonly KeyLine[] = [
   { keys: 'Ctrl Z', does: 'undo the last fault' },
   { keys: 'Ctrl Shift H', does: 'heal all faults' },
   { keys: 'F6, Shift F6', does: 'next or previous part of the window' },
-  { keys: 'Alt Left, Alt Right', does: 'previous or next screen' },
+  { keys: 'Alt Left, Alt Right', does: 'previous or next screen, except in a text field' },
   { keys: 'arrows on the map', does: 'go to the nearest member or link' },
   { keys: 'Enter, F, Esc', does: 'inspect, open the fault menu, deselect' },
   { keys: 'Ctrl S', does: 'define the script that is being edited' },

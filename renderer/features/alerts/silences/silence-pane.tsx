@@ -7,7 +7,7 @@ import type { Firing } from '../../../shared/alerts/firing.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { isCancelled, useMemberApi, type ApiChange } from '../../../shared/api/member-api.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
-import { keyText } from '../../../shared/app/keys.ts';
+import { hasMod, keyText } from '../../../shared/app/keys.ts';
 import { useAddress, useCanChange } from '../../../shared/app/lab-context.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { counted, dayAndTime } from '../../../state/selectors/words.ts';
@@ -112,7 +112,7 @@ function Form({ silence, alerts, member, onClose }: PaneProps): ReactElement {
       'The silence has ended.',
     );
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key.toLowerCase() !== 's' || !(event.ctrlKey || event.metaKey) || event.repeat) return;
+    if (event.key.toLowerCase() !== 's' || !hasMod(event) || event.repeat) return;
     event.preventDefault();
     void save();
   };

@@ -4,7 +4,7 @@ import { useDeferredValue, useMemo, useState, type KeyboardEvent, type ReactElem
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 import { useDraft } from '../../../shared/app/drafts.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
-import { keyText } from '../../../shared/app/keys.ts';
+import { hasMod, keyText } from '../../../shared/app/keys.ts';
 import { useInspectorOpen } from '../../../shared/app/use-inspector.ts';
 import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
 import { fileDraftName, fileName, idOfFile, taskOfFile } from '../../../shared/project/use-project.ts';
@@ -62,7 +62,7 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
   const marked = useMemo(() => (node === null ? [] : nodes.linesOf(node)), [nodes, node]);
   const isInspectorOpen = useInspectorOpen();
   const onKeyDown = (event: KeyboardEvent): void => {
-    const key = event.ctrlKey || event.metaKey ? event.key.toLowerCase() : '';
+    const key = hasMod(event) ? event.key.toLowerCase() : '';
     if (key !== 's' && !(key === 'f' && event.shiftKey && isScript)) return;
     event.preventDefault();
     if (key === 's') void save();
