@@ -204,7 +204,7 @@ function NodeFigures({
       <div className="mb-2 flex items-baseline gap-2">
         <h3 className="font-[550]">{title}</h3>
         <span className="num ml-auto text-xs text-ink-3">
-          {shortTime(ns)} per point, {counted(errors, 'error')}
+          up to {shortTime(ns)} per point, {counted(errors, 'error')}
         </span>
       </div>
       {errors > 0 && lastError !== undefined && (

@@ -24,12 +24,11 @@ test('a window that has seen all its hosts is not', () => {
   expect(costWarnings({ node: aNode({ working_cardinality: 6 }), growth: null, held: 300 })).toEqual([]);
 });
 
-test('many series, slow nodes and large windows are flagged', () => {
+test('many series and large windows are flagged, but not one slow stretch', () => {
   const node = aNode({ working_cardinality: 12_000, avg_exec_time_ns: 2_000_000 });
   expect(costWarnings({ node, growth: null, held: 5_000_000 })).toEqual([
     expect.stringMatching(/^handles 12.000 series/),
     expect.stringMatching(/^keeps about 5.000.000 points/),
-    expect.stringMatching(/^takes 2 ms per point\. More than 500 points per second/),
   ]);
 });
 

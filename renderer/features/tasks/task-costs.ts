@@ -2,9 +2,9 @@
 import { parseDuration } from '../../../member/tick/text/duration.ts';
 import type { ScriptNode } from '../../shared/tickscript/script-nodes.ts';
 import { figure } from '../../state/selectors/words.ts';
-import { shortTime, type PipelineNode } from './pipeline-figures.ts';
+import type { PipelineNode } from './pipeline-figures.ts';
 
-export const costLimits = { series: 10_000, nsPerPoint: 1_000_000, heldPoints: 1_000_000 } as const;
+export const costLimits = { series: 10_000, heldPoints: 1_000_000 } as const;
 
 /** A snapshot of each node's series count. */
 export interface SeriesReading {
@@ -57,9 +57,12 @@ interface NodeCost {
   readonly held: number | null;
 }
 
-/** The warnings for a node. Each completes a sentence that starts with the node's name. */
+/**
+ * The warnings for a node. Each completes a sentence that starts with the node's name. There is none about time, because
+ * members report the slowest stretch so far, which says nothing about the rate that a node can handle.
+ */
 export function costWarnings({ node: { title, stats }, growth, held }: NodeCost): readonly string[] {
-  const { working_cardinality: series = 0, avg_exec_time_ns: ns = 0 } = stats;
+  const { working_cardinality: series = 0 } = stats;
   const perPoint =
     title === 'window' ? 'The latest points of each series are kept in memory' : 'Each series uses memory';
   const remedy = 'Group by fewer tags, or drop old series with |barrier().idle(10m).delete(TRUE).';
@@ -74,9 +77,6 @@ export function costWarnings({ node: { title, stats }, growth, held }: NodeCost)
       ? [
           `keeps about ${figure(held)} points in memory. Choose a shorter period, or reduce the data before it reaches this node.`,
         ]
-      : []),
-    ...(ns >= costLimits.nsPerPoint
-      ? [`takes ${shortTime(ns)} per point. More than ${figure(1e9 / ns)} points per second would cause a backlog.`]
       : []),
   ];
 }

@@ -12,6 +12,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
 import { moveInRows } from './row-keys.ts';
 import type { Source, TopicRow } from './use-topic-data.ts';
+import { isInlineTopic } from './who-gets-it.ts';
 
 interface TopicTableProps {
   readonly rows: readonly TopicRow[];
@@ -105,7 +106,9 @@ function Row({
       </td>
       {!isNarrow && <td>{row.sources === null ? '–' : <Sources sources={row.sources} />}</td>}
       <td className="num text-right">{row.events === null ? '–' : figure(row.events)}</td>
-      <td className="num text-right">{handlers === null ? 'unknown' : figure(handlers)}</td>
+      <td className="num text-right">
+        {isInlineTopic(row.topic) && !handlers ? 'in script' : handlers === null ? 'unknown' : figure(handlers)}
+      </td>
     </tr>
   );
 }

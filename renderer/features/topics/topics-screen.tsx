@@ -159,6 +159,7 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
             <LoadingPanel what={`Reading the handlers from ${data.member ?? 'a member'}`} />
           ) : (
             <WhoTable
+              topic={topic.topic}
               rows={who}
               events={events}
               chosen={valid === null || choice === null ? null : { ...valid, id: choice.id ?? valid.id }}

@@ -154,3 +154,6 @@ export function noteOn(
   const match = `(${handler.match.trim()}) OR level() == OK`;
   return passes(match, 0) ? { kind: 'no-ok', match } : null;
 }
+
+/** Kapacitor makes such a topic for the handlers in a script, and doesn't list them. */
+export const isInlineTopic = (topic: string): boolean => /^main:.+:alert\d+$/.test(topic);

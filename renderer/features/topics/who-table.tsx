@@ -12,9 +12,10 @@ import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 import { moveInRows } from './row-keys.ts';
-import { isUnknown, type EventColumn, type HandlerRow } from './who-gets-it.ts';
+import { isInlineTopic, isUnknown, type EventColumn, type HandlerRow } from './who-gets-it.ts';
 
 interface WhoTableProps {
+  readonly topic: string;
   readonly rows: readonly HandlerRow[];
   readonly events: readonly EventColumn[];
   readonly chosen: HandlerSpec | null;
@@ -25,12 +26,18 @@ interface WhoTableProps {
   readonly onDelete?: (handler: HandlerSpec) => void;
 }
 
-export function WhoTable({ rows, events, chosen, onNew, ...rest }: WhoTableProps): ReactElement {
+export function WhoTable({ rows, events, chosen, onNew, topic, ...rest }: WhoTableProps): ReactElement {
+  if (rows.length === 0 && isInlineTopic(topic))
+    return (
+      <EmptyPanel icon={handlerIcon('post')} title="The task sends these alerts itself.">
+        Its script has a handler, such as .post(). Kapacitor makes this topic for it.
+      </EmptyPanel>
+    );
   if (rows.length === 0) {
     return (
       <EmptyPanel
         icon={handlerIcon('publish')}
-        title="Nobody is notified."
+        title="This topic has no handlers."
         action={
           onNew !== undefined && (
             <Button icon={Plus} onClick={onNew}>
@@ -39,7 +46,7 @@ export function WhoTable({ rows, events, chosen, onNew, ...rest }: WhoTableProps
           )
         }
       >
-        This topic has no handlers, so its events are not sent anywhere.
+        Nobody is notified, unless a task’s script has a handler of its own, such as .post().
       </EmptyPanel>
     );
   }

@@ -137,3 +137,9 @@ test('draws no conclusion from a run that has ended early', () => {
   expect(outcome.notes).not.toEqual([]);
   expect(whySilent({ script, vars: new Map(), dbrps: [telegraf], outcome, writes: [] })).toBeNull();
 });
+
+test('a deadman has a condition of its own', () => {
+  expect(explain(`${cpu}    |deadman(0.0, 10s)\n        .topic('t')\n`)).toMatch(
+    /alert has not fired: data has kept arriving\.$/,
+  );
+});

@@ -141,7 +141,9 @@ class Reasons {
     if ((stats['alerts_triggered'] ?? 0) > 0)
       return 'notifies nobody: it has no topic and no handler. Add .topic(), for example.';
     const conditions = ['crit', 'warn', 'info'].flatMap((level) => this.script.lambdas(name, level));
-    if (conditions.length === 0 && this.script.get(name) !== undefined)
+    const call = this.script.get(name)?.call.name;
+    if (conditions.length === 0 && call === 'deadman') return `${quiet}: data has kept arriving.`;
+    if (conditions.length === 0 && call !== undefined)
       return 'never fires: it has no condition. Add .crit(), .warn() or .info().';
     return this.failure() ?? this.condition(conditions) ?? `${quiet}: its conditions were never true.`;
   }
