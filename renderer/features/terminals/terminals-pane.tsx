@@ -86,7 +86,8 @@ export function TerminalsPane(): ReactElement {
   });
   useEffect(() => {
     if (wanted === null) return;
-    terminals.set({ active: wanted });
+    // Beside the other shells, it would be too small to use.
+    terminals.set({ active: wanted, layout: 'one' });
     const timer = setTimeout(() => {
       terminals.store.getState().shells[wanted]?.[0]?.terminal.focus();
       session.setState({ wantedTerminal: null });
