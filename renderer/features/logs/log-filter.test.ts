@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LogLine } from '../../../electron/contract/notices.ts';
-import { FilteredLines, type LogFilter } from './log-filter.ts';
+import { FilteredLines, messageOf, type LogFilter } from './log-filter.ts';
 
 const line = (member: string, level: LogLine['level'], text: string): LogLine => ({
   member,
@@ -32,4 +32,9 @@ test('finds the same lines in a list that grows or loses its oldest lines as in 
     list = [...list, line('kapacitor-1', 'info', `line ${count}`)].slice(count % 20 === 0 ? 7 : 0);
     expect(filtered.of(list, filter)).toEqual(new FilteredLines().of(list, filter));
   }
+});
+
+test('a line is shown without its own time and level', () => {
+  expect(messageOf({ text: 'ts=2027-01-02T03:04:05.678Z lvl=info msg="opened" lvl=x' })).toBe('msg="opened" lvl=x');
+  expect(messageOf({ text: 'panic: ts=1' })).toBe('panic: ts=1');
 });

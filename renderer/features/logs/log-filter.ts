@@ -15,6 +15,11 @@ export function taskOf({ text }: LogLine): string | null {
   return /\btask=("[^"]*"|\S+)/.exec(text)?.[1]?.replaceAll('"', '') ?? null;
 }
 
+/** The line without its time and level, which the log shows in columns of their own. */
+export function messageOf({ text }: LogLine): string {
+  return text.replace(/^ts=\S+ lvl=\w+ /, '');
+}
+
 export function isUnfiltered({ member, level, task, text }: LogFilter): boolean {
   return member === null && level === null && task === null && text.trim() === '';
 }

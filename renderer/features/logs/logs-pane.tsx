@@ -17,7 +17,7 @@ import { ButtonMenu } from '../../ui/menu.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
-import { FilteredLines, levels, taskOf, type LogFilter } from './log-filter.ts';
+import { FilteredLines, levels, messageOf, taskOf, type LogFilter } from './log-filter.ts';
 import { logsOf, type LogState } from './log-store.ts';
 
 const filterStore = createStore<Omit<LogFilter, 'member'>>(() => ({ text: '', level: null, task: null }));
@@ -291,7 +291,7 @@ const Line = memo(function Line({ line, isLater }: LineProps): ReactElement {
         </span>
         <span className={classes('w-10 text-start', inks[line.level])}>{line.level}</span>
       </button>
-      <span>{line.text}</span>
+      <span>{messageOf(line)}</span>
     </div>
   );
 });
