@@ -2,7 +2,7 @@
  * The desktop-only features around the page: the window, the menu, links, notifications, and the tray icon for labs
  * that run without a window.
  */
-import { type BrowserWindow, dialog, Menu } from 'electron';
+import { type BrowserWindow, dialog, Menu, nativeTheme } from 'electron';
 import { join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { linkScheme, readAppLink, type Place } from '../contract/app-link.ts';
@@ -163,6 +163,11 @@ export class Desktop {
 
   private showMenu(actions = this.actions): void {
     this.actions = actions;
+    // The menu bar and the system's dialogs follow the theme that the user has chosen in the page.
+    const theme = (['system', 'light', 'dark'] as const).find((one) =>
+      actions.some(({ id, isChosen }) => isChosen && id === `theme.${one}`),
+    );
+    if (theme !== undefined) nativeTheme.themeSource = theme;
     const { settings } = this.options;
     const template = menuTemplate(
       {

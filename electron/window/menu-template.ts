@@ -139,7 +139,12 @@ function viewMenu({ actions }: MenuFacts, action: Action): Entry[] {
     [action('palette', 'Command Palette…', 'Ctrl K')],
     [action('present', 'Present', 'F11')],
     [action('dock', 'Toggle Dock', 'Ctrl J'), action('inspector', 'Toggle Inspector', 'Ctrl I')],
-    [action('dock.timeline', 'Timeline'), action('dock.terminals', 'Terminals'), action('dock.logs', 'Logs')],
+    [
+      action('dock.timeline', 'Timeline'),
+      action('dock.inbox', 'Inbox'),
+      action('dock.terminals', 'Terminals'),
+      action('dock.logs', 'Logs'),
+    ],
     [
       { label: 'Theme', submenu: themes },
       // Most keyboards have = and + on one key, and people press it with or without Shift.
