@@ -9,6 +9,7 @@ export type FiringLevel = FiringAlert['level'];
 export type AlertState =
   | 'given-up'
   | 'failing'
+  | 'no-owner'
   | 'stale'
   | 'silenced'
   | 'acknowledged'
@@ -50,6 +51,7 @@ function isWorse(a: FiringAlert, b: FiringAlert): boolean {
 function stateOf(alert: FiringAlert): AlertState {
   const { delivery, stale, silence, acknowledgement } = alert;
   if (delivery === 'failing') return deliveryState(alert);
+  if (alert['no-owner'] === true) return 'no-owner';
   if (stale === true) return 'stale';
   if (silence !== undefined) return 'silenced';
   return acknowledgement === undefined ? deliveryState(alert) : 'acknowledged';

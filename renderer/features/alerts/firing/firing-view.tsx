@@ -148,9 +148,18 @@ function Trouble({
   const { alerts, topics, unread, isWhole } = firing;
   const failing = useMemo(() => alerts?.filter(stateFilters.failing) ?? [], [alerts]);
   if (alerts === null) return null;
+  const stranded = alerts.filter(({ state }) => state === 'no-owner').length;
   const handlers = [...new Set(failing.flatMap(({ failure }) => failure?.handler ?? []))];
   return (
     <>
+      {stranded > 0 && (
+        <TroubleLine isBad>
+          <span>
+            <b className="font-semibold">{counted(stranded, 'alert has', 'alerts have')} reached no owner.</b> Nobody is
+            told until an owner of the topic is back.
+          </span>
+        </TroubleLine>
+      )}
       {failing.length > 0 && (
         <TroubleLine isBad>
           <span className="min-w-0 flex-1 truncate">

@@ -19,6 +19,7 @@ import { stateFilters } from './firing-rows.ts';
 export const stateLooks: Readonly<Record<AlertState, readonly [icon: LucideIcon, ink: string]>> = {
   'given-up': [CircleX, 'font-[550] text-dead'],
   failing: [RefreshCw, 'font-[550] text-dead'],
+  'no-owner': [Hourglass, 'font-[550] text-dead'],
   stale: [ClockAlert, 'text-suspect'],
   silenced: [BellOff, 'text-ink-2'],
   acknowledged: [UserCheck, 'text-ink-2'],
@@ -40,6 +41,7 @@ export function stateText({ state, failure, silence, acknowledgement }: Firing, 
   if (state === 'acknowledged' && acknowledgement !== undefined)
     return `Acknowledged by ${acknowledgement.author} at ${minuteOf(acknowledgement.time, now)}`;
   const words: Partial<Record<AlertState, string>> = {
+    'no-owner': 'Waiting: no owner has it',
     stale: 'Stale: nothing can end it',
     'no-handler': 'No handler gets it',
     forwarded: 'Passed on to another topic',
