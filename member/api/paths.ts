@@ -9,5 +9,6 @@ export const carriedAlertsPath = '/cluster/carried-alerts';
 export const firingPath = '/alerts/firing';
 export const silencesPath = '/alerts/silences';
 export const acknowledgementsPath = '/alerts/acknowledgements';
+export const loginPath = '/login';
 export const historyPath = '/alerts/history';
 export const sendAgainPath = '/alerts/send-again';

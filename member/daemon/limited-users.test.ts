@@ -66,6 +66,13 @@ test('a limited login sees what is firing and failing, but no key from a script,
     expect(metrics).toContain('kapacitor_handler_last_error_timestamp_seconds{');
     expect(metrics).not.toContain(secret);
   }
+  const may = async (name: string) => JSON.parse(await read(name, 'login')).may;
+  expect(await Promise.all(['root', 'read', 'silence', 'config_api'].map(may))).toEqual([
+    { change: true, silence: true, configure: true },
+    { change: false, silence: false, configure: false },
+    { change: false, silence: true, configure: false },
+    { change: false, silence: false, configure: true },
+  ]);
   for (const path of ['debug/vars', 'alerts/topics/t/events', 'cluster/loaded'])
     expect(await read('read', path)).not.toContain(secret);
   expect(JSON.parse(await read('read', 'alerts/firing')).alerts).toMatchObject([

@@ -29,6 +29,7 @@ import { serviceTestRoutes } from '../shell/http/routes/service-tests.ts';
 import { storageRoutes } from '../shell/http/routes/storage.ts';
 import { outputRoutes, taskRoutes } from '../shell/http/routes/tasks.ts';
 import { historyRoutes } from '../shell/http/routes/history.ts';
+import { loginRoute } from '../shell/http/routes/login.ts';
 import { silenceRoutes } from '../shell/http/routes/silences.ts';
 import { topicRoutes } from '../shell/http/routes/topics.ts';
 import { userRoutes } from '../shell/http/routes/users.ts';
@@ -488,6 +489,7 @@ function routesOf(parts: Parts): readonly Route[] {
     ...carriedAlertRoutes(tasks),
     ...topicRoutes({ topics: member.topics, handlers: changes.handlers, prepareHandler: handlers.prepare }),
     ...historyRoutes(member.history),
+    loginRoute,
     ...silenceRoutes(member.silences, () => member.topics.firing()),
     ...handlerTestRoutes({
       ...handlers,

@@ -52,6 +52,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/debug/pprof/symbol': 'api',
   '/kapacitor/v1/debug/pprof/trace': 'api',
   '/kapacitor/v1/debug/vars': 'api',
+  '/kapacitor/v1/login': 'ping',
   '/kapacitor/v1/loglevel': 'api',
   '/kapacitor/v1/ping': 'ping',
   '/kapacitor/v1/recordings': 'api',

@@ -22,6 +22,7 @@ import { ConfirmDialog } from './confirm-dialog.tsx';
 import { useDesktopMenu } from './desktop-menu.ts';
 import { KeyTable } from './key-table.tsx';
 import { LabFrame } from './lab-frame.tsx';
+import { LoginLimits } from './login-limits.tsx';
 import { TabsContext, useTabs, useTabsState, type ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import { LabProvider, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
 import { Palette } from './palette/palette.tsx';
@@ -90,7 +91,11 @@ function Content(): ReactElement {
   const since = useWorld((world) => world.connectionSince);
   const isPast = useIsPast();
   if (status === null) return <Connecting since={since} />;
-  return <Frames isLabOpen={status === 'running' || isPast} />;
+  return (
+    <LoginLimits>
+      <Frames isLabOpen={status === 'running' || isPast} />
+    </LoginLimits>
+  );
 }
 
 const frameRows = 'var(--kl-h-title) minmax(0, 1fr) var(--kl-h-status)';

@@ -2,6 +2,7 @@ import type { LucideIcon } from 'lucide-react';
 import { useState, type ButtonHTMLAttributes, type MouseEvent, type ReactElement, type Ref } from 'react';
 import { classes } from './class-names.ts';
 import { Icon } from './icon.tsx';
+import { useRefusal, type Need } from './refusals.ts';
 import { Spoken } from './spoken.tsx';
 
 type ButtonLook = 'plain' | 'primary' | 'ghost' | 'fault' | 'danger';
@@ -36,6 +37,8 @@ export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement
   readonly bare?: boolean;
   readonly large?: boolean;
   readonly isOff?: boolean;
+  /** If the user's login may not do this, the button is disabled and says why. */
+  readonly needs?: Need;
   /** The accessible name. Set it if the visible text is abbreviated or includes a keyboard shortcut. */
   readonly spokenName?: string;
   readonly ref?: Ref<HTMLButtonElement>;
@@ -47,13 +50,16 @@ export function Button({
   iconSize,
   bare = false,
   large = false,
-  isOff = false,
+  isOff: isUnusable = false,
+  needs,
   spokenName,
   className,
   children,
   onClick,
   ...rest
 }: ButtonProps): ReactElement {
+  const refusal = useRefusal(needs);
+  const isOff = isUnusable || refusal !== undefined;
   const [isBusy, setBusy] = useState(false);
   const click = (event: MouseEvent<HTMLButtonElement>): void => {
     const done = onClick?.(event);
@@ -67,6 +73,7 @@ export function Button({
     <button
       type="button"
       {...rest}
+      title={refusal ?? rest.title}
       data-look={look}
       aria-disabled={isOff || isBusy || undefined}
       aria-busy={isBusy || undefined}

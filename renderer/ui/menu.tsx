@@ -10,6 +10,7 @@ import { copyText } from './clipboard.ts';
 import { Kbd } from './chip.tsx';
 import { Icon } from './icon.tsx';
 import { useOverlayPlace } from './overlays.tsx';
+import { useRefusal, type Need } from './refusals.ts';
 
 export interface MenuItem {
   readonly name: string;
@@ -19,6 +20,8 @@ export interface MenuItem {
   readonly keyLabel?: string;
   readonly detail?: string;
   readonly isOff?: boolean;
+  /** If the user's login may not do this, the item is disabled and says why. */
+  readonly needs?: Need;
   readonly isFault?: boolean;
   readonly isChecked?: boolean;
   /** The equivalent command line, which Ctrl C copies while the item is highlighted. */
@@ -179,13 +182,15 @@ function Item({
   readonly item: MenuItem;
   readonly onCopied: (isCopied: boolean) => void;
 }): ReactElement {
+  const refusal = useRefusal(item.needs);
   const look =
     item.isFault === true
       ? 'data-[highlighted]:bg-fault-soft data-[highlighted]:text-fault data-[highlighted]:[&_svg]:text-fault'
       : 'data-[highlighted]:bg-press';
   return (
     <DropdownMenu.Item
-      disabled={item.isOff === true}
+      disabled={item.isOff === true || refusal !== undefined}
+      title={refusal}
       onSelect={() => item.run()}
       onBlur={() => onCopied(false)}
       onKeyDown={({ key, ctrlKey, metaKey }) => {

@@ -30,7 +30,7 @@ import type { Router } from './router.ts';
 import { laterWriteError } from './routes/later-writes.ts';
 import type { FastWrite } from './write-lane.ts';
 import type { Admission } from '../users/admission.ts';
-import { areaOf, maySeeSecrets, seesDigests, type Refusal, type User } from '../users/permissions.ts';
+import { areaOf, maySeeSecrets, refusalOf, seesDigests, type Refusal, type User } from '../users/permissions.ts';
 import { withoutSecrets } from '../users/without-secrets.ts';
 import { basePath, previewPath } from '../../api/paths.ts';
 
@@ -315,6 +315,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
     hidesSecrets,
     showsDigests,
     login: user?.name,
+    mayPost: (place) => user === undefined || refusalOf(user, 'POST', basePath + place, '') === null,
     hasLeft: () => request.socket.destroyed,
     header: (name) => {
       const value = request.headers[name];

@@ -18,6 +18,8 @@ export interface Exchange {
   readonly showsDigests?: boolean;
   /** The user who has logged in, if the member has logins. */
   readonly login?: string | undefined;
+  /** Whether the caller's permissions allow a POST to this path below `/kapacitor/v1`. */
+  readonly mayPost: (path: string) => boolean;
   /** True once the client has closed its connection, so that long work can stop. */
   readonly hasLeft: () => boolean;
   header(name: string): string | undefined;

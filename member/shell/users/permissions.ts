@@ -2,7 +2,7 @@
  * What a user may do (rule D27). These are the InfluxDB Enterprise permissions that are relevant to Kapacitor. They
  * apply to all databases (scope "") or to a single one; the distinction matters only for writing points.
  */
-import { acknowledgementsPath, basePath, silencesPath, wholeTasksPath } from '../../api/paths.ts';
+import { acknowledgementsPath, basePath, loginPath, silencesPath, wholeTasksPath } from '../../api/paths.ts';
 import { writePaths } from '../network/write-target.ts';
 
 export const knownPermissions = ['KapacitorAPI', 'KapacitorConfigAPI', 'WriteData'] as const;
@@ -40,7 +40,7 @@ export function areaOf(path: string): Area {
   const place = path.startsWith(`${basePath}/`) ? path.slice(basePath.length) : path;
   // Treat `/metrics` like `/ping`: the user must be authenticated, but any permission to read or write is enough.
   if (path === '/metrics') return 'ping';
-  if (place === '/ping') return 'ping';
+  if (place === '/ping' || path === basePath + loginPath) return 'ping';
   if (writePaths.has(path)) return 'write';
   if (place === '/users' || place.startsWith('/users/')) return 'users';
   return place === '/config' || place.startsWith('/config/') ? 'config' : 'api';

@@ -84,7 +84,7 @@ function Options({
               </td>
               <td className="w-24 text-right">
                 {canChange && path !== edited && (
-                  <Button look="ghost" spokenName={`Change ${path}`} onClick={() => setEdited(path)}>
+                  <Button needs="configure" look="ghost" spokenName={`Change ${path}`} onClick={() => setEdited(path)}>
                     Change
                   </Button>
                 )}

@@ -63,7 +63,11 @@ export function DifferenceDetail({
             groups={[
               [odd, ...others.slice(0, 1)]
                 .filter((member) => item.texts[member] !== null)
-                .map((member) => ({ name: `Use the version from ${member}`, run: () => onSpread(member) })),
+                .map((member) => ({
+                  name: `Use the version from ${member}`,
+                  needs: 'change',
+                  run: () => onSpread(member),
+                })),
             ]}
             trigger={<Button look="ghost" bare icon={Ellipsis} aria-label="Use one version everywhere" />}
           />

@@ -167,7 +167,7 @@ function AlignButton({
   const { member, like, isClear } = choice;
   if (isClear)
     return (
-      <Button look="primary" isOff={isBusy} onClick={() => onRun(choice)}>
+      <Button needs="change" look="primary" isOff={isBusy} onClick={() => onRun(choice)}>
         Sync {member}
       </Button>
     );
@@ -177,10 +177,11 @@ function AlignButton({
       width={240}
       groups={[
         [
-          { name: `${like} is correct`, detail: `changes ${member}`, run: () => void onRun(choice) },
+          { name: `${like} is correct`, detail: `changes ${member}`, needs: 'change', run: () => void onRun(choice) },
           {
             name: `${member} is correct`,
             detail: `changes ${like}`,
+            needs: 'change',
             run: () => void onRun({ ...choice, member: like, like: member }),
           },
         ],

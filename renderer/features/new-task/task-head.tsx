@@ -163,6 +163,7 @@ export function TaskHead({ task, content, isOff }: TaskHeadProps): ReactElement 
             {canChange && (
               <span className="flex gap-px">
                 <Button
+                  needs="change"
                   look="primary"
                   isOff={isOff}
                   spokenName={`Define on ${where}`}
@@ -173,6 +174,7 @@ export function TaskHead({ task, content, isOff }: TaskHeadProps): ReactElement 
                   <Kbd isHint>{keyText('Ctrl S')}</Kbd>
                 </Button>
                 <Button
+                  needs="change"
                   look="primary"
                   bare
                   isOff={isOff}

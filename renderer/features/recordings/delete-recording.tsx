@@ -48,7 +48,15 @@ export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): 
   };
   return (
     <>
-      <Button look="ghost" bare icon={Trash2} className="ml-auto" aria-label={`Delete ${title}`} onClick={remove} />
+      <Button
+        needs="change"
+        look="ghost"
+        bare
+        icon={Trash2}
+        className="ml-auto"
+        aria-label={`Delete ${title}`}
+        onClick={remove}
+      />
       {isAsking && <DeleteDialog recordings={[recorded]} onClose={() => setAsking(false)} />}
     </>
   );

@@ -38,6 +38,7 @@ export default function RecordingsScreen(): ReactElement {
             {canChange && (
               <>
                 <Button
+                  needs="change"
                   icon={Database}
                   bare={isNarrow}
                   aria-label="Record a query"
@@ -46,7 +47,12 @@ export default function RecordingsScreen(): ReactElement {
                 >
                   {isNarrow ? null : 'Record a query'}
                 </Button>
-                <Button icon={CircleDot} className="[&_svg]:text-dead!" onClick={() => setKind('stream')}>
+                <Button
+                  needs="change"
+                  icon={CircleDot}
+                  className="[&_svg]:text-dead!"
+                  onClick={() => setKind('stream')}
+                >
                   Record the stream
                 </Button>
               </>
@@ -74,7 +80,9 @@ export default function RecordingsScreen(): ReactElement {
           action={
             canChange && (
               <span className="flex gap-2">
-                <Button onClick={() => setKind('stream')}>Record a minute</Button>
+                <Button needs="change" onClick={() => setKind('stream')}>
+                  Record a minute
+                </Button>
                 {isLab && (
                   <Button look="primary" onClick={useLastMinutes}>
                     Use the last 5 minutes

@@ -150,7 +150,9 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
     <section className="grid gap-3 px-4 py-3">
       <div className="flex flex-wrap gap-2">
         {draft !== null && canChange && (
-          <Button onClick={() => define.run(order, members)}>Define on {counted(members.length, 'member')}</Button>
+          <Button needs="change" onClick={() => define.run(order, members)}>
+            Define on {counted(members.length, 'member')}
+          </Button>
         )}
         {isLab && (
           <Button look="ghost" icon={FlaskConical} onClick={() => setSaving(true)}>

@@ -93,13 +93,20 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
             </Button>
             {menu}
             <span className="flex gap-px">
-              <Button look="primary" spokenName={`Define on ${where}`} onClick={run} className="rounded-r-none">
+              <Button
+                needs="change"
+                look="primary"
+                spokenName={`Define on ${where}`}
+                onClick={run}
+                className="rounded-r-none"
+              >
                 Define on {where}
                 <span className="inline-flex @max-[640px]:hidden">
                   <Kbd isHint>{keyText('Ctrl S')}</Kbd>
                 </span>
               </Button>
               <Button
+                needs="change"
                 look="primary"
                 bare
                 icon={ChevronDown}

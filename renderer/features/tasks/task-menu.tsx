@@ -33,11 +33,24 @@ export function TaskMenu({ row, templateId }: TaskMenuProps): ReactElement {
   const groups: readonly (readonly MenuItem[])[] = [
     [
       isEnabled
-        ? { name: 'Disable', icon: Pause, command: command('disable', id), run: () => void actions.disable(row) }
-        : { name: 'Enable', icon: Play, command: command('enable', id), run: () => void actions.enable(row) },
+        ? {
+            name: 'Disable',
+            icon: Pause,
+            needs: 'change',
+            command: command('disable', id),
+            run: () => void actions.disable(row),
+          }
+        : {
+            name: 'Enable',
+            icon: Play,
+            needs: 'change',
+            command: command('enable', id),
+            run: () => void actions.enable(row),
+          },
       {
         name: 'Reload',
         icon: RotateCw,
+        needs: 'change',
         isOff: !isEnabled,
         command: command('reload', id),
         run: () => void actions.reload(row),
@@ -47,7 +60,15 @@ export function TaskMenu({ row, templateId }: TaskMenuProps): ReactElement {
         : { name: 'Change variables', icon: Form, run: () => openVariables(model, templateId) },
       { name: 'Backtest', icon: History, run: () => openBacktest({ subject: id }) },
     ],
-    [{ name: 'Delete', icon: Trash2, command: command('delete', 'tasks', id), run: () => void actions.remove(row) }],
+    [
+      {
+        name: 'Delete',
+        icon: Trash2,
+        needs: 'change',
+        command: command('delete', 'tasks', id),
+        run: () => void actions.remove(row),
+      },
+    ],
   ];
   return <Menu id={id} groups={groups} />;
 }
@@ -58,6 +79,7 @@ export function TemplateMenu({ row }: { readonly row: TemplateRow }): ReactEleme
   const remove: MenuItem = {
     name: 'Delete',
     icon: Trash2,
+    needs: 'change',
     command: command('delete', 'templates', row.id),
     run: () => void actions.removeTemplate(row),
   };

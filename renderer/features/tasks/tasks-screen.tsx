@@ -145,14 +145,18 @@ const starts = [
 function NewTaskButton(): ReactElement {
   return (
     <span className="flex">
-      <Button icon={Plus} className="rounded-r-none" onClick={() => openNewTask()}>
+      <Button needs="change" icon={Plus} className="rounded-r-none" onClick={() => openNewTask()}>
         New task
       </Button>
       <ButtonMenu
         label="Other ways to create a task"
         groups={[
-          starts.map(([from, name]) => ({ name, run: () => openNewTask({ from, isTemplate: false }) })),
-          [{ name: 'New template', run: () => openNewTask({ from: 'script', isTemplate: true }) }],
+          starts.map(([from, name]) => ({
+            name,
+            needs: 'change',
+            run: () => openNewTask({ from, isTemplate: false }),
+          })),
+          [{ name: 'New template', needs: 'change', run: () => openNewTask({ from: 'script', isTemplate: true }) }],
         ]}
         trigger={
           <Button
@@ -205,7 +209,7 @@ function NoTasks(): ReactElement {
         title="No tasks yet"
         action={
           canChange && (
-            <Button icon={Plus} onClick={() => openNewTask()}>
+            <Button needs="change" icon={Plus} onClick={() => openNewTask()}>
               New task
             </Button>
           )

@@ -153,6 +153,7 @@ function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
         )}
         {saved !== null && canChange && (
           <Button
+            needs="change"
             look="ghost"
             icon={Trash2}
             bare
@@ -162,6 +163,7 @@ function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
         )}
         {canChange && (
           <Button
+            needs="change"
             look="primary"
             spokenName={`${verb} handler`}
             isOff={!isEdited || !read.ok}

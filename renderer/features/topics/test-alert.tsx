@@ -74,6 +74,7 @@ export function TestAlert({ handler, save }: TestAlertProps): ReactElement {
           }))}
         />
         <Button
+          needs="change"
           icon={Send}
           className="ml-auto"
           data-send-test

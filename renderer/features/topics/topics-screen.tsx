@@ -45,7 +45,7 @@ export default function TopicsScreen(): ReactElement {
           <>
             <SearchField label="Filter topics" value={filter} onChange={setFilter} className="w-44" />
             {canChange && (
-              <Button icon={Plus} isOff={topic === null} onClick={editing.create}>
+              <Button needs="change" icon={Plus} isOff={topic === null} onClick={editing.create}>
                 New handler
               </Button>
             )}

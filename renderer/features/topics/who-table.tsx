@@ -40,7 +40,7 @@ export function WhoTable({ rows, events, chosen, onNew, topic, ...rest }: WhoTab
         title="This topic has no handlers."
         action={
           onNew !== undefined && (
-            <Button icon={Plus} onClick={onNew}>
+            <Button needs="change" icon={Plus} onClick={onNew}>
               New handler
             </Button>
           )

@@ -41,6 +41,7 @@ export function AlertDelivery({ alert, past, actions }: DeliveryProps): ReactEle
     hasGivenUp(report) &&
     !forwardingKinds.has(report.kind) && (
       <Button
+        needs="change"
         icon={Send}
         className="mt-1 justify-self-start"
         spokenName={`Send again to ${report.id}${local === true ? ` through ${report.member}` : ''}`}

@@ -56,16 +56,17 @@ export function FiringInspector({
         {actions !== null && (
           <div className="mt-2.5 flex flex-wrap items-center gap-2">
             <Button
+              needs="silence"
               look={isAcknowledged ? 'plain' : 'primary'}
               icon={UserCheck}
               onClick={() => actions.acknowledge(targets)}
             >
               {isAcknowledged ? 'Unacknowledge' : 'Acknowledge'}
             </Button>
-            <Button icon={BellOff} onClick={() => actions.silence(targets)}>
+            <Button needs="silence" icon={BellOff} onClick={() => actions.silence(targets)}>
               Silence
             </Button>
-            <Button icon={Eraser} onClick={() => actions.clear(targets)}>
+            <Button needs="change" icon={Eraser} onClick={() => actions.clear(targets)}>
               Clear
             </Button>
             {targets.length > 1 && <span className="text-ink-2">for {counted(targets.length, 'selected alert')}</span>}

@@ -162,14 +162,14 @@ function Form({ silence, alerts, member, onClose }: PaneProps): ReactElement {
       )}
       <div className="flex h-11 shrink-0 items-center gap-2 border-t border-line-1 px-4">
         {replaces !== undefined && (
-          <Button look="danger" onClick={() => end(replaces)}>
+          <Button needs="silence" look="danger" onClick={() => end(replaces)}>
             End now
           </Button>
         )}
         <Button look="ghost" className="ml-auto" onClick={onClose}>
           Cancel
         </Button>
-        <Button look="primary" onClick={save}>
+        <Button needs="silence" look="primary" onClick={save}>
           {replaces !== undefined ? 'Save changes' : silence.id === undefined ? 'Create silence' : 'Silence again'}
           <Kbd isHint>{keyText('Ctrl S')}</Kbd>
         </Button>

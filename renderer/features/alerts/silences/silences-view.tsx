@@ -42,7 +42,7 @@ export default function SilencesView(): ReactElement {
   const count = (status: SilenceView['status']): string =>
     figure(value?.silences.filter((one) => one.status === status).length ?? 0);
   const create = canChange && (
-    <Button icon={Plus} bare={isNarrow} aria-label="New silence" onClick={() => openSilence({})}>
+    <Button needs="silence" icon={Plus} bare={isNarrow} aria-label="New silence" onClick={() => openSilence({})}>
       {!isNarrow && 'New silence'}
     </Button>
   );
@@ -93,7 +93,7 @@ export default function SilencesView(): ReactElement {
               title="No silences"
               action={
                 canChange && (
-                  <Button icon={Plus} onClick={() => openSilence({})}>
+                  <Button needs="silence" icon={Plus} onClick={() => openSilence({})}>
                     New silence
                   </Button>
                 )
