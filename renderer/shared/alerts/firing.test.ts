@@ -51,3 +51,10 @@ test('if each member sends for itself, no success hides what is unknown or faili
 test('ignores the failure of an earlier level on a member that is behind', () => {
   expect(merged({ ...reports.failing, level: 'WARNING' }, reports.delivered).state).toBe('delivered');
 });
+
+test('an alert has reached no owner only if no owner lists its level', () => {
+  const stranded = { delivery: 'waiting', 'no-owner': true };
+  expect(merged(stranded).state).toBe('no-owner');
+  expect(merged(stranded, reports.delivered).state).toBe('delivered');
+  expect(merged(stranded, { ...reports.delivered, level: 'WARNING' }).state).toBe('no-owner');
+});

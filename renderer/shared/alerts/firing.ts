@@ -38,6 +38,8 @@ const worstFirst: readonly AlertState[] = ['given-up', 'failing', 'waiting', 'no
  * sends its own, "unknown" is worse than "delivered".
  */
 function deliveryRank(alert: FiringAlert): number {
+  // If another member lists the same level, an owner has it.
+  if (alert['no-owner'] === true) return worstFirst.length + 1;
   if (deliveryState(alert) !== 'unknown') return worstFirst.indexOf(deliveryState(alert));
   return alert.local === true ? worstFirst.indexOf('waiting') + 0.5 : worstFirst.length;
 }
