@@ -1,6 +1,7 @@
 /** A message under one line of the editor. The line is marked, and the faulty text is underlined. */
-import { StateEffect, StateField } from '@codemirror/state';
+import { StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
+import { belowLine } from './below-line.ts';
 
 interface LineProblem {
   readonly line: number;
@@ -35,26 +36,36 @@ class ProblemWidget extends WidgetType {
   }
 }
 
-export const lineProblem = StateField.define<DecorationSet>({
-  create: () => Decoration.none,
-  update(shown, transaction) {
-    const set = transaction.effects.find((effect) => effect.is(setLineProblem));
-    if (set === undefined) return shown.map(transaction.changes);
-    const problem = set.value;
-    const { doc } = transaction.state;
-    if (problem === null || problem.line > doc.lines) return Decoration.none;
-    const line = doc.line(problem.line);
-    const to = Math.min(problem.to, doc.length);
-    const underlined =
-      problem.from < to ? [Decoration.mark({ class: 'cm-lintRange-error' }).range(problem.from, to)] : [];
-    const widget = Decoration.widget({ widget: new ProblemWidget(problem.element), block: true, side: 2 });
-    return Decoration.set(
-      [Decoration.line({ class: 'cm-line-wrong' }).range(line.from), ...underlined, widget.range(line.to)],
-      true,
-    );
+/** `at` is a position in the line. */
+type Shown = Omit<LineProblem, 'line'> & { readonly at: number };
+
+function marksOf(problem: Shown | null, doc: Text): DecorationSet {
+  if (problem === null) return Decoration.none;
+  const { at, from, to, element } = problem;
+  return Decoration.set(
+    [
+      Decoration.line({ class: 'cm-line-wrong' }).range(doc.lineAt(at).from),
+      ...(from < to ? [Decoration.mark({ class: 'cm-lintRange-error' }).range(from, to)] : []),
+      belowLine(doc, at, new ProblemWidget(element)),
+    ],
+    true,
+  );
+}
+
+export const lineProblem = StateField.define<Shown | null>({
+  create: () => null,
+  update(shown, { effects, changes, docChanged, newDoc: doc }) {
+    const set = effects.find((effect) => effect.is(setLineProblem));
+    if (set !== undefined) {
+      if (set.value === null || set.value.line > doc.lines) return null;
+      const { line, from, to, element } = set.value;
+      return { at: doc.line(line).from, from: Math.min(from, doc.length), to: Math.min(to, doc.length), element };
+    }
+    if (shown === null || !docChanged) return shown;
+    return { ...shown, at: changes.mapPos(shown.at), from: changes.mapPos(shown.from), to: changes.mapPos(shown.to) };
   },
   provide: (field) => [
-    EditorView.decorations.from(field),
+    EditorView.decorations.compute([field], (state) => marksOf(state.field(field), state.doc)),
     EditorView.baseTheme({ '.cm-line-wrong': { boxShadow: 'inset 2px 0 0 var(--kl-dead)' } }),
   ],
 });

@@ -1,8 +1,9 @@
 /** Underlines errors and warnings in the text, and shows each message below its line. */
 import { isolateHistory } from '@codemirror/commands';
 import { forEachDiagnostic, linter, setDiagnosticsEffect, type Action, type Diagnostic } from '@codemirror/lint';
-import { StateField, type EditorState, type Extension, type Text } from '@codemirror/state';
-import { Decoration, type DecorationSet, EditorView, keymap, WidgetType } from '@codemirror/view';
+import { StateField, type Extension, type Text } from '@codemirror/state';
+import { Decoration, EditorView, keymap, WidgetType } from '@codemirror/view';
+import { belowLine } from './below-line.ts';
 
 export interface Problem {
   /** Offsets in the text. An empty range marks the next character. */
@@ -121,26 +122,29 @@ class MessageWidget extends WidgetType {
   }
 }
 
-const messages = StateField.define<DecorationSet>({
-  create: () => Decoration.none,
-  update(shown, transaction) {
-    const found = transaction.effects.find((effect) => effect.is(setDiagnosticsEffect));
-    return found === undefined ? shown.map(transaction.changes) : messagesOf(found.value, transaction.state);
+interface Message {
+  readonly at: number;
+  readonly widget: WidgetType;
+}
+
+const messages = StateField.define<readonly Message[]>({
+  create: () => [],
+  update(shown, { effects, docChanged, changes, newDoc }) {
+    const found = effects.find((effect) => effect.is(setDiagnosticsEffect));
+    if (found !== undefined) return found.value.map((diagnostic) => messageOf(diagnostic, newDoc));
+    return docChanged ? shown.map(({ at, widget }) => ({ at: changes.mapPos(at), widget })) : shown;
   },
-  provide: (field) => EditorView.decorations.from(field),
+  provide: (field) =>
+    EditorView.decorations.compute([field], (state) =>
+      Decoration.set(
+        state.field(field).map(({ at, widget }) => belowLine(state.doc, at, widget)),
+        true,
+      ),
+    ),
 });
 
-function messagesOf(diagnostics: readonly Diagnostic[], { doc }: EditorState): DecorationSet {
-  return Decoration.set(
-    diagnostics.map((diagnostic) => {
-      const { from, message, severity, actions = [] } = diagnostic;
-      const line = doc.lineAt(from);
-      const widget =
-        severity === 'warning' || actions.length > 0
-          ? new WarningWidget(diagnostic)
-          : new MessageWidget(message, from - line.from);
-      return Decoration.widget({ widget, block: true, side: 1 }).range(line.to);
-    }),
-    true,
-  );
+function messageOf(diagnostic: Diagnostic, doc: Text): Message {
+  const { from: at, message, severity, actions = [] } = diagnostic;
+  const isPlain = severity !== 'warning' && actions.length === 0;
+  return { at, widget: isPlain ? new MessageWidget(message, at - doc.lineAt(at).from) : new WarningWidget(diagnostic) };
 }
