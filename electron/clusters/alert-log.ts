@@ -122,6 +122,7 @@ export class AlertLog {
     record.facts = factsOf(observation) ?? record.facts;
     const step = stepOf(observation, this.names.nameOf);
     if (step !== null) addStep(record.steps, step);
+    if (step?.did === 'attempted') this.claimDelivery(entry, step.member);
     this.touched.add(entry);
   }
 
@@ -252,10 +253,8 @@ export class AlertLog {
   private entryFor(delivery: InboxDelivery): Entry | undefined {
     const timeNs = instantNs(delivery.time);
     const sender = delivery.member === null ? null : this.options.nameOf(delivery.member);
-    const load = ({ deliveries, steps }: AlertRecord): number =>
-      steps.some(broughtNothingNew)
-        ? stepLimit
-        : deliveries.length + deliveries.filter(({ member }) => member === sender).length;
+    const load = ({ deliveries }: AlertRecord): number =>
+      deliveries.length + deliveries.filter(({ member }) => member === sender).length;
     let best: Entry | undefined;
     for (const entry of this.moments.get(momentOf({ event: delivery.event, at: msOf(delivery.time) })) ?? []) {
       const { record } = entry;
@@ -263,10 +262,27 @@ export class AlertLog {
       if (record.topic !== delivery.topic && !record.inline) continue;
       // Several events can have the same ID, level and time, for example if they come from different groups. A delivery
       // does not say which one it belongs to, so choose the event with the fewest deliveries, above all from this sender.
-      // One that its owner has dropped is the last choice.
       if (best === undefined || load(record) < load(best.record)) best = entry;
     }
     return best;
+  }
+
+  /** Corrects a guess of `entryFor`, now that the member has said which event it sent. */
+  private claimDelivery(entry: Entry, member: string): void {
+    const isOwn = (one: { readonly member: string | null }): boolean => one.member === member;
+    const { record } = entry;
+    if (record.deliveries.some(isOwn)) return;
+    for (const other of this.moments.get(momentOf(record)) ?? []) {
+      const { topic, level, deliveries, steps } = other.record;
+      const index = deliveries.findIndex(isOwn);
+      const isAlike = topic === record.topic && level === record.level && other.timeNs === entry.timeNs;
+      if (!isAlike || index < 0 || steps.some((step) => step.did === 'attempted' && isOwn(step))) continue;
+      record.deliveries.push(...deliveries.splice(index, 1));
+      record.deliveries.sort((a, b) => a.at - b.at);
+      other.record.outcome = 'pending';
+      this.touched.add(other);
+      return;
+    }
   }
 
   /** Attaches a delivery to its event. Returns false if no member has reported the event yet. */

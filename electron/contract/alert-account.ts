@@ -109,10 +109,10 @@ export function isCorrection({ key }: AlertRecord): boolean {
   return /\|after [A-Z]+ from [^|]*$/.test(key);
 }
 
-function raisersOf({ steps }: AlertRecord): readonly string[] {
-  return steps
-    .filter(({ did }) => did === 'published' || did === 'inline' || did === 'inhibited')
-    .map(({ member }) => member);
+/** If only the inbox knows of a record, its senders have raised it. */
+function raisersOf({ steps, deliveries }: AlertRecord): readonly string[] {
+  const raised = steps.filter(({ did }) => did === 'published' || did === 'inline' || did === 'inhibited');
+  return (steps.length === 0 ? deliveries : raised).flatMap(({ member }) => member ?? []);
 }
 
 /**
@@ -298,7 +298,7 @@ export function obstacleOf({ topics }: HostState, { alert, fate, hold, wait, err
   if (fate === 'unknown') return 'the app has not seen what became of it';
   if (fate === 'delivered') return '';
   const hasHandlers = topics.some(({ topic, handlers }) => topic === alert.topic && handlers > 0);
-  return hasHandlers ? `no handler of ${alert.topic} sent it` : `${alert.topic} has no handlers`;
+  return hasHandlers ? 'its handlers passed it on to another topic, or none matched' : `${alert.topic} has no handlers`;
 }
 
 function waitText(wait: Wait, topic: string, error: string): string {

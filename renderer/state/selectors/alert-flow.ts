@@ -21,7 +21,7 @@ export type Flow =
   /** `account` has the most telling reason. */
   | { readonly kind: 'waiting'; readonly account: AlertAccount; readonly waiting: readonly AlertAccount[] }
   /** Nothing is overdue, and this is the last thing that has happened. */
-  | { readonly kind: 'through' | 'held' | 'undelivered' | 'unknown'; readonly account: AlertAccount }
+  | { readonly kind: 'through' | 'held' | 'unmatched' | 'undelivered' | 'unknown'; readonly account: AlertAccount }
   /** An alert has only just been raised, and no earlier one shows that alerts get through. */
   | { readonly kind: 'under-way'; readonly account: AlertAccount }
   /** Owners hold events that the app has not seen. */
@@ -50,6 +50,8 @@ export function alertFlow(host: HostState, shown: string | null, now: number): F
   const young = accounts.find(({ fate }) => fate === 'waiting');
   if (young !== undefined && failure === undefined) return { kind: 'under-way', account: young };
   if (last?.fate === 'held' || last?.fate === 'unknown') return { kind: last.fate, account: last };
+  const hasHandlers = host.topics.some(({ topic, handlers }) => topic === last?.alert.topic && handlers > 0);
+  if (last?.fate === 'unmatched' && hasHandlers) return { kind: 'unmatched', account: last };
   if (last !== undefined && last.fate !== 'delivered') return { kind: 'undelivered', account: last };
   const backlog = host.connection === null ? undefined : host.topics.find(({ pending }) => pending > 0);
   if (backlog !== undefined) return { kind: 'unseen', topic: backlog.topic, count: backlog.pending };

@@ -41,6 +41,8 @@ export function flowStory(host: HostState, flow: Flow, now: number): Story {
     }
     case 'under-way':
       return calm([strong(named(flow.account)), ' is on its way.']);
+    case 'unmatched':
+      return calm([strong(named(flow.account)), ' was passed on to another topic, or matched no handler.'], 'unknown');
     case 'unseen':
       return calm([`The owners of ${flow.topic} hold ${counted(flow.count, 'event')}.`], 'unknown');
     case 'idle':
@@ -97,10 +99,7 @@ function accountParts(host: HostState, account: AlertAccount): readonly StoryPar
     alert.isRemote === true && times === 1 ? '' : ` ${alert.isRemote === true ? 'at least ' : ''}${timesWord(times)}`;
   if (alert.inline) return [`${name} was sent${often}, inline, once per member.`];
   const by = senders.length === 0 ? '' : `${often === '' ? '' : ','} by ${listed(senders)}`;
-  if (times > 1) {
-    const cause = alert.outcome === 'duplicate' ? alert.cause : 'members raised it more than once';
-    return [`${name} was delivered${often}${by}${cause === null ? '' : `: ${cause}`}.`];
-  }
+  if (times > 1) return [`${name} was delivered${often}${by}.`];
   const delay = alert.latencyMs === null ? '' : measured(alert.latencyMs);
   const after = takenOverBy === null ? `, in ${delay}` : `, ${delay} after the event`;
   const when = lateHandler(alert) === undefined ? (delay === '' ? '' : after) : ', after failed attempts';

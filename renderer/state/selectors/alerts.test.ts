@@ -105,7 +105,7 @@ test('an event that no handler sent is not delivered, in the list and in the det
   expect([outcomeText(unsent), sentenceOf(unsent, without), sentenceOf(unsent)]).toEqual([
     'not delivered',
     'Not delivered: cpu-alerts has no handlers.',
-    'Not delivered: no handler of cpu-alerts sent it.',
+    'Not delivered: its handlers passed it on to another topic, or none matched.',
   ]);
   const refused = aStep('failed', first, 4, { note: 'pager: post, connection refused' });
   const failed = anAlert({ outcome: 'failed', steps: [...handled, refused] });

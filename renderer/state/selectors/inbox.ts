@@ -24,11 +24,13 @@ const recentAlerts = 100;
 const togetherMs = 10_000;
 
 /** What has arrived, newest first. Deliveries of one alert count together until its level changes. */
-function recentArrivals({ alerts, members }: HostState): readonly Arrived[] {
+function recentArrivals({ alerts, members, lab }: HostState): readonly Arrived[] {
   const all = alerts
     .slice(0, recentAlerts)
     .flatMap((alert) => alert.deliveries.map((delivery) => ({ ...delivery, alert })))
-    .toSorted((a, b) => b.at - a.at);
+    .toSorted((a, b) => b.at - a.at)
+    // The inbox counts only the deliveries since it was emptied.
+    .slice(0, lab.deliveries);
   const arrivals: Arrived[] = [];
   for (const { alert, member, at } of all) {
     const { event, level, inline: isInline } = alert;

@@ -4,7 +4,8 @@ import { eventAccounts } from '../../../electron/contract/alert-account.ts';
 import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
 import {
   aHandledAlert,
-  aHost,
+  aHost as aPlainHost,
+  aLab,
   aMember,
   anAlert,
   aStep,
@@ -26,6 +27,7 @@ import { doubledSteps } from './takeover-steps.ts';
 const now = 1_000_000;
 const [one, two, three] = [memberName(1), memberName(2), memberName(3)];
 
+const aHost = (part: Partial<HostState> = {}): HostState => aPlainHost({ lab: aLab({ deliveries: 9 }), ...part });
 const story = (host: HostState) =>
   storyLine(takeStateNotice(emptyWorld, { kind: 'snapshot', seq: 1, state: host }, now).world, now);
 const sent = (member: string, at: number) => ({ member, at, path: '/t/cpu-alerts' });
@@ -153,9 +155,7 @@ describe('three members raise one alert with different times', () => {
   test('if each is sent, that is a duplicate, and the next round is another event', () => {
     const host = aHost({ alerts: raised(['once', 'once', 'once']) });
     expect(eventCounts(eventAccounts(host))).toEqual({ events: 1, deliveries: 3, duplicates: 1, lost: 0 });
-    expect(storyText(story(host))).toMatch(
-      /was delivered three times, by kapacitor-2: members raised it more than once\./,
-    );
+    expect(storyText(story(host))).toMatch(/was delivered three times, by kapacitor-2\./);
     expect(
       eventCounts(eventAccounts(aHost({ alerts: [...raised(['once', 'once', 'once'], now - 20_000), ...host.alerts] })))
         .events,
@@ -235,4 +235,11 @@ test('the last three arrivals are listed in the order in which they came', () =>
     'CRITICAL once, from 2',
     'OK once, from 3',
   ]);
+});
+
+test('an inbox that was emptied shows only what has arrived since', () => {
+  const alerts = [aHandledAlert(now, { level: 'OK' }), aHandledAlert(now - 5_000)];
+  const levels = (deliveries: number) =>
+    lastArrivals(aHost({ alerts, lab: aLab({ deliveries }) }), 3).map(({ level }) => level);
+  expect([levels(0), levels(1)]).toEqual([[], ['OK']]);
 });

@@ -1,0 +1,144 @@
+/**
+ * Simulated members that run one task, under the simulator's random faults and under silences. It records the truth:
+ * what the task computed, and what the receiver got.
+ */
+import type { Publication } from '../../member/alerts/publication.ts';
+import type { StampedObservation } from '../../member/base/observation.ts';
+import { seededRandom } from '../../member/base/random.ts';
+import type { Member } from '../../member/daemon/compose/member.ts';
+import { drawOptions, type DrawnOptions, type FaultKind } from '../../member/sim/drawn-options.ts';
+import { FaultInjector } from '../../member/sim/fault-injector.ts';
+import { foundCluster } from '../../member/sim/found-cluster.ts';
+import { Ledger } from '../../member/sim/ledger.ts';
+import type { Delivery } from '../../member/sim/sim-receiver.ts';
+import { SimTasks } from '../../member/sim/sim-tasks.ts';
+import { SimWorld, type SimMember } from '../../member/sim/sim-world.ts';
+
+/** `foundCluster` gives this topic one handler. */
+export const topic = 'stable-1';
+export const hosts = ['a', 'b', 'c'] as const;
+
+const script =
+  `stream|from().measurement('m').groupBy('h')|alert().warn(lambda: "v" > 0).crit(lambda: "v" > 1)` +
+  `.id('{{ index .Tags "h" }}').stateChangesOnly().topic('${topic}')`;
+
+/** The window compares the members' times with its own, as it may in a lab. It also has a fixed list of members. */
+const unfit: ReadonlySet<FaultKind> = new Set(['clock-jump', 'clock-leap', 'membership']);
+
+export interface Listener {
+  onObservation(member: SimMember, observation: StampedObservation): void;
+  onDelivery(delivery: Delivery): void;
+}
+
+export class SimulatedCluster {
+  readonly options: DrawnOptions;
+  readonly world: SimWorld;
+  readonly deliveries: Delivery[] = [];
+  /** `isSilenced`: the member that computed the event knew of an active silence for it. */
+  readonly computed: { readonly event: Publication; readonly atMs: number; readonly isSilenced: boolean }[] = [];
+  readonly #ledger = new Ledger();
+  readonly #injector: FaultInjector;
+  /** A member's tasks run once it has settled. */
+  readonly #tasks = new Map<Member, SimTasks | null>();
+  readonly #values = new Map<string, number>(hosts.map((host) => [host, 0]));
+  readonly #hasSilences: boolean;
+
+  constructor(seed: number, listener: Listener) {
+    const draw = seededRandom(seed);
+    this.options = drawOptions(draw, 'long');
+    this.world = new SimWorld(draw.nextUint32(), this.options, {
+      onObservation: (member, observation) => listener.onObservation(member, observation),
+      onDelivery: (delivery) => {
+        this.deliveries.push(delivery);
+        listener.onDelivery(delivery);
+      },
+      onFatal: ({ name }, reason) => {
+        throw new Error(`${name}: ${reason}`);
+      },
+    });
+    this.#ledger.watch(this.world);
+    this.#injector = new FaultInjector(this.world, this.#ledger);
+    this.#hasSilences = this.world.chance(0.5);
+  }
+
+  get members(): readonly SimMember[] {
+    return [...this.world.members.values()];
+  }
+
+  get wallMs(): number {
+    return this.members[0]?.process.wallMs() ?? 0;
+  }
+
+  async found(): Promise<void> {
+    const { world, options } = this;
+    for (let number = 1; number <= options.members; number++) world.create(`kapacitor-${number}`);
+    await foundCluster(world, this.#ledger, this.#injector, options.members);
+    if (this.#ledger.violations.length > 0) throw new Error(this.#ledger.violations[0]?.text);
+  }
+
+  owners(): readonly string[] {
+    const listed = this.members[0]?.member?.topics.owners().topics.find((one) => one.topic === topic)?.owners ?? [];
+    const ids = listed.toSorted((a, b) => a.rank - b.rank).map(({ id }) => id);
+    return ids.map((id) => this.members.find((member) => member.id === id)?.name ?? id);
+  }
+
+  startFaults(): void {
+    const { world, options } = this;
+    world.network.quality = options.link;
+    world.receiver.behaviour = options.handlers;
+    this.#injector.start(
+      options.faults.filter((kind) => !unfit.has(kind)),
+      options.faultEveryMs,
+    );
+  }
+
+  endFaults(): void {
+    this.#injector.heal();
+  }
+
+  /** Call this once a second. The levels change, and people make and end silences. */
+  improvise(): void {
+    const { world } = this;
+    for (const host of hosts) if (world.chance(0.1)) this.#values.set(host, world.pick([0, 1, 2]) ?? 0);
+    const member = world.pick(this.members.filter(({ process }) => process.state === 'running'))?.member;
+    if (!this.#hasSilences || member === undefined) return;
+    const active = world.pick(member.silences.list().filter(({ status }) => status === 'active'));
+    const match = { topic: '', id: world.pick(hosts) ?? '', task: '', tags: {} };
+    const [startMs, endMs] = [this.wallMs, this.wallMs + world.between(4_000, 20_000)];
+    const silence = { match, startMs, endMs: Math.floor(endMs), weekly: null, reason: 'test' };
+    if (world.chance(0.1)) world.track(member.silences.add(silence, { login: '', author: 'test' }), () => undefined);
+    else if (active !== undefined && world.chance(0.05))
+      world.track(member.silences.end(active.id, 'silence'), () => undefined);
+  }
+
+  /** Call this once a second. */
+  write(): void {
+    const second = Math.floor(this.wallMs / 1_000);
+    const lines = [...this.#values].map(([host, value]) => `m,h=${host} v=${value} ${second}`).join('\n');
+    for (const target of this.members) {
+      const { member, process } = target;
+      if (member === undefined || process.state !== 'running') continue;
+      if (!this.#tasks.has(member)) this.#startTasks(target, member);
+      this.#tasks.get(member)?.write(lines);
+    }
+  }
+
+  #startTasks(target: SimMember, member: Member): void {
+    this.#tasks.set(member, null);
+    this.world.track(member.settled, () => {
+      if (target.member !== member) return;
+      const tasks = new SimTasks(
+        target,
+        () => '',
+        (event) => {
+          const isSilenced = member.silences
+            .list()
+            .some(({ status, match }) => status === 'active' && match.id === event.event);
+          this.computed.push({ event, atMs: this.world.nowMs, isSilenced });
+        },
+      );
+      tasks.start('t', script);
+      this.#tasks.set(member, tasks);
+    });
+  }
+}
