@@ -7,7 +7,7 @@ import type { InboxRecord } from '../fixtures/member-api.ts';
 
 const steps = [
   ['All members agree', 60_000],
-  ['web-03 runs hot', 40_000],
+  ['Raise an alert', 40_000],
   ['Crash the first owner', 90_000],
   ['Exactly one delivery', 20_000],
   [/^kapacitor-\d comes back$/, 90_000],

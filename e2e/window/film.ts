@@ -100,7 +100,7 @@ test('film', async ({ lab }) => {
   };
   await next();
   film.setSpeed(4);
-  await player.expectFulfilled('web-03 runs hot', 60_000);
+  await player.expectFulfilled('Raise an alert', 60_000);
   film.setSpeed(1);
   await next();
   await player.expectFulfilled('Crash the first owner', 60_000);

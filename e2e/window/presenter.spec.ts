@@ -36,8 +36,8 @@ test('notes follow the lesson, Space continues, and what was broken by hand does
   await expect(notes.getByLabel('Notes', { exact: true })).toContainText('Owners are chosen for each topic');
 
   await page.keyboard.press('Space');
-  await player.expectFulfilled('web-03 runs hot', 60_000);
-  await expect(notes.getByRole('heading', { name: 'web-03 runs hot' })).toBeVisible();
+  await player.expectFulfilled('Raise an alert', 60_000);
+  await expect(notes.getByRole('heading', { name: 'Raise an alert' })).toBeVisible();
 
   await cutAcross(page, 'kapacitor-1', 'kapacitor-2');
   const cut = page.getByRole('button', { name: 'Link kapacitor-1 to kapacitor-2, cut both ways' });

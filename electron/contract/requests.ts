@@ -433,6 +433,7 @@ export const requests = {
     z.object({ name: z.string() }),
     false,
   ),
+  'scenario.forget': call(z.object({ name: z.string() }), nothing, true),
   'scenario.start': call(z.object({ name: z.string() }), nothing, true),
   'scenario.next': call(nothing, nothing, true),
   'scenario.back': call(nothing, nothing, true),

@@ -276,6 +276,12 @@ export const scenarioRun = z.object({
   paused: z.boolean(),
   /** True if the lab has been changed by hand, so that the step's text may no longer describe it. */
   isDisturbed: z.boolean().exactOptional(),
+  /** True while the lab is put back to how the step expects it. */
+  isRestoring: z.boolean().exactOptional(),
+  /** The topic that the scenario is about. */
+  topic: z.string().exactOptional(),
+  /** What the step has read from the alerts' history. */
+  explanation: z.string().nullable().exactOptional(),
   error: z.string().nullable(),
   finished: z.boolean(),
 });
@@ -296,6 +302,8 @@ export const scenarioSummary = z.object({
   description: z.string(),
   steps: z.number(),
   aboutMs: z.number(),
+  /** True if the user has opened it from a file. It has no steps if the lab's copy can't be read any more. */
+  isOwn: z.boolean().exactOptional(),
   /** The result of this scenario's latest run in this lab. */
   last: scenarioResult.nullable(),
 });

@@ -22,7 +22,8 @@ export const formatVersions = {
   secrets: 1,
   users: 1,
   setAside: 1,
-  profile: 1,
+  /** Version 2 adds `scenarios`. A profile without any is still written as version 1. */
+  profile: 2,
   film: 1,
   scenario: 1,
   scriptTest: 1,

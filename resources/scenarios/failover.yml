@@ -21,12 +21,12 @@ steps:
         says: all members to list each other as alive
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
 
-  - title: web-03 runs hot
+  - title: Raise an alert
     text: >-
-      All members see it and publish the same alert. Its owners recognise the copies as one event, and {first}, the
-      first owner, delivers it at once. Then web-03 calms down, and the OK follows.
+      We raise an alert for web-03. All members publish it. Its owners recognise the copies as one event, and {first}, the
+      first owner, delivers it at once. Then web-03 recovers, and the OK follows.
     notes: >-
       Ask the room how many alerts should arrive: every member has the data and runs the task. The inbox on the right
       counts one. {second} holds a copy and waits {delay} for the news that the alert was handled.
@@ -38,14 +38,14 @@ steps:
       - incident: { host: web-03, kind: none }
       - wait: { is: delivered, event: 'cpu_high:web-03', level: OK, by: ['{first}'] }
         limit: 20s
-        says: web-03 to calm down
+        says: web-03 to recover
       - wait: { is: settled, event: 'cpu_high:web-03', level: OK }
         limit: 10s
         says: '{second} to hear that the alert was handled'
 
   - title: Crash the first owner
     text: >-
-      web-03 runs hot again, and {first} is killed before it can deliver, as if its machine had lost power. Nobody tells
+      We raise the alert again, and {first} is killed before it can deliver, as if its machine had lost power. Nobody tells
       {second} that the alert was handled. So {second} delivers it after {delay}.
     notes: >-
       Watch two clocks. The amber one runs around {first}: the others suspect it, and declare it dead after a few
@@ -71,7 +71,7 @@ steps:
       one, this alert would come later.
     notes: >-
       This is the trade-off to take home. The default of Kapacitor is 10 s; this lab uses {delay}, so that nobody has to
-      wait. Open the alert in Alerts, view Traces, to see its whole life, member by member.
+      wait. Open the alert in Alerts, History, to see its whole life, member by member.
     do:
       - wait: { is: delivered, event: 'cpu_high:web-03', level: CRITICAL, by: ['{second}'] }
         limit: 10s
@@ -85,7 +85,7 @@ steps:
   - title: '{first} comes back'
     text: >-
       {first} starts with its own data, learns what was handled while it was away, and sends nothing twice. When web-03
-      calms down it delivers again, as first owner.
+      recovers it delivers again, as first owner.
     notes: >-
       {first} still has its copy of the alert on disk. Before it sends anything old, it asks the others. This matters
       after a power cut: without it, every restart would bring a flood of old alerts.
@@ -102,7 +102,7 @@ steps:
       - incident: { host: web-03, kind: none }
       - wait: { is: published, event: 'cpu_high:web-03', level: OK }
         limit: 20s
-        says: web-03 to calm down
+        says: web-03 to recover
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 20s
         says: the delivery

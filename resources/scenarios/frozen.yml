@@ -21,11 +21,11 @@ steps:
         says: all members to list each other as alive
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
 
   - title: Freeze the first owner
     text: >-
-      web-03 runs hot while {first} is frozen. Its connections stay open, so nobody gets an error. {second} hears
+      We raise an alert while {first} is frozen. Its connections stay open, so nobody gets an error. {second} hears
       nothing for {delay} and delivers the alert.
     notes: >-
       The lab sends the process a SIGSTOP. The kernel still accepts data for the process and buffers it, including the
@@ -60,7 +60,7 @@ steps:
 
   - title: Back to work
     text: >-
-      web-03 calms down, and {first} delivers this news as first owner again. Nobody had to repair anything.
+      web-03 recovers, and {first} delivers this news as first owner again. Nobody had to repair anything.
     notes: >-
       The line to the inbox moves back to {first} with this delivery. Nothing is elected, and there is no command for
       it: the order of the owners never changed.

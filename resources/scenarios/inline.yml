@@ -23,17 +23,17 @@ steps:
       - enable: cpu_inline
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
       - wait: { is: level, event: 'cpu_inline:web-03', level: OK, by: everyone }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
 
-  - title: web-03 runs hot
+  - title: Raise an alert
     text: >-
       The topic's alert arrives once, from {first}. The inline alert arrives from every member, because an inline
       handler knows nothing about the cluster.
     notes: >-
-      Count them on the Alerts screen, view Inbox. This is not a fault: the original does the same. To get one alert,
+      Count them in the Inbox below the map. This is not a fault: the original does the same. To get one alert,
       move the handler from the script to a topic.
     do:
       - incident: { host: web-03, kind: hot }
@@ -46,7 +46,7 @@ steps:
 
   - title: Now {first} crashes
     text: >-
-      web-04 runs hot. The inline alerts come at once, one fewer than before. The topic's alert comes {delay} later, and
+      We raise another alert. The inline alerts come at once, one fewer than before. The topic's alert comes {delay} later, and
       still exactly once.
     notes: >-
       So inline handlers have one advantage: nobody waits for anybody. If seconds matter and the receiver drops
@@ -63,7 +63,7 @@ steps:
 
   - title: Clean up
     text: >-
-      {first} returns, the hosts calm down, and the inline task is switched off. From now on each alert arrives once
+      {first} returns, the hosts recover, and the inline task is switched off. From now on each alert arrives once
       again.
     notes: >-
       Rule of thumb: a handler that people read belongs to a topic. Inline handlers suit things that may safely happen
@@ -75,14 +75,14 @@ steps:
         says: all members to list each other as alive
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
       - wait: { is: level, event: 'cpu_high:web-04', level: OK }
         limit: 30s
-        says: web-04 to calm down
+        says: web-04 to recover
       - wait: { is: level, event: 'cpu_inline:web-03', level: OK, by: everyone }
         limit: 30s
-        says: web-03 to calm down on every member
+        says: web-03 to recover on every member
       - wait: { is: level, event: 'cpu_inline:web-04', level: OK, by: everyone }
         limit: 30s
-        says: web-04 to calm down on every member
+        says: web-04 to recover on every member
       - disable: cpu_inline

@@ -22,7 +22,7 @@ steps:
         says: all members to list each other as alive
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
 
   - title: One more member
     text: >-
@@ -69,4 +69,4 @@ steps:
         says: the others to forget {newest}
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover

@@ -21,14 +21,14 @@ steps:
         says: all members to list each other as alive
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
       - wait: { is: level, event: 'cpu_high:web-04', level: OK }
         limit: 30s
-        says: web-04 to calm down
+        says: web-04 to recover
 
   - title: The inbox answers 503
     text: >-
-      web-03 runs hot and calms down again, but the inbox refuses everything. Both changes stay on the disks of {first}
+      We raise an alert and end it again, but the inbox refuses everything. Both changes stay on the disks of {first}
       and {second}, which keep trying.
     notes: >-
       Watch the inbox count the waiting alerts and the failed attempts. The wait between attempts doubles, from 1 s up
@@ -42,7 +42,7 @@ steps:
       - incident: { host: web-03, kind: none }
       - wait: { is: published, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
 
   - title: The inbox is back
     text: >-
@@ -62,7 +62,7 @@ steps:
 
   - title: Down only for {first}
     text: >-
-      Now only {first} can't reach the inbox, as if a firewall blocked it. web-04 runs hot. {first} does not get through,
+      Now only {first} can't reach the inbox, as if a firewall blocked it. We raise another alert. {first} does not get through,
       so {second} delivers the alert.
     notes: >-
       All members are alive, so gossip sees no problem. After {delay}, {second} asks {first}, learns that its attempts
@@ -80,7 +80,7 @@ steps:
 
   - title: Back to normal
     text: >-
-      The inbox works for everybody again, and web-04 calms down. Nothing was lost, and nobody had to send anything by
+      The inbox works for everybody again, and web-04 recovers. Nothing was lost, and nobody had to send anything by
       hand.
     notes: >-
       In production, watch the backlog: /health and /metrics show each handler's waiting events and its last error. You
@@ -89,4 +89,4 @@ steps:
       - heal: all
       - wait: { is: level, event: 'cpu_high:web-04', level: OK }
         limit: 60s
-        says: web-04 to calm down
+        says: web-04 to recover

@@ -24,11 +24,11 @@ steps:
         says: cpu-alerts to have one owner
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
 
   - title: It crashes
     text: >-
-      web-03 runs hot, and {first} is gone. The others see the alert, but may not deliver it. They keep it until {first}
+      We raise an alert, and {first} is gone. The others see the alert, but may not deliver it. They keep it until {first}
       returns.
     notes: >-
       Wait here as long as you like: nothing will arrive. The other members keep the alert for up to an hour. Ask the
@@ -47,10 +47,10 @@ steps:
 
   - title: Late, but not lost
     text: >-
-      {first} returns, gets the alert from the others, and delivers it. An alert about a server that ran hot a while ago
+      {first} returns, gets the alert from the others, and delivers it. A late alert
       is better than none, but not by much. The OK follows.
     notes: >-
-      Look at the time between event and delivery in Alerts, view Traces. It is the length of the outage, whatever you set
+      Look at the time between event and delivery in Alerts, History. It is the length of the outage, whatever you set
       as delay-per-member.
     do:
       - start: '{first}'
@@ -79,7 +79,7 @@ steps:
         says: cpu-alerts to have three owners
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
 
   - title: Two crash at once
     text: >-
@@ -89,7 +89,7 @@ steps:
       So how many? Two owners in different places are right for most clusters. Take three if two machines can fail
       together, for example because they share a rack. More than that buys little.
     do:
-      # Another host: {third} has just restarted, and may still believe that web-03 is hot. Then it would raise no alert.
+      # Another host: {third} has just restarted, and may still believe that web-03 is CRITICAL. Then it would raise no alert.
       - incident: { host: web-04, kind: hot }
       - crash: '{first}'
       - crash: '{second}'
@@ -110,4 +110,4 @@ steps:
         says: all members to list each other as alive
       - wait: { is: level, event: 'cpu_high:web-04', level: OK }
         limit: 30s
-        says: web-04 to calm down
+        says: web-04 to recover

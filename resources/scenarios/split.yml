@@ -21,7 +21,7 @@ steps:
         says: all members to list each other as alive
       - wait: { is: level, event: 'cpu_high:web-03', level: OK }
         limit: 30s
-        says: web-03 to calm down
+        says: web-03 to recover
 
   - title: Cut off the first owner
     text: >-
@@ -29,7 +29,7 @@ steps:
       can know it.
     notes: >-
       All rings stay green: every member runs. Below each name you can see which members it now believes to be dead.
-      Instead of this step you can also drag {first} out of the circle yourself.
+      You can also do this yourself: press Split, or drag {first} out of the circle.
     do:
       - isolate: '{first}'
       - wait: { is: split-off, member: '{first}' }
@@ -38,11 +38,11 @@ steps:
 
   - title: Both sides deliver
     text: >-
-      web-03 runs hot. Each side has an owner of cpu-alerts, so the alert arrives twice. The cluster prefers two alerts
+      We raise an alert. Each side has an owner of cpu-alerts, so the alert arrives twice. The cluster prefers two alerts
       to none.
     notes: >-
       This is the price of never losing an alert. Alert services such as PagerDuty merge the two, because they have the
-      same ID. The lab notes the cause beside the second delivery: see Alerts, view Traces.
+      same ID. The lab notes the cause beside the second delivery: see Alerts, History.
     do:
       - incident: { host: web-03, kind: hot }
       - wait: { is: delivered, event: 'cpu_high:web-03', level: CRITICAL, by: ['{first}', '{second}'] }
@@ -64,7 +64,7 @@ steps:
 
   - title: One alert again
     text: >-
-      web-03 calms down. {first} delivers this once, as if the cut had never happened.
+      web-03 recovers. {first} delivers this once, as if the cut had never happened.
     notes: >-
       To plan for this in production: put owners into different racks or zones, and use receivers that recognise an
       alert by its ID.

@@ -1,14 +1,16 @@
 import type { ScenarioPlayer } from '../../lab/scenarios/scenario-player.ts';
 import type { CallGroup } from './call-group.ts';
-import { HostFailure, valueOf } from '../host-failure.ts';
+import { valueOf } from '../host-failure.ts';
 
 export function scenarioCalls(player: ScenarioPlayer): CallGroup<'scenario'> {
   return {
-    'scenario.open': async ({ name, text }) => ({ name: valueOf(player.open(name, text)) }),
+    'scenario.open': async ({ name, text }) => ({ name: valueOf(await player.open(name, text)) }),
+    'scenario.forget': async ({ name }) => {
+      valueOf(await player.forget(name));
+      return null;
+    },
     'scenario.start': async ({ name }) => {
-      const scenario = player.find(name);
-      if (scenario === undefined) throw new HostFailure('not-found', `there is no scenario ${name}`);
-      valueOf(player.start(scenario));
+      valueOf(player.start(valueOf(player.find(name))));
       return null;
     },
     'scenario.next': async () => {

@@ -9,6 +9,7 @@ import { labFiles, savePlan, writeWhole } from '../folder/lab-files.ts';
 import { newFolder, type LabFolder } from '../folder/lab-folder.ts';
 import { inboxUrl, memberConfig, memberDir } from '../plan/member-config.ts';
 import { soundPlan } from '../plan/sound-plan.ts';
+import { keepOwnScenario } from '../scenarios/own-scenarios.ts';
 import { inboxPlaceholder, readProfile, withReplaced } from './profile-file.ts';
 import { withOptions } from './profile-options.ts';
 
@@ -43,6 +44,10 @@ export async function openProfile(
   for (const [name, text] of configs) {
     await mkdir(memberDir(plan, name), { recursive: true, mode: 0o700 });
     await writeWhole(labFiles.memberConfig(plan.dir, name), text);
+  }
+  for (const { name, text } of profile.value.scenarios ?? []) {
+    const kept = await keepOwnScenario(plan.dir, name, text);
+    if (!kept.ok) return kept;
   }
   await writeWhole(labFiles.pendingProfile(plan.dir), file.text);
   // The plan is written last, because a folder without one is not listed as a lab.

@@ -8,6 +8,7 @@ import { hosts, incident } from '../../contract/sample-data.ts';
 import { linkFault } from '../../contract/state.ts';
 import { handlerSchema, issueOf, taskSchema, templateSchema } from '../../deploy/server/definitions.ts';
 import { planSchema } from '../plan/plan.ts';
+import { readScenario } from '../scenarios/scenario-file.ts';
 
 const { redundancy, delayPerMemberMs } = planSchema.shape;
 const name = z.string().regex(/^kapacitor-\d{1,4}$/, 'must be a name such as kapacitor-1');
@@ -23,7 +24,7 @@ const member = z.strictObject({
 });
 
 const profileSchema = z.strictObject({
-  profile: z.literal(formatVersions.profile),
+  profile: z.literal([1, formatVersions.profile]),
   redundancy,
   delayPerMemberMs,
   members: z.array(member).min(1).max(20),
@@ -36,6 +37,11 @@ const profileSchema = z.strictObject({
   templates: z.array(templateSchema.extend(holders)).default([]),
   tasks: z.array(taskSchema.extend(holders)).default([]),
   handlers: z.array(handlerSchema.extend({ topic: z.string() })).default([]),
+  /** The user's own scenarios, each with the text of its file. */
+  scenarios: z
+    .array(z.strictObject({ name: z.string().min(1).max(255), text: z.string() }))
+    .max(100)
+    .optional(),
 });
 
 export type Profile = z.infer<typeof profileSchema>;
@@ -61,6 +67,8 @@ export function readProfile(text: string): Result<Profile, string> {
   const { source, paused, incidents } = read.data.data;
   if (source === 'none' && (paused || incidents.length > 0))
     return err('data: paused and incidents need sample data; set source to generator');
+  const broken = read.data.scenarios?.map((one) => readScenario(one.name, one.text)).find((one) => !one.ok);
+  if (broken?.ok === false) return broken;
   const problem = nameProblem(read.data);
   return problem === null ? ok(read.data) : err(problem);
 }

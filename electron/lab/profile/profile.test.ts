@@ -1,9 +1,10 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { explainConfig } from '../../../member/config/config.ts';
 import { readPlan } from '../folder/lab-files.ts';
+import { readOwnScenarios } from '../scenarios/own-scenarios.ts';
 import { openProfile } from './open-profile.ts';
 import { changedOptions, withOptions } from './profile-options.ts';
 
@@ -39,10 +40,19 @@ test('creates a lab that is named after the file and keeps alerts inside the lab
   });
 });
 
+test('the new lab keeps the profile’s scenarios in its own folder, whatever their names', async () => {
+  const text = readFileSync(new URL('../../../resources/scenarios/failover.yml', import.meta.url), 'utf8');
+  const profile = aProfile({ profile: 2, scenarios: [{ name: '../../50%: a talk', text }] });
+  await openProfile({ name: 'class.kaplab', text: profile }, home, []);
+  expect([...readOwnScenarios(join(home, 'class'))]).toEqual([['../../50%: a talk', { ok: true, value: text }]]);
+  expect(readdirSync(home)).toEqual(['class']);
+});
+
 test.each([
   ['this is not a lab profile', ''],
   ['this is not a lab profile', 'a: [\n'],
-  ['newer version of Kapacitor Lab', aProfile({ profile: 2 })],
+  ['newer version of Kapacitor Lab', aProfile({ profile: 3 })],
+  ['scenario talk', aProfile({ profile: 2, scenarios: [{ name: 'talk', text: 'title: x' }] })],
   ['engine', aProfile({ engine: '/bin/sh' })],
   ['must be a name such as kapacitor-1', aProfile({ members: [{ name: '../elsewhere' }] })],
   ['need sample data', aProfile({ data: { source: 'none', paused: true } })],

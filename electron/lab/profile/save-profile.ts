@@ -15,6 +15,8 @@ import { runningMembers } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { inboxUrl, memberConfig } from '../plan/member-config.ts';
 import type { RunningLab } from '../running-lab.ts';
+import { readOwnScenarios } from '../scenarios/own-scenarios.ts';
+import { readScenario } from '../scenarios/scenario-file.ts';
 import { inboxPlaceholder, profileText, withReplaced, type Profile } from './profile-file.ts';
 import { changedOptions } from './profile-options.ts';
 
@@ -28,16 +30,22 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
   const [members, definitions] = await Promise.all([describeMembers(running), describeDefinitions(running)]);
   if (!members.ok) return members;
   if (!definitions.ok) return definitions;
+  const own = [...readOwnScenarios(plan.dir)];
+  const scenarios = own.flatMap(([name, text]) =>
+    text.ok && readScenario(name, text.value).ok ? { name, text: text.value } : [],
+  );
   const profile: Profile = {
-    profile: 1,
+    profile: scenarios.length === 0 ? 1 : 2,
     redundancy: plan.redundancy,
     delayPerMemberMs: plan.delayPerMemberMs,
     links: store.state.links,
     data: describeData(store.state.data),
     ...members.value.part,
     ...definitions.value.part,
+    ...(scenarios.length === 0 ? {} : { scenarios }),
   };
   const notes = new Set([...members.value.notes, ...definitions.value.notes]);
+  if (scenarios.length < own.length) notes.add('Scenarios that can’t be read were left out.');
   if (plan.data.kind === 'url') notes.add('Your InfluxDB was left out, so the profile has no data source.');
   if (running.context.faults.active().some(({ kind }) => isInboxFault(kind)))
     notes.add('The fault of the inbox was left out.');

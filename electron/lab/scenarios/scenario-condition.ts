@@ -1,4 +1,5 @@
 /** Checks whether the lab's state meets a scenario's condition, and if not, explains why. Has no side effects. */
+import { accountOf, eventAccounts, isCorrection, obstacleOf, type AlertAccount } from '../../contract/alert-account.ts';
 import type { AlertRecord, HostState, LabMember } from '../../contract/state.ts';
 import { spanText } from '../../clusters/instant.ts';
 import type { Condition } from './scenario-file.ts';
@@ -12,6 +13,8 @@ export interface World {
    * is the time when the scenario began.
    */
   readonly mark: number;
+  /** How long the computer has slept since then. */
+  readonly sleptMs?: number;
   readonly topic: string;
   readonly names: Names;
 }
@@ -32,6 +35,10 @@ export function unmet(condition: Condition, world: World): string | null {
       return seenOtherwise(named(condition.member), condition.as, state);
     case 'split-off':
       return lossOf(named(condition.member), state);
+    case 'apart': {
+      const [a, b] = [named(condition.members[0]), named(condition.members[1])];
+      return viewOtherwise(a, b, state) ?? viewOtherwise(b, a, state);
+    }
     case 'owners': {
       if (condition.count === undefined) return names.first === undefined ? 'no member has listed this topic' : null;
       const count = state.topics.find(({ topic }) => topic === world.topic)?.owners.length ?? 0;
@@ -39,6 +46,7 @@ export function unmet(condition: Condition, world: World): string | null {
     }
     case 'level':
     case 'published':
+    case 'held':
     case 'step':
     case 'delivered':
     case 'settled':
@@ -54,29 +62,37 @@ type AlertCondition = Extract<Condition, { event: string }>;
 
 function alertUnmet(condition: AlertCondition, world: World): string | null {
   if (condition.is === 'level') return otherLevel(condition, world.state);
-  const records = recordsOf(condition, world);
-  if (records.length === 0) return `no alert ${condition.event} ${condition.level} so far`;
+  const account = newestAccount(condition, world);
+  if (account === undefined) return `no alert ${condition.event} ${condition.level} so far`;
+  const { twins, fate } = account;
+  if (condition.is === 'held') return fate === 'held' ? null : 'nothing has held the alert back';
+  const obstacle = obstacleOf(world.state, account);
+  if (fate === 'held' && (condition.is !== 'delivered' || condition.by.length > 0)) return obstacle;
   switch (condition.is) {
     case 'published':
       return null;
     case 'step': {
       const name = fillNames(condition.member, world.names);
-      const done = records.flatMap(({ steps }) => steps.filter(({ member }) => member === name).map(({ did }) => did));
+      const done = twins.flatMap(({ steps }) => steps.filter(({ member }) => member === name).map(({ did }) => did));
       return done.includes(condition.did) ? null : `${name} did ${done.join(', ') || 'nothing'}`;
     }
     case 'delivered':
-      return otherwiseDelivered(condition, records, world);
-    case 'settled':
-      return records.map((record) => unsettled(record, world.state.members)).find((reason) => reason !== null) ?? null;
+      return otherwiseDelivered(condition, twins, world, obstacle);
+    case 'settled': {
+      const sent = twins.filter(({ outcome }) => outcome !== 'unchanged' || fate === 'unneeded');
+      return sent.map((record) => unsettled(record, world.state.members)).find((reason) => reason !== null) ?? null;
+    }
   }
 }
 
-function otherLevel(condition: Extract<Condition, { is: 'level' }>, { alerts, members }: HostState): string | null {
+function otherLevel(condition: Extract<Condition, { is: 'level' }>, state: HostState): string | null {
+  const { alerts, members } = state;
   const ofEvent = alerts.filter(({ event }) => event === condition.event);
   const [newest] = ofEvent;
   if (newest === undefined) return condition.level === 'OK' ? null : `there was no alert ${condition.event}`;
   if (newest.level !== condition.level) return `${condition.event} is ${newest.level}`;
-  if (newest.outcome === 'pending') return `${condition.event} ${newest.level} is not delivered yet`;
+  const account = accountOf(state, newest);
+  if (account.fate === 'waiting' && !newest.inline) return obstacleOf(state, account);
   if (condition.by === undefined) return null;
   for (const { name } of members.filter(({ process }) => process === 'running')) {
     const last = ofEvent.find(({ deliveries }) => deliveries.some(({ member }) => member === name));
@@ -102,6 +118,12 @@ function viewOf(observer: LabMember, name: string): string {
   return observer.views.find(({ member }) => member === name)?.status ?? 'not listed';
 }
 
+function viewOtherwise(observer: string, name: string, { members }: HostState): string | null {
+  const member = members.find((one) => one.name === observer);
+  const status = member === undefined ? 'not listed' : viewOf(member, name);
+  return status === 'dead' ? null : `${observer} says ${name} is ${status}`;
+}
+
 function seenOtherwise(name: string, as: string, { members }: HostState): string | null {
   for (const observer of members) {
     if (observer.name === name || observer.process !== 'running') continue;
@@ -125,32 +147,22 @@ export function lossOf(name: string, state: HostState): string | null {
   return seenOtherwise(name, 'dead', state);
 }
 
-/**
- * Returns the records of the newest alert since the last incident, newest first. There can be several, because members
- * may raise the same alert with different timestamps (rule D16). For example, a member that has just restarted has
- * fewer points in its window.
- */
-function recordsOf({ event, level }: { event: string; level: string }, { state, mark }: World): AlertRecord[] {
-  const begunAt = ({ steps, deliveries }: AlertRecord): number =>
-    Math.min(...[...steps, ...deliveries].map(({ at }) => at));
-  const all = state.alerts.filter((alert) => alert.event === event && alert.level === level && begunAt(alert) >= mark);
-  const kept = all.filter(({ outcome }) => outcome !== 'unchanged');
-  const raisers = new Set<string>();
-  const records: AlertRecord[] = [];
-  for (const record of kept.length === 0 ? all : kept) {
-    const raisedBy = record.steps.filter(({ did }) => did === 'published' || did === 'inline');
-    // If the same member raised both, the task repeats its alerts, and this record belongs to an earlier one.
-    if (raisedBy.some(({ member }) => raisers.has(member))) break;
-    for (const { member } of raisedBy) raisers.add(member);
-    records.push(record);
-  }
-  return records;
+/** The account of the newest such alert since the last incident. One that no receiver needed is the last choice. */
+function newestAccount({ event, level }: AlertCondition, { state, mark }: World): AlertAccount | undefined {
+  const isMeant = (alert: AlertRecord): boolean =>
+    alert.event === event &&
+    alert.level === level &&
+    [...alert.steps, ...alert.deliveries].every(({ at }) => at >= mark);
+  const needed = eventAccounts(state).find(({ alert }) => isMeant(alert) && !isCorrection(alert));
+  const other = state.alerts.find(isMeant);
+  return needed ?? (other === undefined ? undefined : accountOf(state, other));
 }
 
 function otherwiseDelivered(
   { by, notBefore, notAfter }: Extract<Condition, { is: 'delivered' }>,
   records: readonly AlertRecord[],
-  { state, names }: World,
+  { state, names, sleptMs = 0 }: World,
+  obstacle: string,
 ): string | null {
   const running = state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
   const wanted = by === 'everyone' ? running : by.map((name) => fillNames(name, names));
@@ -164,13 +176,13 @@ function otherwiseDelivered(
     JSON.stringify(members.toSorted()) === JSON.stringify(wanted.toSorted());
   const seen = seenBy.find((members) => !isWanted(members)) ?? seenBy[0] ?? [];
   if (!isWanted(seen)) {
-    if (seen.length === 0) return 'nothing was delivered so far';
+    if (seen.length === 0) return obstacle || 'the inbox has not got it';
     return `it was delivered ${seen.length === 1 ? 'once' : `${seen.length} times`}, by ${seen.join(' and ')}`;
   }
   const latencyMs = records.find(({ deliveries }) => deliveries.length > 0)?.latencyMs ?? null;
   if (latencyMs === null) return null;
   if (notBefore !== undefined && latencyMs < notBefore) return `it came after only ${spanText(latencyMs)}`;
-  if (notAfter !== undefined && latencyMs > notAfter) return `it took ${spanText(latencyMs)} to arrive`;
+  if (notAfter !== undefined && latencyMs > notAfter + sleptMs) return `it took ${spanText(latencyMs)} to arrive`;
   return null;
 }
 

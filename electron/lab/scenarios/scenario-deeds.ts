@@ -1,33 +1,29 @@
 /** Carries out a scenario's actions, and remembers what to restore when the user leaves the scenario. */
 import { healthyLink } from '../../../member/api/link-settings.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
-import { isObject } from '../../../member/base/shape.ts';
-import { jsonOf } from '../../clusters/http-call.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
-import { shellWord } from '../../contract/shell-word.ts';
 import type { Direction } from '../faults/fault-book.ts';
 import type { Lab } from '../lab.ts';
-import { failure, type LabError } from '../lab-error.ts';
+import type { LabError } from '../lab-error.ts';
+import { AlertDeeds, inOrder, type Done } from './alert-deeds.ts';
 import type { Deed } from './scenario-machine.ts';
 
-type Done = Promise<Result<unknown, LabError>>;
 const nothing = Promise.resolve(ok(undefined));
 
 export class ScenarioDeeds {
   private readonly lab: Lab;
   private readonly added = new Set<string>();
-  /** Whether each task was enabled before the scenario toggled it. */
-  private readonly tasks = new Map<string, boolean>();
+  readonly alerts: AlertDeeds;
   private redundancy: number | null = null;
 
   constructor(lab: Lab) {
     this.lab = lab;
+    this.alerts = new AlertDeeds(lab);
   }
 
   perform(deed: Deed): Done {
     const { lab } = this;
-    if ('heal' in deed && deed.heal === 'inbox') return lab.faults.inboxFault(null, null);
-    if ('heal' in deed) return deed.heal === 'all' ? this.healAll() : this.healLinks();
+    if ('heal' in deed) return this.heal(deed.heal);
     if ('inbox' in deed) return lab.faults.inboxFault(deed.for ?? null, inboxFaultOf(deed.inbox, deed.delay));
     if ('incident' in deed) {
       const { host, kind } = deed.incident;
@@ -39,7 +35,8 @@ export class ScenarioDeeds {
     if ('stop' in deed) return lab.faults.stopMember(deed.stop);
     if ('start' in deed) return lab.faults.startMember(deed.start);
     if ('cut' in deed) return this.cut([deed.cut]);
-    if ('isolate' in deed) return this.cut(this.others(deed.isolate).map((other) => [deed.isolate, other]));
+    if ('isolate' in deed) return this.split([deed.isolate]);
+    if ('split' in deed) return this.split(deed.split);
     if ('links' in deed) return this.setLinks(deed.links);
     if ('add' in deed) return this.add();
     if ('remove' in deed) return lab.members.remove(deed.remove);
@@ -47,7 +44,12 @@ export class ScenarioDeeds {
       this.redundancy ??= lab.plan.redundancy;
       return lab.config.setRedundancy(deed.redundancy);
     }
-    return 'enable' in deed ? this.switchTask(deed.enable, true) : this.switchTask(deed.disable, false);
+    const { alerts } = this;
+    if ('define' in deed) return alerts.define(deed.define);
+    if ('silence' in deed) return alerts.silence(deed.silence);
+    if ('group' in deed) return alerts.group(deed.group);
+    if ('explain' in deed) return alerts.explain(deed.explain);
+    return 'enable' in deed ? alerts.switchTask(deed.enable, true) : alerts.switchTask(deed.disable, false);
   }
 
   /** Restores the lab to how it was before the scenario, and heals all faults. */
@@ -57,13 +59,24 @@ export class ScenarioDeeds {
       () => this.healAll(),
       ...[...this.added].filter(there).map((name) => () => this.lab.members.remove(name)),
       () => (this.redundancy === null ? nothing : this.lab.config.setRedundancy(this.redundancy)),
-      ...[...this.tasks].map(
-        ([task, wasEnabled]) =>
-          () =>
-            this.switchTask(task, wasEnabled),
-      ),
+      () => this.alerts.putBack(),
     ];
     return inOrder(steps);
+  }
+
+  private heal(what: Extract<Deed, { heal: unknown }>['heal']): Done {
+    switch (what) {
+      case 'all':
+        return inOrder([() => this.healAll(), () => this.alerts.endSilences()]);
+      case 'faults':
+        return this.healAll();
+      case 'links':
+        return this.healLinks();
+      case 'inbox':
+        return this.lab.faults.inboxFault(null, null);
+      case 'silences':
+        return this.alerts.endSilences();
+    }
   }
 
   private async healAll(): Promise<Result<void, LabError>> {
@@ -85,8 +98,9 @@ export class ScenarioDeeds {
     return links.length === 0 ? nothing : this.lab.faults.linkFault(links, null);
   }
 
-  private others(name: string): string[] {
-    return this.lab.store.state.members.map((member) => member.name).filter((other) => other !== name);
+  private split(side: readonly string[]): Done {
+    const rest = this.lab.store.state.members.map(({ name }) => name).filter((name) => !side.includes(name));
+    return this.cut(side.flatMap((name) => rest.map((other) => [name, other])));
   }
 
   private cut(pairs: readonly (readonly string[])[]): Done {
@@ -112,35 +126,4 @@ export class ScenarioDeeds {
     if (added.ok) this.added.add(added.value);
     return added;
   }
-
-  private async switchTask(task: string, isEnabled: boolean): Promise<Result<void, LabError>> {
-    const path = `/tasks/${encodeURIComponent(task)}`;
-    const status = isEnabled ? 'enabled' : 'disabled';
-    for (const { name, process } of this.lab.store.state.members) {
-      if (process !== 'running') continue;
-      const known = await this.lab.members.readApi(name, `${path}?fields=status`);
-      if (!known.ok) return known;
-      const read = jsonOf(known.value);
-      if (!read.ok) return failure('refused', `${name}: ${read.error}`);
-      const before = isObject(read.value) ? read.value['status'] : null;
-      if (!this.tasks.has(task)) this.tasks.set(task, before === 'enabled');
-      if (before === status) continue;
-      const command = `kapacitor ${isEnabled ? 'enable' : 'disable'} ${shellWord(task)}`;
-      const call = { method: 'PATCH', body: JSON.stringify({ status }) } as const;
-      const changed = await this.lab.members.changeApi(name, path, call, command);
-      if (!changed.ok) return changed;
-      const answer = jsonOf(changed.value);
-      if (!answer.ok) return failure('refused', `${name}: ${answer.error}`);
-    }
-    return ok(undefined);
-  }
-}
-
-/** Runs the steps one after another. Stops at the first failure. */
-async function inOrder(steps: readonly (() => Done)[]): Promise<Result<void, LabError>> {
-  for (const step of steps) {
-    const done = await step();
-    if (!done.ok) return done;
-  }
-  return ok(undefined);
 }

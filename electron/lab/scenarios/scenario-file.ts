@@ -21,10 +21,11 @@ const duration = z.string().transform((text, context) => {
 });
 const level = z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']);
 const text = z.string().min(1);
+const topic = z.string().regex(/^\w[\w.-]*$/, 'must be the name of a topic');
 
 /**
  * The conditions that a scenario can check. A condition with an `event` refers to the newest alert with that event ID
- * and level. It ignores alerts raised before the last `incident` (a change in the sample data). The `level` condition
+ * and level. It ignores alerts raised before the last `incident` (a change in the sample data) or `define`. The `level` condition
  * works differently; see below.
  */
 export const condition = z.discriminatedUnion('is', [
@@ -39,6 +40,8 @@ export const condition = z.discriminatedUnion('is', [
   z.strictObject({ is: z.literal('seen'), member: text, as: z.enum(['alive', 'suspect', 'dead', 'left']) }),
   /** The member and the other running members consider each other dead. */
   z.strictObject({ is: z.literal('split-off'), member: text }),
+  /** These two members consider each other dead. */
+  z.strictObject({ is: z.literal('apart'), members: z.tuple([text, text]) }),
   /** The scenario's topic has exactly `count` owners. Without `count`, it is enough that they are known. */
   z.strictObject({ is: z.literal('owners'), count: z.number().int().min(1).optional() }),
   /**
@@ -48,6 +51,8 @@ export const condition = z.discriminatedUnion('is', [
    */
   z.strictObject({ is: z.literal('level'), event: text, level, by: z.literal('everyone').optional() }),
   z.strictObject({ is: z.literal('published'), event: text, level }),
+  /** The alert was raised, and a silence, an acknowledgement or an inhibit rule has held it back. */
+  z.strictObject({ is: z.literal('held'), event: text, level }),
   z.strictObject({
     is: z.literal('step'),
     event: text,
@@ -73,8 +78,8 @@ export const condition = z.discriminatedUnion('is', [
 ]);
 
 const items = {
-  /** `all` clears every fault and incident. `links` and `inbox` clear only their own faults. */
-  heal: z.strictObject({ heal: z.enum(['all', 'links', 'inbox']) }),
+  /** `faults` ends every fault and incident, and `all` also every silence. The others end only their own kind. */
+  heal: z.strictObject({ heal: z.enum(['all', 'faults', 'links', 'inbox', 'silences']) }),
   /** Makes the inbox fail, for all members or `for` one. A slow inbox answers after `delay`. */
   inbox: z.strictObject({
     inbox: z.preprocess(String, z.enum(inboxModes)),
@@ -93,6 +98,8 @@ const items = {
   cut: z.strictObject({ cut: z.tuple([text, text]) }),
   /** Cuts all of a member's links. */
   isolate: z.strictObject({ isolate: text }),
+  /** Cuts the links between these members and all others. */
+  split: z.strictObject({ split: z.array(text).min(1) }),
   add: z.strictObject({ add: z.literal('member') }),
   remove: z.strictObject({ remove: text }),
   /** Sets the redundancy, restarting the members if the value changes. */
@@ -100,6 +107,22 @@ const items = {
   /** Enables or disables a task on every member. */
   enable: z.strictObject({ enable: text }),
   disable: z.strictObject({ disable: text }),
+  /** Defines and enables one of the app's sample scripts on every member. */
+  define: z.strictObject({ define: z.string().regex(/^\w+$/, 'must be the name of a sample, such as host_down') }),
+  /** Silences the alerts whose ID matches. */
+  silence: z.strictObject({ silence: z.strictObject({ id: text, reason: text }) }),
+  /** Adds a `group` handler to the topic `from`. */
+  group: z.strictObject({
+    group: z.strictObject({
+      from: topic,
+      by: z.array(text).default([]),
+      to: topic,
+      wait: duration,
+      interval: duration,
+    }),
+  }),
+  /** Shows what the history says about this alert's last change. */
+  explain: z.strictObject({ explain: text }),
   wait: z.strictObject({ wait: condition, limit: duration, says: text }),
   expect: z.strictObject({ expect: condition, says: text }),
 } as const;

@@ -101,6 +101,48 @@ describe('scenario machine', () => {
     expect(states.map((state) => scenarioRun(played.machine, state).isDisturbed)).toEqual([false, true, true]);
   });
 
+  test('does not scold a student for the crash that a step asks for, but for any other', () => {
+    const asking = scenarioOf(`
+  - title: Crash it yourself
+    text: x
+    do: [{ wait: { is: seen, member: '{first}', as: dead }, limit: 60s, says: its death }]
+`);
+    const other = hostState({ members: calm.members.with(0, labMemberState(1, { process: 'crashed' })) });
+    const isDisturbed = (state: HostState) =>
+      scenarioRun(
+        play(beginScenario(asking, { now: 0, state: calm }), [{ kind: 'look' }, 100, state]).played.machine,
+        state,
+      ).isDisturbed;
+    expect([isDisturbed(crashed), isDisturbed(other)]).toEqual([false, true]);
+  });
+
+  test('the time that the computer sleeps does not count, and a wait that has failed can still come true', () => {
+    const waiting = play(beginScenario(twoSteps, { now: 0, state: calm }), [
+      { kind: 'acted', error: null },
+      10,
+      calm,
+    ]).played;
+    const slept = play(waiting, [{ kind: 'slept', ms: 60_000 }, 60_100, calm], [{ kind: 'look' }, 60_200, calm]).played;
+    const failed = play(slept, [{ kind: 'look' }, 64_100, calm]).played;
+    const late = play(failed, [{ kind: 'look' }, 65_000, crashed]).played;
+    expect([slept, failed, late].map(({ machine }) => [machine.phase, machine.error === null])).toEqual([
+      ['waiting', true],
+      ['failed', false],
+      ['fulfilled', true],
+    ]);
+  });
+
+  test('a step that waits for an alert names the silence that holds it', () => {
+    const steps = [aStep('inhibited', 'kapacitor-1', 5, { hold: { by: 'silence', reason: 'disk swap' } })];
+    const state = hostState({ alerts: [alert({ outcome: 'unsent', steps })] });
+    const world = { state, now: 9, mark: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', state) };
+    const about = { event: 'e', level: 'CRITICAL' } as const;
+    expect([
+      unmet({ is: 'delivered', by: ['{first}'], ...about }, world),
+      unmet({ is: 'held', ...about }, world),
+    ]).toEqual(['a silence (disk swap) held it back', null]);
+  });
+
   test('going back restores the lab, then plays the previous step again', () => {
     const threeSteps = scenarioOf(`
   - { title: Begin, text: x, do: [{ expect: { is: owners }, says: owners }] }
@@ -329,6 +371,16 @@ describe('restoring the state at the start of a step', () => {
     ]);
   });
 
+  test('says that it is restoring the lab, until the step itself begins', () => {
+    let played = playScenario(afterSteps(calm, crashed), { kind: 'repeat' }, { now: 1, state: crashed });
+    const captions = [1, 2, 3].map(() => {
+      const { isRestoring } = scenarioRun(played.machine, calm);
+      played = playScenario(played.machine, { kind: 'acted', error: null }, { now: 1, state: calm });
+      return isRestoring;
+    });
+    expect(captions).toEqual([true, true, false]);
+  });
+
   test('an alert from before the step is not awaited, because it may never end', () => {
     const { alerts } = hostState({ alerts: [alert({ event: 'deleted_task:web-04' })] });
     const [before, after] = [calm, crashed].map((state) => ({ ...state, alerts }));
@@ -424,7 +476,7 @@ describe('an alert that members raised at different times', () => {
   test('counts as delivered twice if both were sent', () => {
     const alerts = [raised(9_000, ['kapacitor-3'], 'kapacitor-3'), raised(8_000, ['kapacitor-2'], 'kapacitor-2')];
     expect(deliveredBy(['{first}', '{second}'], ...alerts)).toBeNull();
-    expect(deliveredBy(['{second}'], ...alerts)).toBe('it was delivered 2 times, by kapacitor-3 and kapacitor-2');
+    expect(deliveredBy(['{second}'], ...alerts)).toBe('it was delivered 2 times, by kapacitor-2 and kapacitor-3');
   });
 
   test('is not confused with an alert that a task repeats', () => {

@@ -11,7 +11,16 @@ import { spanText } from '../../clusters/instant.ts';
 import { unmet } from './scenario-condition.ts';
 import type { Scenario, ScenarioAction, ScenarioItem } from './scenario-file.ts';
 import { fillNames, namesOf, type Names } from './scenario-names.ts';
-import { isSame, isTouched, sceneOf, wayBack, type Scene, type SetLinks, type Tasks } from './scenario-scene.ts';
+import {
+  isSame,
+  isTouched,
+  sceneOf,
+  wayBack,
+  withAsked,
+  type Changes,
+  type Scene,
+  type SetLinks,
+} from './scenario-scene.ts';
 
 export type Deed = ScenarioAction | SetLinks;
 type Item = ScenarioItem | SetLinks;
@@ -24,16 +33,19 @@ export interface ScenarioMachine {
    * the list begins with the items that restore it.
    */
   readonly items: readonly Item[];
+  /** How many of the `items` restore the lab. */
+  readonly restoring: number;
   readonly item: number;
   readonly phase: 'acting' | 'waiting' | 'fulfilled' | 'failed';
   /** When the current action, wait or expectation (`items[item]`) began. */
   readonly since: number;
   readonly mark: number;
   readonly pausedAt: number | null;
-  /**
-   * The host state doesn't list the members' tasks, so the state machine tracks which tasks it has enabled or disabled.
-   */
-  readonly tasks: Tasks;
+  /** How long the computer has slept since `mark`. */
+  readonly sleptMs: number;
+  readonly changes: Changes;
+  /** What the step's `explain` has read from the history. */
+  readonly explanation: string | null;
   readonly error: string | null;
   /** The first step that failed and was then skipped by the user. */
   readonly skipped: { readonly step: number; readonly error: string } | null;
@@ -56,7 +68,9 @@ export interface ScenarioMachine {
 export type ScenarioInput =
   /** Time has passed, or the lab's state has changed. */
   | { readonly kind: 'look' }
-  | { readonly kind: 'acted'; readonly error: string | null }
+  | { readonly kind: 'acted'; readonly error: string | null; readonly explanation?: string }
+  /** The computer has slept, and the members with it. */
+  | { readonly kind: 'slept'; readonly ms: number }
   | { readonly kind: 'next' }
   | { readonly kind: 'back' }
   | { readonly kind: 'repeat' }
@@ -93,12 +107,15 @@ export function beginScenario(scenario: Scenario, moment: Moment): Played {
     scenario,
     step: 0,
     items: [],
+    restoring: 0,
     item: 0,
     phase: 'acting',
     since: moment.now,
     mark: moment.now,
     pausedAt: null,
-    tasks: {},
+    sleptMs: 0,
+    changes: { tasks: {}, silences: [] },
+    explanation: null,
     error: null,
     skipped: null,
     names: namesOf(scenario.topic, moment.state),
@@ -116,11 +133,21 @@ export function playScenario(before: ScenarioMachine, input: ScenarioInput, mome
   const names = before.names.first === undefined ? namesOf(before.scenario.topic, moment.state) : before.names;
   const machine = names === before.names ? before : withWords({ ...before, names });
   switch (input.kind) {
-    case 'look':
-      return machine.phase === 'waiting' && machine.pausedAt === null ? look(machine, moment) : still(machine);
-    case 'acted':
+    case 'look': {
+      const seen = withStudent(machine, moment);
+      // What a step has given up waiting for may still happen.
+      const isOpen = seen.phase === 'waiting' || (seen.phase === 'failed' && 'wait' in (seen.items[seen.item] ?? {}));
+      return isOpen && seen.pausedAt === null ? look(seen, moment) : still(seen);
+    }
+    case 'slept': {
+      const since = machine.since + (machine.pausedAt === null ? input.ms : 0);
+      return still({ ...machine, since, sleptMs: machine.sleptMs + input.ms });
+    }
+    case 'acted': {
       if (machine.phase !== 'acting') return still(machine);
-      return acted({ ...machine, expected: sceneOf(moment.state, machine.tasks) }, input.error, moment);
+      const explanation = input.explanation ?? machine.explanation;
+      return acted({ ...machine, explanation, expected: sceneOf(moment.state, machine.changes) }, input.error, moment);
+    }
     case 'next':
       return next(machine, moment);
     case 'back':
@@ -132,6 +159,14 @@ export function playScenario(before: ScenarioMachine, input: ScenarioInput, mome
   }
 }
 
+/** What the step asks the student to do is no disturbance. */
+function withStudent(machine: ScenarioMachine, { state }: Moment): ScenarioMachine {
+  const { scenario, step, phase, expected, names } = machine;
+  if (expected === null || phase === 'acting' || phase === 'fulfilled') return machine;
+  const items = withNames(scenario.steps[step]?.do ?? [], names);
+  return { ...machine, expected: withAsked(expected, sceneOf(state, machine.changes), items) };
+}
+
 function acted(machine: ScenarioMachine, error: string | null, moment: Moment): Played {
   return error === null ? enter(machine, machine.item + 1, moment) : fail(machine, error);
 }
@@ -140,7 +175,7 @@ function acted(machine: ScenarioMachine, error: string | null, moment: Moment): 
 function next(machine: ScenarioMachine, moment: Moment): Played {
   const { phase, step, scenario, end } = machine;
   if ((phase !== 'fulfilled' && phase !== 'failed') || step + 1 >= scenario.steps.length) return still(machine);
-  const now = { scene: sceneOf(moment.state, machine.tasks), names: namesOf(scenario.topic, moment.state) };
+  const now = { scene: sceneOf(moment.state, machine.changes), names: namesOf(scenario.topic, moment.state) };
   const skipped = machine.skipped ?? failureOf(machine);
   const isUsed = end !== null && isTouched(end.scene, now.scene);
   const { scene, names } = isUsed ? end : now;
@@ -167,7 +202,7 @@ function repeat(machine: ScenarioMachine, moment: Moment): Played {
   // A step can't be repeated while an action is running. Otherwise that action's outcome would be attributed to the
   // repeated step.
   if (phase === 'acting') return still(machine);
-  const now = sceneOf(moment.state, machine.tasks);
+  const now = sceneOf(moment.state, machine.changes);
   return begin(machine, scene === null || isSame(scene, now) ? [] : wayBack(scene, now), moment);
 }
 
@@ -207,7 +242,10 @@ export function scenarioRun(machine: ScenarioMachine, state: HostState): Scenari
     waitingSince: waits ? machine.since : null,
     limitMs: waits ? item.limit : null,
     paused: machine.pausedAt !== null,
-    isDisturbed: phase !== 'acting' && expected !== null && isTouched(expected, sceneOf(state, machine.tasks)),
+    topic: scenario.topic,
+    explanation: machine.explanation,
+    isRestoring: machine.item < machine.restoring,
+    isDisturbed: phase !== 'acting' && expected !== null && isTouched(expected, sceneOf(state, machine.changes)),
     error: machine.error,
     finished: isFinished(machine),
   };
@@ -224,13 +262,17 @@ function actionWords(item: Deed): string {
   if ('stop' in item) return `${item.stop} to stop`;
   if ('start' in item) return `${item.start} to start`;
   if ('incident' in item) return `the data of ${item.incident.host} to change`;
-  if ('cut' in item || 'isolate' in item || 'links' in item) return 'links to change';
+  if ('cut' in item || 'isolate' in item || 'split' in item || 'links' in item) return 'links to change';
   if ('inbox' in item) return 'the inbox to fail';
   if ('add' in item) return 'a new member to start and join';
   if ('remove' in item) return `${item.remove} to leave the cluster`;
   if ('redundancy' in item) return 'all members to restart with another redundancy';
   if ('enable' in item) return `${item.enable} to start on every member`;
   if ('disable' in item) return `${item.disable} to stop on every member`;
+  if ('define' in item) return `${item.define} to start on every member`;
+  if ('silence' in item) return 'every member to know the silence';
+  if ('group' in item) return 'the group handler';
+  if ('explain' in item) return 'the history';
   return 'faults to be healed';
 }
 
@@ -240,7 +282,9 @@ function still(machine: ScenarioMachine): Played {
 
 function begin(machine: ScenarioMachine, restoring: readonly Item[], moment: Moment): Played {
   const items = [...restoring, ...(machine.scenario.steps[machine.step]?.do ?? [])];
-  return enter(withWords({ ...machine, end: null, items, expected: sceneOf(moment.state, machine.tasks) }), 0, moment);
+  const expected = sceneOf(moment.state, machine.changes);
+  const begun = { ...machine, end: null, explanation: null, items, restoring: restoring.length, expected };
+  return enter(withWords(begun), 0, moment);
 }
 
 /** Replaces the placeholders in the title and text of this step and all later ones. */
@@ -259,25 +303,30 @@ function enter(machine: ScenarioMachine, index: number, moment: Moment): Played 
   const item = machine.items[index];
   const entered: ScenarioMachine = { ...machine, item: index, since: moment.now, error: null };
   if (item === undefined) {
-    const end = { scene: sceneOf(moment.state, machine.tasks), names: namesOf(machine.scenario.topic, moment.state) };
+    const end = { scene: sceneOf(moment.state, machine.changes), names: namesOf(machine.scenario.topic, moment.state) };
     return still({ ...entered, phase: 'fulfilled', end });
   }
   if (!('wait' in item) && machine.names.first === undefined && namesAnOwner(item)) {
     const says = `the owners of ${machine.scenario.topic} to be known`;
     const items = machine.items.toSpliced(index, 0, { wait: { is: 'owners' }, limit: ownersLimitMs, says });
-    return enter({ ...machine, items }, index, moment);
+    return enter(
+      { ...machine, items, restoring: machine.restoring + (index < machine.restoring ? 1 : 0) },
+      index,
+      moment,
+    );
   }
   if ('wait' in item || 'expect' in item) return look({ ...entered, phase: 'waiting' }, moment);
-  // An `incident` action changes a host's sample data. Remember when it began, because later conditions ignore alerts
-  // from before that time.
-  const mark = 'incident' in item ? moment.now : machine.mark;
-  const tasks =
-    'enable' in item
-      ? { ...machine.tasks, [item.enable]: true }
-      : 'disable' in item
-        ? { ...machine.tasks, [item.disable]: false }
-        : machine.tasks;
-  return { machine: { ...entered, phase: 'acting', mark, tasks }, action: withNames(item, machine.names) };
+  // Later conditions ignore the alerts from before the data or the tasks changed.
+  const marked = 'incident' in item || 'define' in item ? { mark: moment.now, sleptMs: 0 } : {};
+  const changes = changesAfter(machine.changes, item);
+  return { machine: { ...entered, ...marked, phase: 'acting', changes }, action: withNames(item, machine.names) };
+}
+
+function changesAfter({ tasks, silences }: Changes, deed: Deed): Changes {
+  if ('enable' in deed) return { tasks: { ...tasks, [deed.enable]: true }, silences };
+  if ('disable' in deed) return { tasks: { ...tasks, [deed.disable]: false }, silences };
+  if ('silence' in deed) return { tasks, silences: [...silences, deed] };
+  return { tasks, silences: 'heal' in deed && (deed.heal === 'all' || deed.heal === 'silences') ? [] : silences };
 }
 
 function namesAnOwner(item: Item): boolean {
@@ -285,11 +334,11 @@ function namesAnOwner(item: Item): boolean {
 }
 
 function look(machine: ScenarioMachine, moment: Moment): Played {
-  const { scenario, names, mark } = machine;
+  const { scenario, names, mark, sleptMs } = machine;
   const item = machine.items[machine.item];
   if (item === undefined || !('wait' in item || 'expect' in item)) return still(machine);
   const condition = 'wait' in item ? item.wait : item.expect;
-  const seen = unmet(condition, { ...moment, mark, names, topic: scenario.topic });
+  const seen = unmet(condition, { ...moment, mark, sleptMs, names, topic: scenario.topic });
   if (seen === null) return enter(machine, machine.item + 1, moment);
   const says = fillNames(item.says, names);
   if ('expect' in item) return fail(machine, `expected ${says}, but ${seen}`);
@@ -312,7 +361,7 @@ function pause(machine: ScenarioMachine, paused: boolean, { now }: Moment): Play
  * Replaces the placeholders in an action with the members' names. Doing this on the JSON text is safe, because neither
  * the placeholders nor the names need escaping.
  */
-function withNames(action: Deed, names: Names): Deed {
-  const filled: Deed = JSON.parse(fillNames(JSON.stringify(action), names));
+function withNames<T>(action: T, names: Names): T {
+  const filled: T = JSON.parse(fillNames(JSON.stringify(action), names));
   return filled;
 }

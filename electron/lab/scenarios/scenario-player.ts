@@ -7,8 +7,10 @@ import { readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
+import type { ScenarioSummary } from '../../contract/state.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
+import { keepOwnScenario, readOwnScenarios } from './own-scenarios.ts';
 import { ScenarioDeeds } from './scenario-deeds.ts';
 import { readScenario, summary, type Scenario } from './scenario-file.ts';
 import {
@@ -25,6 +27,8 @@ import {
 } from './scenario-machine.ts';
 
 const lookEveryMs = 100;
+/** If two looks are this far apart, the computer has slept. */
+const sleptMs = 2_000;
 
 /** Sorted by lesson number. */
 export async function bundledScenarios(resources: string): Promise<Scenario[]> {
@@ -45,41 +49,79 @@ interface Playing {
   readonly deeds: ScenarioDeeds;
   readonly timer: NodeJS.Timeout;
   readonly startedAt: number;
+  lookedAt: number;
+  /** True until the first step has set the lab up for an audience. */
+  isInboxDue: boolean;
 }
 
 export class ScenarioPlayer {
   private readonly lab: Lab;
   private readonly scenarios: readonly Scenario[];
-  /** The scenarios that the user has opened from files, by name. */
-  private readonly own = new Map<string, Scenario>();
+  /** The scenarios that the user has opened from files, by name. A copy that can't be read any more has the reason. */
+  private own = new Map<string, Result<Scenario, string>>();
+  private ownDir = '';
   private playing: Playing | null = null;
   private shown = '';
 
   constructor(lab: Lab, scenarios: readonly Scenario[]) {
     this.lab = lab;
     this.scenarios = scenarios;
-    lab.store.watch(({ lab: { status } }) => {
+    this.listOwn();
+    lab.store.watch(({ lab: { status, plan } }) => {
       if (status !== 'running' && this.playing !== null) this.end();
+      if (plan.dir !== this.ownDir) this.listOwn();
     });
   }
 
-  find(name: string): Scenario | undefined {
-    return this.own.get(name) ?? this.scenarios.find((scenario) => scenario.name === name);
+  find(name: string): Result<Scenario, LabError> {
+    const bundled = this.scenarios.find((scenario) => scenario.name === name);
+    const found = this.own.get(name) ?? (bundled === undefined ? undefined : ok(bundled));
+    if (found === undefined) return failure('not-found', `there is no scenario ${name}`);
+    return found.ok ? found : failure('invalid-input', found.error);
   }
 
-  /** Adds a scenario to the list, in place of one that was opened from a file with the same name. Returns its name. */
-  open(file: string, text: string): Result<string, LabError> {
+  /** Adds a scenario to the lab, in place of one that was opened from a file with the same name. Returns its name. */
+  async open(file: string, text: string): Promise<Result<string, LabError>> {
     const stem = file.replace(/\.ya?ml$/i, '');
     const name = this.scenarios.some((bundled) => bundled.name === stem) ? `my-${stem}` : stem;
     const scenario = readScenario(name, text);
     if (!scenario.ok) return failure('invalid-input', scenario.error);
-    this.own.set(name, scenario.value);
-    const others = this.lab.store.state.scenarios.filter((one) => one.name !== name);
-    this.lab.store.change({ part: 'scenarios', value: [summary(scenario.value), ...others] });
-    return ok(name);
+    const kept = await this.keep(name, text);
+    return kept.ok ? ok(name) : kept;
   }
 
-  start(scenario: Scenario): Result<void, LabError> {
+  /** Deletes the lab's copy of one of the user's scenarios. */
+  async forget(name: string): Promise<Result<void, LabError>> {
+    return this.own.has(name) ? this.keep(name, null) : failure('not-found', `you have no scenario ${name}`);
+  }
+
+  private async keep(name: string, text: string | null): Promise<Result<void, LabError>> {
+    const kept = await keepOwnScenario(this.ownDir, name, text);
+    this.listOwn();
+    return kept.ok ? kept : failure('refused', kept.error);
+  }
+
+  private listOwn(): void {
+    const { lab, scenarios } = this.lab.store.state;
+    this.ownDir = lab.plan.dir;
+    const texts = [...readOwnScenarios(this.ownDir)];
+    this.own = new Map(texts.map(([name, text]) => [name, text.ok ? readScenario(name, text.value) : text]));
+    const own = [...this.own].map(([name, read]): ScenarioSummary => ({
+      ...(read.ok
+        ? summary(read.value)
+        : { name, title: name, description: read.error, steps: 0, aboutMs: 0, last: null }),
+      isOwn: true,
+    }));
+    const bundled = this.scenarios.filter(({ name }) => !this.own.has(name)).map(summary);
+    const value = [...own, ...bundled].map((one) => ({
+      ...one,
+      last: scenarios.find(({ name }) => name === one.name)?.last ?? null,
+    }));
+    this.lab.store.change({ part: 'scenarios', value });
+  }
+
+  /** An audience should see only the scenario's alerts, so it starts with an empty inbox, unless it `isUnattended`. */
+  start(scenario: Scenario, isUnattended = false): Result<void, LabError> {
     const running = this.playing?.machine;
     if (running !== undefined && !isFinished(running)) {
       // A double click must start the scenario only once.
@@ -93,14 +135,17 @@ export class ScenarioPlayer {
     this.playing = {
       machine: played.machine,
       deeds: new ScenarioDeeds(this.lab),
-      timer: setInterval(() => this.play({ kind: 'look' }), lookEveryMs),
+      timer: setInterval(() => this.look(), lookEveryMs),
       startedAt: Date.now(),
+      lookedAt: Date.now(),
+      isInboxDue: !isUnattended,
     };
+    if (!isUnattended) this.emptyInbox();
     this.take(this.playing, played);
     return ok(undefined);
   }
 
-  give(input: Exclude<ScenarioInput, { kind: 'look' | 'acted' }>): Result<void, LabError> {
+  give(input: Exclude<ScenarioInput, { kind: 'look' | 'acted' | 'slept' }>): Result<void, LabError> {
     if (this.playing === null) return failure('wrong-state', 'no scenario is running');
     this.play(input);
     return ok(undefined);
@@ -114,7 +159,10 @@ export class ScenarioPlayer {
     const { playing } = this;
     if (playing === null) return ok(undefined);
     this.end();
-    return heal ? playing.deeds.putBack() : ok(undefined);
+    const healed = heal ? await playing.deeds.putBack() : ok(undefined);
+    // The user's silences come back in any case.
+    const silenced = await playing.deeds.alerts.restoreSilences();
+    return healed.ok ? silenced : healed;
   }
 
   /**
@@ -125,7 +173,7 @@ export class ScenarioPlayer {
     scenario: Scenario,
     onStep: (title: string, index: number) => void,
   ): Promise<Result<void, string>> {
-    const started = this.start(scenario);
+    const started = this.start(scenario, true);
     if (!started.ok) return err(started.error.message);
     const outcome = await this.untilDone(onStep);
     const left = await this.leave(true);
@@ -160,6 +208,18 @@ export class ScenarioPlayer {
     });
   }
 
+  private look(): void {
+    const { playing } = this;
+    if (playing === null) return;
+    const ms = Date.now() - playing.lookedAt;
+    playing.lookedAt += ms;
+    this.play(ms > sleptMs ? { kind: 'slept', ms } : { kind: 'look' });
+  }
+
+  private emptyInbox(): void {
+    if (this.lab.store.state.lab.deliveries > 0) this.lab.running?.emptyInbox(true);
+  }
+
   private play(input: ScenarioInput): void {
     const { playing } = this;
     if (playing !== null) this.take(playing, playScenario(playing.machine, input, this.moment()));
@@ -167,11 +227,18 @@ export class ScenarioPlayer {
 
   private take(playing: Playing, { machine, action }: Played): void {
     playing.machine = machine;
+    if (playing.isInboxDue && machine.phase === 'fulfilled') {
+      playing.isInboxDue = false;
+      // Healing the lab sends recoveries. They are not the scenario's, unless its first step raises alerts too.
+      if (machine.step === 0 && !machine.items.some((item) => 'incident' in item)) this.emptyInbox();
+    }
     this.show();
     if (action === null) return;
     void playing.deeds.perform(action).then((result) => {
       // The user may have left or switched scenarios in the meantime.
-      if (this.playing === playing) this.play({ kind: 'acted', error: result.ok ? null : result.error.message });
+      if (this.playing !== playing) return;
+      const told = 'explain' in action && result.ok ? { explanation: String(result.value) } : {};
+      this.play({ kind: 'acted', error: result.ok ? null : result.error.message, ...told });
     });
   }
 

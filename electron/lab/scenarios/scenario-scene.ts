@@ -21,12 +21,17 @@ export interface Scene {
   /** Running members that were isolated: each considered all other members dead, and they all considered it dead. */
   readonly splitOff: readonly string[];
   /** The tasks that the scenario has enabled or disabled, with each task's status when the scene was recorded. */
-  readonly tasks: Tasks;
+  readonly tasks: Changes['tasks'];
+  readonly silences: Changes['silences'];
   /** The newest alert for each event ID, including its key and how many times it had been delivered. */
   readonly alerts: readonly EventScene[];
 }
 
-export type Tasks = Readonly<Record<string, boolean>>;
+/** What the scenario has changed on the members. The host's state doesn't list that. */
+export interface Changes {
+  readonly tasks: Readonly<Record<string, boolean>>;
+  readonly silences: readonly Extract<ScenarioItem, { silence: unknown }>[];
+}
 
 interface EventScene {
   readonly event: string;
@@ -46,7 +51,7 @@ export interface SetLinks {
 
 const limit = 60_000;
 
-export function sceneOf(state: HostState, tasks: Tasks): Scene {
+export function sceneOf(state: HostState, { tasks, silences }: Changes): Scene {
   const { members, lab, links, faults, data, alerts } = state;
   const events = new Map<string, EventScene>();
   for (const { event, level, key, deliveries, outcome } of alerts) {
@@ -68,6 +73,7 @@ export function sceneOf(state: HostState, tasks: Tasks): Scene {
       .filter(({ name, process }) => process === 'running' && links.length > 0 && lossOf(name, state) === null)
       .map(({ name }) => name),
     tasks,
+    silences,
     alerts: [...events.values()],
   };
 }
@@ -84,6 +90,34 @@ export function isTouched(before: Scene, now: Scene): boolean {
   const touchable = ({ members, redundancy, down, links, inbox, incidents }: Scene): string =>
     JSON.stringify([members, redundancy, down, links, inbox, incidents]);
   return touchable(before) !== touchable(now);
+}
+
+/**
+ * A step can wait for something that it does not do itself, such as the crash of a member. It then asks the student to
+ * do that. Returns the `expected` scene with those parts of `now` that the step has asked for.
+ */
+export function withAsked(expected: Scene, now: Scene, items: readonly ScenarioItem[]): Scene {
+  const waits = items.flatMap((item) => ('wait' in item ? item.wait : []));
+  const actions = items.filter((item) => !('wait' in item || 'expect' in item));
+  const mentioned = JSON.stringify(actions);
+  const named = waits.flatMap((wait) =>
+    wait.is === 'step' ? [] : 'member' in wait ? wait.member : 'members' in wait ? wait.members : [],
+  );
+  const asked = named.filter((name) => !mentioned.includes(`"${name}"`));
+  const asksToHeal = waits.some(({ is }) => is === 'members-agree') && actions.length === 0;
+  const isAsked = ({ name }: { readonly name: string }): boolean => asked.includes(name);
+  const asksForLinks =
+    asked.length > 0 && waits.some(({ is }) => is === 'seen' || is === 'split-off' || is === 'apart');
+  const down = now.members.flatMap((name) => {
+    const isFree = isAsked({ name }) || (asksToHeal && !now.down.some((one) => one.name === name));
+    return (isFree ? now : expected).down.filter((one) => one.name === name);
+  });
+  return {
+    ...expected,
+    down,
+    links: asksForLinks || (asksToHeal && now.links.length === 0) ? now.links : expected.links,
+    incidents: actions.length === 0 && waits.some((wait) => 'event' in wait) ? now.incidents : expected.incidents,
+  };
 }
 
 /** Whether the lab is still in the recorded state, so that the step can be repeated without restoring anything. */
@@ -103,13 +137,14 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
     says,
   });
   const isHot = (event: string): boolean =>
-    scene.incidents.some(({ host, kind }) => kind === 'hot' && event.endsWith(`:${host}`));
-  // Only two kinds of alerts must clear: those raised since the scene was recorded, and those on hosts that had a `hot`
+    scene.incidents.some(({ host, kind }) => kind !== 'flapping' && event.endsWith(`:${host}`));
+  // Only two kinds of alerts must clear: those raised since the scene was recorded, and those on hosts that had an
   // incident at that time. The rest may never clear, for example because their task was deleted.
   const isNew = ({ event, key }: Scene['alerts'][number]): boolean =>
     isHot(event) || !scene.alerts.some((before) => before.key === key);
   return [
-    { heal: 'all' },
+    // The scenario's silences stay until the alerts have cleared, or their end would send what they hold.
+    { heal: now.silences.length === 0 ? 'all' : 'faults' },
     ...now.members.filter((name) => !scene.members.includes(name)).map((name) => ({ remove: name })),
     ...scene.members.filter((name) => !now.members.includes(name)).map(() => ({ add: 'member' as const })),
     { redundancy: scene.redundancy },
@@ -117,6 +152,8 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
     // Restore the tasks before waiting for alerts to clear, because a disabled task never clears its alerts.
     ...Object.entries(scene.tasks).map(([task, isEnabled]) => (isEnabled ? { enable: task } : { disable: task })),
     ...now.alerts.filter(isNew).map(({ event }) => wait({ is: 'level', event, level: 'OK' })),
+    ...(now.silences.length === 0 ? [] : [{ heal: 'silences' as const }]),
+    ...scene.silences,
     ...scene.down.map(({ name, process }) =>
       process === 'crashed' ? { crash: name } : process === 'frozen' ? { freeze: name } : { stop: name },
     ),

@@ -11,7 +11,7 @@ test('lists what each scenario does, how long it takes, and its command', async 
   await renderLab('topology', { screen: 'scenarios' });
   const card = screen.getByRole('heading', { name: 'Failover' }).closest('li');
   expect(card?.textContent).toContain('6 steps, about 40 s');
-  expect(card?.textContent).toContain('kapacitor-lab scenario failover');
+  expect(screen.getByRole('button', { name: 'Copy command for Failover' })).toBeTruthy();
 });
 
 test('says how each scenario ended the last time', async () => {

@@ -1,7 +1,7 @@
-import { Check, Clapperboard, FolderOpen, LogOut, Play, Presentation, X } from 'lucide-react';
+import { Check, Clapperboard, FolderOpen, LogOut, Play, Presentation, Save, Trash2, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ScenarioResult, ScenarioSummary } from '../../../electron/contract/state.ts';
-import { useHost } from '../../shared/app/lab-context.tsx';
+import { useHost, useLab } from '../../shared/app/lab-context.tsx';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { openScenarioFile } from '../../shared/files/open-file.ts';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
@@ -15,6 +15,7 @@ import { CopyButton } from '../../ui/copy-button.tsx';
 import { FileButton } from '../../ui/file-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
+import { showNote } from '../../ui/toasts.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { StirForm } from './stir-form.tsx';
 
@@ -75,7 +76,9 @@ function ScenarioCard({ scenario }: { readonly scenario: ScenarioSummary }): Rea
         <h2 className="text-md font-semibold tracking-[-.01em]">{scenario.title}</h2>
         {isThis && <Chip tone="focus">running, step {running.current + 1}</Chip>}
         <span className="num ml-auto text-xs text-ink-3">
-          {counted(scenario.steps, 'step')}, about {duration(scenario.aboutMs)}
+          {scenario.steps === 0
+            ? 'can’t be read'
+            : `${counted(scenario.steps, 'step')}, about ${duration(scenario.aboutMs)}`}
         </span>
       </div>
       <p className="mt-1.5 text-ink-2">{scenario.description}</p>
@@ -98,12 +101,35 @@ function ScenarioCard({ scenario }: { readonly scenario: ScenarioSummary }): Rea
         >
           Present
         </Button>
-        <span className="mono ml-auto overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
-          {scenarioCommand(scenario.name)}
-        </span>
-        <CopyButton label={`Copy command for ${scenario.title}`} text={scenarioCommand(scenario.name)} />
+        {scenario.isOwn === true && <OwnButtons scenario={scenario} />}
+        <CopyButton
+          label={`Copy command for ${scenario.title}`}
+          text={scenarioCommand(scenario.name)}
+          className="ml-auto"
+        />
       </div>
     </li>
+  );
+}
+
+function OwnButtons({ scenario: { name, title } }: { readonly scenario: ScenarioSummary }): ReactElement {
+  const { saveProfile } = useActions();
+  const { bridge } = useLab();
+  const forget = async (): Promise<void> => {
+    const done = await bridge.request('scenario.forget', { name });
+    if (done.ok)
+      showNote({ title: `Removed ${title} from this lab.`, text: 'Open its file to add it again.', icon: Trash2 });
+    else showNote({ title: `Could not remove ${title}.`, original: done.error.message, icon: X, tone: 'bad' });
+  };
+  return (
+    <>
+      <Button icon={Save} title="One file for a student, with this lab and your own scenarios" onClick={saveProfile}>
+        Save with this lab
+      </Button>
+      <Button look="ghost" icon={Trash2} spokenName={`Remove ${title}`} onClick={forget}>
+        Remove
+      </Button>
+    </>
   );
 }
 

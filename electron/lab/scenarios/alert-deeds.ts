@@ -1,0 +1,263 @@
+/** The actions of a scenario that use the members' API: tasks, groups, silences and the history. */
+import fs from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { z } from 'zod';
+import { resultText } from '../../../member/api/history-text.ts';
+import { historyPage } from '../../../member/api/history.ts';
+import { historyPath, silencesPath } from '../../../member/api/paths.ts';
+import { silenceList, type SilenceRequest, type SilenceView } from '../../../member/api/silences.ts';
+import { ok, type Result } from '../../../member/base/result.ts';
+import { readTextFile } from '../../../member/base/text-file.ts';
+import { jsonOf } from '../../clusters/http-call.ts';
+import { shellWord } from '../../contract/shell-word.ts';
+import { failure, type LabError } from '../lab-error.ts';
+import type { Lab } from '../lab.ts';
+import { inboxUrl } from '../plan/member-config.ts';
+import type { ScenarioItem } from './scenario-file.ts';
+
+export type Done<T = unknown> = Promise<Result<T, LabError>>;
+type Silence = Extract<ScenarioItem, { silence: unknown }>['silence'];
+type Group = Extract<ScenarioItem, { group: unknown }>['group'];
+
+/** The ID of the handlers that a scenario adds, and the author of its silences. */
+const lesson = 'lesson';
+const spreadLimitMs = 10_000;
+const topicPath = (topic: string): string => `/alerts/topics/${encodeURIComponent(topic)}`;
+
+/** Runs the steps one after another. Stops at the first failure. */
+export async function inOrder(steps: readonly (() => Done)[]): Done<void> {
+  for (const step of steps) {
+    const done = await step();
+    if (!done.ok) return done;
+  }
+  return ok(undefined);
+}
+
+function silenceCommand({ match, end, for: lasts, weekly, reason }: SilenceRequest): string {
+  const tags = (lists: SilenceView['match']['tags-in'], sign: string): readonly (readonly [string, string])[] =>
+    Object.entries(lists ?? {}).flatMap(([name, values]) =>
+      values.map((value) => ['tag', `${name}${sign}${value}`] as const),
+    );
+  const flags = [
+    ...Object.entries({
+      topic: match.topic,
+      id: match.id,
+      task: match.task,
+      end,
+      for: lasts,
+      zone: weekly?.zone,
+      reason,
+    }),
+    ['weekly', weekly && `${weekly.days.join()} ${weekly.from}-${weekly.to}`],
+    ...Object.entries(match.tags ?? {}).map(([name, value]) => ['tag', `${name}=${value}`]),
+    ...tags(match['tags-in'], '='),
+    ...tags(match['tags-not-in'], '!='),
+  ];
+  const given = flags.flatMap(([flag, value = '']) => (value === '' ? [] : `-${flag} ${shellWord(value)}`));
+  return `kapacitor silence add ${given.join(' ')}`;
+}
+
+export class AlertDeeds {
+  private readonly lab: Lab;
+  /** Whether each task was enabled before the scenario changed it. Null if the scenario has defined it. */
+  private readonly tasks = new Map<string, boolean | null>();
+  /** The topics that have got a handler, and whether each existed before. */
+  private readonly topics = new Map<string, boolean>();
+  /** The user's silences that the scenario has ended. */
+  private readonly suspended: SilenceView[] = [];
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+  }
+
+  switchTask(task: string, isEnabled: boolean): Done<void> {
+    const path = `/tasks/${encodeURIComponent(task)}`;
+    const status = isEnabled ? 'enabled' : 'disabled';
+    const command = `kapacitor ${isEnabled ? 'enable' : 'disable'} ${shellWord(task)}`;
+    return this.onEach(async (name) => {
+      const known = await this.read(name, `${path}?fields=status`, z.object({ status: z.string() }));
+      if (!known.ok) return known;
+      if (!this.tasks.has(task)) this.tasks.set(task, known.value.status === 'enabled');
+      return known.value.status === status ? known : this.change(name, 'PATCH', path, { status }, command);
+    });
+  }
+
+  /** Only the app's own samples can be defined, because a script can run programs and a scenario can come from anybody. */
+  async define(task: string): Done<void> {
+    const file = join(this.lab.programs.resources, 'samples', `${task}.tick`);
+    if (!fs.existsSync(file)) return failure('not-found', `there is no sample ${task}.tick`);
+    const body = { id: task, script: readTextFile(fs, file).text, status: 'enabled' };
+    const defined = await this.onEach(async (name) => {
+      const known = await this.lab.members.readApi(name, `/tasks/${task}?fields=status`);
+      if (!known.ok || known.value.status !== 404) return known;
+      if (!this.tasks.has(task)) this.tasks.set(task, null);
+      return this.change(name, 'POST', '/tasks', body, `kapacitor define ${task} -tick samples/${task}.tick`);
+    });
+    return defined.ok ? this.switchTask(task, true) : defined;
+  }
+
+  /** Groups one topic's alerts into another. That one sends to the inbox, unless it has handlers of its own. */
+  group({ from, by, to, wait, interval }: Group): Done<void> {
+    const url = `${inboxUrl(this.lab.plan)}/t/${to}`;
+    const options = { by, topic: to, wait: `${wait}ms`, interval: `${interval}ms` };
+    return inOrder([
+      async () => (this.hasHandlers(to) ? ok(undefined) : this.addHandler(to, 'post', { url })),
+      () => this.addHandler(from, 'group', options),
+    ]);
+  }
+
+  async silence({ id, reason }: Silence): Done<void> {
+    const made = await this.addSilence({ match: { id }, for: '12h', reason, author: lesson });
+    return made.ok ? this.untilKnown((active) => active.some((one) => one.match.id === id)) : made;
+  }
+
+  /** Ends the active silences, which would keep a scenario's alerts from arriving. `restoreSilences` undoes that. */
+  async endSilences(isEnded: (silence: SilenceView) => boolean = () => true): Done<void> {
+    const [name] = this.running;
+    if (name === undefined || this.lab.plan.engine.kind === 'path') return ok(undefined);
+    const active = await this.activeSilences(name);
+    if (!active.ok) return active;
+    const ended = active.value.filter(isEnded);
+    for (const silence of ended) {
+      const path = `${silencesPath}/${silence.id}`;
+      const done = await this.change(name, 'DELETE', path, undefined, `kapacitor silence end ${silence.id}`);
+      if (!done.ok) return done;
+      if (silence.author !== lesson) this.suspended.push(silence);
+    }
+    return ended.length === 0 ? ok(undefined) : this.untilKnown((now) => !now.some(isEnded));
+  }
+
+  /** Makes the user's silences again, unless their time is over. */
+  restoreSilences(): Done<void> {
+    const due = this.suspended.splice(0).filter(({ end }) => end === null || Date.parse(end) > Date.now());
+    return inOrder(
+      due.map(
+        ({ match, end, weekly, reason, author }) =>
+          () =>
+            this.addSilence({ match, end: end ?? undefined, weekly: weekly ?? undefined, reason, author }),
+      ),
+    );
+  }
+
+  /** What the history says about an alert's last change. */
+  async explain(event: string): Done<string> {
+    const page = await this.read(this.running[0], `${historyPath}?id=${encodeURIComponent(event)}`, historyPage);
+    if (!page.ok) return page;
+    const change = page.value.entries.find((entry) => entry.kind === 'change');
+    if (change === undefined) return failure('not-found', `the history has no change of ${event}`);
+    const results = new Set(change.handlers.map(resultText));
+    return ok(`${change.level} ${change.id}: ${[...results].join('; ') || 'the topic had no handler'}`);
+  }
+
+  /** Takes back the scenario's tasks, groups and silences. */
+  putBack(): Done<void> {
+    const deleteTask = (task: string): Done =>
+      this.onEach((name) => this.change(name, 'DELETE', `/tasks/${task}`, undefined, `kapacitor delete tasks ${task}`));
+    return inOrder([
+      ...[...this.tasks].map(
+        ([task, was]) =>
+          () =>
+            was === null ? deleteTask(task) : this.switchTask(task, was),
+      ),
+      ...[...this.topics].toReversed().map(
+        ([topic, existed]) =>
+          () =>
+            this.removeHandler(topic, existed),
+      ),
+      () => this.endSilences(({ author }) => author === lesson),
+    ]);
+  }
+
+  private get running(): readonly string[] {
+    return this.lab.store.state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
+  }
+
+  private hasHandlers(topic: string): boolean {
+    return this.lab.store.state.topics.some((one) => one.topic === topic && one.handlers > 0);
+  }
+
+  private async addHandler(topic: string, kind: string, options: unknown): Done {
+    const [name = ''] = this.running;
+    const path = `${topicPath(topic)}/handlers`;
+    const known = await this.lab.members.readApi(name, `${path}/${lesson}`);
+    if (!known.ok) return known;
+    if (!this.topics.has(topic))
+      this.topics.set(
+        topic,
+        this.lab.store.state.topics.some((one) => one.topic === topic),
+      );
+    const [method, target] =
+      known.value.status === 200 ? (['PUT', `${path}/${lesson}`] as const) : (['POST', path] as const);
+    return this.change(
+      name,
+      method,
+      target,
+      { id: lesson, kind, options },
+      `kapacitor define-topic-handler ${lesson}.yaml`,
+    );
+  }
+
+  /** A topic that the scenario has made goes too, so that none of its alerts is left open. */
+  private removeHandler(topic: string, isKept: boolean): Done<void> {
+    const [name] = this.running;
+    const remove = (path: string, what: string): Done =>
+      this.change(name, 'DELETE', path, undefined, `kapacitor delete ${what}`);
+    return inOrder([
+      () => remove(`${topicPath(topic)}/handlers/${lesson}`, `topic-handlers ${shellWord(topic)} ${lesson}`),
+      async () => (isKept ? ok(undefined) : remove(topicPath(topic), `topics ${shellWord(topic)}`)),
+    ]);
+  }
+
+  private addSilence(silence: SilenceRequest): Done {
+    return this.change(this.running[0], 'POST', silencesPath, silence, silenceCommand(silence));
+  }
+
+  private async activeSilences(name: string): Done<readonly SilenceView[]> {
+    const list = await this.read(name, silencesPath, silenceList);
+    return list.ok ? ok(list.value.silences.filter(({ status }) => status === 'active')) : list;
+  }
+
+  /** Waits until the members have heard of a change of the silences. While links have faults, some may not. */
+  private untilKnown(isKnown: (active: readonly SilenceView[]) => boolean): Done<void> {
+    const endAt = Date.now() + spreadLimitMs;
+    return this.onEach(async (name) => {
+      while (this.lab.store.state.links.length === 0) {
+        const active = await this.activeSilences(name);
+        if (!active.ok || isKnown(active.value)) return active;
+        if (Date.now() > endAt) return failure('timeout', `${name} has not heard of the change of the silences`);
+        await pause(100);
+      }
+      return ok(undefined);
+    });
+  }
+
+  private onEach(act: (name: string) => Done): Done<void> {
+    return inOrder(this.running.map((name) => () => act(name)));
+  }
+
+  private async read<T>(name: string | undefined, path: string, schema: z.ZodType<T>): Done<T> {
+    if (name === undefined) return failure('wrong-state', 'no member is running');
+    const answer = await this.lab.members.readApi(name, path);
+    if (!answer.ok) return answer;
+    const json = jsonOf(answer.value);
+    const parsed = json.ok ? schema.safeParse(json.value).data : undefined;
+    if (parsed !== undefined) return ok(parsed);
+    return failure('refused', `${name}: ${json.ok ? `unexpected answer to GET ${path}` : json.error}`);
+  }
+
+  private async change(
+    name: string | undefined,
+    method: 'POST' | 'PUT' | 'PATCH' | 'DELETE',
+    path: string,
+    body: unknown,
+    command: string,
+  ): Done {
+    if (name === undefined) return failure('wrong-state', 'no member is running');
+    const call = body === undefined ? { method } : { method, body: JSON.stringify(body) };
+    const changed = await this.lab.members.changeApi(name, path, call, command);
+    if (!changed.ok) return changed;
+    const answer = jsonOf(changed.value);
+    return answer.ok ? answer : failure('refused', `${name}: ${answer.error}`);
+  }
+}
