@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
-import { app, BrowserWindow, dialog, ipcMain } from 'electron';
+import { app, BrowserWindow, dialog, ipcMain, powerSaveBlocker } from 'electron';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { rename } from '../lab/folder/rename.ts';
@@ -24,9 +24,27 @@ export function servePageRequests(): void {
   ipcMain.on('desktop:full-screen', (event, isOn: unknown) => {
     const window = isOurPage(event) ? BrowserWindow.fromWebContents(event.sender) : null;
     if (window === null) return;
+    keepAwake(window, isOn === true);
     if (isOn === true && !window.isFullScreen()) filled.add(window);
     if (isOn === true || filled.delete(window)) window.setFullScreen(isOn === true);
   });
+}
+
+const awake = new WeakMap<BrowserWindow, () => void>();
+
+/** Only the presenter mode fills the screen. Nobody touches the computer while the trainer talks. */
+function keepAwake(window: BrowserWindow, isOn: boolean): void {
+  awake.get(window)?.();
+  if (!isOn) return;
+  const blocker = powerSaveBlocker.start('prevent-display-sleep');
+  const { webContents } = window;
+  const stop = (): void => {
+    awake.delete(window);
+    powerSaveBlocker.stop(blocker);
+    webContents.off('destroyed', stop).off('did-navigate', stop);
+  };
+  webContents.on('destroyed', stop).on('did-navigate', stop);
+  awake.set(window, stop);
 }
 
 type Answerer = (window: BrowserWindow, ...values: unknown[]) => Promise<unknown>;

@@ -1,5 +1,5 @@
 import { Unlink } from 'lucide-react';
-import type { ReactElement, ReactNode } from 'react';
+import { useState, type ReactElement, type ReactNode } from 'react';
 import { clusterIdOf } from '../../../electron/contract/state.ts';
 import { useHost, useIsLab, useLacks, useWorld } from '../../shared/app/lab-context.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
@@ -14,6 +14,7 @@ import { shownTopic } from '../../state/selectors/topics.ts';
 import { clusterSides } from '../../state/selectors/sides.ts';
 import { duration, figure, inWords, rankWord } from '../../state/selectors/words.ts';
 import { Chip, RoundFigure, StatusChip } from '../../ui/chip.tsx';
+import { CopyButton } from '../../ui/copy-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { BeliefSection } from './belief-matrix.tsx';
@@ -22,19 +23,17 @@ import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx'
 import { UnreachableSections } from './unreachable-sections.tsx';
 
 export function ClusterInspector(): ReactElement {
-  const clusterId = useHost((host) => clusterIdOf(host.members));
   const sides = useHost((host) => clusterSides(host).sides.length);
   const down = useIsLab() ? <DownSections /> : <UnreachableSections />;
   return (
     <>
-      <InspectorHead title="Cluster" id={clusterId} chips={<StateChip sides={sides} />} />
+      <InspectorHead title="Cluster" chips={<StateChip sides={sides} />} />
       {sides === 0 ? down : sides > 1 ? <SplitSections /> : <CalmSections />}
     </>
   );
 }
 
 function StateChip({ sides }: { readonly sides: number }): ReactElement | null {
-  const state = useHost((host) => host.members.find((member) => member.clusterState !== null)?.clusterState ?? null);
   const isLab = useIsLab();
   if (sides === 0)
     return <StatusChip of={isLab ? 'dead' : 'unknown'}>{isLab ? 'none running' : 'no response'}</StatusChip>;
@@ -46,7 +45,7 @@ function StateChip({ sides }: { readonly sides: number }): ReactElement | null {
       </Chip>
     );
   }
-  return state === null ? null : <StatusChip of={state === 'initialized' ? 'alive' : 'unknown'}>{state}</StatusChip>;
+  return null;
 }
 
 function CalmSections(): ReactElement {
@@ -55,11 +54,33 @@ function CalmSections(): ReactElement {
     <>
       {!lacksMembers && <BeliefSection />}
       {!lacksAlerts && <TopicSection />}
-      {!lacksAlerts && <LinksSection />}
       {!lacksAlerts && <CountsSection />}
-      {!lacksAlerts && <GossipSection />}
       {lacksAlerts && <UnknownSection lacksMembers={lacksMembers} />}
+      <Details hasGossip={!lacksAlerts} />
     </>
+  );
+}
+
+/** What a newcomer doesn't need. Its content is drawn only while it is open. */
+function Details({ hasGossip }: { readonly hasGossip: boolean }): ReactElement | null {
+  const [isOpen, setOpen] = useState(false);
+  const id = useHost((host) => clusterIdOf(host.members));
+  const state = useHost((host) => host.members.find((member) => member.clusterState !== null)?.clusterState ?? null);
+  if (id === null && !hasGossip) return null;
+  return (
+    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary className="cursor-pointer px-4 py-2.5 text-xs font-medium text-ink-3">Details</summary>
+      {isOpen && id !== null && (
+        <Section title="Cluster ID" note={state}>
+          <div className="flex items-center gap-1 text-xs text-ink-2">
+            <span className="mono truncate">{id}</span>
+            <CopyButton label="Copy ID" text={id} className="size-5" />
+          </div>
+        </Section>
+      )}
+      {isOpen && hasGossip && <LinksSection />}
+      {isOpen && hasGossip && <GossipSection />}
+    </details>
   );
 }
 

@@ -22,6 +22,7 @@ import { useMapFocus } from './use-map-focus.ts';
 import { useMapMenu } from './map-menu.tsx';
 import { useMapModel, type MapModel } from './use-map-model.ts';
 import { useMapView } from './use-map-view.ts';
+import { WhatIfs } from './what-ifs.tsx';
 import { useStable } from '../../ui/use-stable.ts';
 
 export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
@@ -81,9 +82,10 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
           <MapMembers model={model} drag={drag} focus={focus} onHover={setHovered} onMenu={openAt} />
           {drag.drag !== null && <DragMarks drag={drag.drag} model={model} />}
         </svg>
-        {isGossipShown && <Pulses model={model} links={links} size={size} />}
+        {isGossipShown && model.places.kind !== 'blocks' && <Pulses model={model} links={links} size={size} />}
         <MapOverlay model={model} lit={lit} height={size.height} />
       </div>
+      {!model.isPast && <WhatIfs />}
       {hasLegend && <MapLegend isMany={model.places.kind === 'circle'} hasLinks={model.links.length > 0} />}
       {hasZoom && <ZoomButtons onZoom={zoom} onFit={fit} />}
       {drag.drag !== null && <DragHint drag={drag.drag} links={model.links} />}

@@ -196,7 +196,8 @@ export function LinkFaultMenu({ link, at, returnFocus, onClose }: LinkMenuProps)
 
 function linkLine(link: LinkFacts): string {
   if (link.hasFault) return `${link.words}, UDP and TCP`;
-  return `${link.label ?? 'no reply yet'}, no loss, UDP and TCP`;
+  const ms = link.there.roundTripMs ?? link.back.roundTripMs;
+  return `${link.label ?? (ms === null ? 'no reply yet' : duration(ms))}, no loss, UDP and TCP`;
 }
 
 function linkItems(link: LinkFacts, actions: Actions): readonly (readonly MenuItem[])[] {

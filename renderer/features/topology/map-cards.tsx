@@ -5,7 +5,7 @@ import { useActions } from '../../shared/app/use-actions.tsx';
 import { goTo } from '../../shared/app/session.ts';
 import type { Point } from '../../state/layout/map-geometry.ts';
 import { mapCard } from '../../state/layout/map-places.ts';
-import { bytes, figure, finePercent, inWords } from '../../state/selectors/words.ts';
+import { figure, inWords } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { LabInbox } from './inbox-card.tsx';
@@ -13,6 +13,8 @@ import type { MapModel } from './use-map-model.ts';
 
 const card = 'absolute rounded-md bg-raised px-3 py-2.5 -translate-y-1/2';
 const quiet = 'block overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3';
+
+const incidentWords: Readonly<Record<string, string>> = { hot: 'high CPU', gap: 'no data', flapping: 'flapping' };
 
 interface CardProps {
   readonly at: Point;
@@ -53,13 +55,12 @@ function PlainCard({
 function LabData({ at, model }: CardProps): ReactElement {
   const data = useHost((host) => host.data);
   const [unsteady, ...others] = data.hosts.filter((host) => host.incident !== null);
-  const influxd = useHost((host) => host.processes.find(({ name }) => name === 'influxd'));
   const title =
     unsteady === undefined
       ? data.title
       : others.length > 0
-        ? `${others.length + 1} incidents`
-        : `${unsteady.host} ${unsteady.incident === 'hot' ? 'runs hot' : (unsteady.incident ?? '')}`;
+        ? `${others.length + 1} hosts changed`
+        : `${unsteady.host}: ${incidentWords[unsteady.incident ?? ''] ?? ''}`;
   return (
     <div
       role="group"
@@ -73,11 +74,6 @@ function LabData({ at, model }: CardProps): ReactElement {
       </button>
       <div className="mt-[3px] overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-2">{title}</div>
       <div className={`num ${quiet}`}>{useDataLine(model)}</div>
-      {influxd !== undefined && influxd.cpu !== null && influxd.memoryBytes !== null && (
-        <div className={`num ${quiet}`}>
-          {finePercent(influxd.cpu)}, {bytes(influxd.memoryBytes)}
-        </div>
-      )}
     </div>
   );
 }

@@ -174,15 +174,23 @@ export function RowFaults({ model: { places, links } }: { readonly model: MapMod
   );
 }
 
+type SidesModel = Pick<MapModel, 'places' | 'links'>;
+
 /** Draws an area for each side of a split, and a line between them. */
-export function Sides({ model }: { readonly model: MapModel }): ReactElement | null {
+export function Sides({
+  model,
+  isLarge = false,
+}: {
+  readonly model: SidesModel;
+  readonly isLarge?: boolean;
+}): ReactElement | null {
   const { areas } = model.places;
   if (areas.length === 0) return null;
   const sides = areas.filter(({ side }) => side.length > 0);
   return (
     <>
       {areas.map((area) => (
-        <SideArea key={area.side.join()} area={area} />
+        <SideArea key={area.side.join()} area={area} isLarge={isLarge} />
       ))}
       {sides.slice(1).map((area, index) => (
         <FaultLine key={area.side.join()} left={sides[index] ?? area} right={area} model={model} />
@@ -191,11 +199,11 @@ export function Sides({ model }: { readonly model: MapModel }): ReactElement | n
   );
 }
 
-function SideArea({ area }: { readonly area: Area }): ReactElement {
+function SideArea({ area, isLarge }: { readonly area: Area; readonly isLarge: boolean }): ReactElement {
   const { x, y, width, height, side, caption } = area;
   const middle = x + width / 2;
   const host = useHost((state) => state);
-  const [who, belief] = sideCaption(host, side, Math.floor((width - 8) / 6));
+  const [who, belief] = sideCaption(host, side, Math.floor((width - 8) / (isLarge ? 7.6 : 6)));
   const isDown = side.length === 0;
   return (
     <g role="group" aria-label={isDown ? 'Not running' : `Side of ${listed(side)}`} className="appear-slowly">
@@ -214,10 +222,10 @@ function SideArea({ area }: { readonly area: Area }): ReactElement {
       {caption > 0 && (
         <g textAnchor="middle">
           <path d={`M${x} ${y + caption + 0.5}h${width}`} stroke="var(--kl-line-2)" />
-          <text x={middle} y={y + 23} fontSize="13" fontWeight="600" fill="var(--kl-ink-1)">
+          <text x={middle} y={y + 23} fontSize={isLarge ? 16 : 13} fontWeight="600" fill="var(--kl-ink-1)">
             {who}
           </text>
-          <text x={middle} y={y + 40} fontSize="12" fill="var(--kl-ink-2)">
+          <text x={middle} y={y + (isLarge ? 43 : 40)} fontSize={isLarge ? 14 : 12} fill="var(--kl-ink-2)">
             {belief}
           </text>
         </g>
@@ -233,7 +241,7 @@ function FaultLine({
 }: {
   readonly left: Area;
   readonly right: Area;
-  readonly model: MapModel;
+  readonly model: SidesModel;
 }): ReactElement {
   const isPair = model.places.kind === 'column';
   const x = (left.x + left.width + right.x) / 2;

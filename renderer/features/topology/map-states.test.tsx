@@ -1,4 +1,4 @@
-import { act, screen, within } from '@testing-library/react';
+import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
@@ -116,6 +116,10 @@ test('the inbox names the member that made the last delivery, not the current fi
 
 test('the inspector sums up the links of a large cluster', async () => {
   await renderLab('many-7');
+  const details = present(within(inspector()).getByText('Details').closest('details'), 'the details');
+  expect(details.textContent).toBe('Details');
+  details.open = true;
+  fireEvent(details, new Event('toggle'));
   expect(inspector().textContent).toMatch(/Links20 of 21 healthy.*\. 1 slow 200 ms\./);
 });
 

@@ -1,4 +1,4 @@
-import { Ellipsis, Play, Route, ScrollText, SquareTerminal } from 'lucide-react';
+import { Ellipsis, Play, Route, ScrollText, SquareTerminal, Zap } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { LabMember, TopicOwners } from '../../../electron/contract/state.ts';
 import { useHost, useIsLab, useWorld } from '../../shared/app/lab-context.tsx';
@@ -238,6 +238,11 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
       {facts.process === 'frozen' && (
         <Button look="primary" icon={Play} onClick={() => actions.process('thaw', facts.name)}>
           Thaw
+        </Button>
+      )}
+      {isLab && facts.process === 'running' && (
+        <Button look="fault" icon={Zap} onClick={() => actions.process('crash', facts.name)}>
+          Crash
         </Button>
       )}
       {held !== null && (

@@ -7,6 +7,7 @@ import { useEffect, useRef, type CSSProperties, type ReactElement } from 'react'
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
 import { smallStageBelow } from '../../state/layout/map-places.ts';
 import { StirCard, useStir } from '../../features/topology/stir-card.tsx';
+import { WhatIfs } from '../../features/topology/what-ifs.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -21,7 +22,7 @@ import { Sentence } from '../../shared/text/sentence.tsx';
 import { useStory } from '../../shared/screen/story-line.tsx';
 import { LeaveDialog } from '../../shared/player/leave-dialog.tsx';
 import { NotesButton } from '../../shared/player/notes-button.tsx';
-import { disturbedTitle, usePlayer, WaitLine } from '../../shared/player/player-card.tsx';
+import { captionOf, Explanation, usePlayer, WaitLine } from '../../shared/player/player-card.tsx';
 import { RunScenario } from '../../shared/player/run-scenario.tsx';
 import { StageMap } from './stage-map.tsx';
 import { Overlays } from '../../ui/overlays.tsx';
@@ -32,6 +33,7 @@ export function Presenter(): ReactElement {
   const run = useHost((host) => host.scenario);
   const size = useSize(box);
   useFullScreen();
+  useWakeLock();
   // The text size depends on the display size, not on the settings. Small displays use smaller fonts.
   const zoom = size === null ? 1 : Math.max(1, Math.min(size.width / 1440, size.height / 900));
   const isSmall = size !== null && size.width < smallStageBelow;
@@ -87,6 +89,47 @@ function useFullScreen(): void {
   }, []);
 }
 
+/** Keeps the screen on in a browser. The desktop app does that while its window fills the screen. */
+function useWakeLock(): void {
+  useEffect(() => {
+    if (window.desktop !== undefined || !('wakeLock' in navigator)) return undefined;
+    // A browser drops the lock whenever the page is hidden. It may also refuse it, for example on a low battery.
+    const ask = (): Promise<WakeLockSentinel | null> => navigator.wakeLock.request('screen').catch(() => null);
+    let lock = ask();
+    const renew = (): void => void (lock = ask());
+    document.addEventListener('visibilitychange', renew);
+    return () => {
+      document.removeEventListener('visibilitychange', renew);
+      void lock.then((held) => held?.release());
+    };
+  }, []);
+}
+
+/**
+ * On the stage, Space means Next or nothing, whatever has the focus. It must never press a button or choose a fault
+ * from a menu. Enter does that. Only a dialog keeps the key.
+ */
+function useSpace(next: (() => Promise<void>) | null): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key !== ' ' || document.querySelector('[role="dialog"]') !== null) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (event.type === 'keyup' || event.repeat) return;
+      document
+        .querySelector('[role="menu"]')
+        ?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }));
+      void next?.();
+    };
+    window.addEventListener('keydown', onKey, true);
+    window.addEventListener('keyup', onKey, true);
+    return () => {
+      window.removeEventListener('keydown', onKey, true);
+      window.removeEventListener('keyup', onKey, true);
+    };
+  });
+}
+
 /** Below this window height the list of steps is hidden to make room for the text. */
 const lowStageBelow = 620;
 
@@ -126,7 +169,8 @@ interface ScenarioStageProps extends StageProps {
 function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): ReactElement {
   const look = stageLook({ isSmall, isTall });
   const player = usePlayer(run);
-  const step = run.steps[run.current];
+  const { title, text } = captionOf(run);
+  useSpace(player.canGoOn ? player.next : null);
   return (
     <div role="application" aria-label="Scenario player" className={`flex min-h-0 flex-1 flex-col ${look.page}`}>
       <div className="flex items-center gap-4 text-lg">
@@ -142,11 +186,12 @@ function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): Rea
       <div className="flex min-h-0 flex-1">
         <div className={`shrink-0 overflow-y-auto ${look.text}`}>
           <h1 className={`text-balance ${look.title}`}>
-            <Unbroken text={run.isDisturbed === true ? disturbedTitle : (step?.title ?? '')} />
+            <Unbroken text={title} />
           </h1>
           <p className={`text-balance text-ink-2 ${look.body}`}>
-            {run.isDisturbed === true ? <LiveSentence /> : <Unbroken text={step?.text ?? ''} />}
+            {text === null ? <LiveSentence /> : <Unbroken text={text} />}
           </p>
+          <Explanation run={run} className="text-[18px] leading-[26px] font-[550]" />
           {!isLow && (
             <ol aria-label="Steps" className={isSmall ? 'mt-[18px]' : 'mt-[30px]'}>
               {run.steps.map((each, index) => (
@@ -278,6 +323,7 @@ function leave(): void {
 
 function StoryStage({ isSmall, isTall }: StageProps): ReactElement {
   const stir = useStir();
+  useSpace(null);
   const look = stageLook({ isSmall, isTall });
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
@@ -323,6 +369,7 @@ function StoryStage({ isSmall, isTall }: StageProps): ReactElement {
           Presenter mode. Press Ctrl K to inject a fault or switch screens, Esc to leave.
         </span>
         <span className="ml-auto flex gap-2">
+          <WhatIfs isLarge />
           <RunScenario isLarge />
           <Button large look="ghost" bare icon={X} iconSize={19} aria-label="Leave presenter mode" onClick={leave} />
         </span>

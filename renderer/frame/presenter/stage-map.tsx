@@ -4,10 +4,13 @@
  */
 import { useMemo, useRef, useState, type ReactElement } from 'react';
 import { DragHint, DragMarks } from '../../features/topology/drag-marks.tsx';
-import { HealthyLinks } from '../../features/topology/map-lines.tsx';
+import { HealthyLinks, Sides } from '../../features/topology/map-lines.tsx';
 import { MapLinks } from '../../features/topology/map-links.tsx';
 import { useMapMenu } from '../../features/topology/map-menu.tsx';
 import { toMap, useBreaking } from '../../features/topology/use-breaking.ts';
+import { mapGroups } from '../../state/layout/split-places.ts';
+import { clusterSides } from '../../state/selectors/sides.ts';
+import { useStable } from '../../ui/use-stable.ts';
 import { deliveryRoutes } from '../../state/layout/delivery-routes.ts';
 import { allLinks, type LinkFacts } from '../../state/selectors/links.ts';
 import { midpoint, type Point } from '../../state/layout/map-geometry.ts';
@@ -60,10 +63,11 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
     >
       <svg width={size.width} height={size.height} className="absolute inset-0 overflow-visible font-sans">
         <PictureDefs id="stage" />
+        <Sides model={model} isLarge />
         <HealthyLinks model={model} />
         <MapLinks
           model={model}
-          links={links.filter((link) => isFew || link.hasFault)}
+          links={links.filter((link) => isFew || (link.hasFault && places.kind === 'circle'))}
           drag={drag}
           hovered={hovered}
           isSelected={() => false}
@@ -97,7 +101,9 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
         ))}
         {drag.drag !== null && <DragMarks drag={drag.drag} model={model} />}
       </svg>
-      <PulseLayer spots={places.spots} radius={places.radius} width={size.width} height={size.height} />
+      {places.kind !== 'blocks' && (
+        <PulseLayer spots={places.spots} radius={places.radius} width={size.width} height={size.height} />
+      )}
       {members.map((member) => {
         const owner = scene.owners.find((each) => each.name === member.name);
         return (
@@ -109,12 +115,12 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
             look={places.label}
             owner={owner}
             hasArc={owner !== undefined && (owner.role === 'waits' || owner.tookOver !== null)}
-            scale={isSmall ? 'small-stage' : 'stage'}
-            belief={beliefAcross(model.host, member.name)}
+            scale={isSmall || !isFew ? 'small-stage' : 'stage'}
+            belief={isFew ? beliefAcross(model.host, member.name) : null}
           />
         );
       })}
-      <StageInbox places={places} scene={scene} isSmall={isSmall} />
+      <StageInbox places={places} scene={scene} isSmall={isSmall || !isFew} />
       {drag.drag !== null && <DragHint drag={drag.drag} links={links} />}
       {menu}
     </div>
@@ -128,11 +134,12 @@ function useStageModel(size: Size, isSmall: boolean) {
   const wanted = useSession((state) => state.topic);
   const scene = useTopicScene();
   const members = useMemo(() => allMembers(host), [host]);
-  // The latency labels would be too small to read from a distance.
+  // The labels would be too small to read from a distance.
   const links = useMemo(() => allLinks(host, facts).map((link) => ({ ...link, label: null })), [host, facts]);
-  const names = members.map((member) => member.name).join('\n');
-  const places = useMemo(() => placeStage(names.split('\n'), size, isSmall), [names, size, isSmall]);
   const topic = shownTopic(host, wanted);
+  const ranks = ranksOf(host, topic);
+  const groups = useStable(mapGroups(members, clusterSides(host).sides, ranks));
+  const places = useMemo(() => placeStage(groups, size, isSmall), [groups, size, isSmall]);
   return {
     members,
     links,
@@ -140,7 +147,7 @@ function useStageModel(size: Size, isSmall: boolean) {
     places,
     spots: places.spots,
     topic: topic?.topic ?? null,
-    ranks: ranksOf(host, topic),
+    ranks,
     host,
     middleOf: ({ a, b }: LinkFacts): Point =>
       midpoint(places.spots.get(a) ?? places.center, places.spots.get(b) ?? places.center),

@@ -10,12 +10,11 @@ import { memberWord, statusWord } from '../../state/selectors/member-words.ts';
 import { isOutOfReach, type MemberFacts } from '../../state/selectors/members.ts';
 import type { Waiting } from '../../../electron/contract/alert-turns.ts';
 import { shortEvent } from '../../state/selectors/topics.ts';
-import { age, bytes, countdown, finePercent, rankWord } from '../../state/selectors/words.ts';
+import { age, countdown } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph, StatusGlyph, statusInk } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { useHost } from '../app/lab-context.tsx';
 import { badgeIcons } from './member-ring.tsx';
 
 /** The label size: for the regular map, or for presenter mode on a large or small screen. */
@@ -98,20 +97,13 @@ export function MapLabel(props: MapLabelProps): ReactElement | null {
       <span className={classes(nameLook(look, scale, isLit || hasNews), facts.status === 'ghost' && 'text-ink-2')}>
         {facts.name}
       </span>
-      {look.lines === 2 || hasNews ? <State {...props} /> : <SmallRank owner={owner} radius={radius} />}
+      {(look.lines === 2 || hasNews) && <State {...props} />}
     </div>
   );
 }
 
 function isTaker(owner: Owner | undefined): boolean {
   return owner !== undefined && owner.tookOver !== null;
-}
-
-/** Shows an owner's rank beside the member's ring if the ring is too small to show the rank inside. */
-function SmallRank({ owner, radius }: Pick<MapLabelProps, 'owner' | 'radius'>): ReactElement | null {
-  return owner === undefined || radius >= 32 ? null : (
-    <span className="text-xs text-ink-2">{rankWord(owner.rank)} owner</span>
-  );
 }
 
 function nameLook({ size, isStrong }: LabelLook, scale: LabelScale, isMarked: boolean): string {
@@ -141,17 +133,16 @@ function State(props: MapLabelProps): ReactElement | null {
   // from them, so it is current even though this member's own data is old.
   const hasVerdict = facts.status === 'suspect' || facts.status === 'dead';
   if (staleMs !== null && !hasVerdict) return <span className="text-xs text-ink-3">as of {age(staleMs)} ago</span>;
-  return <Word facts={facts} type={type} isLoud={scale !== 'map'} isShort={isShort} />;
+  return <Word facts={facts} type={type} isLoud={scale !== 'map'} />;
 }
 
 interface WordProps {
   readonly facts: MemberFacts;
   readonly type: ScaleLook;
   readonly isLoud: boolean;
-  readonly isShort: boolean;
 }
 
-function Word({ facts, type, isLoud, isShort }: WordProps): ReactElement {
+function Word({ facts, type, isLoud }: WordProps): ReactElement {
   const now = useNow(facts.deadAt === null ? 1000 : 100);
   if (facts.status === 'unknown' && facts.badge !== null) {
     return (
@@ -172,18 +163,6 @@ function Word({ facts, type, isLoud, isShort }: WordProps): ReactElement {
     >
       {!isLoud && <StatusGlyph of={facts.status} size={10} />}
       {memberWord(facts, now)}
-      {!isLoud && facts.status === 'alive' && !isShort && <Load name={facts.name} />}
-    </span>
-  );
-}
-
-/** The CPU and memory that the member's process uses, shown beside its status. */
-function Load({ name }: { readonly name: string }): ReactElement | null {
-  const load = useHost(({ processes }) => processes.find((one) => one.name === name));
-  if (load === undefined || load.cpu === null || load.memoryBytes === null) return null;
-  return (
-    <span className="text-ink-3">
-      {finePercent(load.cpu)}, {bytes(load.memoryBytes)}
     </span>
   );
 }
@@ -199,7 +178,7 @@ const chip = 'mt-1 inline-flex items-center font-[550] whitespace-nowrap';
 function Holds({ wait, isShort, type }: ChipProps & { readonly wait: Waiting }): ReactElement {
   const now = useNow(100);
   const left = <b className="num font-semibold">{countdown(wait.until - now)}</b>;
-  if (isShort) return <span className="text-xs text-ink-1">in {left}</span>;
+  if (isShort) return <span className={classes(type.state, 'text-ink-1')}>in {left}</span>;
   return (
     <span className={classes(chip, type.chip, 'bg-(--halo,var(--kl-canvas)) text-ink-1 shadow-line-ctl')}>
       <SeverityGlyph of={wait.level} size={type.icon} />
@@ -211,7 +190,7 @@ function Holds({ wait, isShort, type }: ChipProps & { readonly wait: Waiting }):
 }
 
 function TookOver({ event, isShort, type }: ChipProps & { readonly event: string }): ReactElement {
-  if (isShort) return <span className="text-xs font-semibold text-ink-1">took over</span>;
+  if (isShort) return <span className={classes(type.state, 'font-semibold text-ink-1')}>took over</span>;
   return (
     <span className={classes(chip, type.chip, 'appear-slowly bg-solid text-ink-inv')}>
       <Icon of={Check} size={type.icon + 2} />

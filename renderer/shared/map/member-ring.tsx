@@ -138,8 +138,8 @@ function aroundRing(radius: number): Around {
 const figureSizes: readonly (readonly [number, number, number])[] = [
   [61, 46, 18],
   [51, 36, 16],
-  [40, 28, 11],
-  [32, 22, 11],
+  [40, 28, 14],
+  [32, 22, 12],
   [26, 17, 11],
   [0, 14, 11],
 ];
@@ -155,13 +155,13 @@ function isQuiet({ status, badge }: MemberFacts): boolean {
   return badge !== null || (status !== 'alive' && status !== 'left' && status !== 'starting');
 }
 
-/** Number and rank inside the ring. Hidden from screen readers: the ring has an accessible name. */
+/** Number and rank. A small ring has the rank on its edge. Hidden from screen readers: the ring has an accessible name. */
 function Figures({ facts, radius, rank, isQuiet }: FiguresProps): ReactElement {
   const [, usual, small] = figureSizes.find(([least]) => radius >= least) ?? [0, 14, 11];
   // A remote member's name might not contain a number. In that case, the whole name must fit inside the ring.
   const size = Math.min(usual, (radius * 2.7) / facts.number.length);
   const hasRank = rank !== null && radius >= 32;
-  const rankY = radius > 60 ? 36 : radius > 50 ? 29 : radius >= 40 ? 23 : 19;
+  const rankY = radius > 60 ? 36 : radius > 50 ? 29 : radius >= 40 ? 25 : 19;
   return (
     <>
       <text
@@ -177,6 +177,14 @@ function Figures({ facts, radius, rank, isQuiet }: FiguresProps): ReactElement {
         <text y={rankY} fontSize={small} fontWeight="500" fill="var(--kl-ink-2)">
           {rankWord(rank)}
         </text>
+      )}
+      {rank !== null && !hasRank && (
+        <g transform={`translate(0 ${radius - 1})`}>
+          <rect x="-15" y="-7.5" width="30" height="15" rx="7.5" fill="var(--kl-ink-1)" />
+          <text y="4" fontSize={small} fontWeight="600" fill="var(--kl-canvas)">
+            {rankWord(rank)}
+          </text>
+        </g>
       )}
     </>
   );

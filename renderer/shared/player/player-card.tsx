@@ -34,14 +34,41 @@ export function useCardPlace(): string {
     : 'appear max-h-full shrink-0 overflow-y-auto border-b border-line-2';
 }
 
-/** Replaces a step's text once the user has changed the lab by hand, because that text may no longer be true. */
-export const disturbedTitle = 'You changed the lab';
+/**
+ * What the audience reads. While the lab is put back, or after the user has changed it by hand, the step's own text
+ * would not be true. A null `text` stands for the headline.
+ */
+export function captionOf(run: ScenarioRun): { readonly title: string; readonly text: string | null } {
+  const { title = '', text = '' } = run.steps[run.current] ?? {};
+  if (run.isRestoring === true)
+    return { title: 'Putting the lab back', text: `The step “${title}” begins once the lab is as it expects.` };
+  return run.isDisturbed === true ? { title: 'You changed the lab', text: null } : { title, text };
+}
+
+/** The entry that a step has read from the alerts' history. */
+export function Explanation({
+  run,
+  className,
+}: {
+  readonly run: ScenarioRun;
+  readonly className: string;
+}): ReactElement | null {
+  if ((run.explanation ?? null) === null) return null;
+  return (
+    <blockquote
+      aria-label="From the history"
+      className={classes('mt-3 border-l-2 border-line-3 pl-3 break-words', className)}
+    >
+      {run.explanation}
+    </blockquote>
+  );
+}
 
 function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
   const player = usePlayer(run);
   const { isSlim } = useFrame();
   const place = useCardPlace();
-  const step = run.steps[run.current];
+  const { title, text } = captionOf(run);
   return (
     <div
       role="application"
@@ -76,12 +103,9 @@ function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
       </div>
       <StepDots run={run} />
       <div className={classes('px-4 pb-3', isSlim ? 'col-1 row-[1/4] border-r border-line-2 pt-3' : 'pt-1')}>
-        <h2 className="text-lg font-semibold tracking-[-.016em]">
-          {run.isDisturbed === true ? disturbedTitle : step?.title}
-        </h2>
-        <p className="mt-1 text-ink-2">
-          {run.isDisturbed === true ? 'The sentence above the map says what is happening now.' : step?.text}
-        </p>
+        <h2 className="text-lg font-semibold tracking-[-.016em]">{title}</h2>
+        <p className="mt-1 text-ink-2">{text ?? 'The sentence above the map says what is happening now.'}</p>
+        <Explanation run={run} className="text-xs" />
         <WaitLine run={run} />
       </div>
       <div className="flex items-center gap-1.5 border-t border-line-2 px-3 py-2.5">
@@ -271,10 +295,7 @@ export function usePlayer(run: ScenarioRun): Player {
         return;
       const isOnControl =
         event.target instanceof HTMLElement &&
-        event.target.closest('button, a, [role="button"], [role="option"]') !== null &&
-        // Elements on the map don't count as controls. A member there keeps the focus after its menu closes, and Space
-        // must still advance the scenario.
-        event.target.closest('[data-stage]') === null;
+        event.target.closest('button, a, summary, [role="button"], [role="option"]') !== null;
       const remote = session.getState().isPresenting ? remoteKeys[event.key] : undefined;
       if (remote === 'back') void player.back();
       else if ((remote === 'next' || (event.key === ' ' && !isOnControl)) && canGoOn) void player.next();
@@ -284,18 +305,8 @@ export function usePlayer(run: ScenarioRun): Player {
       else return;
       event.preventDefault();
     };
-    // Don't let a clicked button keep the focus, or Space would press it again instead of advancing the scenario.
-    const onClick = ({ detail }: MouseEvent): void => {
-      const { activeElement } = document;
-      if (detail > 0 && session.getState().isPresenting && activeElement instanceof HTMLButtonElement)
-        activeElement.blur();
-    };
     window.addEventListener('keydown', onKey);
-    window.addEventListener('click', onClick);
-    return () => {
-      window.removeEventListener('keydown', onKey);
-      window.removeEventListener('click', onClick);
-    };
+    return () => window.removeEventListener('keydown', onKey);
   });
   return player;
 }

@@ -291,7 +291,7 @@ describe('presenter mode', () => {
     [960, 620, true, 520, 450],
   ])('%i × %i: nothing overlaps', (_width, _height, isSmall, width, height) => {
     for (const count of counts) {
-      const places = placeStage(names(count), { width, height }, isSmall);
+      const places = placeStage(whole(count), { width, height }, isSmall);
       // `overlaps` always checks the data card, but presenter mode doesn't show one. Move its position off the map.
       const found = overlaps({ ...places, data: { x: -500, y: 0 } });
       expect([count, found]).toEqual([count, []]);

@@ -4,7 +4,7 @@
  * outgoing alerts. If there is no room for a circle, the members form rows. During a split, each side has its own area.
  */
 import type { Frame, LabelLook, Layout, Point, Spot } from './map-geometry.ts';
-import { placeSides, sideMargin, type Group } from './split-places.ts';
+import { placeSides, placeStageSides, sideMargin, type Group } from './split-places.ts';
 
 export interface MapPlaces extends Layout {
   /** The left edge and vertical centre of the data and inbox cards. `data` is null if there is no room for it. */
@@ -61,24 +61,33 @@ export const smallStageBelow = 1224;
 
 /**
  * Lays out the map in presenter mode, to the right of the presentation text. With up to three members, each is drawn
- * large. Larger clusters are arranged in a circle. The inbox is on the right.
+ * large. Larger clusters are arranged in a circle, or side by side during a split. The inbox is on the right.
  */
-export function placeStage(names: readonly string[], { width, height }: MapRoom, isSmall: boolean): MapPlaces {
-  const card = isSmall ? { width: 196, height: 172 } : { width: 236, height: 200 };
+export function placeStage(groups: readonly Group[], { width, height }: MapRoom, isSmall: boolean): MapPlaces {
+  const names = groups
+    .flatMap(({ members }) => members)
+    .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const card = isSmall || names.length > 3 ? { width: 196, height: 172 } : { width: 236, height: 200 };
   const inbox = { x: width - card.width, y: height / 2 };
   const frame: Frame = { left: 0, right: inbox.x - 24, width, height };
-  const layout = names.length > 3 ? placeStageCircle(names, frame) : placeStageTriangle(names, frame, isSmall);
+  const layout =
+    names.length <= 3
+      ? placeStageTriangle(names, frame, isSmall)
+      : groups.length > 1
+        ? placeStageSides(groups, { ...frame, right: inbox.x + 14 })
+        : placeTogether(names, frame);
   return { ...layout, data: null, inbox: { ...inbox, y: layout.center.y }, card, labelPx: isSmall ? 88 : 104 };
 }
 
-/** With up to five members, names fit above and below the rings, so the circle can use the room that they would take. */
-function placeStageCircle(names: readonly string[], frame: Frame): Layout {
+/** With up to six members, names fit above and below the rings, so the circle can use the room that they would take. */
+function placeWideCircle(names: readonly string[], frame: Frame): Layout | null {
+  if (names.length > 6) return null;
   const spare = nameRoom[15] - 24;
-  const wide =
-    names.length > 5 || frame.height < 500
-      ? null
-      : placeCircle(names, { ...frame, left: frame.left - spare, right: frame.right + spare });
-  if (wide === null) return placeTogether(names, frame);
+  const wide = placeCircle(names, { ...frame, left: frame.left - spare, right: frame.right + spare });
+  const [one, next] = wide?.spots.values() ?? [];
+  if (wide === null || one === undefined || next === undefined) return null;
+  // In a small circle, such a name would touch the next ring.
+  if (Math.hypot(one.x - next.x, one.y - next.y) < 2 * wide.radius + 56) return null;
   const spots = [...wide.spots.values()].map((at) => ({ ...at, text: at.out.y < -0.1 ? above : below }));
   return { ...wide, spots: named(names, spots) };
 }
@@ -109,7 +118,8 @@ function placeStageTriangle(names: readonly string[], { right, height }: Frame, 
 function placeTogether(names: readonly string[], frame: Frame): Layout {
   if (frame.height < lowBelow) return placeRows(names, frame);
   if (names.length <= 3) return placeTriangle(names, frame);
-  return placeCircle(names, frame) ?? placeRows(names, frame);
+  const [usual, wide] = [placeCircle(names, frame), placeWideCircle(names, frame)];
+  return (wide !== null && wide.radius > (usual?.radius ?? 0) ? wide : usual) ?? placeRows(names, frame);
 }
 
 function placeTriangle(names: readonly string[], { left, right, width, height }: Frame): Layout {

@@ -37,6 +37,19 @@ const caption = 52;
 /** Space for the legend below the map. */
 const foot = 40;
 
+/** The sides on a slide. Their rings are large enough to show the owners' ranks, if there is room for that. */
+export function placeStageSides(groups: readonly Group[], frame: Frame): Layout {
+  const large = (look: Omit<Fit, 'radius' | 'rows'>): readonly Fit[] =>
+    [40, 36, 32].flatMap((radius) => [3, 2, 4].map((rows) => ({ ...look, radius, rows })));
+  const look = { gap: 36, hasNames: true, caption, isLarge: true };
+  const fits = [
+    ...large({ ...look, least: 190 }),
+    ...large({ ...look, least: 124 }),
+    ...large({ ...look, hasNames: false, least: 0, caption: 0 }),
+  ];
+  return placeBlocks(groups, { ...frame, left: frame.left - sideMargin }, [...fits, ...fitsFor(false)]);
+}
+
 export function placeSides(groups: readonly Group[], frame: Frame): Layout {
   const [first, second, ...more] = groups;
   const isPair = first?.members.length === 2 && second?.members.length === 1 && more.length === 0;
@@ -84,6 +97,8 @@ interface Fit {
   readonly rows: number;
   readonly gap: number;
   readonly hasNames: boolean;
+  /** True if the names are large enough for an audience. */
+  readonly isLarge?: boolean;
   /** The minimum width that an area needs to fit its caption. */
   readonly least: number;
   readonly caption: number;
@@ -118,10 +133,11 @@ function fitsFor(isLow: boolean): readonly Fit[] {
 
 /**
  * The space needed for one member: its ring, the outer ring shown if it delivers alerts, and its name if names are
- * shown. If the radius is below 32, an owner's rank doesn't fit inside the ring and takes another line below the name.
+ * shown.
  */
-function cellOf({ radius, hasNames }: Fit): { readonly width: number; readonly height: number } {
-  if (hasNames) return { width: Math.max(78, 2 * radius + 34), height: 2 * radius + (radius < 32 ? 58 : 42) };
+function cellOf({ radius, hasNames, isLarge }: Fit): { readonly width: number; readonly height: number } {
+  if (hasNames && isLarge === true) return { width: 112, height: 2 * radius + 60 };
+  if (hasNames) return { width: Math.max(78, 2 * radius + 34), height: 2 * radius + 42 };
   const side = 2 * radius + Math.min(16, radius);
   return { width: side, height: side };
 }
@@ -146,12 +162,11 @@ const widthOf = (boxes: readonly Box[], gap: number): number =>
 /** The horizontal gap between the areas that show the split cluster and the cards beside them, such as the inbox. */
 export const sideMargin = 44;
 
-function placeBlocks(groups: readonly Group[], frame: Frame): Layout {
+function placeBlocks(groups: readonly Group[], frame: Frame, fits = fitsFor(frame.height < 400)): Layout {
   const isLow = frame.height < 400;
   const room = { width: frame.right - frame.left - 2 * sideMargin, height: frame.height - (isLow ? 8 : foot) };
   const rails = 14 * (groups.length - 1);
   const headroomOf = (fit: Fit): number => rails + (fit.hasNames ? 26 : 12);
-  const fits = fitsFor(isLow);
   const fit =
     fits.find((each) => {
       const boxes = boxesOf(groups, each);
@@ -174,7 +189,7 @@ function placeBlocks(groups: readonly Group[], frame: Frame): Layout {
     radius: fit.radius,
     spots,
     center,
-    label: { size: 12, lines: fit.hasNames ? 1 : 0, isStrong: true },
+    label: { size: fit.isLarge === true ? 15 : 12, lines: fit.hasNames ? 1 : 0, isStrong: true, isCrowded: true },
     areas,
   };
 }

@@ -66,7 +66,7 @@ test('probes of a suspect get no answer, and its own lane is down with its proce
 test('the label is the average of both directions', () => {
   const lane = (roundTripMs: number) => ({ roundTripMs, answeredAt: 1, failedAt: null });
   const facts = { ...emptyFacts, lanes: { [laneKey(one, two)]: lane(0.3), [laneKey(two, one)]: lane(0.5) } };
-  expect(link(aHost(), one, two, facts)?.label).toBe('0.4 ms');
+  expect(link(aHost(), one, two, facts)).toMatchObject({ label: null, there: { roundTripMs: expect.closeTo(0.4, 0) } });
   expect(link(aHost(), one, three, facts)?.label).toBeNull();
 });
 

@@ -101,11 +101,7 @@ export function cutTowards({ there, back }: LinkFacts): string | null {
 
 function labelOf(there: Lane, back: Lane): string | null {
   if (there.fault !== null || back.fault !== null) return null;
-  if (there.state === 'unanswered' || back.state === 'unanswered') return 'no ack';
-  if (there.state !== 'healthy' && back.state !== 'healthy') return null;
-  const measured = [there.roundTripMs, back.roundTripMs].filter((value) => value !== null);
-  if (measured.length === 0) return null;
-  return duration(measured.reduce((sum, value) => sum + value, 0) / measured.length);
+  return there.state === 'unanswered' || back.state === 'unanswered' ? 'no ack' : null;
 }
 
 function wordsOf(there: Lane, back: Lane): string {
