@@ -32,6 +32,9 @@ export interface ProjectCommand {
   readonly closes: boolean;
   /** For `export`: the connection to read instead of a lab. */
   readonly connection: string | null;
+  /** For `export`: the server to read instead of a lab. */
+  readonly from: string | null;
+  readonly skipVerify: boolean;
   readonly isForOriginal: boolean;
   readonly isJson: boolean;
 }
@@ -72,7 +75,7 @@ export function scriptCommand(name: Name, flags: Flags, environment: Environment
     );
   if (name === 'init') return ok({ kind: name, folder: words[0] ?? '.', isJson: values.has('json') });
   if (name === 'backtest') return backtestCommand(flags, environment);
-  if (name === 'project' || name === 'export') return projectCommand(name, flags);
+  if (name === 'project' || name === 'export') return projectCommand(name, flags, environment);
   const options = [...values].map(([option, given]) =>
     ['for', 'junit'].includes(option) ? `--${option}=${given.at(-1)}` : `--${option}`,
   );
@@ -87,9 +90,12 @@ export function scriptCommand(name: Name, flags: Flags, environment: Environment
 function projectCommand(
   kind: ProjectCommand['kind'],
   { values, words: [folder] }: Flags,
+  environment: Environment,
 ): Result<ScriptCommand, string> {
   if (kind === 'export' && folder === undefined)
     return err('export needs a folder, as in kapacitor-lab export alert-rules');
+  if (values.has('from') && (values.has('connection') || values.has('dir')))
+    return err('export reads a server with --from, a connection or a lab; choose one');
   if (values.has('close') && (folder !== undefined || values.has('trust')))
     return err('project --close takes no folder and no --trust');
   return ok({
@@ -99,6 +105,8 @@ function projectCommand(
     isTrusted: values.has('trust'),
     closes: values.has('close'),
     connection: values.get('connection')?.at(-1) ?? null,
+    from: values.get('from')?.at(-1) ?? null,
+    skipVerify: values.has('skipVerify') || /^(1|t|true)$/i.test(environment['KAPACITOR_UNSAFE_SSL'] ?? ''),
     isForOriginal: values.has('for'),
     isJson: values.has('json'),
   });

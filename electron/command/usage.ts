@@ -297,9 +297,9 @@ export const commands = {
   export: {
     words: 'FOLDER',
     text: 'Write the tasks, templates and handlers to a folder in the layout of [load], without secrets.',
-    options: ['connection', 'for', 'lab', 'dir', 'json'],
-    meanings: forOriginal,
-    more: ['With --for, tests are left out, because the original would try to load them.'],
+    options: ['from', 'connection', 'for', 'skipVerify', 'lab', 'dir', 'json'],
+    meanings: { ...forOriginal, from: option('URL', 'read this server instead of a lab') },
+    more: ['With --for, tests are left out, because the original would try to load them.', ...loginHelp],
   },
   replay: {
     words: 'RECORDING --task TASK',
