@@ -72,7 +72,9 @@ async function ends(code: number, line: string): Promise<string> {
 
 function step(name: string): string {
   const workflow = parse(fs.readFileSync(join(dir, 'rules/.github/workflows/alerts.yml'), 'utf8'));
-  const steps: { name?: string; run: string }[] = [...workflow.jobs.check.steps, ...workflow.jobs.deploy.steps];
+  const steps: { name?: string; run: string }[] = ['check', 'plan', 'deploy'].flatMap(
+    (job) => workflow.jobs[job].steps,
+  );
   return steps.find((one) => one.name === name)?.run ?? 'false';
 }
 

@@ -1,5 +1,15 @@
 import { newSettings } from '../deploy/folder/export-project.ts';
 
+const install = `      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: npm install --global "\${KAPACITOR_LAB:?set this variable in the settings}"`;
+
+const login = `          KAPACITOR_URL: \${{ vars.KAPACITOR_URL }}
+          KAPACITOR_USERNAME: \${{ vars.KAPACITOR_USERNAME }}
+          KAPACITOR_PASSWORD: \${{ secrets.KAPACITOR_PASSWORD }}`;
+
 /** The files of a new project, by path. */
 export const initFiles: Readonly<Record<string, string>> = {
   'README.md': `# Alert rules
@@ -104,14 +114,25 @@ handlers:
   '.github/workflows/alerts.yml': `# Checks, tests and plans each pull request, and applies main. It never deletes: --prune is left to a person.
 #
 # In the repository's settings, set the variable KAPACITOR_LAB to what npm installs: a git URL, or the URL of a packed file.
-# Create the environments staging and prod. Each needs the variables KAPACITOR_URL and KAPACITOR_USERNAME,
-# and the secrets KAPACITOR_PASSWORD and ALERT_URL. The runner must be able to reach every member.
+# Then create four environments. Each needs the variables KAPACITOR_URL and KAPACITOR_USERNAME, and the secret KAPACITOR_PASSWORD.
+#
+# - staging and prod: limit them to the branch main. Their logins need the permission KapacitorAPI. Add the secret ALERT_URL.
+# - staging-plan and prod-plan: any branch can use these, so give their logins only the permission KapacitorPlan.
+#   The original Kapacitor has no such permission. For one, delete the job plan.
+#
+# The runner must be able to reach every member.
 name: Alert rules
 
 on:
   pull_request:
   push:
     branches: [main]
+  # --strict stops a change that leaves open alerts behind. To send OK for those, start a run by hand.
+  workflow_dispatch:
+    inputs:
+      clear-alerts:
+        description: Clear the open alerts that no task can end afterwards
+        type: boolean
 
 permissions:
   contents: read
@@ -128,47 +149,48 @@ jobs:
   check:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - run: npm install --global "\${KAPACITOR_LAB:?set this variable in the settings}"
+${install}
       - name: Check
         run: kapacitor-lab check . --cluster
       - name: Test
         run: kapacitor-lab test .
 
-  deploy:
+  plan:
     needs: check
     # Pull requests from forks get no secrets.
-    if: \${{ !github.event.pull_request.head.repo.fork }}
+    if: github.event_name == 'pull_request' && !github.event.pull_request.head.repo.fork
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        environment: [staging-plan, prod-plan]
+    environment: \${{ matrix.environment }}
+    steps:
+${install}
+      # The exit status 2 means that there are changes.
+      - name: Plan
+        run: kapacitor-lab plan . --env "\${ENVIRONMENT%-plan}" --strict --markdown >> "$GITHUB_STEP_SUMMARY" || [ $? -eq 2 ]
+        env:
+          ENVIRONMENT: \${{ matrix.environment }}
+${login}
+
+  deploy:
+    needs: check
+    if: github.event_name != 'pull_request' && github.ref == 'refs/heads/main'
     runs-on: ubuntu-latest
     strategy:
       max-parallel: 1
       matrix:
         environment: [staging, prod]
     environment: \${{ matrix.environment }}
-    env:
-      ENVIRONMENT: \${{ matrix.environment }}
-      KAPACITOR_URL: \${{ vars.KAPACITOR_URL }}
-      KAPACITOR_USERNAME: \${{ vars.KAPACITOR_USERNAME }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - run: npm install --global "$KAPACITOR_LAB"
-      # The exit status 2 means that there are changes.
-      - name: Plan
-        run: kapacitor-lab plan . --to "$KAPACITOR_URL" --env "$ENVIRONMENT" --markdown >> "$GITHUB_STEP_SUMMARY" || [ $? -eq 2 ]
-        env:
-          KAPACITOR_PASSWORD: \${{ secrets.KAPACITOR_PASSWORD }}
-          ALERT_URL: \${{ secrets.ALERT_URL }}
+${install}
       - name: Apply
-        if: github.event_name == 'push'
-        run: kapacitor-lab apply . --to "$KAPACITOR_URL" --env "$ENVIRONMENT" --yes
+        run: kapacitor-lab apply . --env "$ENVIRONMENT" --strict --clear-alerts="\${CLEAR_ALERTS:-false}" --yes
         env:
-          KAPACITOR_PASSWORD: \${{ secrets.KAPACITOR_PASSWORD }}
+          ENVIRONMENT: \${{ matrix.environment }}
+          CLEAR_ALERTS: \${{ inputs.clear-alerts }}
+${login}
           ALERT_URL: \${{ secrets.ALERT_URL }}
 `,
 };
