@@ -104,6 +104,8 @@ export interface RolloutCommand {
   readonly watchMs: number;
   /** What to do with changes that delete, disable or recreate something. Null if the user has not said. */
   readonly risky: 'apply' | 'skip' | null;
+  /** For a lab that follows a project. */
+  readonly environment?: string;
   readonly isUndo: boolean;
   readonly isDryRun: boolean;
   readonly isJson: boolean;
@@ -213,6 +215,7 @@ function rolloutCommand({ values, words }: Flags): Result<Command, string> {
     connection,
     watchMs: watchMs.value,
     risky,
+    ...(values.has('env') ? { environment: values.get('env')?.at(-1) ?? '' } : {}),
     isUndo: values.has('undo'),
     isDryRun: values.has('dry-run'),
     isJson: values.has('json'),

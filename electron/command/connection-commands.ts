@@ -185,16 +185,17 @@ interface RolloutParts {
 }
 
 async function rollOut(command: RolloutCommand, parts: RolloutParts): Promise<number> {
-  const { lab, watchMs, isUndo, isDryRun, isJson } = command;
+  const { lab, environment, watchMs, isUndo, isDryRun, isJson } = command;
   // A pipeline that was written when subfolders were not loaded must not begin to deploy an archive.
-  const source = { lab, isUndo, isFlat: isJson || !process.stdin.isTTY || !process.stdout.isTTY };
+  const isFlat = isJson || !process.stdin.isTTY || !process.stdout.isTTY;
+  const source = { lab, isUndo, isFlat, isCommand: true, ...(environment === undefined ? {} : { environment }) };
   const { settings, gateway, bridge, output, interrupted } = parts;
   const { name, isProduction } = settings;
   const compared = await compare(source, parts);
   if (!compared.ok) return refuse(compared.error.message, output);
-  const { changes, ignored = [] } = compared.value;
-  output.event({ event: 'changes', lab, connection: name, changes, ignored });
-  for (const line of ignored) output.text(line);
+  const { changes, ignored = [], project } = compared.value;
+  output.event({ event: 'changes', lab, connection: name, changes, ignored, ...project });
+  for (const line of [...(project?.remarks ?? []), ...(project?.left ?? [])]) output.text(line);
   for (const change of changes) tellChange(change, isDryRun, output);
   const possible = changes.filter(canRollOut);
   const isWhole = possible.length === changes.length;

@@ -330,11 +330,11 @@ export const commands = {
   rollout: {
     words: 'LAB CONNECTION',
     text: 'Roll out your changes from a copied lab to its cluster, one member at a time.',
-    options: ['pause', 'risky', 'undo', 'dry-run', 'json'],
+    options: ['pause', 'risky', 'env', 'undo', 'dry-run', 'json'],
     more: [
       'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
       'Without --risky, it asks about such changes in a terminal. With --json or in a pipe, it applies them.',
-      "With --json or in a pipe, it skips the files in a project's subfolders, and names them.",
+      'A project of version 2 is deployed as by apply. For an older one, --json or a pipe skips subfolders, and names them.',
       'A read-only connection refuses the changes. For a production cluster, you type its name first.',
     ],
   },

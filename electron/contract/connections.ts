@@ -178,6 +178,16 @@ export const rolloutChange = z.object({
   checks: z.array(rolloutCheck).readonly(),
 });
 
+/** What the plan of a project says besides its changes. */
+export const projectReview = z.object({
+  environments: z.array(z.string()).readonly(),
+  /** Why there is no plan. Another environment may give one. */
+  problem: z.string().nullable(),
+  /** How the cluster will still differ from the files afterwards. */
+  left: z.array(z.string()).readonly(),
+  remarks: z.array(z.string()).readonly(),
+});
+
 /** The addresses that may be sent the login. */
 export function loginUrlsOf({ urls, loginUrls = urls }: Pick<ConnectionSettings, 'urls' | 'loginUrls'>): string[] {
   return urls.filter((url) => loginUrls.includes(url));
@@ -261,6 +271,7 @@ export const rolloutState = z.object({
   oldFiles: z.array(definitionName.extend({ member: z.string().nullable(), text: z.string().nullable() })),
 });
 
+export type ProjectReview = z.infer<typeof projectReview>;
 export type RolloutCheck = z.infer<typeof rolloutCheck>;
 export type RolloutChange = z.infer<typeof rolloutChange>;
 export type RolloutState = z.infer<typeof rolloutState>;

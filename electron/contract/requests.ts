@@ -13,6 +13,7 @@ import {
   copyName,
   copyResult,
   definitionName,
+  projectReview,
   rolloutChange,
 } from './connections.ts';
 import {
@@ -137,6 +138,11 @@ const rolloutSource = z.object({
   isUndo: z.boolean().exactOptional(),
   /** For a lab that follows a project: leaves out the files in its subfolders. */
   isFlat: z.boolean().exactOptional(),
+  /** True for `kapacitor-lab rollout`, which treats a project of version 1 as earlier releases did. */
+  isCommand: z.boolean().exactOptional(),
+  /** For a project, as `--env` and `--prune` of `apply`. */
+  environment: z.string().min(1).max(255).exactOptional(),
+  prunes: z.boolean().exactOptional(),
 });
 
 /** An InfluxDB address, which may contain a user name and password. */
@@ -353,7 +359,11 @@ export const requests = {
   /** Lists the changes made in a lab since this cluster's definitions were copied into it. Sends only GET requests. */
   'rollout.compare': call(
     rolloutSource,
-    z.object({ changes: z.array(rolloutChange), ignored: z.array(z.string()).optional() }),
+    z.object({
+      changes: z.array(rolloutChange),
+      ignored: z.array(z.string()).optional(),
+      project: projectReview.optional(),
+    }),
     false,
   ),
   /** The last rollout to this cluster that has finished, even before the app was restarted. */

@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
+import { ignoredLines } from '../../member/api/ignored-lines.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Definitions } from './server/definitions.ts';
 import { KapacitorApi } from './server/kapacitor-api.ts';
@@ -22,10 +23,14 @@ import type { Change } from './change.ts';
 import { changesOf } from './lab/merge.ts';
 import type { RolloutOptions } from './write/rollout.ts';
 import { checkedRollout, readMembers, type CheckedRollout, type ReadMember } from './checks/run-checks.ts';
+import { namesOf, type ProjectReview } from '../contract/connections.ts';
+import type { RequestInput } from '../contract/requests.ts';
+import { readProjectOnce } from './folder/project-reader.ts';
 import { preparePlan, readPlanSource } from './plan.ts';
 import { readProjectRecord } from './folder/project-record.ts';
 
-interface Prepared extends CheckedRollout {
+interface Prepared extends Omit<CheckedRollout, 'alerts'>, Pick<RolloutOptions, 'alerts'> {
+  readonly project?: ProjectReview;
   readonly record: RolloutOptions['record'];
   /** The lines that name the files of a project that were left out. */
   readonly ignored?: readonly string[];
@@ -38,8 +43,8 @@ interface Source {
   /** Where the cluster's last rollout is kept. */
   readonly lastFile: string;
   readonly work?: LongWork | undefined;
-  /** See `ProjectRequest`. */
-  readonly isFlat: boolean;
+  readonly order: RequestInput<'rollout.compare'>;
+  readonly isCluster: boolean;
 }
 
 /** The lab must be running, in this process or in another one. */
@@ -50,7 +55,8 @@ export async function prepareRollout(
   const { lab, connection, lastFile } = source;
   const project = readProjectRecord(lab.dir);
   if (!project.ok) return project;
-  if (project.value.dir !== null) return prepareProject(source, reached, project.value.dir);
+  if (project.value.dir !== null) return prepareProject(source, reached, project.value.dir, project.value.isTrusted);
+  if (source.order.environment !== undefined) return err(`${lab.name} follows no folder, so it has no environments`);
   const record = await readCopy(lab.dir, connection);
   if (!record.ok) return record;
   const now = await labDefinitions(source, record.value);
@@ -70,19 +76,35 @@ async function prepareProject(
   source: Source,
   reached: readonly ReachedMember[],
   dir: string,
+  isTrusted: boolean,
 ): Promise<Result<Prepared, string>> {
-  const { lab, programs, lastFile, isFlat, work } = source;
-  const files = await readPlanSource(
-    { dir, environment: null, prunes: false },
-    { isFlat, check: { isCluster: false } },
-    programs,
-  );
-  const plan = files.ok ? await preparePlan({ ...files.value, isOldRollout: true }, reached, programs, work) : files;
+  const { lab, programs, lastFile, work, order } = source;
+  const { environment = null, prunes = false, isCommand = false, isFlat = false } = order;
+  const read = await readProjectOnce(programs.scriptFiles, { dir });
+  if (!read.ok) return read;
+  const { version, environments } = read.value;
+  const isOldRollout = isCommand && version === 1;
+  const check = { isCluster: source.isCluster && reached.length > 1 };
+  // A folder from anybody must not read this computer's variables.
+  const request = isOldRollout ? { isFlat } : { variables: isTrusted ? process.env : {}, leavesUnset: true };
+  const files = await readPlanSource({ dir, environment, prunes }, { ...request, check }, programs);
+  if (!files.ok) {
+    const project = { environments, problem: files.error, left: [], remarks: [] };
+    return isCommand ? files : ok({ members: [], changes: [], record: async () => ok(undefined), project });
+  }
+  const plan = await preparePlan({ ...files.value, isOldRollout }, reached, programs, work);
   if (!plan.ok) return plan;
-  const { members, changes, alerts, remarks } = plan.value;
-  const record: Prepared['record'] = async (done) =>
-    ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members)));
-  return ok({ members, changes, alerts, record, ignored: remarks });
+  const { members, changes, alerts, remarks, uncompared, extras, left } = plan.value;
+  const others = extras.length === 0 ? [] : [`Only in the cluster, and left as it is: ${namesOf(extras)}.`];
+  return ok({
+    members,
+    changes,
+    alerts,
+    record: async (done) =>
+      ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members))),
+    ignored: ignoredLines(files.value.project.ignored),
+    project: { environments, problem: null, left, remarks: [...remarks, ...uncompared, ...others] },
+  });
 }
 
 /** Prepares a rollout that takes the last one back. The lab need not be running, and may be gone. */

@@ -34,7 +34,7 @@ export interface RolloutOptions {
   readonly changes: readonly Change[];
   /** True if changing a handler on one member changes it on all members. Kapacitor 1.5.4 does not share handlers. */
   readonly sharesHandlers: boolean;
-  readonly alerts?: Pick<OpenAlerts, 'read' | 'settle'>;
+  readonly alerts?: Pick<OpenAlerts, 'read' | 'settle'> | undefined;
   /** Whether to send OK for the open alerts that no task can end any more. */
   readonly clearsAlerts?: boolean;
   /** Given if some member is away. A handler that can't be changed then holds back what needs it, and fails nothing. */

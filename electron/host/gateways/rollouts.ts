@@ -55,9 +55,9 @@ export class Rollouts {
   }
 
   async compare(source: RequestInput<'rollout.compare'>, work: LongWork): Promise<RequestOutput<'rollout.compare'>> {
-    const { members, changes, ignored = [] } = await this.prepare(source, work);
+    const { members, changes, ignored = [], project } = await this.prepare(source, work);
     for (const { name, earlier, earlierTasks } of members) this.earlier.set(name, { earlier, earlierTasks });
-    return { changes: changes.map(shownChange), ignored: [...ignored] };
+    return { changes: changes.map(shownChange), ignored: [...ignored], ...(project && { project }) };
   }
 
   last(): RequestOutput<'rollout.last'> {
@@ -132,12 +132,14 @@ export class Rollouts {
     return this.current;
   }
 
-  private async prepare({ lab: name, isUndo, isFlat = false }: RequestInput<'rollout.compare'>, work?: LongWork) {
+  private async prepare(order: RequestInput<'rollout.compare'>, work?: LongWork) {
+    const { lab: name, isUndo } = order;
     const { labOf, programs, members, home, name: connection } = this.options;
     const lab = labOf(name);
     if (lab === null) throw new HostFailure('not-found', `there is no lab ${name}`);
-    const source = { lab, programs, connection, lastFile: lastRolloutFile(home, connection), work, isFlat };
-    const prepared = await (isUndo === true ? prepareUndo : prepareRollout)(source, members().reached);
+    const { reached, isCluster } = members();
+    const source = { lab, programs, connection, lastFile: lastRolloutFile(home, connection), work, order, isCluster };
+    const prepared = await (isUndo === true ? prepareUndo : prepareRollout)(source, reached);
     if (!prepared.ok) throw new HostFailure('wrong-state', prepared.error);
     return prepared.value;
   }

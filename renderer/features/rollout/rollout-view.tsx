@@ -22,6 +22,7 @@ import { textDiff, TextDiffView } from '../../ui/text-diff.tsx';
 import { ChangeChecks } from './checks.tsx';
 import { BacktestOffer } from './backtest-offer.tsx';
 import { Progress } from './progress.tsx';
+import { ProjectChoices, ProjectRemarks } from './project-plan.tsx';
 import { keyOf, useRollout, type Rollout, type Source } from './use-rollout.ts';
 import { WhatHappens } from './what-happens.tsx';
 
@@ -62,6 +63,7 @@ function Compare(): ReactElement {
   const name = useHost((host) => host.lab.plan.name);
   const rollout = useRollout(source);
   const canChange = useCanChange();
+  const { project } = rollout;
   const count = rollout.chosen.size;
   const away = useHost((host) => host.members.find(({ process }) => process !== 'running')?.name ?? null);
   return (
@@ -84,7 +86,7 @@ function Compare(): ReactElement {
         }
       />
       <div data-region="canvas" className="flex min-h-0 flex-1 flex-col">
-        <div className="flex items-end gap-3 border-b border-line-1 px-5 py-3">
+        <div className="flex flex-wrap items-end gap-3 border-b border-line-1 px-5 py-3">
           <SelectField
             label="Lab to roll out from"
             className="w-64"
@@ -95,6 +97,9 @@ function Compare(): ReactElement {
             ]}
             onChange={(value) => setSource(value === '' ? null : { lab: value })}
           />
+          {source !== null && project !== undefined && (
+            <ProjectChoices source={source} project={project} onChange={setSource} />
+          )}
           {!canChange && (
             <p className="text-xs text-ink-3">{name} is read-only. You can compare changes but not roll them out.</p>
           )}
@@ -103,6 +108,7 @@ function Compare(): ReactElement {
           )}
           {canChange && <UndoLast onUndo={setSource} />}
         </div>
+        {project !== undefined && rollout.changes !== null && <ProjectRemarks project={project} />}
         {source === null ? (
           <EmptyPanel icon={GitCompare} title="Roll out changes from a lab">
             Copy {name} into a lab, change tasks and handlers there, then compare here. For a lab that follows a folder,

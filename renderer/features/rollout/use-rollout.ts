@@ -1,6 +1,11 @@
 import { CircleX } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { canRollOut, type DefinitionName, type RolloutChange } from '../../../electron/contract/connections.ts';
+import {
+  canRollOut,
+  type DefinitionName,
+  type ProjectReview,
+  type RolloutChange,
+} from '../../../electron/contract/connections.ts';
 import type { RequestInput } from '../../../electron/contract/requests.ts';
 import { confirmation } from '../../shared/api/confirm-change.ts';
 import { presentHost, useLab } from '../../shared/app/lab-context.tsx';
@@ -18,6 +23,8 @@ export interface Rollout {
   /** Null while the clusters are being compared. */
   readonly changes: readonly RolloutChange[] | null;
   readonly error: string | null;
+  /** For a lab that follows a folder. While the same lab is compared again, it is the earlier one. */
+  readonly project: ProjectReview | undefined;
   readonly chosen: ReadonlySet<string>;
   readonly choose: (change: RolloutChange, isOn: boolean) => void;
   readonly compare: () => void;
@@ -28,6 +35,7 @@ interface Compared {
   readonly source: Source;
   readonly changes: readonly RolloutChange[];
   readonly error: string | null;
+  readonly project: ProjectReview | undefined;
 }
 
 const isHarmless = ({ risk, checks }: RolloutChange): boolean =>
@@ -49,7 +57,8 @@ export function useRollout(source: Source | null): Rollout {
       setCompared({
         source,
         changes: answer.ok ? answer.value.changes : [],
-        error: answer.ok ? null : answer.error.message,
+        error: answer.ok ? (answer.value.project?.problem ?? null) : answer.error.message,
+        project: answer.ok ? answer.value.project : undefined,
       });
     });
     return () => void (isWanted = false);
@@ -62,6 +71,7 @@ export function useRollout(source: Source | null): Rollout {
   return {
     changes: current?.changes ?? null,
     error: current?.error ?? null,
+    project: compared?.source.lab === source?.lab && source?.isUndo !== true ? compared?.project : undefined,
     chosen: new Set(chosen.map(keyOf)),
     compare: () => setCompared(null),
     choose: (change, isOn) =>

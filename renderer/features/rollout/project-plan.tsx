@@ -1,0 +1,52 @@
+/** What a project adds to the review: the choices of `apply`, and what its plan says besides the changes. */
+import type { ReactElement } from 'react';
+import type { ProjectReview } from '../../../electron/contract/connections.ts';
+import { CheckField, SelectField } from '../../ui/fields.tsx';
+import type { Source } from './use-rollout.ts';
+
+interface ChoicesProps {
+  readonly source: Source;
+  readonly project: ProjectReview;
+  readonly onChange: (source: Source) => void;
+}
+
+export function ProjectChoices({ source, project, onChange }: ChoicesProps): ReactElement {
+  const { environment = '', ...rest } = source;
+  return (
+    <>
+      {project.environments.length > 0 && (
+        <SelectField
+          label="Environment"
+          className="w-40"
+          value={environment}
+          options={[{ value: '', name: 'None' }, ...project.environments.map((name) => ({ value: name, name }))]}
+          onChange={(value) => onChange(value === '' ? rest : { ...rest, environment: value })}
+        />
+      )}
+      <div className="pb-1.5">
+        <CheckField
+          label="Prune what has no file"
+          isOn={source.prunes === true}
+          onChange={(prunes) => onChange({ ...source, prunes })}
+        />
+      </div>
+    </>
+  );
+}
+
+export function ProjectRemarks({ project: { left, remarks } }: Pick<ChoicesProps, 'project'>): ReactElement | null {
+  if (left.length + remarks.length === 0) return null;
+  return (
+    <ul
+      aria-label="About the project"
+      tabIndex={0}
+      className="grid max-h-28 shrink-0 gap-1 overflow-y-auto border-b border-line-1 px-5 py-2.5 text-xs"
+    >
+      {[...left, ...remarks].map((text) => (
+        <li key={text} className={left.includes(text) || text.startsWith('Warning') ? 'text-suspect' : 'text-ink-2'}>
+          {text}
+        </li>
+      ))}
+    </ul>
+  );
+}
