@@ -133,7 +133,8 @@ export class OpenAlerts {
     running: readonly TaskDefinition[],
   ): Promise<Result<readonly Stranded[], string>> {
     const ids = new Set(gone.map(({ id }) => id));
-    const suspects = (firing ?? []).filter(({ task }) => (task === undefined ? ids.size > 0 : ids.has(task)));
+    const untouched = new Set<string | undefined>(running.map(({ id }) => id).filter((id) => !ids.has(id)));
+    const suspects = ids.size === 0 ? [] : (firing ?? []).filter(({ task }) => !untouched.has(task));
     if (suspects.length === 0) return ok([]);
     const tasks = await outlined(this.program, [...gone, ...running]);
     if (!tasks.ok) return tasks;

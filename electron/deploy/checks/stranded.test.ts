@@ -45,7 +45,8 @@ it.each([
     undefined,
   ],
   ["can't be compiled here", open('cpu:web'), task('a'), [task('a', '@udf()')], undefined],
-  ['has not raised the alert', open('cpu:web'), task('b'), [], undefined],
+  ['had taken it over from another one', open('cpu:web'), task('b'), [], 'b'],
+  ['makes other IDs', open('mem:web'), task('b'), [], undefined],
   ['is deleted from an original', { topic: 't', id: 'cpu:web' }, task('a'), [], 'a'],
   ['is deleted from an original, and makes other IDs', { topic: 't', id: 'mem:web' }, task('a'), [], undefined],
 ])('knows whether an alert is left behind if its task %s', (_, alert, before, running, expected) => {

@@ -34,7 +34,9 @@ export function strandedBy(
   const topic = alert.topic.replace(/^(main:.*):[^:]*$/, '$1');
   const here = ({ outlets }: Outlined): readonly AlertOutlet[] => (outlets ?? []).filter((one) => one.topic === topic);
   const fits = (outlet: AlertOutlet): boolean => patternOf(outlet, alert).test(alert.id);
-  const owners = gone.filter((task) => (alert.task === undefined ? here(task).some(fits) : task.id === alert.task));
+  const named = gone.filter(({ id }) => id === alert.task);
+  // After a rename, an alert keeps the old task's name until its next event.
+  const owners = named.length > 0 ? named : gone.filter((task) => here(task).some(fits));
   const [owner] = owners;
   if (owner === undefined) return undefined;
   const all = owners.flatMap(here);
