@@ -22,6 +22,9 @@ function content(): ReactElement {
   if (notes !== null) return openNotes(links, notes);
   const tabs = new ClusterTabs(links, wallNow, shownBefore(window.history));
   followUnsaved((count) => window.desktop?.setUnsaved(count));
+  document.addEventListener('visibilitychange', () => {
+    for (const { handle } of tabs.store.getState().tabs) handle.feed.setHidden(document.hidden);
+  });
   let hasSettings = false;
   tabs.window.watch((isConnected) => {
     if (!isConnected || hasSettings) return;

@@ -38,3 +38,16 @@ test('a page that opens late learns what happened before, and again when another
   await settle();
   expect(feed.store.getState().history.faults.map(({ id }) => id)).toEqual(['other']);
 });
+
+test('a hidden page follows only starts and stops, and catches up when it is shown', () => {
+  const { feed, send } = openFeed();
+  send({ kind: 'snapshot', seq: 1, state: aHost() });
+  feed.setHidden(true);
+  send({ kind: 'changes', seq: 2, changes: [crashed('a').change] });
+  expect(feed.store.getState().host.faults).toEqual([]);
+  feed.setHidden(false);
+  expect(feed.store.getState().host.faults).toHaveLength(1);
+  feed.setHidden(true);
+  send({ kind: 'changes', seq: 3, changes: [{ part: 'lab', value: aLab({ status: 'stopped' }) }] });
+  expect(feed.store.getState().host.lab.status).toBe('stopped');
+});

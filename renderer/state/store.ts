@@ -23,6 +23,8 @@ export interface Feed {
    */
   watchObservations(listener: (notices: readonly ObservationNotice[]) => void): () => void;
   setConnected(isConnected: boolean): void;
+  /** While nobody can see the page, `store` follows only the lab's starts and stops, so that nothing is drawn in vain. */
+  setHidden(isHidden: boolean): void;
   close(): void;
 }
 
@@ -92,7 +94,7 @@ export function feedFilm(bridge: LabBridge, film: Film, now: () => number, at: n
   return { ...shown, setConnected: () => undefined };
 }
 
-type Shown = Pick<Feed, 'store' | 'live' | 'replay' | 'watchObservations' | 'close'> & {
+type Shown = Pick<Feed, 'store' | 'live' | 'replay' | 'watchObservations' | 'setHidden' | 'close'> & {
   readonly tell: (notices: readonly ObservationNotice[]) => void;
 };
 
@@ -110,14 +112,21 @@ function showMoments(bridge: LabBridge, live: WorldStore, now: () => number, fil
     onNotices: tell,
     ...(film === undefined ? {} : { film }),
   });
-  live.subscribe((world) => {
-    if (!replay.isPast) store.setState(world, true);
-  });
+  let isHidden = false;
+  const show = (world: World): void => {
+    const isNeeded = !isHidden || world.host?.lab.status !== store.getState().host?.lab.status;
+    if (isNeeded && !replay.isPast) store.setState(world, true);
+  };
+  live.subscribe(show);
   return {
     store,
     live,
     replay,
     tell,
+    setHidden(isNowHidden) {
+      isHidden = isNowHidden;
+      show(live.getState());
+    },
     watchObservations(listener) {
       watchers.add(listener);
       return () => watchers.delete(listener);

@@ -34,7 +34,8 @@ function subscribeTo(ticker: Ticker, stepMs: number, listener: () => void): () =
   ticker.listeners.add(listener);
   ticker.timer ??= setInterval(() => {
     ticker.last = wallNow();
-    for (const each of ticker.listeners) each();
+    // Nobody sees the clocks of a minimised window.
+    if (!document.hidden) for (const each of ticker.listeners) each();
   }, stepMs);
   return () => {
     ticker.listeners.delete(listener);

@@ -2,7 +2,7 @@
  * The live timeline. Past events are to the left of the current-time marker, and upcoming deadlines are to the right.
  */
 import { useEffect, useMemo, useRef, useState, type ReactElement, type RefObject } from 'react';
-import { isMotionReduced } from '../../shared/app/appearance.ts';
+import { movesInSteps } from '../../shared/app/appearance.ts';
 import { useIsPast, useLab, useWorld } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { isDisconnected } from '../../state/selectors/remote-story.ts';
@@ -11,7 +11,7 @@ import { shownTopic } from '../../state/selectors/topics.ts';
 import { clock } from '../../state/selectors/words.ts';
 import { PictureDefs } from '../../ui/glyphs.tsx';
 import { wallNow } from '../../ui/clock.ts';
-import { useNow } from '../../ui/use-now.ts';
+import { useNow, useWallNow } from '../../ui/use-now.ts';
 import { useSize } from '../../ui/use-size.ts';
 import { Overview } from './overview.tsx';
 import { PastLanes } from './past-lanes.tsx';
@@ -181,13 +181,15 @@ function useDrift(
   pxPerMs: number,
   nowX: number,
 ): void {
+  const isInSteps = useWorld(({ host }) => host === null || movesInSteps(host));
+  const second = useWallNow(1000);
   useEffect(() => {
     const move = (): void => {
-      const step = isMotionReduced() ? 1000 : 1;
-      const drift = Math.floor((wallNow() - anchor) / step) * step * pxPerMs;
+      const drift = ((isInSteps ? second : wallNow()) - anchor) * pxPerMs;
       for (const group of groups) group.current?.setAttribute('transform', `translate(${(nowX - drift).toFixed(2)} 0)`);
     };
     move();
+    if (isInSteps) return undefined;
     // Redrawing is expensive, so wait until the timeline has advanced by at least half a pixel. Less would be
     // invisible.
     const timer = setInterval(move, Math.max(frameMs, 0.5 / pxPerMs));

@@ -1,7 +1,7 @@
 /**
  * Draws probes and acks as dots that move between members, and rumours (gossip about a member) as rings. Both are
- * called pulses. Everything is drawn on one canvas, without React. Above twelve pulses per second, or with reduced
- * motion, a pulse's whole path glows briefly instead. No frames are drawn while nothing is moving. Drawing puts no
+ * called pulses. Everything is drawn on one canvas, without React. Above twelve pulses per second, or if things
+ * move in steps, a pulse's whole path glows briefly instead. No frames are drawn while nothing is moving. Drawing puts no
  * extra load on the members, because they report these events even if nobody is watching.
  */
 import { useEffect, useRef, type ReactElement } from 'react';
@@ -9,13 +9,13 @@ import type { ObservationNotice } from '../../../electron/contract/notices.ts';
 import { readText, readTexts } from '../../state/observation-fields.ts';
 import { nameOf } from '../../state/selectors/names.ts';
 import { laneBetween, type Point } from '../../state/layout/map-geometry.ts';
-import { isMotionReduced } from '../app/appearance.ts';
+import { movesInSteps } from '../app/appearance.ts';
 import { presentHost, useLab } from '../app/lab-context.tsx';
 
 const flightMs = 600;
 const glowMs = 400;
-/** With reduced motion, a glow fades in steps of this length, and no frames are drawn in between. */
-const stillStepMs = 200;
+/** If things move in steps, each frame shows the paths that were used since the one before. */
+const stepMs = 500;
 const tailPx = 22;
 const dotRadius = 3.4;
 const holeSize = { width: 52, height: 22 };
@@ -58,7 +58,9 @@ export function PulseLayer({ spots, radius, width, height, holes = noHoles }: Pu
     element.width = width * ratio;
     element.height = height * ratio;
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
-    const drawer = new PulseDrawer(context, { spots, radius, width, height, holes });
+    const drawer = new PulseDrawer(context, { spots, radius, width, height, holes }, () =>
+      movesInSteps(presentHost(feed.store.getState())),
+    );
     const stop = feed.watchObservations((notices) => {
       const { members } = presentHost(feed.store.getState());
       drawer.add(notices.flatMap((notice) => flightsOf(notice, (id) => nameOf(members, id))));
@@ -105,19 +107,21 @@ export function flightsOf({ member, observation }: ObservationNotice, name: (id:
 class PulseDrawer {
   private readonly context: CanvasRenderingContext2D;
   private readonly props: PulseLayerProps;
+  private readonly isInSteps: () => boolean;
   /** The pulse colour. It is reread for each pulse, because the theme may have changed. */
   private ink = '';
   private pulses: Pulse[] = [];
   private recent: number[] = [];
   private cancelFrame: (() => void) | null = null;
 
-  constructor(context: CanvasRenderingContext2D, props: PulseLayerProps) {
+  constructor(context: CanvasRenderingContext2D, props: PulseLayerProps, isInSteps: () => boolean) {
+    this.isInSteps = isInSteps;
     this.context = context;
     this.props = props;
   }
 
   add(flights: readonly Flight[]): void {
-    if (flights.length === 0) return;
+    if (flights.length === 0 || document.hidden) return;
     const now = performance.now();
     this.ink = getComputedStyle(this.context.canvas).color;
     for (const flight of flights) {
@@ -135,8 +139,8 @@ class PulseDrawer {
   }
 
   private requestFrame(): () => void {
-    if (isMotionReduced()) {
-      const timer = setTimeout(() => this.draw(), stillStepMs);
+    if (this.isInSteps()) {
+      const timer = setTimeout(() => this.draw(), stepMs);
       return () => clearTimeout(timer);
     }
     const frame = requestAnimationFrame(() => this.draw());
@@ -145,11 +149,13 @@ class PulseDrawer {
 
   private draw(): void {
     const now = performance.now();
-    const isGlow = this.recent.length > dotsPerSecond || isMotionReduced();
-    const life = isGlow ? glowMs : flightMs;
+    const isInSteps = this.isInSteps();
+    const isGlow = this.recent.length > dotsPerSecond || isInSteps;
+    const life = isInSteps ? stepMs + 50 : isGlow ? glowMs : flightMs;
     this.pulses = this.pulses.filter((pulse) => now - pulse.begun < life);
     this.context.clearRect(0, 0, this.props.width, this.props.height);
-    for (const pulse of this.pulses) if (pulse.begun <= now) this.drawPulse(pulse, (now - pulse.begun) / life, isGlow);
+    for (const pulse of this.pulses)
+      if (pulse.begun <= now) this.drawPulse(pulse, isInSteps ? 0.5 : (now - pulse.begun) / life, isGlow);
     this.hideBehindMembers();
     for (const hole of this.props.holes ?? noHoles) {
       this.context.clearRect(
