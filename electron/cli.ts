@@ -12,6 +12,7 @@ import { runCopy, runRollout } from './command/connection-commands.ts';
 import { runImport } from './command/import-command.ts';
 import { runInit } from './command/init-command.ts';
 import { listLabs } from './command/list-command.ts';
+import { runDelete, runRename } from './command/saved-lab-commands.ts';
 import { outputTo } from './command/output.ts';
 import { runPlan } from './command/plan-command.ts';
 import { runOpen } from './command/profile-commands.ts';
@@ -68,6 +69,10 @@ async function main(): Promise<number> {
     return runBacktest(command.value, { ...surroundings, programs: findPrograms(fileURLToPath(import.meta.url)) });
   if (command.value.kind === 'init') return runInit(command.value.folder, output);
   if (command.value.kind === 'list') return listLabs(surroundings.home, output);
+  if (command.value.kind === 'rename')
+    return runRename(command.value.name, command.value.to, surroundings.home, output);
+  if (command.value.kind === 'delete')
+    return runDelete(command.value.name, command.value.isSure, surroundings.home, output);
   if (command.value.kind === 'open') return runOpen(command.value.file, surroundings.home, output);
   if (command.value.kind === 'copy' || command.value.kind === 'rollout') {
     const all = { ...surroundings, programs: findPrograms(fileURLToPath(import.meta.url)) };

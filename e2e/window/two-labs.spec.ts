@@ -1,6 +1,8 @@
 /** Tests opening several labs and connections at once. Each gets its own tab and colour. */
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { clusterView } from '../fixtures/member-api.ts';
-import { membersOf } from '../fixtures/running-lab.ts';
+import { labCommand, labFolder, membersOf } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
@@ -54,4 +56,29 @@ test('two labs and two connections have four colours; stopping one lab leaves th
   ]);
   await tabs.nth(3).click();
   await expect(page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /, alive$/ })).toHaveCount(3);
+});
+
+test('a returning user sees their labs, and can rename and delete them', async ({ fresh }) => {
+  const { page, home } = await fresh();
+  const start = new FirstStart(page);
+  const window = new LabWindow(page, home);
+  await start.startLab();
+  const name = basename(labFolder(home));
+  await expect(labCommand(home, 'delete', name, '--yes')).rejects.toThrow('is running; stop it first');
+  await window.stopLab();
+  const labs = page.getByRole('list', { name: 'Your labs' }).getByRole('listitem');
+  await expect(labs).toHaveText([new RegExp(`^${name} 3 members, last started`)]);
+
+  await page.getByRole('button', { name: `Rename ${name}` }).click();
+  await page.getByRole('textbox', { name: 'Name' }).fill('workshop');
+  await page.getByRole('button', { name: 'Rename lab' }).click();
+  await expect(labs).toHaveText([/^workshop 3 members, last started/]);
+  await start.startLab();
+  expect([labFolder(home), existsSync(join(home, name))]).toEqual([join(home, 'workshop'), false]);
+  await window.stopLab();
+
+  await page.getByRole('button', { name: 'Delete workshop' }).click();
+  await page.getByRole('alertdialog').getByRole('button', { name: 'Delete lab' }).click();
+  await expect(page.getByRole('heading', { name: /^Three members/ })).toBeVisible();
+  expect(await labCommand(home, 'list')).toContain('There is no lab yet.');
 });

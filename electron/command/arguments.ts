@@ -128,6 +128,8 @@ export type Command =
   | ReplayCommand
   /** `words` are the arguments for the launcher of the window. */
   | { readonly kind: 'window'; readonly words: readonly string[] }
+  | { readonly kind: 'rename'; readonly name: string; readonly to: string; readonly isJson: boolean }
+  | { readonly kind: 'delete'; readonly name: string; readonly isSure: boolean; readonly isJson: boolean }
   | { readonly kind: 'open'; readonly file: string; readonly isJson: boolean }
   | { readonly kind: 'help'; readonly command: CommandName | null };
 
@@ -161,6 +163,7 @@ export function parseCommand(
   if (name === 'open') return ok({ kind: name, file: words[0] ?? '', isJson: values.has('json') });
   if (name === 'window') return windowCommand(own);
   if (name === 'list') return listCommand(own);
+  if (name === 'rename' || name === 'delete') return savedLabCommand(name, own);
   if (isScriptCommand(name)) return scriptCommand(name, own, environment);
   if (name === 'copy') return copyCommand(own);
   if (name === 'rollout') return rolloutCommand(own);
@@ -232,6 +235,13 @@ function listCommand({ values, words }: Flags): Result<Command, string> {
   const [surplus] = words;
   if (surplus !== undefined) return err(`list does not take ${quoted(surplus)}; see kapacitor-lab help list`);
   return ok({ kind: 'list', isJson: values.has('json') });
+}
+
+function savedLabCommand(kind: 'rename' | 'delete', { values, words }: Flags): Result<Command, string> {
+  const [[name = '', to = ''], isJson] = [words, values.has('json')];
+  if (words.length !== (kind === 'rename' ? 2 : 1))
+    return err(`write it as kapacitor-lab ${kind} ${commands[kind].words}; kapacitor-lab list shows the labs`);
+  return ok(kind === 'rename' ? { kind, name, to, isJson } : { kind, name, isSure: values.has('yes'), isJson });
 }
 
 function replayCommand({ values, words }: Flags): Result<Command, string> {

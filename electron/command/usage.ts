@@ -150,6 +150,13 @@ export const commands = {
     ],
   },
   list: { words: '', text: 'List the labs on this computer.', options: ['json'] },
+  rename: { words: 'LAB NAME', text: 'Give a stopped lab another name.', options: ['json'] },
+  delete: {
+    words: 'LAB',
+    text: "Delete a stopped lab with all its data. A project's folder stays.",
+    options: ['yes', 'json'],
+    meanings: { yes: option(null, 'do not ask first') },
+  },
   status: { words: '', text: 'Show the members and faults of the lab.', options: ['lab', 'dir', 'json'] },
   down: { words: '', text: 'Stop the lab.', options: ['lab', 'dir', 'json'] },
   logs: {

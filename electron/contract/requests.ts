@@ -510,6 +510,9 @@ export const requests = {
    * until the lab starts.
    */
   'clusters.create': call(z.object({ name: z.string().max(64) }).nullable(), z.object({ name: z.string() }), false),
+  /** Both refuse a lab that is running, or that has a project inside its folder. */
+  'clusters.rename': call(z.object({ name: z.string().max(255), to: z.string().max(255) }), z.null(), false),
+  'clusters.delete': call(z.object({ name: z.string().max(255) }), z.null(), false),
   /** Creates a lab from a profile file, without starting it. Returns the lab's name. */
   'clusters.openProfile': call(
     z.object({ name: z.string().max(255), text: z.string().max(sizeLimits.documentBytes) }),

@@ -3,14 +3,14 @@
  * `kapacitor-lab up`.
  */
 import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { ok, type Result } from '../../member/base/result.ts';
 import { windowLink } from '../contract/bridge.ts';
 import type { WindowCalls } from '../contract/requests.ts';
 import type { ConnectionSettings } from '../contract/connections.ts';
 import type { ClusterSummary, HostState } from '../contract/state.ts';
 import { labHome } from '../lab/folder/lab-files.ts';
-import { defaultFolder, isLabName, newFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
+import { defaultFolder, newFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { channelServer } from './transport/channel-server.ts';
@@ -26,6 +26,7 @@ import { supervisorOf } from './control/control-client.ts';
 import { sendFilm } from './film-file.ts';
 import { LabGateway } from './gateways/lab-gateway.ts';
 import { openHost, type OpenedHost } from './open-host.ts';
+import { deleteLab, nameProblem, renameLab } from './saved-labs.ts';
 import { serveContract } from './transport/serve-contract.ts';
 import { settingsCalls } from './calls/settings-calls.ts';
 import { wireServer, type WireConnection, type WireServer } from './transport/wire-server.ts';
@@ -150,14 +151,24 @@ export class PageHost implements WireServer {
 
   /** Returns the name if a new lab can have it. */
   private freeName(name: string): string {
-    if (!isLabName(name))
-      throw new HostFailure(
-        'invalid-input',
-        `A name may have letters, digits, "_", "-" and ".", and must begin with a letter or digit.`,
-      );
-    if (newFolder(this.home, this.takenNames, name).name !== name)
-      throw new HostFailure('invalid-input', `There is already a lab or connection named ${name}.`);
+    const problem = nameProblem(this.home, name, this.takenNames);
+    if (problem !== null) throw new HostFailure('invalid-input', problem);
     return name;
+  }
+
+  /** Renames the lab, or deletes it if `to` is null. A lab that has never been started has no folder yet. */
+  private async moveLab(name: string, to: string | null): Promise<null> {
+    const gateway = this.gateways.find(({ folder }) => folder.name === name);
+    if (gateway !== undefined && resolve(gateway.folder.dir) !== resolve(this.home, name))
+      throw new HostFailure('refused', `${name} is in a folder of your own choice, ${gateway.folder.dir}`);
+    if (to !== null) this.freeName(to);
+    if (gateway === undefined || existsSync(gateway.folder.dir)) {
+      const done = await (to === null ? deleteLab(this.home, name) : renameLab(this.home, name, to, this.takenNames));
+      if (!done.ok) throw new HostFailure('refused', done.error);
+    }
+    if (gateway !== undefined) this.gateways.splice(this.gateways.indexOf(gateway), 1);
+    await gateway?.close();
+    return null;
   }
 
   /** Does nothing if this process or another one is already running the lab. */
@@ -220,6 +231,8 @@ export class PageHost implements WireServer {
       'clusters.create': async (wanted) => ({
         name: wanted === null ? this.newLab().name : this.freeName(wanted.name),
       }),
+      'clusters.rename': ({ name, to }) => this.moveLab(name, to),
+      'clusters.delete': ({ name }) => this.moveLab(name, null),
       'clusters.openProfile': async (file) => {
         const opened = await openProfile(file, this.home, this.takenNames);
         if (!opened.ok) throw new HostFailure('invalid-input', opened.error);

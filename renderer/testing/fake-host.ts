@@ -540,9 +540,9 @@ export class FakeHost {
         if (heal) for (const fault of this.cluster.state.faults) this.undoFault(fault);
       }),
     ...connectionAnswers(() => this.cluster.state),
-    'clusters.create': async () => {
-      throw new Refusal('refused', 'the window makes labs, see FakeLinks');
-    },
+    'clusters.create': () => Promise.reject(new Refusal('refused', 'the window makes labs, see FakeLinks')),
+    'clusters.rename': () => Promise.reject(new Refusal('refused', 'this lab has no folder')),
+    'clusters.delete': () => Promise.reject(new Refusal('refused', 'this lab has no folder')),
     'clusters.openProfile': () => Promise.reject(new Refusal('invalid-input', 'this is not a lab profile')),
     'settings.read': async () => this.settings,
     'settings.write': async (value) => this.nothing(() => (this.settings = value)),

@@ -16,6 +16,8 @@ export function labHome(environment: NodeJS.ProcessEnv = process.env): string {
 }
 
 export const labFiles = {
+  /** The one file here that is not in a lab's folder. */
+  last: (home: string) => join(home, 'last-lab'),
   plan: (dir: string) => join(dir, 'plan.json'),
   journal: (dir: string) => join(dir, 'journal.jsonl'),
   inbox: (dir: string) => join(dir, 'inbox.jsonl'),
@@ -107,14 +109,14 @@ export async function writeWhole(file: string, text: string, mode = 0o600): Prom
  * such as a test.
  */
 export async function lastLab(home: string): Promise<string | null> {
-  const dir = (await readFile(join(home, 'last-lab'), 'utf8').catch(() => '')).trim();
+  const dir = (await readFile(labFiles.last(home), 'utf8').catch(() => '')).trim();
   return isBelow(home, dir) ? dir : null;
 }
 
 export async function rememberLab(home: string, dir: string): Promise<void> {
   if (!isBelow(home, dir)) return;
   await mkdir(home, { recursive: true, mode: 0o700 });
-  await writeWhole(join(home, 'last-lab'), `${dir}\n`);
+  await writeWhole(labFiles.last(home), `${dir}\n`);
 }
 
 function isBelow(home: string, dir: string): boolean {

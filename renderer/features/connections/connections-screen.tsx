@@ -18,6 +18,7 @@ import { SearchField } from '../../ui/search-field.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { ConnectWizard } from './connect-wizard.tsx';
 import { ConnectionDetail } from './connection-detail.tsx';
+import { LabActions } from '../../shared/connections/lab-actions.tsx';
 import { SafetyChips } from '../../shared/connections/safety-chips.tsx';
 import { OpenFilm } from '../../shared/history/open-film.tsx';
 import { OpenProfile } from '../../shared/files/open-profile.tsx';
@@ -214,6 +215,7 @@ function LabDetail({ lab }: { readonly lab: ClusterSummary }): ReactElement {
         </div>
         <span className="ml-auto flex items-center gap-2">
           <StateChip status={status} />
+          <LabActions lab={lab} />
           {canClose && (
             <Button spokenName={`Close tab for ${name}`} onClick={() => tabs.close(name)}>
               Close tab

@@ -6,6 +6,7 @@ import { Check, CircleX, Clock, Keyboard, Play, Plug, RotateCcw, ScrollText, X }
 import { useCallback, useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import { busyPorts } from '../../../electron/contract/busy-ports.ts';
 import type { LabPlan, PlanStep } from '../../../electron/contract/state.ts';
+import { useTabsState } from '../../shared/app/cluster-tabs.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { connectTo, session } from '../../shared/app/session.ts';
@@ -22,6 +23,7 @@ import { GhostMap } from './ghost-map.tsx';
 import { LabOptions } from './lab-options.tsx';
 import { StepLog } from './step-log.tsx';
 import { WatchScenario } from './watch-scenario.tsx';
+import { YourLabs } from './your-labs.tsx';
 import { Overlays } from '../../ui/overlays.tsx';
 
 export function FirstStartScreen(): ReactElement {
@@ -72,6 +74,8 @@ function Plan(): ReactElement {
   const actions = useActions();
   const [isAsked, setAsked] = useState(false);
   const count = lab.plan.members.length;
+  const clusters = useTabsState((state) => state.list)?.clusters ?? [];
+  const isReturning = clusters.some(({ usedAt, connection }) => usedAt !== null || connection !== null);
   const start = useCallback((): void => {
     setAsked(true);
     void actions.startLab().finally(() => setAsked(false));
@@ -87,15 +91,24 @@ function Plan(): ReactElement {
   }, [start]);
   return (
     <>
-      <Headline>
-        {count === 1 ? 'One member' : `${capital(inWords(count))} members`}, one cluster,
-        <br />
-        on this computer.
-      </Headline>
-      <p className="mt-3.5 mb-[26px] max-w-[500px] text-md text-ink-2">
-        A lab runs {inWords(count)} real kapacitord processes, joins them into a cluster
-        {feeds[lab.plan.data]}. Break links, crash members and watch what happens to your alerts.
-      </p>
+      {isReturning ? (
+        <>
+          <Headline>Your labs</Headline>
+          <YourLabs clusters={clusters} />
+        </>
+      ) : (
+        <>
+          <Headline>
+            {count === 1 ? 'One member' : `${capital(inWords(count))} members`}, one cluster,
+            <br />
+            on this computer.
+          </Headline>
+          <p className="mt-3.5 mb-[26px] max-w-[500px] text-md text-ink-2">
+            A lab runs {inWords(count)} real kapacitord processes, joins them into a cluster
+            {feeds[lab.plan.data]}. Break links, crash members and watch what happens to your alerts.
+          </p>
+        </>
+      )}
       <div className="flex gap-2.5">
         <Button look="primary" large icon={Play} isOff={isAsked} onClick={start}>
           Start lab
@@ -106,11 +119,11 @@ function Plan(): ReactElement {
       </div>
       <div className="mt-3.5 flex gap-[18px] text-xs text-ink-3">
         <span className="flex items-center gap-[5px]">
-          <Kbd>Enter</Kbd> to start
+          <Kbd>Enter</Kbd> to start{isReturning && ` ${lab.plan.name}`}
         </span>
-        <span>No account, no network, nothing to install.</span>
+        {!isReturning && <span>No account, no network, nothing to install.</span>}
       </div>
-      <div className="mt-11">
+      <div className={isReturning ? 'mt-5' : 'mt-11'}>
         <div className="mb-1.5 flex items-center">
           <h2 className="text-xs font-medium text-ink-3">What will run</h2>
           <LabOptions plan={lab.plan} />

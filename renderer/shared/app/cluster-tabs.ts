@@ -133,6 +133,34 @@ export class ClusterTabs {
     else showNote({ title: 'Could not create a lab.', original: created.error.message, tone: 'bad' });
   }
 
+  /** Renames a lab, or deletes it if `to` is null. Resolves with the reason if the host refuses. */
+  async move(name: string, to: string | null): Promise<string | null> {
+    const done = await (to === null
+      ? this.window.request('clusters.delete', { name })
+      : this.window.request('clusters.rename', { name, to }));
+    if (!done.ok) return done.error.message;
+    const { list, tabs } = this.store.getState();
+    const { cluster, isListShown } = session.getState();
+    if (tabs.every((tab) => tab.name !== name)) return null;
+    // The last tab can't be closed, so another one takes its place first.
+    const next = to ?? (tabs.length > 1 ? null : list?.clusters.find((one) => one.name !== name)?.name);
+    if (next === undefined) await this.create();
+    else if (next !== null && cluster === name) this.open(next);
+    // The new lab may get the name that has just become free.
+    if (this.store.getState().tabs.length === 1) this.reopen(name);
+    else this.close(name);
+    session.setState({ isListShown });
+    return null;
+  }
+
+  private reopen(name: string): void {
+    const [old] = this.store.getState().tabs;
+    old?.handle.feed.close();
+    this.links.leave(name);
+    this.store.setState({ tabs: [] });
+    this.open(name);
+  }
+
   /**
    * Opens a saved history file (`.kapfilm`) in its own tab. If the file was saved to share a particular moment, the tab
    * shows that moment.

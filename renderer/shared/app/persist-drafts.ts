@@ -12,6 +12,15 @@ export interface DraftStore<D> {
   readonly isKept: (draft: D) => boolean;
 }
 
+/** Gives a lab's drafts to its new name, or drops them if `to` is null. Each key begins with a line that names the lab. */
+export function moveDrafts<D>({ store }: DraftStore<D>, lab: string, to: string | null): void {
+  const moved = Object.entries(store.getState()).flatMap(([key, draft]) => {
+    if (key.split('\n')[0] !== lab) return [[key, draft] as const];
+    return to === null ? [] : [[to + key.slice(lab.length), draft] as const];
+  });
+  store.setState(Object.fromEntries(moved), true);
+}
+
 /** Restores the drafts, and then saves every change. Returns a function that stops saving. */
 export async function persistDrafts<D>(
   bridge: Pick<LabBridge, 'request'>,

@@ -1,0 +1,92 @@
+/** Renames or deletes a lab that is not running. */
+import { Pencil, Trash2 } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import type { ClusterSummary } from '../../../electron/contract/state.ts';
+import { capital } from '../../state/selectors/words.ts';
+import { Button } from '../../ui/button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { TextField } from '../../ui/fields.tsx';
+import { useTabs } from '../app/cluster-tabs.ts';
+import { textDrafts } from '../app/drafts.ts';
+import { moveDrafts } from '../app/persist-drafts.ts';
+import { newTaskDrafts } from '../rules/new-task.ts';
+
+type Deed = 'Rename' | 'Delete';
+
+export function LabActions({ lab: { name, status } }: { readonly lab: ClusterSummary }): ReactElement {
+  const [deed, setDeed] = useState<Deed | null>(null);
+  const isUp = status === 'running' || status === 'starting' || status === 'stopping';
+  return (
+    <>
+      {(['Rename', 'Delete'] as const).map((one) => (
+        <Button
+          key={one}
+          look="ghost"
+          icon={one === 'Rename' ? Pencil : Trash2}
+          spokenName={`${one} ${name}`}
+          isOff={isUp}
+          title={isUp ? 'Stop the lab first.' : undefined}
+          onClick={() => setDeed(one)}
+        >
+          {one}
+        </Button>
+      ))}
+      {deed !== null && <Question deed={deed} name={name} onClose={() => setDeed(null)} />}
+    </>
+  );
+}
+
+function Question({
+  deed,
+  name,
+  onClose,
+}: {
+  readonly deed: Deed;
+  readonly name: string;
+  readonly onClose: () => void;
+}): ReactElement {
+  const tabs = useTabs();
+  const [typed, setTyped] = useState(name);
+  const [refusal, setRefusal] = useState<string | null>(null);
+  const run = async (): Promise<void> => {
+    const to = deed === 'Rename' ? typed.trim() : null;
+    const reason = to === name ? null : await tabs.move(name, to);
+    if (reason !== null) return setRefusal(capital(reason));
+    moveDrafts(textDrafts, name, to);
+    moveDrafts(newTaskDrafts, name, to);
+    onClose();
+  };
+  const foot = (
+    <span className="ml-auto flex gap-2">
+      <Button look="ghost" onClick={onClose}>
+        Cancel
+      </Button>
+      <Button look={deed === 'Delete' ? 'danger' : 'primary'} onClick={run}>
+        {deed} lab
+      </Button>
+    </span>
+  );
+  return (
+    <Dialog
+      label={`${deed} ${name}?`}
+      role={deed === 'Delete' ? 'alertdialog' : 'dialog'}
+      isOpen
+      onClose={onClose}
+      width={440}
+      foot={foot}
+    >
+      <form className="grid gap-2 px-[22px] pb-[18px]" onSubmit={(event) => (event.preventDefault(), void run())}>
+        {deed === 'Rename' ? (
+          <TextField label="Name" autoFocus value={typed} onChange={setTyped} />
+        ) : (
+          <p className="text-ink-2">Its tasks, handlers and history are deleted for good. A project’s folder stays.</p>
+        )}
+        {refusal !== null && (
+          <p role="alert" className="text-xs break-words text-dead">
+            {refusal}
+          </p>
+        )}
+      </form>
+    </Dialog>
+  );
+}
