@@ -17,9 +17,12 @@ const now = ['--yes', '--pause', '0s'];
 test('alerts that nothing can end are named, and get OK only on request', async ({ deployment }) => {
   const { project, files, run } = deployment;
   const apis = (await deployment.members(2, true)).map(({ api }) => api);
-  const pager = await standIn(() => ({ body: '' }));
-  const pages = (): string[] =>
-    pager.asked.map(({ body }) => `${JSON.parse(body).id} ${JSON.parse(body).level}`).sort();
+  let refusals = 0;
+  const accepted: string[] = [];
+  const pager = await standIn(({ body }) =>
+    refusals-- > 0 ? { status: 503, body: '' } : (accepted.push(body), { body: '' }),
+  );
+  const pages = (): string[] => accepted.map((body) => `${JSON.parse(body).id} ${JSON.parse(body).level}`).sort();
   const apply = (...more: string[]) => run(['apply', project, '--to', apis[0] ?? '', '--prune', ...now, ...more]);
   const base = { ...settings, 'handlers/p.yaml': post('t', pager.url) };
   try {
@@ -42,7 +45,8 @@ test('alerts that nothing can end are named, and get OK only on request', async 
     });
     await expect.poll(pages).toEqual(['a:web CRITICAL', 'b:web CRITICAL', 'b:web OK', 'c:web CRITICAL']);
 
-    // The handler goes too, and must send the OK first.
+    // The handler goes too, and must send the OK first, even if that takes a second attempt.
+    refusals = 1;
     files({ ...settings, 'disabled/a.tick': script('a'), 'b.tick': script('new') });
     expect((await apply('--clear-alerts')).code).toBe(0);
     await expect.poll(pages).toContain('c:web OK');

@@ -2,6 +2,7 @@
  * Finds the open alerts that a change, or its rollback, leaves without a task that can end them. They stay open unless
  * the user asks to clear them, because an OK must be true.
  */
+import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import { firingList } from '../../../member/api/firing.ts';
 import { firingPath } from '../../../member/api/paths.ts';
@@ -91,10 +92,14 @@ export class OpenAlerts {
           ? cleared
           : open
       ).push(alert);
+    const isSent = cleared.length === 0 || (await this.awaitSending(new Set(cleared.map(({ topic }) => topic))));
     const line = (alerts: readonly Stranded[], before: string, after = ''): readonly string[] =>
       alerts.length === 0 ? [] : [`${before}: ${listed(alerts, Infinity)}.${after}`];
     const lines = [
       ...line(cleared, 'These alerts were cleared, so their handlers get OK'),
+      ...(isSent
+        ? []
+        : ['Some of these OKs have not been delivered yet. A handler that is deleted now does not send them.']),
       ...line(
         open,
         'These alerts stay open, and no task can end them',
@@ -102,7 +107,18 @@ export class OpenAlerts {
       ),
       ...line(lost, "These alerts stay open, and can't be cleared from here", ' End them at their receivers.'),
     ];
-    return { lines, hasFailed: clears && open.length + lost.length > 0 };
+    return { lines, hasFailed: clears && (!isSent || open.length + lost.length > 0) };
+  }
+
+  /** Waits until the handlers of these topics have nothing left to send, because they may be deleted next. */
+  private async awaitSending(topics: ReadonlySet<string>): Promise<boolean> {
+    for (const deadline = Date.now() + sendLimitMs; Date.now() < deadline;) {
+      await pause(250);
+      const reports = await Promise.all(this.members.map(({ api }) => api.read('/cluster/topics', backlogList)));
+      const backlogs = reports.flatMap((report) => report?.backlogs ?? []);
+      if (!backlogs.some(({ topic, waiting }) => topics.has(topic) && waiting > 0)) return true;
+    }
+    return false;
   }
 
   /** The versions of tasks that stop running or are deleted, and those that run afterwards. */
@@ -147,6 +163,9 @@ export class OpenAlerts {
     );
   }
 }
+
+const sendLimitMs = 30_000;
+const backlogList = z.object({ backlogs: z.array(z.object({ topic: z.string(), waiting: z.number() })).optional() });
 
 const unknown = 'It is unknown whether open alerts are left without a task that can end them.';
 const nameOf = ({ topic, id }: OpenAlert): string => `${id} in ${topic}`;

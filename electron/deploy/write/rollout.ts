@@ -280,7 +280,7 @@ export class Rollout {
     const { alerts, clearsAlerts: clears = false } = this.options;
     const { lines = [], hasFailed = false } = (await alerts?.settle({ steps, isBack, earlier, clears })) ?? {};
     for (const line of lines) this.tell(line);
-    if (hasFailed) this.left.push('Some alerts were not cleared.');
+    if (hasFailed) this.left.push('Some alerts have not got their OK.');
   }
 
   private stepsOf({ name }: RolloutMember): readonly Step[] {
