@@ -3,9 +3,12 @@
  * the user allows changes.
  */
 import { execFileSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { hasSshd, someSshd, type SomeSshd } from '../../electron/remote/testing/some-sshd.ts';
 import { standIn } from '../../member/shell/autoscale/testing/stand-in.ts';
-import { startLab, type LabProcess } from '../fixtures/lab-process.ts';
+import { expectNoViolation } from '../fixtures/axe.ts';
+import { run, startLab, type LabProcess } from '../fixtures/lab-process.ts';
 import { write } from '../fixtures/member-api.ts';
 import { membersOf } from '../fixtures/running-lab.ts';
 import { expect, test as base } from '../fixtures/window-test.ts';
@@ -181,4 +184,48 @@ test('changes made in a copy reach the cluster member by member, and are taken b
     },
   );
   expect(await scriptOf(first?.api ?? '')).toContain('crit = 10.0');
+});
+
+test('a project is rolled out as apply would, with an environment and pruning', async ({ fresh, remote }) => {
+  const { page, home } = await fresh();
+  const apis = remote.ready.members.map(({ api }) => api);
+  const lab = async (...words: string[]): Promise<void> =>
+    expect(await run('lab/kapacitor-lab.js', words, { KAPACITOR_LAB_HOME: home })).toMatchObject({ code: 0 });
+  const rules = join(home, '.rules');
+  for (const folder of ['environments', 'tasks']) mkdirSync(join(rules, folder), { recursive: true });
+  const script = `dbrp "d"."r"\nvar limit = 1.0\nstream|from()|alert().crit(lambda: "v" > limit).topic('doors')\n`;
+  writeFileSync(join(rules, 'tasks/door.tick'), script);
+  writeFileSync(join(rules, 'tasks/door.yaml'), 'stauts: disabled');
+  writeFileSync(join(rules, 'environments/prod.yaml'), 'vars: { limit: 7 }');
+  writeFileSync(join(rules, 'kapacitor-lab.yaml'), 'version: 2\nprune: [cpu_high]');
+  await lab('up', 'dev', '--members', '1', '--data', 'none', '--ui', 'none', '--project', rules, '--detach');
+  try {
+    await connect(page, prodEu(apis[0]));
+    await page.getByRole('tab', { name: 'All labs and connections' }).click();
+    await page.getByRole('switch', { name: 'Read-only' }).click();
+    await page.getByRole('button', { name: 'Open prod-eu' }).click();
+    await page.getByRole('link', { name: 'Tasks' }).click();
+    await page.getByRole('tab', { name: 'Roll out' }).click();
+    await page.getByRole('combobox', { name: 'Lab to roll out from' }).selectOption('dev');
+    await expect(page.getByRole('list', { name: 'About the project' })).toContainText(
+      'no file in environments/ is used',
+    );
+    await expect(page.getByRole('list', { name: 'Problems' })).toContainText('the key "stauts" is ignored');
+    writeFileSync(join(rules, 'tasks/door.yaml'), '');
+    await page.getByRole('combobox', { name: 'Environment' }).selectOption('prod');
+    await expect(page.getByRole('group', { name: 'Definition' })).toContainText('var limit: 7');
+    await page.getByRole('checkbox', { name: 'Prune what has no file' }).click();
+    await expect(page.getByRole('list', { name: 'Changes' })).toContainText('task, will be deleted');
+    await expectNoViolation(page, 'the plan of a project');
+    await page.getByRole('button', { name: 'Roll out 1 change' }).click();
+    const order = page.getByRole('list', { name: 'Order' }).getByRole('listitem');
+    await expect(order.nth(0)).toContainText('being monitored');
+    expect(await (await fetch(`${apis[0]}/kapacitor/v1/tasks/door`)).json()).toMatchObject({
+      vars: { limit: { value: 7 } },
+    });
+    await page.getByRole('button', { name: /^Roll back/ }).click();
+    await expect.poll(async () => (await fetch(`${apis[0]}/kapacitor/v1/tasks/door`)).status).toBe(404);
+  } finally {
+    await lab('down', '--lab', 'dev');
+  }
 });

@@ -77,7 +77,7 @@ function Compare(): ReactElement {
                 Compare again
               </Button>
               {canChange && (
-                <Button look="primary" isOff={count === 0 || away !== null} onClick={rollout.start}>
+                <Button look="primary" needs="change" isOff={count === 0 || away !== null} onClick={rollout.start}>
                   {count === 0 ? 'Roll out' : `Roll out ${counted(count, 'change')}`}
                 </Button>
               )}
