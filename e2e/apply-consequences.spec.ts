@@ -8,7 +8,19 @@ import { call, test } from './fixtures/deployment.ts';
 import { root } from './fixtures/lab-process.ts';
 
 const script = (id: string, topic = 't', more = ''): string =>
-  `dbrp "d"."r"\n\nvar limit = 1.0\n\nstream\n    |from()\n        .groupBy('host')\n    |alert()\n        .id('${id}:{{ index .Tags "host" }}')\n        .crit(lambda: "v" > limit)\n        .stateChangesOnly()\n        .topic('${topic}')\n${more}`;
+  `dbrp "d"."r"
+
+var limit = 1.0
+
+stream
+    |from()
+        .groupBy('host')
+    |alert()
+        .id('${id}:{{ index .Tags "host" }}')
+        .crit(lambda: "v" > limit)
+        .stateChangesOnly()
+        .topic('${topic}')
+${more}`;
 const post = (topic: string, url: string): string =>
   `topic: ${topic}\nid: pager\nkind: post\noptions:\n  url: ${url}\n`;
 const settings = { 'kapacitor-lab.yaml': 'version: 2\nprune: ["*"]\n' };
@@ -87,7 +99,7 @@ test('an export of a server can be planned without its secrets, and applied with
   deployment,
 }) => {
   const { project, run } = deployment;
-  const [{ api = '', dir = '' } = {}] = await deployment.members(1, false, {
+  const [{ api, dir }] = await deployment.members(1, false, {
     http: 'auth-enabled = true',
     toml: '[auth]\nbcrypt-cost = 4\n[[influxdb]]\nenabled = false\n',
   });

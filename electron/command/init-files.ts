@@ -117,7 +117,7 @@ handlers:
 # Then create four environments. Each needs the variables KAPACITOR_URL and KAPACITOR_USERNAME, and the secret KAPACITOR_PASSWORD.
 #
 # - staging and prod: limit them to the branch main. Their logins need the permission KapacitorAPI. Add the secret ALERT_URL.
-# - staging-plan and prod-plan: any branch can use these, so give their logins only the permission KapacitorPlan.
+# - staging-plan and prod-plan: every branch can use these, so give their logins only the permission KapacitorPlan.
 #   The original Kapacitor has no such permission. For one, delete the job plan.
 #
 # The runner must be able to reach every member.

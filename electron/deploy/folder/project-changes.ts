@@ -102,9 +102,11 @@ export function projectChanges(
 }
 
 const lacksSecret: Conflict = (where) =>
-  `On ${where}, it would lack a secret. The file has ${secretMark} or "removed" in its place, and the member has no secret in exactly that line or option. Write the secret or \${NAME} there, or make the change in the cluster.`;
+  `On ${where}, it would lack a secret. The file has ${secretMark} or "removed" in its place, ` +
+  `and the member has no secret in exactly that line or option. Write the secret or \${NAME} there, or make the change in the cluster.`;
 const lacksLogin: Conflict = (where) =>
-  `On ${where}, it would lack a secret, because the file has a URL without the login that the cluster uses for this host. If that is meant, set version: 2 in ${settingsFile}.`;
+  `On ${where}, it would lack a secret, because the file has a URL without the login that the cluster uses for this host. ` +
+  `If that is meant, set version: 2 in ${settingsFile}.`;
 
 const lacksValue: Conflict = (where) =>
   `On ${where}, it needs the value of a \${NAME} that is not known here. Use kapacitor-lab apply, with that variable set.`;

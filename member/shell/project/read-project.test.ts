@@ -341,7 +341,8 @@ it.each([
   [...options('url: http://a\n  headers:\n    X-Key: |\n      abc\n'), /warning "X-Key" ends in a line break/],
 ])('says what a value in %s means: %j', (path, text, finding) => {
   const all = found(project({ 'tasks/c.tick': typed, [path]: text }));
-  expect(all).toEqual(finding === null ? [] : [expect.stringMatching(finding)]);
+  expect(all).toHaveLength(finding === null ? 0 : 1);
+  expect(all.join()).toMatch(finding ?? /^$/);
 });
 
 it('takes the line break off the end of a secret', () => {
