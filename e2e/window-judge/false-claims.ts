@@ -78,7 +78,7 @@ function isAlike(a: AlertAccount['alert'], b: AlertAccount['alert']): boolean {
 function owedHosts({ cluster }: Truth): readonly string[] {
   return hosts.filter((host) => {
     const own = cluster.computed.filter(({ event }) => event.event === host);
-    const newest = own.toSorted((a, b) => Number(a.event.timeNs - b.event.timeNs)).at(-1);
+    const newest = own.toSorted((a, b) => msOf(a.event.timeNs) - msOf(b.event.timeNs)).at(-1);
     const got = cluster.deliveries.filter(({ event }) => event.id === host);
     // A stale request can set the receiver back. The members then have the same time to correct that.
     const since = Math.max(newest?.atMs ?? 0, got.at(-1)?.atMs ?? 0);

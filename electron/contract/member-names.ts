@@ -17,7 +17,7 @@ export function ownersOf({ topics, members }: HostState, topic: string): readonl
 /** Whether the member is known not to run. A remote member that the app can't reach may run, unless the others miss it. */
 export function isDown({ members }: HostState, name: string): boolean {
   const process = memberOf(members, name)?.process;
-  if (process !== 'unreachable' && process !== undefined) return process !== 'running';
+  if (process !== 'unreachable' && process !== undefined) return process !== 'running' && process !== 'starting';
   const views = members
     .filter((observer) => observer.process === 'running')
     .flatMap((observer) => observer.views.filter(({ member }) => nameOf(members, member) === name));

@@ -5,7 +5,7 @@ import type { Waiting } from '../../../electron/contract/alert-turns.ts';
 import type { InboxFault } from '../../../electron/contract/inbox-faults.ts';
 import { isDown, ownersOf } from '../../../electron/contract/member-names.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
-import { justMs, notableWaits } from './deliveries.ts';
+import { notableWaits } from './deliveries.ts';
 import { overdueAlerts, refusalOf } from './inbox.ts';
 
 /** `waiting` are the alerts that are overdue, oldest first. */
@@ -29,8 +29,7 @@ export type Flow =
   /** Nothing is overdue, but nothing has been delivered since the members or the faults last changed. */
   | { readonly kind: 'idle'; readonly hasAlerts: boolean };
 
-/** For this long, an alert that was given up is not hidden by others that get through. */
-const failureMs = 6 * justMs;
+const recentMs = 60_000;
 
 /** `shown` is the topic on the map, which is mentioned first. */
 export function alertFlow(host: HostState, shown: string | null, now: number): Flow {
@@ -69,7 +68,7 @@ function blockOf(host: HostState, shown: string | null): { topic: string; fault:
   return null;
 }
 
-/** The newest alert that was given up or lost, unless a later level of it has been decided. */
+/** The newest alert that was given up or lost, unless a later level of it has been decided. Others must not hide it. */
 function recentFailure(decided: readonly AlertAccount[], now: number): AlertAccount | undefined {
   const seen = new Set<string>();
   return decided.find(({ alert, fate }) => {
@@ -77,11 +76,14 @@ function recentFailure(decided: readonly AlertAccount[], now: number): AlertAcco
     const isLatest = !seen.has(id);
     seen.add(id);
     const endedAt = alert.steps.at(-1)?.at ?? publishedAt(alert);
-    return isLatest && (fate === 'failed' || fate === 'partial' || fate === 'lost') && now - endedAt < failureMs;
+    return isLatest && (fate === 'failed' || fate === 'partial' || fate === 'lost') && now - endedAt < recentMs;
   });
 }
 
-/** A delivery says nothing about the cluster as it is after a later crash, start or fault. */
+/** A delivery says nothing about the cluster after a later crash or fault, or after a start that came much later. */
 function lastChange({ members, faults }: HostState): number {
-  return Math.max(0, ...members.map(({ processSince }) => processSince), ...faults.map(({ since }) => since));
+  const changes = members.map(({ process, processSince }) =>
+    process === 'running' || process === 'starting' ? processSince - recentMs : processSince,
+  );
+  return Math.max(0, ...changes, ...faults.map(({ since }) => since));
 }
