@@ -41,6 +41,7 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
   const { links, lit, isSelected } = useShownLinks(model, hovered);
   const focus = useMapFocus({ model, links, stage, onMenu: openMenu });
   const hasLegend = !isNarrow && model.places.kind !== 'row' && model.places.kind !== 'rows';
+  const hasWhatIfs = !model.isPast && model.places.inbox.y - model.places.card.height / 2 > 44;
   // If the map is not tall enough, the zoom buttons would cover the inbox, so they appear only after the user has
   // panned or zoomed.
   const hasZoom = isMoved || model.places.inbox.y + model.places.card.height / 2 < size.height - 44;
@@ -85,7 +86,7 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
         {isGossipShown && model.places.kind !== 'blocks' && <Pulses model={model} links={links} size={size} />}
         <MapOverlay model={model} lit={lit} height={size.height} />
       </div>
-      {!model.isPast && <WhatIfs />}
+      {hasWhatIfs && <WhatIfs />}
       {hasLegend && <MapLegend isMany={model.places.kind === 'circle'} hasLinks={model.links.length > 0} />}
       {hasZoom && <ZoomButtons onZoom={zoom} onFit={fit} />}
       {drag.drag !== null && <DragHint drag={drag.drag} links={model.links} />}

@@ -14,7 +14,7 @@ import type { MapModel } from './use-map-model.ts';
 const card = 'absolute rounded-md bg-raised px-3 py-2.5 -translate-y-1/2';
 const quiet = 'block overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3';
 
-const incidentWords: Readonly<Record<string, string>> = { hot: 'high CPU', gap: 'no data', flapping: 'flapping' };
+const incidentWords: Readonly<Record<string, string>> = { hot: 'is busy', gap: 'is silent', flapping: 'flaps' };
 
 interface CardProps {
   readonly at: Point;
@@ -60,7 +60,7 @@ function LabData({ at, model }: CardProps): ReactElement {
       ? data.title
       : others.length > 0
         ? `${others.length + 1} hosts changed`
-        : `${unsteady.host}: ${incidentWords[unsteady.incident ?? ''] ?? ''}`;
+        : `${unsteady.host} ${incidentWords[unsteady.incident ?? ''] ?? ''}`;
   return (
     <div
       role="group"

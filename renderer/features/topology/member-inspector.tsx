@@ -228,6 +228,7 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
   const isLab = useIsLab();
   if (!isLab && held === null) return null;
   const isDown = facts.process === 'crashed' || facts.process === 'stopped' || facts.process === 'failed';
+  const isCrowded = isDown || held !== null;
   return (
     <div className="sticky bottom-0 mt-auto flex flex-wrap items-center gap-1.5 border-t border-line-1 bg-raised py-2.5 pr-2 pl-4">
       {isDown && (
@@ -257,11 +258,11 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
           </Button>
           <Button
             icon={SquareTerminal}
-            bare={held !== null}
+            bare={isCrowded}
             aria-label="Terminal"
             onClick={() => openTerminal(facts.name)}
           >
-            {held === null ? 'Terminal' : null}
+            {isCrowded ? null : 'Terminal'}
           </Button>
           <Button
             look="ghost"

@@ -19,7 +19,9 @@ import { PlayerCard } from '../../shared/player/player-card.tsx';
 import { RunScenario } from '../../shared/player/run-scenario.tsx';
 
 /** If the map is less than this many pixels high, the inspector is hidden to give the map the full width. */
-const lowBelow = 300;
+const lowBelow = 220;
+/** In a slim window, the scenario card takes its room from the map's height. */
+const slimLowBelow = 300;
 
 export function TopologyScreen(): ReactElement {
   const area = useRef<HTMLDivElement>(null);
@@ -29,7 +31,7 @@ export function TopologyScreen(): ReactElement {
   const mapSize = useSize(map);
   const { isNarrow, isSlim } = useFrame();
   const isInspectorOpen = useInspectorOpen();
-  const isLow = size !== null && size.height < lowBelow;
+  const isLow = size !== null && size.height < (isSlim ? slimLowBelow : lowBelow);
   // A short map needs its full width, so the inspector is hidden. In a narrow window, the inspector is a drawer that
   // overlays the map, so it can always open.
   const isInspectorShown = isInspectorOpen && (isNarrow || !isLow);

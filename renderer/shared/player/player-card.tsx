@@ -31,7 +31,7 @@ export function PlayerCard(): ReactElement | null {
 export function useCardPlace(): string {
   return useFrame().isSlim
     ? 'appear shrink-0 border-t border-line-2 bg-overlay'
-    : 'appear max-h-full shrink-0 overflow-y-auto border-b border-line-2';
+    : 'appear max-h-full shrink-0 overflow-y-auto border-b border-line-2 bg-raised';
 }
 
 /**
@@ -108,7 +108,7 @@ function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
         <Explanation run={run} className="text-xs" />
         <WaitLine run={run} />
       </div>
-      <div className="flex items-center gap-1.5 border-t border-line-2 px-3 py-2.5">
+      <div className="sticky bottom-0 flex items-center gap-1.5 border-t border-line-2 bg-inherit px-3 py-2.5">
         <Button icon={RotateCcw} spokenName="Repeat step" onClick={player.repeat}>
           Repeat
         </Button>
