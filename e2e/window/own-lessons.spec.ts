@@ -1,0 +1,60 @@
+/** A trainer writes a lesson, which the lab keeps, and hands it to a student together with the lab. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { labFolder } from '../fixtures/running-lab.ts';
+import { expect, test } from '../fixtures/window-test.ts';
+import { FirstStart } from '../pages/first-start.ts';
+import { LabWindow } from '../pages/lab-window.ts';
+
+const lesson = `title: Hands on
+description: The student crashes the first owner.
+about: 20s
+topic: cpu-alerts
+needs: { members: 3 }
+steps:
+  - title: Split
+    text: We cut {third} off.
+    do:
+      - split: ['{first}', '{second}']
+      - { wait: { is: apart, members: ['{first}', '{third}'] }, limit: 60s, says: the split }
+      - heal: links
+      - { wait: { is: members-agree }, limit: 60s, says: all members }
+  - title: Crash kapacitor-1
+    text: Do it yourself.
+    do:
+      - { wait: { is: process, member: kapacitor-1, state: crashed }, limit: 5m, says: your crash }
+`;
+
+test('an own lesson is kept in the lab’s folder, travels in a profile, and lets the student crash a member', async ({
+  fresh,
+}) => {
+  const trainer = await fresh();
+  await new FirstStart(trainer.page).startLab();
+  const lab = new LabWindow(trainer.page, trainer.home);
+  await lab.goTo('Scenarios');
+  await trainer.page
+    .getByLabel('Scenario file to open')
+    .setInputFiles({ name: 'hands on.yml', mimeType: 'text/yaml', buffer: Buffer.from(lesson) });
+  await expect(trainer.page.getByRole('heading', { name: 'Hands on' })).toBeVisible();
+  const file = join(trainer.home, 'class.kaplab');
+  await trainer.save(file, () => trainer.page.getByRole('button', { name: 'Save with this lab' }).click());
+  const copy = join(labFolder(trainer.home), 'scenarios', 'hands on.yml');
+  expect(readFileSync(copy, 'utf8')).toBe(lesson);
+  await trainer.page.getByRole('button', { name: 'Remove Hands on' }).click();
+  await expect(trainer.page.getByRole('heading', { name: 'Hands on' })).toBeHidden();
+  expect(existsSync(copy)).toBe(false);
+  await lab.stopLab();
+
+  const { page, home } = await fresh();
+  await page.getByLabel('Lab profile to open').setInputFiles(file);
+  await expect(page.getByRole('tab', { name: /^class, lab/ })).toHaveAttribute('aria-selected', 'true');
+  await new FirstStart(page).startLab();
+  const { player, topology } = new LabWindow(page, home);
+  await player.run('Hands on');
+  await player.expectFulfilled('Split', 120_000);
+  await player.next.click();
+  await expect(player.card).toContainText('Waiting for your crash');
+  await topology.act('kapacitor-1', 'Crash');
+  await player.expectFulfilled('Crash kapacitor-1', 30_000);
+  await expect(player.card).not.toContainText('You changed the lab');
+});
