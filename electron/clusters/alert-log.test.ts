@@ -360,3 +360,75 @@ describe('a receiver that fails', () => {
     ]);
   });
 });
+
+describe('what the judge of the window has found', () => {
+  const attempt = (observer: string, after: number, error: string | null, more: object = {}) =>
+    noticed({
+      kind: 'handler-attempt',
+      observer,
+      after,
+      handler: 'h',
+      handlerKind: 'post',
+      durationMs: 1,
+      error,
+      ...more,
+    });
+  const handled = (observer: string, after: number, more: object = {}) =>
+    noticed({ kind: 'handled', observer, after, rank: 0, latencyMs: 1, ...more });
+  const asking = noticed({
+    kind: 'owner-asking',
+    observer: 'b',
+    after: 5_000,
+    rank: 0,
+    of: ['c'],
+    reason: 'not-synced',
+  });
+
+  test.each([
+    ['a timeout', attempt('b', 5_000, 'timeout', { retryInMs: 10 })],
+    ['a restart', asking],
+  ])('a request that its sender repeats after %s is a duplicate', (_, between) => {
+    const alerts = log();
+    alerts.observe(published('b', 1));
+    alerts.deliver(delivered('b', 10));
+    alerts.observe(between);
+    alerts.deliver(delivered('b', 5_010));
+    expect(alerts.observe(attempt('b', 5_011, null))).toMatchObject([{ outcome: 'duplicate' }]);
+  });
+
+  test('a retry that reached the inbox counts, although its sender died before it could say so', () => {
+    const alerts = log();
+    alerts.observe(attempt('b', 10, 'status 503', { retryInMs: 1_000 }));
+    alerts.deliver(delivered('b', 1_020));
+    const dropped = noticed({ kind: 'duplicate-dropped', observer: 'c', after: 5_000, from: 'c', reason: 'no-change' });
+    expect(alerts.observe(dropped)).toMatchObject([{ outcome: 'once' }]);
+  });
+
+  test('a delivery goes to the event that its sender reports, if two look alike', () => {
+    const alerts = log();
+    alerts.observe(published('b', 1));
+    alerts.observe({ ...published('b', 2), key: 'other' });
+    alerts.deliver(delivered('b', 10));
+    const changed = alerts.observe(attempt('b', 11, null, { key: 'other' }));
+    expect(changed.map(({ key, deliveries }) => `${key} ${deliveries.length}`).toSorted()).toEqual(['K 0', 'other 1']);
+  });
+
+  test.each([
+    ['b', 'unchanged'],
+    ['c', 'lost'],
+  ])('a recovery that b keeps quiet, after %s has sent the alert, is %s', (sender, outcome) => {
+    const alerts = log();
+    alerts.observe(attempt(sender, 10, null));
+    alerts.observe(handled(sender, 11));
+    const recovery = { key: 'ok', level: 'OK', eventTime: '2026-11-25T14:32:19Z', isStateOnly: true };
+    expect(alerts.observe(handled('b', 10_000, recovery))).toMatchObject([{ outcome }]);
+  });
+
+  test('an event that a silence holds is not lost, and is pending once it is published', () => {
+    const alerts = log();
+    const held = noticed({ kind: 'held', observer: 'a', after: 1, task: 't', by: 'silence', reason: 'disk swap' });
+    expect(alerts.observe(held)).toMatchObject([{ outcome: 'unsent', steps: [{ hold: { by: 'silence' } }] }]);
+    expect([alerts.tick(t0, true), alerts.tick(t0 + 60_000, true)]).toEqual([[], []]);
+    expect(alerts.observe(published('a', 61_000))).toMatchObject([{ outcome: 'pending' }]);
+  });
+});

@@ -6,7 +6,7 @@
  * A delivery often arrives before the observations that explain it, so it is held back briefly.
  */
 import type { EventRef, StampedObservation } from '../../member/base/observation.ts';
-import { holdOf } from '../contract/alert-account.ts';
+import { fateOf, holdOf } from '../contract/alert-account.ts';
 import { latencyOf } from '../contract/alert-times.ts';
 import type { AlertRecord, AlertStep, LevelName } from '../contract/state.ts';
 import { instantMs, instantNs, spanText } from './instant.ts';
@@ -299,10 +299,23 @@ export class AlertLog {
     this.held = this.held.filter((delivery) => !this.attach(delivery));
   }
 
+  /** Whether an owner has dropped a recovery without knowing that the other side of a split had sent the alert. */
+  private wasNeeded({ topic, event, level, at, steps }: AlertRecord): boolean {
+    const closed = steps.find(({ did }) => did === 'handled');
+    let told: AlertRecord | undefined;
+    for (const { record } of this.entries.values()) {
+      const isSent = record.event === event && record.topic === topic && fateOf(record) === 'delivered';
+      if (isSent && record.at >= (told?.at ?? 0)) told = record;
+    }
+    if (closed === undefined || told === undefined || told.at >= at || told.level === level) return false;
+    return !told.steps.some((step) => step.member === closed.member && step.at <= closed.at);
+  }
+
   private settled(entry: Entry): AlertRecord {
     const { record } = entry;
     record.latencyMs = latencyOf(record);
     record.outcome = outcomeOf(entry);
+    if (entry.isStateOnly === true && record.outcome === 'unchanged' && this.wasNeeded(record)) record.outcome = 'lost';
     if (record.outcome === 'duplicate') record.cause ??= this.options.causeOf(record);
     return copyOf(record);
   }
@@ -334,7 +347,14 @@ export function asWrittenToday(record: AlertRecord): AlertRecord {
   const known: Partial<AlertRecord> = record;
   const owners = known.owners ?? (sentTo === '' ? [] : sentTo.split(', '));
   const renewed = { ...record, facts: known.facts ?? null, owners, steps, latencyMs: latencyOf({ ...record, steps }) };
-  return { ...renewed, outcome: outcomeOf({ record: renewed, isSettled: steps.some(({ did }) => did === 'told') }) };
+  return {
+    ...renewed,
+    outcome: outcomeOf({
+      record: renewed,
+      isSettled: steps.some(({ did }) => did === 'told'),
+      isStateOnly: record.outcome === 'unchanged',
+    }),
+  };
 }
 
 function factsOf(observation: EventObservation): AlertRecord['facts'] {
@@ -376,8 +396,12 @@ function isDuplicate({ deliveries, steps }: AlertRecord, results: readonly Handl
     const onPath = deliveries.filter((other) => other.path === path);
     const own = onPath.filter((other) => other.member === member).length;
     const reported = results.filter(({ acceptedBy }) => member !== null && acceptedBy.includes(member)).length;
-    const hasFailed = steps.some((step) => step.did === 'failed' && step.member === member);
-    return (reported === 0 && own < onPath.length) || ((member === null || hasFailed) && own > Math.max(1, reported));
+    // A sender repeats a request after a failure, or after it has restarted and asked the others.
+    const firstAt = onPath.find((other) => other.member === member)?.at ?? 0;
+    const mayRepeat = steps.some(
+      (step) => step.member === member && (step.did === 'failed' || (step.did === 'asking' && step.at > firstAt)),
+    );
+    return (reported === 0 && own < onPath.length) || ((member === null || mayRepeat) && own > Math.max(1, reported));
   });
 }
 

@@ -9,7 +9,7 @@ import { isDown, nameOf, ownersOf } from './member-names.ts';
 import type { AlertRecord, AlertStep, HostState } from './state.ts';
 
 /**
- * `partial`: some handlers have sent it, and others gave up. `lost`: no owner handled it. `unmatched`: no handler wanted
+ * `partial`: some handlers have sent it, and others gave up. `lost`: no owner has sent it, although one should have. `unmatched`: no handler wanted
  * it. `unneeded`: the receivers already had this level or a newer one.
  */
 export type Fate =
@@ -293,7 +293,8 @@ export function obstacleOf({ topics }: HostState, { alert, fate, hold, wait, err
   if (hold !== null) return `${holdText(hold)} held it back`;
   if (wait !== null) return waitText(wait, alert.topic, error);
   if (fate === 'failed' || fate === 'partial') return `a handler gave up${error === '' ? '' : ` (${error})`}`;
-  if (fate === 'lost') return 'no owner handled it';
+  const isHandled = alert.steps.some(({ did }) => did === 'handled');
+  if (fate === 'lost') return isHandled ? 'its owner did not know that the alert had been sent' : 'no owner handled it';
   if (fate === 'unneeded') return 'the receivers already had this level, or a newer one';
   if (fate === 'unknown') return 'the app has not seen what became of it';
   if (fate === 'delivered') return '';

@@ -42,7 +42,11 @@ export function lastTimeOf(step: AlertStep): number {
 }
 
 /** The handlers that have reported on the event. Inline handlers count once per member, because each sends its own. */
-export function handlerResults({ steps, inline }: Pick<AlertRecord, 'steps' | 'inline'>): readonly HandlerResult[] {
+export function handlerResults({
+  steps,
+  inline,
+  deliveries,
+}: Pick<AlertRecord, 'steps' | 'inline' | 'deliveries'>): readonly HandlerResult[] {
   const byHandler = new Map<string, AlertStep[]>();
   for (const step of steps) {
     if (step.did !== 'attempted' && step.did !== 'failed' && step.did !== 'gave-up') continue;
@@ -51,7 +55,17 @@ export function handlerResults({ steps, inline }: Pick<AlertRecord, 'steps' | 'i
   }
   // A member that sends on its own does not wait for other owners, and reports no completion.
   const completeAt = inline ? 0 : (steps.findLast(completes)?.at ?? null);
-  return Array.from(byHandler.values(), (own) => resultOf(own, completeAt));
+  return Array.from(byHandler.values(), (own) => {
+    const result = resultOf(own, completeAt);
+    if (result.state !== 'given-up' || result.reason !== null) return result;
+    // A member may have died between its successful retry and the report of it. Then only the inbox knows.
+    const unreported = deliveries.find(
+      ({ member, at }) =>
+        own.some((step) => step.member === member && lastTimeOf(step) < at) &&
+        !steps.some((step) => step.member === member && (step.did === 'attempted' || step.did === 'handled')),
+    );
+    return unreported === undefined ? result : { ...result, state: 'accepted', acceptedAt: unreported.at };
+  });
 }
 
 export function isRetried(record: AlertRecord): boolean {
