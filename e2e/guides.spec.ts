@@ -94,7 +94,8 @@ test('the guides about changing a cluster print what they show', async ({ shell 
 
   await deployRules(shell, first);
   await editCpuHigh(second, 'cpu_limit = 90.0', 'cpu_limit = 50.0');
-  await shell.play('deploy.md', { replace: { 'http://127.0.0.1:19101': first } });
+  // The members need a few seconds to notice that they differ.
+  await shell.play('deploy.md', { replace: { 'http://127.0.0.1:19101': first }, ignore: /^Warning from .*\n/gm });
 });
 
 test('the guides about one member print what they show', async ({ shell, member }) => {
