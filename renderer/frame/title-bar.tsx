@@ -11,6 +11,7 @@ import { useFrame } from '../shared/app/frame-context.tsx';
 import { isMac, keyText } from '../shared/app/keys.ts';
 import { useHost, useIsPast } from '../shared/app/lab-context.tsx';
 import { session, useSession } from '../shared/app/session.ts';
+import { FaultButtons } from './fault-buttons.tsx';
 
 /**
  * Shows the app's name, the tabs, and controls for the command palette, presenter mode and theme. The minimize,
@@ -19,6 +20,8 @@ import { session, useSession } from '../shared/app/session.ts';
 export function TitleBar({ isLabOpen }: { readonly isLabOpen: boolean }): ReactElement {
   const { isNarrow } = useFrame();
   const isPast = useIsPast();
+  const hasFaults = useHost((host) => host.faults.length > 0);
+  const isCrowded = useTabsState((state) => state.tabs.length > 2) && hasFaults;
   return (
     <header data-region="title" className="col-span-full flex items-stretch border-b border-line-1 pl-3">
       <div
@@ -32,7 +35,12 @@ export function TitleBar({ isLabOpen }: { readonly isLabOpen: boolean }): ReactE
       </div>
       <Tabs />
       <div className="ml-auto flex items-stretch pr-2">
-        {isNarrow ? <Tool label="Command palette" icon={Search} onClick={openPalette} /> : <PaletteField />}
+        {isLabOpen && !isPast && <FaultButtons />}
+        {isNarrow || isCrowded ? (
+          <Tool label="Command palette" icon={Search} onClick={openPalette} />
+        ) : (
+          <PaletteField />
+        )}
         {isLabOpen && !isPast && (
           <Tool label="Presenter mode" icon={Presentation} onClick={() => session.setState({ isPresenting: true })} />
         )}

@@ -1,27 +1,11 @@
-/**
- * The header above every screen: the title, two or three facts (a label with a value), and actions. While an injected
- * fault is active, it also has an Undo button and a menu that lists the faults.
- */
-import { Undo2, Zap } from 'lucide-react';
+/** The header above every screen: the title, two or three facts (a label with a value), and actions. */
 import { createContext, useContext, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
-import type { ActiveFault } from '../../../electron/contract/state.ts';
-import { shortLink } from '../../state/selectors/links.ts';
-import { nameOf } from '../../state/selectors/names.ts';
-import { age, counted, figure } from '../../state/selectors/words.ts';
-import { Button } from '../../ui/button.tsx';
-import { Icon } from '../../ui/icon.tsx';
-import { ButtonMenu } from '../../ui/menu.tsx';
+import { figure } from '../../state/selectors/words.ts';
 import { Segmented } from '../../ui/segmented.tsx';
-import { useNow } from '../../ui/use-now.ts';
 import { useFrame } from '../app/frame-context.tsx';
-import { keyText } from '../app/keys.ts';
-import { useHost, useIsPast } from '../app/lab-context.tsx';
+import { useIsPast } from '../app/lab-context.tsx';
 import { PastActions } from '../history/past-actions.tsx';
-import { goTo, select, useSession } from '../app/session.ts';
-import { isInboxFault } from '../../../electron/contract/inbox-faults.ts';
-import { faultIcons } from '../icons/fault-icons.ts';
-import { faultWord } from '../../state/selectors/link-faults.ts';
-import { useActions } from '../app/use-actions.tsx';
+import { goTo, useSession } from '../app/session.ts';
 import { classes } from '../../ui/class-names.ts';
 import { useKeptFocus } from './use-kept-focus.ts';
 
@@ -80,16 +64,7 @@ export function ScreenHeader({
       >
         {facts}
       </div>
-      <div className="ml-auto flex min-w-0 items-center gap-2">
-        {isPast ? (
-          <PastActions />
-        ) : (
-          <>
-            <FaultButtons />
-            {actions}
-          </>
-        )}
-      </div>
+      <div className="ml-auto flex min-w-0 items-center gap-2">{isPast ? <PastActions /> : actions}</div>
     </header>
   );
 }
@@ -136,78 +111,5 @@ export function Fact({ children }: { readonly children: ReactNode }): ReactEleme
     >
       {children}
     </span>
-  );
-}
-
-/** Returns text such as `crash kapacitor-2` or `cut 1–3`. */
-function faultTitle(kind: ActiveFault['kind'], members: readonly string[]): string {
-  const [a = '', b] = members;
-  if (isInboxFault(kind)) return a === '' ? faultWord(kind) : `${faultWord(kind)} for ${a}`;
-  return b === undefined ? `${faultWord(kind)} ${a}` : `${faultWord(kind)} ${shortLink(a, b)}`;
-}
-
-function FaultButtons(): ReactElement | null {
-  const faults = useHost((host) => host.faults);
-  const members = useHost((host) => host.members);
-  const actions = useActions();
-  const { isNarrow } = useFrame();
-  const now = useNow(1000);
-  if (faults.length === 0) return null;
-  const items = faults.toReversed().map((fault) => {
-    const [a = '', b] = fault.members.map((member) => nameOf(members, member));
-    return {
-      name: faultTitle(fault.kind, b === undefined ? [a] : [a, b]),
-      icon: faultIcons[fault.kind],
-      detail: age(now - fault.since),
-      isFault: true,
-      run: () => {
-        goTo('topology');
-        if (a !== '') select(b === undefined ? { kind: 'member', name: a } : { kind: 'link', a, b });
-      },
-    };
-  });
-  return (
-    <>
-      <Button
-        look="ghost"
-        icon={Undo2}
-        iconSize={15}
-        bare={isNarrow}
-        aria-label="Undo last fault"
-        title={keyText('Ctrl Z')}
-        onClick={() => actions.undo()}
-      >
-        {isNarrow ? null : 'Undo'}
-      </Button>
-      <span className="inline-flex h-7 shrink-0 rounded-sm bg-fault-soft font-medium text-fault shadow-fault">
-        <ButtonMenu
-          label="Active faults"
-          groups={[items]}
-          width={240}
-          trigger={
-            <button
-              type="button"
-              aria-label={`${counted(faults.length, 'fault')}, list`}
-              className="flex items-center gap-[7px] rounded-l-sm pr-2 pl-[11px] hover:bg-fault-soft"
-            >
-              <Icon of={Zap} size={14} />
-              {counted(faults.length, 'fault')}
-            </button>
-          }
-        />
-        <span aria-hidden="true" className="self-center opacity-50">
-          |
-        </span>
-        <button
-          type="button"
-          aria-label="Heal all faults"
-          title={keyText('Ctrl Shift H')}
-          onClick={() => void actions.healAll()}
-          className="rounded-r-sm pr-[11px] pl-2 hover:bg-fault-soft"
-        >
-          Heal all
-        </button>
-      </span>
-    </>
   );
 }
