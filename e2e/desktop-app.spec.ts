@@ -224,3 +224,13 @@ test("the page can't leave its window: https links open in the browser, and ever
   );
   expect(shown).toEqual([expect.stringMatching(/^lab:\/\/app\//)]);
 });
+
+test('the dark theme has no light menu bar, and the menu stays within reach', async ({ start }) => {
+  const app = await start();
+  const hasBar = () => app.main.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isMenuBarVisible());
+  await chooseInMenu(app, 'View', 'Theme', 'Dark');
+  await expect.poll(hasBar).toBe(false);
+  await expect(app.page.getByRole('button', { name: 'Menu' })).toBeVisible();
+  await chooseInMenu(app, 'View', 'Theme', 'Light');
+  await expect.poll(hasBar).toBe(true);
+});

@@ -39,6 +39,7 @@ const desktop: Desktop = {
   chooseFolder: (title) => ipcRenderer.invoke('desktop:choose-folder', title),
   saveFile: (name, content) => ipcRenderer.invoke('desktop:save', name, content),
   setUnsaved: (count) => ipcRenderer.send('desktop:unsaved', count),
+  showMenu: () => ipcRenderer.invoke('desktop:menu'),
   setFullScreen: (isOn) => ipcRenderer.send('desktop:full-screen', isOn),
   showTerminalMenu: (hasSelection) => ipcRenderer.invoke('desktop:terminal-menu', hasSelection),
   showActions(actions, run) {

@@ -46,6 +46,8 @@ export interface Desktop {
   setUnsaved(count: number): void;
   /** Unlike a page's own full screen, the window's does not end with Escape. */
   setFullScreen(isOn: boolean): void;
+  /** Opens the application menu at the pointer. The dark theme has no menu bar on Linux. */
+  showMenu(): Promise<void>;
   showTerminalMenu(hasSelection: boolean): Promise<TerminalChoice | null>;
   /**
    * Calls `open` with the destination whenever the user follows a link to the app or clicks a notification. If that

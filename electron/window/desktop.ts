@@ -163,11 +163,10 @@ export class Desktop {
 
   private showMenu(actions = this.actions): void {
     this.actions = actions;
-    // The menu bar and the system's dialogs follow the theme that the user has chosen in the page.
     const theme = (['system', 'light', 'dark'] as const).find((one) =>
       actions.some(({ id, isChosen }) => isChosen && id === `theme.${one}`),
     );
-    if (theme !== undefined) nativeTheme.themeSource = theme;
+    if (theme !== undefined) this.followTheme(theme);
     const { settings } = this.options;
     const template = menuTemplate(
       {
@@ -187,6 +186,15 @@ export class Desktop {
       },
     );
     Menu.setApplicationMenu(Menu.buildFromTemplate(template));
+  }
+
+  /** On Linux, the menu bar keeps the desktop's colours. So the dark theme hides it, and the page has a button instead. */
+  private followTheme(theme: 'system' | 'light' | 'dark'): void {
+    nativeTheme.themeSource = theme;
+    const isHidden = process.platform === 'linux' && theme === 'dark';
+    if (this.window === null || this.window.autoHideMenuBar === isHidden) return;
+    this.window.autoHideMenuBar = isHidden;
+    this.window.setMenuBarVisibility(!isHidden);
   }
 
   private async changeCommands(change: typeof installCommands | typeof removeCommands): Promise<void> {

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
-import { app, BrowserWindow, dialog, ipcMain, powerSaveBlocker } from 'electron';
+import { app, BrowserWindow, dialog, ipcMain, Menu, powerSaveBlocker } from 'electron';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { rename } from '../lab/folder/rename.ts';
@@ -12,6 +12,7 @@ import { isOurPage } from './wire-ipc.ts';
 export function servePageRequests(): void {
   answer('desktop:save', fileSaver());
   answer('desktop:terminal-menu', (window, hasSelection) => showTerminalMenu(window, hasSelection === true));
+  answer('desktop:menu', async (window) => Menu.getApplicationMenu()?.popup({ window }));
   answer('desktop:choose-folder', async (window, title) => {
     const { filePaths } = await dialog.showOpenDialog(window, {
       title: String(title),

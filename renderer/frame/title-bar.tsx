@@ -1,4 +1,4 @@
-import { Film, FlaskConical, LayoutGrid, Lock, Plug, Plus, Presentation, Search, SunMoon } from 'lucide-react';
+import { Film, FlaskConical, LayoutGrid, Lock, Menu, Plug, Plus, Presentation, Search, SunMoon } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { Chip, Kbd } from '../ui/chip.tsx';
 import { classes } from '../ui/class-names.ts';
@@ -20,6 +20,7 @@ import { FaultButtons } from './fault-buttons.tsx';
 export function TitleBar({ isLabOpen }: { readonly isLabOpen: boolean }): ReactElement {
   const { isNarrow } = useFrame();
   const isPast = useIsPast();
+  const isDark = useSession((state) => state.theme === 'dark');
   const hasFaults = useHost((host) => host.faults.length > 0);
   const isCrowded = useTabsState((state) => state.tabs.length > 2) && hasFaults;
   return (
@@ -43,6 +44,9 @@ export function TitleBar({ isLabOpen }: { readonly isLabOpen: boolean }): ReactE
         )}
         {isLabOpen && !isPast && (
           <Tool label="Presenter mode" icon={Presentation} onClick={() => session.setState({ isPresenting: true })} />
+        )}
+        {isDark && window.desktop !== undefined && /Linux/.test(navigator.userAgent) && (
+          <Tool label="Menu" icon={Menu} onClick={() => void window.desktop?.showMenu()} />
         )}
         <Tool
           label="Theme"
