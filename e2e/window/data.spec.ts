@@ -17,7 +17,7 @@ test('a shape changes what a host sends, from the window and from the command li
   const shapes = lab.page.getByRole('radiogroup', { name: 'Shape of web-04' });
   const row = lab.page.getByRole('row', { name: /^web-04, / });
   await shapes.getByRole('radio', { name: 'gap' }).click();
-  await expect(row).toHaveAccessibleName(/silent for another \d+ s/);
+  await expect(row).toHaveAccessibleName(/silent, \d+ s left/);
   const points = lab.page.getByRole('table', { name: 'Latest points' });
   await expect(points.getByRole('row').nth(4)).toContainText('web-05');
   await labCommand(lab.home, 'data', 'web-04', 'flapping');

@@ -5,7 +5,6 @@ import { readmeSection } from '../fixtures/readme.ts';
 import { inboxOf, runningMembers } from '../fixtures/running-lab.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
-import type { MemberAct } from '../pages/topology.ts';
 
 test('the first steps lead to a first alert and a failover', async ({ fresh }) => {
   const [start = '', hot = '', crash = '', cool = '', scenario = ''] = readmeSection(
@@ -31,10 +30,12 @@ test('the first steps lead to a first alert and a failover', async ({ fresh }) =
   const nameOf = async (id: string): Promise<string | undefined> =>
     (await runningMembers(app.home)).find((member) => member.id === id)?.name;
 
-  await window.runFromPalette(hot, hot);
+  const press = (name: string) => app.page.getByRole('button', { name, exact: true }).click();
+  await press(hot);
   const sender = (await nameOf(await senderOf('CRITICAL'))) ?? '';
-  await window.topology.act(sender, crash as MemberAct);
-  await window.runFromPalette(cool, cool);
+  await window.topology.member(sender).click();
+  await press(crash);
+  await press(cool);
   const second = await nameOf(await senderOf('OK'));
   expect(second).toMatch(/^kapacitor-\d$/);
   expect(second).not.toBe(sender);

@@ -23,10 +23,10 @@ test('a shape is chosen with one click or key, and can be ended for all hosts', 
   expect(gap.title).toBe('gap');
   await lab.user.click(gap);
   await lab.pass(50);
-  expect(hosts.getByRole('row', { name: /^web-02, silent for another \d+ s$/ })).toBeTruthy();
+  expect(hosts.getByRole('row', { name: /^web-02, silent, \d+ s left$/ })).toBeTruthy();
   await lab.user.keyboard('{ArrowDown}h');
   await lab.pass(50);
-  expect(hosts.getByRole('row', { name: /^web-03, alerting for another \d+ s$/ })).toBeTruthy();
+  expect(hosts.getByRole('row', { name: /^web-03, alerting, \d+ s left$/ })).toBeTruthy();
   await lab.user.keyboard('{ArrowDown}{Shift>}[Digit3]{/Shift}');
   await lab.pass(50);
   expect(hosts.getByRole('row', { name: /^web-04, goes silent in \d+ s$/ })).toBeTruthy();
@@ -60,7 +60,7 @@ test('a lab without data offers four shapes, and the chosen one begins at once',
   const lab = await data('generator', 'no-data');
   await lab.user.click(screen.getByRole('button', { name: /^alert/ }));
   await lab.pass(50);
-  expect(screen.getByRole('row', { name: /^web-01, alerting for another \d+ s$/ })).toBeTruthy();
+  expect(screen.getByRole('row', { name: /^web-01, alerting, \d+ s left$/ })).toBeTruthy();
   expect(commands(lab).at(-1)).toBe('kapacitor-lab data web-01 spike');
 });
 

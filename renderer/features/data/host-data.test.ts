@@ -10,10 +10,10 @@ const web = (spans: readonly IncidentSpan[]): DataHost => ({ host: 'web-03', inc
 describe('the words under a host', () => {
   test.each([
     [[], 'steady'],
-    [withShape([], 'spike', now - 48), 'alerting for another 12 s'],
+    [withShape([], 'spike', now - 48), 'alerting, 12 s left'],
     [withShape([], 'gap', now + 42), 'goes silent in 42 s'],
     [withShape([], 'flapping', now - 5), 'changes every 6 s'],
-    [withIncident([], 'hot', now - 5), 'alerting until you change it'],
+    [withIncident([], 'hot', now - 5), 'alerting'],
     [withShape([], 'spike', now - 60), 'steady'],
   ])('%j reads %s', (spans, words) => expect(shapeWords(web(spans), now)).toBe(words));
 

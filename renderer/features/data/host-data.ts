@@ -35,17 +35,15 @@ const coming: Readonly<Record<Incident, string>> = {
 };
 
 /**
- * Describes what a host's data is doing or will do next, such as `steady`, `alerting for another 12 s`,
+ * Describes what a host's data is doing or will do next, such as `steady`, `alerting, 12 s left`,
  * `goes silent in 42 s` or `changes every 6 s`.
  */
 export function shapeWords({ spans }: DataHost, second: number): string {
   const span = currentSpan(spans, second);
   if (span === undefined) return 'steady';
   if (span.from > second) return `${coming[span.incident]} in ${span.from - second} s`;
-  if (span.until !== null) return `${going[span.incident]} for another ${span.until - second} s`;
-  return span.incident === 'flapping'
-    ? `changes every ${flapSeconds} s`
-    : `${going[span.incident]} until you change it`;
+  if (span.until !== null) return `${going[span.incident]}, ${span.until - second} s left`;
+  return span.incident === 'flapping' ? `changes every ${flapSeconds} s` : going[span.incident];
 }
 
 export interface HostLine {

@@ -64,6 +64,7 @@ export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {
         task={task}
         content={{ id: name, script, templateId: '', dbrps: [{ db, rp }], vars: {} }}
         isOff={isMissing || problem !== null}
+        whyOff={lacksOnlyAmount ? 'Enter a warning or critical threshold first.' : undefined}
       />
       <RuleStory draft={draft} />
       <div data-region="canvas" className={classes('flex min-h-0 flex-1', isNarrow && 'flex-col overflow-y-auto')}>

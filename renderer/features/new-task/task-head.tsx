@@ -91,9 +91,10 @@ interface TaskHeadProps {
   readonly content: TaskContent;
   /** Disables the Define button because something is missing or invalid. The screen explains the problem. */
   readonly isOff: boolean;
+  readonly whyOff?: string | undefined;
 }
 
-export function TaskHead({ task, content, isOff }: TaskHeadProps): ReactElement {
+export function TaskHead({ task, content, isOff, whyOff }: TaskHeadProps): ReactElement {
   const members = useAnswering();
   const canChange = useCanChange();
   const define = useDefine();
@@ -166,6 +167,7 @@ export function TaskHead({ task, content, isOff }: TaskHeadProps): ReactElement 
                   needs="change"
                   look="primary"
                   isOff={isOff}
+                  title={whyOff}
                   spokenName={`Define on ${where}`}
                   onClick={run}
                   className="rounded-r-none"

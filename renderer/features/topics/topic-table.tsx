@@ -44,7 +44,9 @@ export function TopicTable({ rows, shown, onShow }: TopicTableProps): ReactEleme
           </th>
           {!isNarrow && <th scope="col">Event sources</th>}
           <th scope="col" className="w-16 text-right">
-            Events
+            <span title="The events that an owner has got since it started, with repeats. History has the changes.">
+              Collected
+            </span>
           </th>
           <th scope="col" className="w-22 text-right">
             Handlers

@@ -131,9 +131,7 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
           onChange={(next) => useTryChoice.setState({ height: next })}
         />
       )}
-      <div
-        className={classes('flex min-h-[38px] shrink-0 items-center gap-2.5 pr-3.5 pl-5', isBeside && 'flex-wrap py-2')}
-      >
+      <div className="flex min-h-[38px] shrink-0 items-center gap-x-2.5 gap-y-1 py-1 pr-3.5 pl-5 @max-[640px]:flex-wrap">
         <span className="font-semibold">Try</span>
         <TrySources
           value={choice.kind}
@@ -194,7 +192,12 @@ function Outcome({ tried, isOld }: { readonly tried: Tried; readonly isOld: bool
   const { isSlim } = useFrame();
   const sentence = useMemo(() => trySentence(tried.outcome, { hasLevels: !isSlim }), [tried, isSlim]);
   return (
-    <span className={classes('ml-auto flex min-w-0 items-center gap-1.5 text-xs text-ink-2', isOld && 'opacity-60')}>
+    <span
+      className={classes(
+        'flex min-w-0 items-center gap-1.5 text-xs text-ink-2 @min-[640px]:ml-auto',
+        isOld && 'opacity-60',
+      )}
+    >
       <OutcomeLine label="Trial run result" of={sentence} />
       <span title="How long the run took" className="num shrink-0 @max-[700px]:hidden">
         {duration(Math.max(1, Math.round(tried.tookMs)))}

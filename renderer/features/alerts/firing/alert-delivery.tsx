@@ -32,8 +32,8 @@ export function AlertDelivery({ alert, past, actions }: DeliveryProps): ReactEle
   if (silence !== undefined) states.add('silenced');
   if (acknowledgement !== undefined) states.add('acknowledged');
   if (silence === undefined) states.add(deliveryState(alert));
-  // The handler's own line says more.
-  if (failure !== undefined) states.delete(deliveryState(alert));
+  // The handler's own line says more, and without an owner nothing is being sent.
+  if (failure !== undefined || alert.state === 'no-owner') states.delete(deliveryState(alert));
   const isPartial = changes !== null && reports.some(({ outcome }) => !['accepted', 'not-matched'].includes(outcome));
   const sendAgain = (report: HandlerReport): ReactElement | false =>
     actions !== null &&
