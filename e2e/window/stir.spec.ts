@@ -57,7 +57,7 @@ async function stir({ page, home }: AppHost, seed: number, members: number): Pro
 async function judge(watch: StirWatch, shown: readonly Statement[]): Promise<void> {
   const { untrue } = await watch.end(shown);
   expect(untrue).toEqual([]);
-  for (const beginning of ['All ', 'kapacitor-1, ', 'Inbox', 'events'])
+  for (const beginning of ['Alerts are getting through', 'kapacitor-1, ', 'Inbox', 'events'])
     expect(
       shown.some(({ text }) => text.trim().startsWith(beginning)),
       `a text that begins with ${beginning}`,
