@@ -161,12 +161,24 @@ const telling: readonly Fate[] = [
   'unneeded',
 ];
 
+/** A record that is being retried speaks first, unless its receiver has already accepted one of its twins. */
+function speakerOf(twins: readonly AlertRecord[]): AlertRecord | undefined {
+  if (twins.length === 1) return twins[0];
+  const accepted = twins.flatMap(handlerResults).flatMap(({ handler, state }) => (state === 'accepted' ? handler : []));
+  const isOwed = (alert: AlertRecord): boolean =>
+    isRetried(alert) &&
+    handlerResults(alert).some(
+      ({ handler, state }) => state === 'retrying' && (alert.inline || !accepted.includes(handler)),
+    );
+  const place = (alert: AlertRecord): number => (isOwed(alert) ? -1 : telling.indexOf(fateOf(alert)));
+  return twins.toSorted((a, b) => place(a) - place(b))[0];
+}
+
 function groupsOf({ alerts }: HostState): Accounts {
   const known = grouped.get(alerts);
   if (known !== undefined) return known;
   const groups = sameEvents(alerts);
-  const place = (alert: AlertRecord): number => (isRetried(alert) ? -1 : telling.indexOf(fateOf(alert)));
-  const speakers = new Set(groups.map((group) => group.toSorted((a, b) => place(a) - place(b))[0]));
+  const speakers = new Set(groups.map(speakerOf));
   const made = {
     twins: new Map(groups.flatMap((group) => group.map(({ key }) => [key, group] as const))),
     events: alerts.filter((alert) => speakers.has(alert)),

@@ -152,6 +152,22 @@ describe('three members raise one alert with different times', () => {
     expect(storyText(story(host))).toMatch(/was delivered once, by kapacitor-2/);
   });
 
+  test('one that is retried is not waiting, if the same handler has sent another', () => {
+    const [retried, delivered] = raised(['once', 'pending']);
+    const failures = { count: 1, times: [now], retryAt: now + 500 };
+    const fateWith = (handler: string) => {
+      const alerts = [
+        {
+          ...retried,
+          steps: [...retried.steps, aStep('failed', three, now, { note: `${handler}: post, 503`, failures })],
+        },
+        { ...delivered, steps: [...delivered.steps, aStep('attempted', two, now, { note: 'pager: post, 4 ms' })] },
+      ];
+      return eventAccounts(aHost({ alerts })).map(({ fate }) => fate);
+    };
+    expect([fateWith('pager'), fateWith('mail')]).toEqual([['delivered'], ['waiting']]);
+  });
+
   test('if each is sent, that is a duplicate, and the next round is another event', () => {
     const host = aHost({ alerts: raised(['once', 'once', 'once']) });
     expect(eventCounts(eventAccounts(host))).toEqual({ events: 1, deliveries: 3, duplicates: 1, lost: 0 });
