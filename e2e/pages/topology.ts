@@ -1,15 +1,7 @@
 /** The map with its members, links and menus, and the inspector beside it. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
-export type MemberAct =
-  | 'Crash'
-  | 'Freeze'
-  | 'Stop'
-  | 'Isolate'
-  | 'Start'
-  | 'Thaw'
-  | 'Heal this'
-  | 'Remove from cluster';
+type MemberAct = 'Crash' | 'Freeze' | 'Stop' | 'Isolate' | 'Start' | 'Thaw' | 'Heal this' | 'Remove from cluster';
 
 export class Topology {
   readonly page: Page;

@@ -96,7 +96,6 @@ function TopologyFacts(): ReactElement {
 function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
   const isGossipShown = useSession((state) => state.isGossipShown);
   const isInspectorOpen = useInspectorOpen();
-  const hasFaults = useHost((host) => host.faults.length > 0);
   const isDown = useHost((host) => host.members.length > 0 && clusterSides(host).sides.length === 0);
   const { isNarrow } = useFrame();
   const isLab = useIsLab();
@@ -108,7 +107,7 @@ function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
           Gossip
         </SwitchButton>
       )}
-      {isLab && !(hasFaults && !isLow) && (
+      {isLab && (
         <Button
           icon={Plus}
           iconSize={15}
