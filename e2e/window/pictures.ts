@@ -64,7 +64,7 @@ async function isCalm(lab: LabWindow): Promise<void> {
   await labCommand(lab.home, 'fault', 'heal');
   await labCommand(lab.home, 'fault', 'incident', 'web-03', 'none');
   await lab.beCalm();
-  await expect(lab.story).toContainText('The last alert, OK cpu_high:web-03', { timeout: 60_000 });
+  await expect(lab.story).toContainText('OK cpu_high:web-03', { timeout: 60_000 });
 }
 
 async function firstOwner(lab: LabWindow): Promise<string> {

@@ -51,6 +51,8 @@ export function Dock(): ReactElement {
       style={style}
       className="relative flex min-h-0 shrink-0 flex-col border-t border-line-2 bg-canvas"
     >
+      {/* The screen's own heading is hidden with the screen. */}
+      {isMaximised && <h1 className="sr-only">{pane?.name}</h1>}
       {isOpen && !isMaximised && <Edge box={box} tab={active} />}
       <div
         className={classes(

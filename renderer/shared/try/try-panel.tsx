@@ -192,12 +192,7 @@ function Outcome({ tried, isOld }: { readonly tried: Tried; readonly isOld: bool
   const { isSlim } = useFrame();
   const sentence = useMemo(() => trySentence(tried.outcome, { hasLevels: !isSlim }), [tried, isSlim]);
   return (
-    <span
-      className={classes(
-        'flex min-w-0 items-center gap-1.5 text-xs text-ink-2 @min-[640px]:ml-auto',
-        isOld && 'opacity-60',
-      )}
-    >
+    <span aria-busy={isOld} className="flex min-w-0 items-center gap-1.5 text-xs text-ink-2 @min-[640px]:ml-auto">
       <OutcomeLine label="Trial run result" of={sentence} />
       <span title="How long the run took" className="num shrink-0 @max-[700px]:hidden">
         {duration(Math.max(1, Math.round(tried.tookMs)))}
