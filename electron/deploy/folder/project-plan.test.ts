@@ -96,3 +96,12 @@ it('warns that a handler with a new topic leaves the old one behind', () => {
     { isWarning: true, text: expect.stringContaining('handler hosts/p stays') },
   ]);
 });
+
+it('warns in version 2 only of a login that stays with the mark of an older export', () => {
+  const remarksFor = (url) =>
+    plan(2, { 'handlers/p.yaml': handlerFile('p').replace('http://pager', url) }, [
+      handler('p', 'http://joe:pw@pager?token=a'),
+    ]).remarks;
+  expect(remarksFor('http://pager?token=removed')).toEqual([expect.stringContaining('keeps a login for pager')]);
+  expect(remarksFor('http://pager?token=a')).toEqual([]);
+});

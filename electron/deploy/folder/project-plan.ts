@@ -85,7 +85,7 @@ export function projectPlan(
           (one) =>
             `Warning: the ${changeName(one)} goes on sending. To end that, delete its file in disabled/, and prune it.`,
         ),
-      ...(version === 1 ? keptLogins(entries, members, changes) : []),
+      ...keptLogins(entries, members, changes, version),
     ],
     doubts: [
       ...others
@@ -147,25 +147,28 @@ function stillRunning(disabled: readonly Extra[]): readonly string[] {
     );
 }
 
+/** In version 2, this happens only to a line that also has the mark of an older export. */
 function keptLogins(
   entries: readonly ProjectEntry[],
   members: readonly ComparedMember[],
   changes: readonly Change[],
+  version: Project['version'],
 ): readonly string[] {
-  const blocked = new Set(
-    changes.filter(({ checks }) => checks.some(({ result }) => result === 'error')).map(keyOfName),
-  );
   const owns = new Map(entries.map(({ own }) => [keyOfName(nameOf(own)), own]));
-  const lines = members
-    .flatMap(({ before }) => listOf(before))
-    .flatMap((had) => {
+  const byName = new Map(changes.map((change) => [keyOfName(change), change]));
+  const advice =
+    version === 1
+      ? `With version: 2 in ${settingsFile}, the login is removed.`
+      : `To remove it, write the secret in place of "removed".`;
+  const lines = members.flatMap(({ name, before }) =>
+    listOf(before).flatMap((had) => {
       const key = keyOfName(nameOf(had));
-      const host = blocked.has(key) ? undefined : hostLackingLogin(had, owns.get(key) ?? null, hostsWithLogin([had]));
+      const after = byName.get(key)?.steps.find(({ member }) => member === name)?.wanted ?? had;
+      const host = hostLackingLogin(after, owns.get(key) ?? null, hostsWithLogin([after]));
       return host === undefined
         ? []
-        : [
-            `Warning: the ${changeName(nameOf(had))} keeps a login for ${host} that its file lacks. With version: 2 in ${settingsFile}, the login is removed.`,
-          ];
-    });
+        : [`Warning: the ${changeName(nameOf(had))} keeps a login for ${host} that its file lacks. ${advice}`];
+    }),
+  );
   return [...new Set(lines)];
 }
