@@ -2,7 +2,6 @@ import { useState, type FormEvent, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { answerChanges, askedChanges } from '../shared/api/confirm-change.ts';
 import { counted, listed } from '../state/selectors/words.ts';
-import { Button } from '../ui/button.tsx';
 import { Chip } from '../ui/chip.tsx';
 import { CopyButton } from '../ui/copy-button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
@@ -34,16 +33,11 @@ export function ConfirmDialog(): ReactElement | null {
       isOpen
       onClose={() => answer(false)}
       width={640}
-      foot={
-        <span className="ml-auto flex gap-2">
-          <Button look="ghost" onClick={() => answer(false)}>
-            Cancel
-          </Button>
-          <Button look="primary" isOff={!isRight} onClick={() => answer(true)}>
-            Change {counted(members.length, 'member')}
-          </Button>
-        </span>
-      }
+      confirm={{
+        children: `Change ${counted(members.length, 'member')}`,
+        isOff: !isRight,
+        onClick: () => answer(true),
+      }}
     >
       <form onSubmit={submit} className="flex min-h-0 flex-col gap-3.5 px-[22px] pb-[18px]">
         <p className="text-ink-2">

@@ -1,5 +1,4 @@
 import type { ReactElement } from 'react';
-import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { session, useSession } from '../shared/app/session.ts';
 import { useActions } from '../shared/app/use-actions.tsx';
@@ -20,16 +19,7 @@ export function RemoveDialog(): ReactElement | null {
       isOpen
       onClose={close}
       width={460}
-      foot={
-        <span className="ml-auto flex gap-2">
-          <Button look="ghost" onClick={close}>
-            Cancel
-          </Button>
-          <Button look="danger" onClick={remove}>
-            Remove {name}
-          </Button>
-        </span>
-      }
+      confirm={{ children: `Remove ${name}`, look: 'danger', onClick: remove }}
     >
       <p className="px-[22px] pb-[18px] text-ink-2">
         Its process stops, and the other members become the owners of its topics. This can't be undone: if you add a

@@ -2,7 +2,6 @@ import type { ReactElement } from 'react';
 import { useHost } from '../shared/app/lab-context.tsx';
 import { session, useSession } from '../shared/app/session.ts';
 import { useActions } from '../shared/app/use-actions.tsx';
-import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 
 const close = (): void => session.setState({ isStopAsked: false });
@@ -16,18 +15,14 @@ export function StopDialog(): ReactElement | null {
     close();
     void actions.stopLab();
   };
-  const foot = (
-    <span className="ml-auto flex gap-2">
-      <Button look="ghost" onClick={close}>
-        Cancel
-      </Button>
-      <Button look="primary" onClick={stop}>
-        Stop lab
-      </Button>
-    </span>
-  );
   return (
-    <Dialog label={`Stop ${name}?`} isOpen onClose={close} width={420} foot={foot}>
+    <Dialog
+      label={`Stop ${name}?`}
+      isOpen
+      onClose={close}
+      width={420}
+      confirm={{ children: 'Stop lab', onClick: stop }}
+    >
       <p className="px-[22px] pb-[18px] text-ink-2">Its members stop. A stopped lab keeps its tasks and data.</p>
     </Dialog>
   );

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import type { KeyboardEvent, ReactElement, ReactNode } from 'react';
-import { Button } from './button.tsx';
+import { Button, type ButtonProps } from './button.tsx';
 import { classes } from './class-names.ts';
 import { FocusReturn } from './focus-return.tsx';
 
@@ -13,6 +13,8 @@ interface DialogProps {
   /** Whether to show the label as a heading. Otherwise it is only available to screen readers. */
   readonly hasHeading?: boolean;
   readonly foot?: ReactNode;
+  /** The usual foot: *Cancel*, and then this button. */
+  readonly confirm?: ButtonProps;
   readonly width?: number;
   readonly className?: string;
   /** `alertdialog` interrupts the user with a question. */
@@ -52,7 +54,8 @@ export function Dialog({
   onClose,
   children,
   hasHeading = true,
-  foot,
+  confirm,
+  foot = confirm && <Button look="primary" {...confirm} />,
   width = 520,
   className,
   role = 'dialog',
@@ -98,6 +101,11 @@ export function Dialog({
           {children}
           {foot !== undefined && (
             <div data-foot className="flex items-center gap-2 border-t border-line-2 px-[22px] py-3">
+              {confirm && (
+                <Button look="ghost" className="ml-auto" onClick={onClose}>
+                  Cancel
+                </Button>
+              )}
               {foot}
             </div>
           )}

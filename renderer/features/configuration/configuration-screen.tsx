@@ -1,34 +1,31 @@
 /** The editor for each member's kapacitor.conf, with an explanation of the option at the cursor. */
 import { ListChecks, PanelRightOpen, RotateCw } from 'lucide-react';
-import { useMemo, useState, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { configFile, useConfigs, type Configs } from '../../shared/api/use-configs.ts';
 import { useDraft } from '../../shared/app/drafts.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useCanChange, useHost } from '../../shared/app/lab-context.tsx';
-import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
+import { useCanChange, useHost, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { inWords } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
-import { ErrorPanel } from '../../ui/panels.tsx';
+import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { ConfigEditor } from './config-editor.tsx';
 import { MemberChoice } from './member-choice.tsx';
 import { sameChanges, useApply } from './use-apply.ts';
 import { useCheck } from './use-check.ts';
 
 export default function ConfigurationScreen(): ReactElement {
-  const names = useHost((host) => host.members.map(({ name }) => name).join('\n'));
-  const members = useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
+  const members = useMemberNames();
   const selected = useSession(({ selection }) => (selection.kind === 'member' ? selection.name : null));
   const [wanted, setWanted] = useState(selected);
   const member = members.find((name) => name === wanted) ?? members[0] ?? '';
   const configs = useConfigs(members);
   const config = configs.get(member);
-  const { isNarrow } = useFrame();
   const choice = <MemberChoice members={members} configs={configs} chosen={member} onChoose={setWanted} />;
   if (config?.value !== null && config?.value !== undefined)
     return <MemberConfig key={member} name={member} config={config.value} configs={configs} choice={choice} />;
@@ -40,11 +37,7 @@ export default function ConfigurationScreen(): ReactElement {
         actions={<ApplyButtons name={member} count={members.length} />}
       />
       {config?.error === null || config?.error === undefined ? (
-        <LoadingColumns
-          what={`Reading kapacitor.conf from ${member}`}
-          list={isNarrow ? 'hidden' : 'w-[148px]'}
-          inspector="w-(--kl-w-inspector) bg-raised"
-        />
+        <LoadingPanel what={`Reading kapacitor.conf from ${member}`} />
       ) : (
         <ErrorPanel
           title="The file could not be read."

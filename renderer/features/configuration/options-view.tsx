@@ -3,13 +3,13 @@
  * kapacitor.conf can't be read from here.
  */
 import { CircleX, SlidersHorizontal, Undo2 } from 'lucide-react';
-import { useMemo, useState, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import type { ConfigValue } from '../../../electron/contract/configuration.ts';
 import { optionAt, sections } from '../../../member/config/schema.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useConfigs } from '../../shared/api/use-configs.ts';
-import { useAddress, useCanChange, useHost } from '../../shared/app/lab-context.tsx';
+import { useAddress, useCanChange, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { postCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
@@ -22,8 +22,7 @@ import { MemberChoice } from './member-choice.tsx';
 type Values = Readonly<Record<string, ConfigValue>>;
 
 export default function OptionsView(): ReactElement {
-  const names = useHost((host) => host.members.map(({ name }) => name).join('\n'));
-  const members = useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
+  const members = useMemberNames();
   const [wanted, setWanted] = useState<string | null>(null);
   const [filter, setFilter] = useState('');
   const member = members.find((name) => name === wanted) ?? members[0] ?? '';

@@ -6,14 +6,13 @@ import type { ConnectionSettings } from '../../../electron/contract/connections.
 import type { ClusterSummary } from '../../../electron/contract/state.ts';
 import { hueOf, useTabs, useTabsState, type ClusterTab } from '../../shared/app/cluster-tabs.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
 import { connectTo, session, useSession } from '../../shared/app/session.ts';
 import { answers } from '../../state/selectors/sides.ts';
 import { counted, dayAndTime } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, StatusChip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { EmptyPanel } from '../../ui/panels.tsx';
+import { EmptyPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { ConnectWizard } from './connect-wizard.tsx';
@@ -39,7 +38,7 @@ export function ConnectionsScreen(): ReactElement {
       className={classes('col-span-full flex min-h-0 min-w-0 bg-canvas', isSlim && 'flex-col')}
     >
       {list === null ? (
-        <LoadingColumns what="Looking for labs and connections" list="w-72 bg-backdrop" />
+        <LoadingPanel what="Looking for labs and connections" />
       ) : (
         <>
           <ClusterList clusters={clusters} chosen={chosen?.name ?? ''} onChoose={setChosen} />

@@ -67,18 +67,13 @@ function ImportDialog({ added, skipped, onClose }: Preview & { readonly onClose:
     }
     showNote({ title: `${counted(added.length, 'connection')} imported.`, icon: Download });
   };
-  const foot = (
-    <>
-      <Button className="ml-auto" onClick={onClose}>
-        Cancel
-      </Button>
-      <Button look="primary" isOff={added.length === 0} onClick={save}>
-        Add {counted(added.length, 'connection')}
-      </Button>
-    </>
-  );
   return (
-    <Dialog label="Import connections" isOpen onClose={onClose} foot={foot}>
+    <Dialog
+      label="Import connections"
+      isOpen
+      onClose={onClose}
+      confirm={{ children: `Add ${counted(added.length, 'connection')}`, isOff: added.length === 0, onClick: save }}
+    >
       <div className="flex flex-col gap-3 overflow-y-auto px-[22px] pb-4 text-ink-2">
         {added.length === 0 ? (
           <p>The file contains no new connections.</p>

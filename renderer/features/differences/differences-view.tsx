@@ -4,15 +4,14 @@ import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react'
 import type { Comparison } from '../../../electron/contract/configuration.ts';
 import { hasMod } from '../../shared/app/keys.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useCanChange, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { useCanChange, useIsLab, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { Comparing } from '../../shared/connections/comparing.tsx';
-import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { EmptyPanel, ErrorPanel } from '../../ui/panels.tsx';
+import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { ComparisonTable } from './comparison-table.tsx';
 import { DifferenceDetail } from './difference-detail.tsx';
 import { choiceFor, rowsOf, stepsFor, type Choice } from './rows.ts';
@@ -22,9 +21,7 @@ import { useComparison, type Compared } from './use-comparison.ts';
 
 export default function DifferencesView(): ReactElement {
   const compared = useComparison();
-  const { isNarrow } = useFrame();
   const isLab = useIsLab();
-  const loading = { what: 'Comparing the members', list: isNarrow ? 'w-[420px]' : 'w-[535px]' };
   if (compared.value !== null) return <Body comparison={compared.value} compared={compared} />;
   return (
     <>
@@ -43,9 +40,9 @@ export default function DifferencesView(): ReactElement {
       />
       {compared.error === null ? (
         isLab ? (
-          <LoadingColumns {...loading} />
+          <LoadingPanel what="Comparing the members" />
         ) : (
-          <Comparing of="align.compare" {...loading} />
+          <Comparing of="align.compare" what="Comparing the members" />
         )
       ) : (
         <ErrorPanel
@@ -68,8 +65,7 @@ function Body({
 }): ReactElement {
   const { isSlim } = useFrame();
   const [isLab, canChange] = [useIsLab(), useCanChange()];
-  const names = useHost((host) => host.members.map(({ name }) => name).join('\n'));
-  const members = useMemo(() => names.split('\n'), [names]);
+  const members = useMemberNames();
   const rows = useMemo(() => rowsOf(comparison), [comparison]);
   const readable = members.filter((member) => comparison.unread.every((unread) => unread.member !== member));
   const [chosen, setChosen] = useState<Choice | null>(null);

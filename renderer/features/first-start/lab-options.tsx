@@ -48,18 +48,8 @@ function OptionsDialog({ plan, onClose }: { readonly plan: LabPlan; readonly onC
     if (refusal === null) onClose();
     else setError(refusal);
   };
-  const foot = (
-    <>
-      <Button look="ghost" onClick={onClose}>
-        Cancel
-      </Button>
-      <Button look="primary" className="ml-auto" onClick={apply}>
-        Apply
-      </Button>
-    </>
-  );
   return (
-    <Dialog label="New lab" isOpen onClose={onClose} width={480} foot={foot}>
+    <Dialog label="New lab" isOpen onClose={onClose} width={480} confirm={{ children: 'Apply', onClick: apply }}>
       <div className="grid grid-cols-[1fr_96px] gap-3 px-[22px] pb-[18px]">
         <TextField label="Name" value={name} onChange={setName} maxLength={64} />
         <SelectField label="Members" value={size} options={sizes} onChange={setSize} />

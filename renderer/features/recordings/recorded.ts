@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { z } from 'zod';
 import { useEachLive, useLive, type Live } from '../../shared/api/use-live.ts';
-import { useHost } from '../../shared/app/lab-context.tsx';
+import { useMemberNames } from '../../shared/app/lab-context.tsx';
 import { duration } from '../../state/selectors/words.ts';
 
 const recording = z.object({
@@ -30,8 +30,7 @@ export interface AllRecorded {
 }
 
 export function useRecorded(): AllRecorded {
-  const names = useHost((host) => host.members.map(({ name }) => name).join('\n'));
-  const members = useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
+  const members = useMemberNames();
   const lives = useEachLive(members, '/recordings?limit=-1', recordingList);
   return useMemo(() => {
     const all = [...lives];

@@ -5,13 +5,12 @@ import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
 import { TryHeader } from '../../shared/try/try-choice.tsx';
 import { useCanChange, useIsLab, useLab } from '../../shared/app/lab-context.tsx';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { withoutSecret } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
-import { EmptyPanel, ErrorPanel } from '../../ui/panels.tsx';
+import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { RecordDialog, type RecordKind } from './record-dialog.tsx';
 import { useRecorded, type Recorded } from './recorded.ts';
@@ -95,11 +94,7 @@ export default function RecordingsScreen(): ReactElement {
           Record a minute of data, then test your script against it as often as you like.
         </EmptyPanel>
       ) : error === null ? (
-        <LoadingColumns
-          what="Reading recordings from each member"
-          list={isNarrow ? 'w-[190px]' : 'w-[236px]'}
-          inspector="w-[344px]"
-        />
+        <LoadingPanel what="Reading recordings from each member" />
       ) : (
         <ErrorPanel
           title="The recordings could not be read."

@@ -137,8 +137,7 @@ function Changes({
     return (
       <ErrorPanel title="The lab could not be compared with the cluster." original={error} onRetry={rollout.compare} />
     );
-  if (changes === null)
-    return <Comparing of="rollout.compare" what="Comparing the lab with the cluster" list="w-[270px]" />;
+  if (changes === null) return <Comparing of="rollout.compare" what="Comparing the lab with the cluster" />;
   const change = changes.find((each) => keyOf(each) === shown) ?? changes[0];
   if (change === undefined)
     return (

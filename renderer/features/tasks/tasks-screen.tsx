@@ -7,9 +7,8 @@ import { catalogs, useCatalogs } from '../../shared/api/catalog.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useLives } from '../../shared/api/use-source.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useCanChange, useHost, useLacks } from '../../shared/app/lab-context.tsx';
+import { useCanChange, useLacks, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { greyWhenStale, NoMatches } from '../../shared/screen/list-parts.tsx';
-import { LoadingColumns } from '../../shared/screen/loading-columns.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { openNewTask } from '../../shared/rules/new-task.ts';
 import { goTo, session, templateKey, useSession } from '../../shared/app/session.ts';
@@ -20,7 +19,7 @@ import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
-import { EmptyPanel, ErrorPanel, Foot } from '../../ui/panels.tsx';
+import { EmptyPanel, ErrorPanel, Foot, LoadingPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { filtered, Filters, noFilter, Summary } from './health/health-filters.tsx';
 import { HealthTable, Problems } from './health/health-table.tsx';
@@ -34,8 +33,7 @@ import { FolderButton } from '../../shared/project/folder-dialog.tsx';
 
 export default function TasksScreen(): ReactElement {
   const answering = useAnswering();
-  const names = useHost((host) => host.members.map(({ name }) => name).join('\n'));
-  const all = useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
+  const all = useMemberNames();
   const [canChange, isTable, areOriginals] = [useCanChange(), useIsTaskTable(), useLacks('alerts')];
   // The table shows old figures only if no member responds. A script is still defined on a member that is down.
   const members = isTable && answering.length > 0 ? answering : all;
@@ -119,13 +117,7 @@ function TasksUnread({ members }: { readonly members: readonly string[] }): Reac
   const progress = lives.find((live) => live.progress !== undefined)?.progress;
   const error = lives.find((live) => live.error !== null)?.error ?? null;
   if (error === null || progress !== undefined)
-    return (
-      <LoadingColumns
-        what={progress ?? 'Reading tasks from each member'}
-        list="w-[200px]"
-        inspector="w-[min(388px,42%)]"
-      />
-    );
+    return <LoadingPanel what={progress ?? 'Reading tasks from each member'} />;
   return (
     <ErrorPanel
       title="The tasks could not be read."

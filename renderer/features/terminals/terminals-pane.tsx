@@ -5,7 +5,7 @@
 import '@xterm/xterm/css/xterm.css';
 import { Keyboard, LayoutPanelLeft, Square, SquareTerminal } from 'lucide-react';
 import { useEffect, type ReactElement } from 'react';
-import { useHost } from '../../shared/app/lab-context.tsx';
+import { useMemberNames } from '../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../shared/app/session.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -71,8 +71,7 @@ export function TerminalsTools(): ReactElement {
 
 export function TerminalsPane(): ReactElement {
   const terminals = useTerminals();
-  const names = useHost((host) => host.members.map((member) => member.name).join('\n'));
-  const members = names === '' ? [] : names.split('\n');
+  const members = useMemberNames();
   const layout = useTerminalState((state) => state.layout);
   const active = useTerminalState((state) => state.active);
   const wanted = useSession((state) => state.wantedTerminal);
@@ -80,7 +79,7 @@ export function TerminalsPane(): ReactElement {
   const front = members.find((member) => member === active) ?? members[0] ?? null;
   const shown = isTabbed ? (front === null ? [] : [front]) : members;
 
-  useEffect(() => terminals.dropShellsExcept(names === '' ? [] : names.split('\n')), [terminals, names]);
+  useEffect(() => terminals.dropShellsExcept(members), [terminals, members]);
   useEffect(() => {
     for (const member of shown) terminals.ensureShell(member);
   });

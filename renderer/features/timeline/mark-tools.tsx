@@ -53,16 +53,7 @@ function MarkDialog({ at, onClose }: { readonly at: number; readonly onClose: ()
       label={`Mark ${clock(at, 1)}`}
       isOpen
       onClose={onClose}
-      foot={
-        <span className="ml-auto flex gap-2">
-          <Button look="ghost" onClick={onClose}>
-            Cancel
-          </Button>
-          <Button look="primary" isOff={name === ''} onClick={save}>
-            Add mark
-          </Button>
-        </span>
-      }
+      confirm={{ children: 'Add mark', isOff: name === '', onClick: save }}
     >
       <form onSubmit={submit} className="grid grid-cols-1 gap-3.5 px-[22px] pb-[18px]">
         <TextField label="Name" autoFocus maxLength={markNameLength} value={typed} onChange={setTyped} error={error} />

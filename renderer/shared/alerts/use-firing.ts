@@ -8,7 +8,7 @@ import { ok } from '../../../member/base/result.ts';
 import type { z } from 'zod';
 import { useAnswering } from '../api/use-live.ts';
 import { SharedSource, useValues } from '../api/use-source.ts';
-import { useHost, useIsPast, useLacks } from '../app/lab-context.tsx';
+import { useHost, useIsPast, useLacks, useMemberNames } from '../app/lab-context.tsx';
 import { mergeFiring, withWorstLevels, type Firing } from './firing.ts';
 import { withSeenLevels, type SeenFiring } from './seen-levels.ts';
 
@@ -55,9 +55,8 @@ export function useFiring(): ClusterFiring {
   const answering = useAnswering();
   const isLive = useHost((host) => host.lab.status === 'running');
   const isPast = useIsPast();
-  const names = useHost((host) => host.members.map(({ name }) => name).join('\n'));
+  const all = useMemberNames();
   const areApart = useHost((host) => host.members.some(({ clusterState }) => clusterState !== 'initialized'));
-  const all = useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
   const members = useMemo(
     () => (isPast || !isLive ? [] : answering.length > 0 ? answering : all),
     [all, answering, isLive, isPast],

@@ -82,6 +82,11 @@ export function useIsLab(): boolean {
   return useHost((host) => host.connection === null);
 }
 
+/** The same list for as long as the names stay the same. */
+export function useMemberNames(): readonly string[] {
+  return useWorldParts((world) => presentHost(world).members.map(({ name }) => name));
+}
+
 /** A member's address, for the command lines that screens show. Undefined if there is no such member. */
 export function useAddress(member: string | null): { readonly api: string } | undefined {
   const api = useHost((host) => host.members.find(({ name }) => name === member)?.api);

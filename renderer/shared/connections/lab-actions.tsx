@@ -56,16 +56,6 @@ function Question({
     moveDrafts(newTaskDrafts, name, to);
     onClose();
   };
-  const foot = (
-    <span className="ml-auto flex gap-2">
-      <Button look="ghost" onClick={onClose}>
-        Cancel
-      </Button>
-      <Button look={deed === 'Delete' ? 'danger' : 'primary'} onClick={run}>
-        {deed} lab
-      </Button>
-    </span>
-  );
   return (
     <Dialog
       label={`${deed} ${name}?`}
@@ -73,7 +63,7 @@ function Question({
       isOpen
       onClose={onClose}
       width={440}
-      foot={foot}
+      confirm={{ children: `${deed} lab`, look: deed === 'Delete' ? 'danger' : 'primary', onClick: run }}
     >
       <form className="grid gap-2 px-[22px] pb-[18px]" onSubmit={(event) => (event.preventDefault(), void run())}>
         {deed === 'Rename' ? (

@@ -99,18 +99,14 @@ function Chooser({ isExport }: { readonly isExport: boolean }): ReactElement {
       : listing.files === 0
         ? 'This folder has no scripts yet.'
         : `This folder has ${counted(listing.files, 'file')} of a project.`;
-  const foot = (
-    <span className="ml-auto flex gap-2">
-      <Button look="ghost" onClick={close}>
-        Cancel
-      </Button>
-      <Button look="primary" isOff={dir === '' || isBusy} onClick={run}>
-        {isExport ? 'Export' : 'Open'}
-      </Button>
-    </span>
-  );
   return (
-    <Dialog label={isExport ? 'Export as a folder' : 'Open folder'} isOpen onClose={close} width={560} foot={foot}>
+    <Dialog
+      label={isExport ? 'Export as a folder' : 'Open folder'}
+      isOpen
+      onClose={close}
+      width={560}
+      confirm={{ children: isExport ? 'Export' : 'Open', isOff: dir === '' || isBusy, onClick: run }}
+    >
       <div className="grid min-h-0 grid-cols-[minmax(0,1fr)] gap-3 overflow-y-auto px-[22px] pb-4">
         <p className="text-ink-2">
           {isExport

@@ -3,7 +3,6 @@ import { useState, type ReactElement } from 'react';
 import type { Result } from '../../../member/base/result.ts';
 import type { NewTest } from '../../../member/tasks/script-tests/new-test.ts';
 import { counted } from '../../state/selectors/words.ts';
-import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/fields.tsx';
 import { showNote } from '../../ui/toasts.tsx';
@@ -44,18 +43,14 @@ export function SaveTestDialog({ suggestedName, test, readData, onClose }: SaveT
       icon: FlaskConical,
     });
   };
-  const foot = (
-    <span className="ml-auto flex gap-2">
-      <Button look="ghost" onClick={onClose}>
-        Cancel
-      </Button>
-      <Button look="primary" isOff={!isValid} onClick={save}>
-        Save test
-      </Button>
-    </span>
-  );
   return (
-    <Dialog label="Save as test" isOpen onClose={onClose} width={460} foot={foot}>
+    <Dialog
+      label="Save as test"
+      isOpen
+      onClose={onClose}
+      width={460}
+      confirm={{ children: 'Save test', isOff: !isValid, onClick: save }}
+    >
       <div className="px-[22px] pb-4">
         <TextField
           label="Name of the test"

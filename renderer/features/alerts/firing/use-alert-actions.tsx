@@ -11,7 +11,6 @@ import { useHandlers } from '../../../shared/api/topics.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { kapacitorCommand, withoutSecret } from '../../../state/selectors/commands.ts';
 import { counted, listed } from '../../../state/selectors/words.ts';
-import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
 import { byAuthor, matchFor, openSilence, useAuthor } from '../silences/silence-draft.ts';
@@ -179,16 +178,7 @@ function ClearDialog({ alerts, member, onClear, onClose }: ClearDialogProps): Re
       role="alertdialog"
       isOpen
       onClose={onClose}
-      foot={
-        <span className="ml-auto flex gap-2">
-          <Button look="ghost" onClick={onClose}>
-            Cancel
-          </Button>
-          <Button look="primary" onClick={onClear}>
-            Set to OK
-          </Button>
-        </span>
-      }
+      confirm={{ children: 'Set to OK', onClick: onClear }}
     >
       <p className="px-[22px] pb-[18px] text-ink-2">
         {told} If the fault goes on, a running task raises the alert again.

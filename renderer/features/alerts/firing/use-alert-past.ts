@@ -5,7 +5,7 @@ import { useHandlers, type TopicHandlers } from '../../../shared/api/topics.ts';
 import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { pathOf } from '../history/history-filter.ts';
-import { useHistory, useMemberNames } from '../history/use-history.ts';
+import { useHistory, useNameOf } from '../history/use-history.ts';
 import { isCurrent, type Change } from './level-history.ts';
 import { seenChanges } from './seen-changes.ts';
 
@@ -38,7 +38,7 @@ export function useAlertPast(alert: Firing, members: readonly string[]): AlertPa
   // What was read before the level changed would describe an earlier message.
   const history = useHistory(areOriginals ? [] : [member, ...others], path, everyMs.history, `${level} ${since}`);
   const { answer, error } = history;
-  const nameOf = useMemberNames(answer?.page.members);
+  const nameOf = useNameOf(answer?.page.members);
   const changes = answer?.page.entries.toReversed().flatMap((entry) =>
     // An ID with a star also finds other alerts.
     entry.kind === 'change' && entry.topic === topic && entry.id === id

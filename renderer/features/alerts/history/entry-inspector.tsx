@@ -17,7 +17,7 @@ import { hasGivenUp, isAboutSilence, resultWords } from './entry-words.ts';
 import { subjectOf, type HistoryRow } from './history-rows.ts';
 import { openHistoryOf } from './open-history.ts';
 import { Trace, TraceActions } from './trace.tsx';
-import { useMemberNames } from './use-history.ts';
+import { useNameOf } from './use-history.ts';
 
 interface InspectorProps {
   readonly row: HistoryRow;
@@ -35,7 +35,7 @@ const timeText = (time: string, now: number): string =>
   `${dayAndTime(Date.parse(time), now)} ${zone(Date.parse(time))}`;
 
 export function EntryInspector({ row, addresses, onClose }: InspectorProps): ReactElement {
-  const shared = { nameOf: useMemberNames(addresses), now: useNow(1000) };
+  const shared = { nameOf: useNameOf(addresses), now: useNow(1000) };
   const { isNarrow, isSlim } = useFrame();
   const { entry, trace } = row;
   const { topic, id, level } = subjectOf(row);

@@ -25,7 +25,7 @@ import { HistoryList } from './history-list.tsx';
 import { MemberEntries } from './member-entries.tsx';
 import { setHistoryFilter, useHistoryFilter } from './open-history.ts';
 import { SeenEntries } from './seen-entries.tsx';
-import { useHistory, useMemberNames } from './use-history.ts';
+import { useHistory, useNameOf } from './use-history.ts';
 
 /** A search for a word, or over many days, costs every member more, so it is repeated less often. */
 const everyMs = (path: string): number => (/since=\d+h/.test(path) && !path.includes('*') ? 2_000 : 10_000);
@@ -139,7 +139,7 @@ interface MissingProps {
 }
 
 function Missing({ page, member, notAsked, onAsk }: MissingProps): ReactElement {
-  const nameOf = useMemberNames(page.members);
+  const nameOf = useNameOf(page.members);
   const all = useHost((host) => host.members);
   const reasons = new Map(notAsked.map(({ member: id, reason }) => [nameOf(id), reason]));
   const answering = useAnswering();

@@ -55,7 +55,7 @@ export function useHistory(members: readonly string[], path: string, everyMs: nu
 }
 
 /** Returns a function that gives a member's name in the app. For a member that it doesn't know, that is its address. */
-export function useMemberNames(addresses: HistoryPage['members'] | undefined): (id: string) => string {
+export function useNameOf(addresses: HistoryPage['members'] | undefined): (id: string) => string {
   const members = useHost((host) => host.members);
   return (id) => members.find((member) => member.id === id)?.name ?? addresses?.[id] ?? id;
 }

@@ -11,8 +11,7 @@ import { readAgain } from '../../../shared/api/read-again.ts';
 import { configFile, useConfigs } from '../../../shared/api/use-configs.ts';
 import { changeDraft } from '../../../shared/app/drafts.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
-import { useCanChange, useHost, useLab } from '../../../shared/app/lab-context.tsx';
-import { LoadingColumns } from '../../../shared/screen/loading-columns.tsx';
+import { useCanChange, useLab, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { goTo } from '../../../shared/app/session.ts';
 import { figure, goDuration, hourMinute } from '../../../state/selectors/words.ts';
@@ -20,7 +19,7 @@ import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { CheckField } from '../../../ui/fields.tsx';
-import { ErrorPanel } from '../../../ui/panels.tsx';
+import { ErrorPanel, LoadingPanel } from '../../../ui/panels.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
 import { CrashChart } from './crash-chart.tsx';
 import { Effects, Figures } from './effects.tsx';
@@ -29,11 +28,9 @@ import { SettingSliders } from './setting-sliders.tsx';
 import { WhatIfStory } from './what-if-story.tsx';
 
 export default function WhatIfView(): ReactElement {
-  const names = useHost((host) => host.members.map(({ name }) => name).join('\n'));
-  const members = useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
+  const members = useMemberNames();
   const configs = useConfigs(members);
   const { value: first = null, error = null } = configs.get(members[0] ?? '') ?? {};
-  const { isNarrow } = useFrame();
   const running = useMemo(() => (first === null ? null : settingsFrom((path) => first.values[path]?.text)), [first]);
   if (running === null)
     return (
@@ -42,7 +39,7 @@ export default function WhatIfView(): ReactElement {
         {error === null ? (
           <>
             <div className="h-11 shrink-0 border-b border-line-1" />
-            <LoadingColumns what="Reading settings from the members" list={isNarrow ? 'w-[296px]' : 'w-[336px]'} />
+            <LoadingPanel what="Reading settings from the members" />
           </>
         ) : (
           <ErrorPanel
