@@ -43,8 +43,10 @@ test('a test alert is sent to its topic and delivered once', async ({ lab }) => 
   const menu = lab.page.getByRole('menu');
   await menu.getByRole('menuitem', { name: 'From kapacitor-3' }).click();
   await expect(lab.note('Test alert sent.')).toBeVisible();
-  await expect(await lab.alerts.choose('INFO', 'test:cpu-alerts')).toContainText('delivered once');
+  await expect(await lab.alerts.choose('INFO', 'test')).toContainText('delivered once');
   await withHugeText(lab.page);
+  await lab.page.getByRole('button', { name: 'From This window' }).click();
+  await menu.getByRole('menuitem', { name: 'Members' }).click();
 });
 
 test('each member that runs the inline example delivers its alert: three deliveries', async ({ lab }) => {

@@ -125,7 +125,11 @@ function SendTest(): ReactElement {
   const items = running.map((name) => ({
     name: `From ${name}`,
     detail: topic,
-    run: () => void actions.testAlert(topic, name),
+    run: () => {
+      // From the second time on, it only repeats a level, and the members' history just counts those.
+      setHistoryFilter({ ...freshFilter, isSeen: true });
+      void actions.testAlert(topic, name);
+    },
   }));
   return <ButtonMenu label="Send test alert" width={220} groups={[items]} trigger={trigger} />;
 }

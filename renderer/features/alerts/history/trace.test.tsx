@@ -155,6 +155,5 @@ test('sends a test alert from the selected member', async () => {
   await user.click(screen.getByRole('menuitem', { name: 'From kapacitor-3' }));
   await pass(300);
   expect(host.asked).toContainEqual({ name: 'alerts.test', input: { topic: 'cpu-alerts', member: 'kapacitor-3' } });
-  await pass(2_100);
   expect(options()[0]).toBe('INFO test:cpu-alerts');
 });
