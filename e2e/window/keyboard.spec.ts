@@ -90,7 +90,7 @@ test('sample data is shaped, own lines are sent, and data is recorded', async ({
   await open(page, keys, 5, 'Generator');
   const shapes = page.getByRole('radiogroup', { name: 'Shape of web-04' });
   await keys.choose(shapes, shapes.getByRole('radio', { name: 'gap' }));
-  await expect(page.getByRole('row', { name: /^web-04, silent for/ })).toBeVisible();
+  await expect(page.getByRole('row', { name: /^web-04, silent, / })).toBeVisible();
   await keys.activate(page.getByRole('button', { name: 'Calm all hosts' }));
 
   await open(page, keys, 5, 'Own lines');

@@ -246,7 +246,7 @@ async function presented(lab: LabWindow, shoot: () => Promise<void>): Promise<vo
   const { page, player } = lab;
   await lab.goTo('Scenarios');
   await page.getByRole('button', { name: 'Present Failover' }).click();
-  for (const title of ['All members agree', 'web-03 runs hot']) {
+  for (const title of ['All members agree', 'Raise an alert']) {
     await player.expectFulfilled(title, 60_000);
     await player.next.click();
   }
