@@ -8,7 +8,9 @@ export function eventCounts(
   return {
     events: count(({ alert }) => !isCorrection(alert)),
     deliveries: accounts.flatMap(({ twins }) => twins).reduce((sum, { deliveries }) => sum + deliveries.length, 0),
-    duplicates: count(({ alert, times }) => !alert.inline && times > (isCorrection(alert) ? 0 : 1)),
+    duplicates: count(({ alert, times, senders }) =>
+      isCorrection(alert) ? senders.length > 0 : !alert.inline && times > 1,
+    ),
     lost: count(({ fate }) => fate === 'lost'),
   };
 }
