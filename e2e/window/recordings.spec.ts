@@ -125,7 +125,7 @@ test('two versions of a script are compared on the same recording: lost, moved a
   // It expects the draft's alerts, so it would fail for whoever runs this lab's tests next.
   rmSync(join(labFolder(lab.home), 'tests'), { recursive: true });
 
-  await page.getByRole('tab', { name: /^Scripts/ }).click();
+  await lab.tasks.showList('narrow');
   await lab.tasks.write('cpu_high', script);
   await kapacitor(member?.api ?? '', 'delete', 'recordings', 'e2e_data');
 });

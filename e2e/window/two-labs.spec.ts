@@ -1,8 +1,9 @@
 /** Tests opening several labs and connections at once. Each gets its own tab and colour. */
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { run } from '../fixtures/lab-process.ts';
 import { clusterView } from '../fixtures/member-api.ts';
-import { labCommand, labFolder, membersOf } from '../fixtures/running-lab.ts';
+import { labFolder, membersOf } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
@@ -64,7 +65,8 @@ test('a returning user sees their labs, and can rename and delete them', async (
   const window = new LabWindow(page, home);
   await start.startLab();
   const name = basename(labFolder(home));
-  await expect(labCommand(home, 'delete', name, '--yes')).rejects.toThrow('is running; stop it first');
+  const command = (...words: string[]) => run('lab/kapacitor-lab.js', words, { KAPACITOR_LAB_HOME: home }, 'n\n');
+  expect((await command('delete', name, '--yes')).stderr).toContain('is running; stop it first');
   await window.stopLab();
   const labs = page.getByRole('list', { name: 'Your labs' }).getByRole('listitem');
   await expect(labs).toHaveText([new RegExp(`^${name} 3 members, last started`)]);
@@ -77,8 +79,9 @@ test('a returning user sees their labs, and can rename and delete them', async (
   expect([labFolder(home), existsSync(join(home, name))]).toEqual([join(home, 'workshop'), false]);
   await window.stopLab();
 
+  expect((await command('delete', 'workshop')).stderr).toMatch(/\[y\/N\] .*nothing was deleted/s);
   await page.getByRole('button', { name: 'Delete workshop' }).click();
   await page.getByRole('alertdialog').getByRole('button', { name: 'Delete lab' }).click();
   await expect(page.getByRole('heading', { name: /^Three members/ })).toBeVisible();
-  expect(await labCommand(home, 'list')).toContain('There is no lab yet.');
+  expect((await command('list')).stdout).toContain('There is no lab yet.');
 });
