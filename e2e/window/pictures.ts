@@ -241,7 +241,7 @@ async function picturesOf(lab: LabWindow): Promise<void> {
   await takeBoth(page, 'labs');
 }
 
-/** Presents the lesson *Failover*, and calls `shoot` while the second owner waits for the crashed first one. */
+/** Presents the lesson *Failover*, and calls `shoot` once the second owner has taken over. */
 async function presented(lab: LabWindow, shoot: () => Promise<void>): Promise<void> {
   const { page, player } = lab;
   await lab.goTo('Scenarios');
@@ -250,8 +250,7 @@ async function presented(lab: LabWindow, shoot: () => Promise<void>): Promise<vo
     await player.expectFulfilled(title, 60_000);
     await player.next.click();
   }
-  await expect(player.card.getByText(/^Waiting for kapacitor-\d to take over$/)).toBeVisible({ timeout: 60_000 });
-  await expect(player.card.getByText(/^delivers web-03 in \d/)).toBeVisible();
+  await player.expectFulfilled('Crash the first owner', 90_000);
   await shoot();
   for (const title of ['Crash the first owner', 'Exactly one delivery', /^kapacitor-\d comes back$/]) {
     await player.expectFulfilled(title, 90_000);
@@ -260,34 +259,15 @@ async function presented(lab: LabWindow, shoot: () => Promise<void>): Promise<vo
   await expect(player.card).toBeHidden();
 }
 
-/**
- * Crashes the first owner and immediately raises an alert, so that the second owner holds the alert while the first is
- * suspect.
- */
+/** Raises an alert, and crashes the first owner before the data shows it. Calls `shoot` once the second has taken over. */
 async function failover(lab: LabWindow, shoot: () => Promise<void>): Promise<void> {
-  const owner = await firstOwner(lab);
-  await lab.topology.member(owner).click();
-  const range = lab.page.getByRole('radiogroup', { name: 'Range' });
-  await range.getByRole('radio', { name: '15 s' }).click();
-  const isHeld = lab.page
-    .getByRole('status', { name: 'What is happening' })
-    .filter({ hasText: /has stopped responding\. .* holds the alert and takes over in/ });
-  for (let attempt = 1; attempt <= 6; attempt++) {
-    await labCommand(lab.home, 'fault', 'crash', owner);
-    await labCommand(lab.home, 'fault', 'incident', 'web-03', 'hot');
-    const seen = await isHeld.waitFor({ timeout: 8000 }).then(
-      () => true,
-      () => false,
-    );
-    if (seen) {
-      await shoot();
-      break;
-    }
-    console.log(`attempt ${attempt}: it was over before a picture could be taken`);
-    await isCalm(lab);
-    await lab.topology.member(owner).click();
-  }
-  await range.getByRole('radio', { name: '2 min' }).click();
+  await lab.topology.member(await firstOwner(lab)).click();
+  await lab.page.getByRole('button', { name: 'Raise an alert', exact: true }).click();
+  await lab.topology.inspector.getByRole('button', { name: /^Crash/ }).click();
+  await expect(lab.story).toContainText(/took over and delivered.* has been dead/, { timeout: 60_000 });
+  await expect(lab.topology.map.getByText('took over web-03')).toBeHidden();
+  await lab.closeNotes();
+  await shoot();
 }
 
 async function openTakeover(lab: LabWindow): Promise<void> {
