@@ -150,7 +150,7 @@ export type AlertsEvent =
     }
   /** A task has started, and can judge its held events. */
   | { readonly kind: 'task-started' }
-  /** A task was deleted, so what was held back of its alerts is never sent. */
+  /** A task was deleted, so this member never sends what was held back of its alerts. */
   | { readonly kind: 'task-ended'; readonly task: string }
   /** A person makes or ends silences or acknowledgements. An `acknowledge` output says when they are on disk. */
   | { readonly kind: 'silences'; readonly token: number; readonly records: readonly SilenceRecord[] }
@@ -171,7 +171,7 @@ export type AlertsEvent =
  */
 export type CallResult = PeerAnswer | 'rejected' | null;
 
-/** `gone` means that the event's alert node no longer exists. */
+/** `inhibited` leaves the event to its node's next evaluation. `gone` means that nothing needs it any more. */
 export type HeldVerdict = 'send' | 'inhibited' | 'gone';
 
 export type AlertsOutput =

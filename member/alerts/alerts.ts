@@ -67,13 +67,14 @@ import { beginStopping } from './ownership/stopping.ts';
 import { followMembers } from './peers/membership.ts';
 import type { PeerAnswer, PeerRequest } from './peers/messages.ts';
 import { flushPeers, hear, noteFailedCall, peerAnswered, peerFailed, peersDeadlineMs, resume } from './peers/peers.ts';
-import { fromWireCopy } from './peers/wire.ts';
+import { fromWireCopy, fromWireHeld } from './peers/wire.ts';
 import { isNodeKind, type Publication } from './publication.ts';
 import { acknowledged, pruneOutbox, publishShared } from './publishing/outbox.ts';
 import { restoreTables } from './restore.ts';
 import { armCheck, firstCheckMs, mergeRecords, pruneRecords, shareRecords } from './silences/book.ts';
-import { checkHeld, holdInhibited, passGate, releaseHeld, toldOf } from './silences/gate.ts';
-import { dropAllHeld, heldIn, heldOfTask } from './silences/held.ts';
+import { checkHeld, disownHeld, holdInhibited, passGate, releaseHeld, toldOf } from './silences/gate.ts';
+import { dropAllHeld, heldIn } from './silences/held.ts';
+import { receiveHeld } from './silences/sharing.ts';
 import { fitForCluster } from './size.ts';
 import { emptyState, ofTask, type AlertsState, type Origin, type Peer, type TimerTask } from './state.ts';
 import { clearEvent } from './topics/clearing.ts';
@@ -254,7 +255,7 @@ function take(context: StepContext, input: AlertsEvent): void {
       state.silences.checked = null;
       return undefined;
     case 'task-ended':
-      return dropAllHeld(context, heldOfTask(state, input.task));
+      return disownHeld(context, input.task);
     case 'name-inline':
       if (input.named === '') return void state.silences.namedTopics.delete(input.topic);
       return void state.silences.namedTopics.set(input.topic, input.named);
@@ -370,7 +371,7 @@ function handleHere(
   const topic = ensureTopic(state, publication.topic);
   // If the topic has no state for this event ID yet, use the previous level that came with the event, as Kapacitor
   // 1.5.4 does.
-  const previousLevel = topic.events.get(publication.event)?.level ?? givenLevel;
+  const previousLevel = topic.events.get(publication.event)?.level ?? (publication.isStateOnly ? 'OK' : givenLevel);
   const key = eventKey(publication, trail.ordinal);
   // In a cluster, events from a replay do not change the shared state (rule D22).
   if (publication.replay === null || topic.isInline || !state.view.isInitialized)
@@ -405,9 +406,10 @@ function answer(context: StepContext, from: MemberId, request: PeerRequest): Pee
       return { kind: isAllTaken ? 'accepted' : 'busy' };
     }
     case 'completions':
+      mergeRecords(context, request.silences ?? [], from);
+      for (const one of request.held ?? []) receiveHeld(context, fromWireHeld(one), from);
       for (const { register, ...completion } of request.completions) receiveCompletion(context, completion, register);
       for (const progress of request.progress) receiveProgress(context, progress);
-      mergeRecords(context, request.silences ?? [], from);
       for (const note of request.notes ?? []) keepNote(context, note);
       return { kind: 'accepted' };
     case 'deletion':

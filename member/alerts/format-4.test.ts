@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { toFormat4 } from './format-4.ts';
+import { toFormat5 } from './format-5.ts';
 import { heldIn } from './silences/held.ts';
 import { A, Bench } from './testing/bench.ts';
 import stored from './testdata/format-3.json' with { type: 'json' };
@@ -10,11 +11,12 @@ function migrated() {
   const tables = Object.fromEntries(
     Object.entries(stored).map(([name, rows]) => [name, new Map(Object.entries(rows))]),
   );
-  for (const { table, key, value } of Array.from(toFormat4((name) => tables[name] ?? []))) {
-    tables[table] ??= new Map();
-    if (value === null) tables[table].delete(key);
-    else tables[table].set(key, value);
-  }
+  for (const migration of [toFormat4, toFormat5])
+    for (const { table, key, value } of Array.from(migration((name) => tables[name] ?? []))) {
+      tables[table] ??= new Map();
+      if (value === null) tables[table].delete(key);
+      else tables[table].set(key, value);
+    }
   return tables;
 }
 

@@ -18,7 +18,7 @@ export function* toFormat4(rows: (table: string) => StoreRows): Iterable<StoreWr
   for (const [key, row] of rows('alert-held-back')) {
     if (!isStoredRegister(row)) continue;
     const publication = publicationOf(row);
-    const held = toStoredHeld({ publication, origin: null, isSilenced: false });
+    const held = toStoredHeld({ publication, origin: null, isSilenced: false, heldWallMs: row.updatedWallMs });
     yield { table: 'alert-held-back', key, value: null };
     if (!silenced.has(heldRowKey(publication)))
       yield { table: 'alert-held', key: heldRowKey(publication), value: held };

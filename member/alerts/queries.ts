@@ -3,12 +3,22 @@ import type { MemberStatus } from '../base/observation.ts';
 import { compileGlob } from '../base/glob.ts';
 import { ok, type Result } from '../base/result.ts';
 import { allQueues } from './delivery/sending.ts';
+import { sourceOf } from './event-key.ts';
 import { levelRank } from './level.ts';
 import { ownersIn, type RankedOwner } from './ownership/owners.ts';
-import { levels, type Level } from './publication.ts';
+import { levels, type Level, type Publication } from './publication.ts';
 import { isWithNoOwner } from './publishing/unreached.ts';
-import { otherOpenSources, seenState, shownState, undeliveredIds, type SeenState } from './topics/seen.ts';
-import type { AlertsState, Pending, Topic } from './state.ts';
+import { findHeld } from './silences/held.ts';
+import {
+  otherShownSources,
+  seenHead,
+  seenState,
+  shownState,
+  stateOfPublication,
+  undeliveredIds,
+  type SeenState,
+} from './topics/seen.ts';
+import { ofTask, type AlertsState, type Pending, type Topic } from './state.ts';
 
 export interface TopicSummary {
   readonly id: string;
@@ -81,13 +91,27 @@ export function isOpen(state: AlertsState, topicId: string, event: string): bool
   const found = state.topics.get(topicId);
   const last = found && shownState(state, found, event);
   if (found === undefined || last === undefined) return false;
-  return last.level !== 'OK' || otherOpenSources(state, found, event, last).length > 0;
+  return last.level !== 'OK' || otherShownSources(state, found, event, last).length > 0;
 }
 
 /** Like `eventState`, but without a level that is held back. */
 export function publishedState(state: AlertsState, topicId: string, event: string): SeenState | undefined {
   const found = state.topics.get(topicId);
   return found && seenState(state, found, event);
+}
+
+/** To an alert node, a held event has been published, unless the node itself is holding that level back. */
+export function headForNode(
+  state: AlertsState,
+  of: Pick<Publication, 'topic' | 'event' | 'task' | 'node' | 'name' | 'group'>,
+  ownLevel: number,
+): SeenState | undefined {
+  const found = state.topics.get(of.topic);
+  const head = found && seenHead(state, found, of.event, sourceOf(of));
+  const held = findHeld(state, of);
+  if (held === undefined || (!held.isSilenced && levelRank(held.publication.level) === ownLevel)) return head;
+  const isLater = head === undefined || held.publication.placeNs > head.placeNs;
+  return isLater ? stateOfPublication(state, held.publication, (held.origin ?? ofTask).trail) : head;
 }
 
 function stateOf({ level, timeNs, placeNs, durationNs, message, details, origin }: SeenState): SeenState {
@@ -159,7 +183,7 @@ export function backlog(state: AlertsState): Backlog {
   for (const pending of state.pending.values()) if (isOurs(pending)) undelivered++;
   for (const entry of state.outbox.values()) if (isWithNoOwner(state, entry)) undelivered++;
   const isTelling = [...state.peers.values()].some(
-    (peer) => alive.has(peer.id) && (peer.isTelling || peer.tells.length > 0),
+    (peer) => alive.has(peer.id) && (peer.isTelling || peer.tells.length + peer.held.size > 0),
   );
   return { undelivered, isDone: undelivered === 0 && !isTelling };
 }

@@ -22,7 +22,7 @@ import {
   type StoredPending,
 } from './peers/message-reader.ts';
 import type { PublicationCopy } from './peers/messages.ts';
-import { fromWireCopy } from './peers/wire.ts';
+import { fromWireCopy, fromWireHeld } from './peers/wire.ts';
 import { holdEntry } from './publishing/outbox.ts';
 import { placeRecord } from './silences/book.ts';
 import { placeHeld } from './silences/held.ts';
@@ -63,11 +63,7 @@ export function restoreTables(state: AlertsState, tables: RestoredTables): void 
     restorePending(state, row);
   for (const row of rows(tables, 'alert-announced', isStoredRegister)) noteAnnounced(state, null, row);
   for (const row of rows(tables, 'alert-silences', isStoredSilence)) placeRecord(state, row);
-  for (const row of rows(tables, 'alert-held', isStoredHeld)) {
-    const { publication, trail } = fromWireCopy(row);
-    const origin = trail.via.length === 0 ? null : { trail, previousLevel: row.previousLevel };
-    placeHeld(state, { publication, origin, isSilenced: row.isSilenced });
-  }
+  for (const row of rows(tables, 'alert-held', isStoredHeld)) placeHeld(state, fromWireHeld({ ...row, copy: row }));
   restoreCollections(state, tables['alert-collected'] ?? []);
   for (const [key, row] of tables['alert-retries'] ?? []) state.oldRetries.set(key, row);
 }

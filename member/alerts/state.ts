@@ -15,6 +15,7 @@ import type {
   Sends,
   SyncPosition,
   SyncRequest,
+  WireHeld,
   WireRegister,
 } from './peers/messages.ts';
 import { emptyHistory, type History } from './history/history.ts';
@@ -27,7 +28,7 @@ import { Timers } from './timers.ts';
  * The core's complete state. Only functions in this folder change it, and only during `step`.
  *
  * An alert's level is in one of four places, by how far its event has come. `topics/seen.ts` combines them.
- * 1. `held`: it was computed, and is silenced or inhibited.
+ * 1. `held`: it was computed, and is silenced or inhibited. Every member has it.
  * 2. `pending`, sorted in `lanes`: it was published, and this member is one of the owners that have yet to deliver it.
  * 3. `announced`: the same, but only others own the topic.
  * 4. `topics`, or `closedInline` while an inline topic's task is stopped: it is complete.
@@ -57,7 +58,7 @@ export interface AlertsState {
   expiry: Expiry;
   /** For each topic that this member doesn't own, the events that the owners have not been able to deliver yet. */
   readonly announced: Map<string, Map<string, Register>>;
-  /** The events that this member holds back, by topic and ID (see `silences/held.ts`). */
+  /** The events that are held back, by topic and ID (see `silences/held.ts`). */
   readonly held: Map<string, Map<string, readonly Held[]>>;
   readonly silences: SilencesState;
   readonly history: History;
@@ -221,13 +222,15 @@ export interface Origin {
 /** The origin of an event that comes directly from a task. */
 export const ofTask: Origin = { trail: { ordinal: '0', via: [], cause: 'first-owner' }, previousLevel: 'OK' };
 
-/** The newest event of one group that was not published. */
+/** The newest event of one source that was not published. */
 export interface Held {
   readonly publication: Publication;
   /** Set if a handler has forwarded it. */
   readonly origin: Origin | null;
   /** True if a silence or an acknowledgement holds it. Otherwise its alert node does, and publishes the level itself later. */
   readonly isSilenced: boolean;
+  /** When it was held back, by the wall clock of the member that did it, but after any deletion of its topic. */
+  readonly heldWallMs: number;
 }
 
 /** One copy of a published event, as the publisher sends it to an owner. */
@@ -346,6 +349,8 @@ export interface Peer {
   readonly silences: Set<string>;
   /** The notes of the history to send. They go with the completions. */
   readonly notes: Note[];
+  /** The held events to send, by `heldRowKey`. They go ahead of the completions, which may have caused them. */
+  readonly held: Map<string, Held>;
   retryAtMs: Millis;
   backoffMs: Millis;
   /**
@@ -378,7 +383,7 @@ export interface CatchUp {
   isBacklogOver: boolean;
 }
 
-export type SyncEntry = SyncPosition & { readonly value: WireRegister | Completion };
+export type SyncEntry = SyncPosition & { readonly value: WireRegister | WireHeld | Completion };
 
 export interface SyncRound {
   readonly after: string | null;
@@ -397,6 +402,7 @@ export type Call = { readonly to: MemberId } & (
       readonly kind: 'completions';
       readonly keys: readonly string[];
       readonly notes: readonly Note[];
+      readonly held: readonly Held[];
       readonly halvings: number;
     }
   | { readonly kind: 'ask'; readonly keys: readonly string[]; readonly sentMs: Millis }

@@ -13,9 +13,9 @@ export interface VersionRanges {
 
 export const ownVersionRanges: VersionRanges = {
   // Version 1 of the RPC protocol is not supported, because it did not use TLS.
-  rpc: { min: 2, max: 4 },
+  rpc: { min: 2, max: 5 },
   metadata: { min: 1, max: 1 },
-  store: { min: 1, max: 4 },
+  store: { min: 1, max: 5 },
 };
 
 /** The RPC version from which members give second opinions and know state-only events. */
@@ -26,6 +26,8 @@ export const placesVersion = 4;
 
 /** The RPC version from which members report their setup. */
 export const setupsVersion = 4;
+/** The RPC version from which members share the events that they hold back. */
+export const heldVersion = 5;
 
 export interface VersionMismatch {
   readonly service: keyof VersionRanges;

@@ -22,8 +22,11 @@ export interface LiveTask {
   hasPlaces(): boolean;
   /** `[alert] delay-per-member`. */
   delayMs(): Millis;
-  /** The last event that any member has published for this source. Undefined while a silence holds this one's back. */
-  head(of: Pick<Publication, 'topic' | 'event' | 'task' | 'node' | 'name' | 'group'>): SeenState | undefined;
+  /** The last event that any member has published for this source. It may be held back. `ownLevel` is the node's. */
+  head(
+    of: Pick<Publication, 'topic' | 'event' | 'task' | 'node' | 'name' | 'group'>,
+    ownLevel: number,
+  ): SeenState | undefined;
   /** The alerts of a shared topic that are not OK. */
   openAlerts(topic: string): readonly (SeenState & { readonly id: string })[];
   /** Whether this alert of a shared topic is open and not stale, and its last event is not older than `sinceNs`. */

@@ -19,11 +19,12 @@ export function silenceFor(cluster: TaskCluster, match: Partial<Silence['match']
 }
 
 /** Cuts one member off from the others, in both directions. */
-export function isolate({ world }: TaskCluster, index: number): void {
-  const all = [...world.members.values()];
-  for (const { host } of all.filter((_, at) => at !== index)) {
-    world.network.cut(all[index]?.host ?? '', host);
-    world.network.cut(host, all[index]?.host ?? '');
+export function isolate(cluster: TaskCluster, index: number): void {
+  const { network, members: all } = cluster.world;
+  const own = cluster.host(index);
+  for (const { host } of [...all.values()].filter((one) => one.host !== own)) {
+    network.cut(own, host);
+    network.cut(host, own);
   }
 }
 

@@ -49,6 +49,15 @@ export class SimStore {
     };
   }
 
+  /** Copies what is on disk. The result puts that copy back, which is only right while the member is down. */
+  backup(): () => void {
+    const copy = Array.from(this.#tables, ([table, rows]) => [table, new Map(rows)] as const);
+    return () => {
+      this.#tables.clear();
+      for (const [table, rows] of copy) this.#tables.set(table, new Map(rows));
+    };
+  }
+
   crash(): void {
     const survivors = randomBelow(this.#random, this.#waiting.length + 1);
     for (const { batch } of this.#waiting.slice(0, survivors)) this.#write(batch);

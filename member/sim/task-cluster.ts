@@ -3,7 +3,7 @@ import { present } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import type { Publication } from '../alerts/publication.ts';
 import type { Member } from '../daemon/compose/member.ts';
-import type { SimProcess } from './sim-process.ts';
+import { SimProcess } from './sim-process.ts';
 import type { Delivery } from './sim-receiver.ts';
 import { SimTasks } from './sim-tasks.ts';
 import { SimWorld, type SimMember, type WorldSettings } from './sim-world.ts';
@@ -18,6 +18,8 @@ export class TaskCluster {
   /** InfluxDB's answer to any query. */
   answerQuery = (): string => '{"results":[{}]}';
   readonly #members: SimMember[];
+  /** Only its clock is used, which is never set. */
+  readonly #outside: SimProcess;
   /** A member's tasks run once it has settled. */
   readonly #tasks: (SimTasks | undefined)[] = [];
   /** What waits for each member's tasks to run. */
@@ -37,6 +39,7 @@ export class TaskCluster {
         },
       },
     );
+    this.#outside = new SimProcess(this.world.scheduler, { rate: 1, wallOffsetMs: 0 });
     this.#members = Array.from({ length: count }, (_, index) => this.world.create(`m${index}`));
     this.#scripts = this.#members.map(() => new Map());
     this.#waiting = this.#members.map(() => []);
@@ -56,7 +59,7 @@ export class TaskCluster {
   }
 
   get wallSeconds(): number {
-    return Math.floor(this.#target(0).process.wallMs() / 1000);
+    return Math.floor(this.#outside.wallMs() / 1000);
   }
 
   member(index: number): Member {
@@ -65,6 +68,15 @@ export class TaskCluster {
 
   tasks(index: number): SimTasks {
     return present(this.#tasks[index], 'a started member');
+  }
+
+  host(index: number): string {
+    return this.#target(index).host;
+  }
+
+  /** See `SimStore.backup`. */
+  backup(index: number): () => void {
+    return this.#target(index).store.backup();
   }
 
   process(index: number): SimProcess {
@@ -143,14 +155,46 @@ export class TaskCluster {
 
   /** The member loses its disk. A new one joins in its place, and the old ID is removed. */
   async replace(index: number): Promise<void> {
-    const old = this.#target(index);
     const other = this.member((index + 1) % this.#members.length);
     this.crash(index);
-    const fresh = this.world.create(`${old.name}+`);
-    this.#members[index] = fresh;
-    await this.finish(other.addMember(`${fresh.host}:9091`));
+    const oldId = this.install(index);
+    await this.finish(other.addMember(`${this.host(index)}:9091`));
     this.#startTasks(index);
-    await this.finish(other.removeMember(old.id));
+    await this.finish(other.removeMember(oldId));
+  }
+
+  /** Puts a new, standalone machine in the place of one that is down. It starts the same scripts. Returns the old ID. */
+  install(index: number): string {
+    const old = this.#target(index);
+    this.#members[index] = this.world.create(`${old.name}+`);
+    return old.id;
+  }
+
+  /** Starts the tasks of a new machine before it has joined. */
+  runAlone(index: number): void {
+    this.#startTasks(index);
+  }
+
+  /** Has the member `by` add a new machine, and tries again until that succeeds. */
+  beginAdding(index: number, by: number, then: () => void = () => undefined): void {
+    const fresh = this.#target(index);
+    const onAdded = (): void => {
+      if (fresh.member !== undefined && !this.isReady(index)) this.#startTasks(index);
+      then();
+    };
+    this.#insist(by, (member) => member.addMember(`${fresh.host}:9091`), onAdded);
+  }
+
+  beginRemoving(id: string, by: number, then: () => void = () => undefined): void {
+    this.#insist(by, (member) => member.removeMember(id), then);
+  }
+
+  #insist(by: number, step: (member: Member) => Promise<{ readonly ok: boolean }>, then: () => void): void {
+    this.onceReady(by, (member) =>
+      this.world.track(step(member), ({ ok }) =>
+        ok ? then() : this.world.scheduler.after(1_000, () => this.#insist(by, step, then)),
+      ),
+    );
   }
 
   async finish(operation: Promise<Result<unknown, { readonly message: string }>>): Promise<void> {

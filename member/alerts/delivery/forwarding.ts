@@ -28,6 +28,8 @@ function forward(
   topics: readonly string[],
   { trail, previousLevel }: Origin,
 ): void {
+  // It only moves this topic's head. In the next topic, it would pass for a level that was sent.
+  if (publication.isStateOnly && publication.level !== 'OK' && publication.kind === 'change') return;
   const via = [...trail.via, publication.topic];
   const ordinal = `${trail.ordinal}<${publication.topic}`;
   for (const topic of topics) {

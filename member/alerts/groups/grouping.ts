@@ -30,7 +30,7 @@ export interface Standing {
 /** What a review needs besides the topics. */
 export interface Evidence {
   readonly standingOf: (alert: OpenAlert) => Standing;
-  /** The other members' open alerts that this one doesn't have. */
+  /** The open alerts that only members of 0.3.0 have (see `witnesses.ts`). */
   readonly witnesses: readonly Witness[];
 }
 
@@ -94,8 +94,7 @@ export class Grouping {
       if (typeof planned === 'number') nextMs = Math.min(nextMs, planned);
       else due.push(planned);
     }
-    const sources = new Set([...found.open.values()].flat().map(sourceKey));
-    for (const key of this.#ableMs.keys()) if (!sources.has(key)) this.#ableMs.delete(key);
+    for (const [key, ableMs] of this.#ableMs) if (state.nowMs - ableMs > startMs) this.#ableMs.delete(key);
     return { due, nextMs: Math.max(nextMs, state.nowMs), size: found.open.size + this.#groups.size };
   }
 
@@ -129,7 +128,9 @@ export class Grouping {
         this.#add({ id, group: origin.group, tags: origin.tags });
     }
     const held = new Map<string, Level>();
-    const heldHere = heldAlerts(state, this.#handler).map(({ name, seen }) => ({ group: name?.id ?? '', ...seen }));
+    const heldHere = heldAlerts(state, this.#handler)
+      .filter(counts)
+      .map(({ name, seen }) => ({ group: name?.id ?? '', ...seen }));
     for (const { group, level } of [...heldHere, ...witnesses.filter(({ isHeld }) => isHeld)])
       if (isAbove(level, held.get(group) ?? 'OK')) held.set(group, level);
     const incomplete = new Set(witnesses.filter(({ isHeld }) => !isHeld).map(({ group }) => group));

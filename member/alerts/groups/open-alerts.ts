@@ -6,20 +6,11 @@ import { sourceOf } from '../event-key.ts';
 import { levelRank } from '../level.ts';
 import { fromWireValue, mapValues } from '../peers/wire.ts';
 import type { Publication } from '../publication.ts';
-import type { Witness } from '../publishing/opinions.ts';
 import { heldIn } from '../silences/held.ts';
 import { alertKey } from '../silences/records.ts';
-import { ofTask, type AlertsState } from '../state.ts';
-import {
-  otherOpenSources,
-  possiblyOpen,
-  seenState,
-  shownState,
-  stateOfPublication,
-  type SeenState,
-} from '../topics/seen.ts';
-import { findCycle, groupHandlers, type GroupHandler } from './group-handlers.ts';
-import { isAbove } from './roster.ts';
+import type { AlertsState } from '../state.ts';
+import { heldStates, otherOpenSources, possiblyOpen, seenState, shownState, type SeenState } from '../topics/seen.ts';
+import { findCycle, type GroupHandler } from './group-handlers.ts';
 
 export interface GroupName {
   /** The ID of the group's alert. */
@@ -83,7 +74,7 @@ export function openAlerts(state: AlertsState, handler: GroupHandler): readonly 
   return alerts.sort((a, b) => byteOrder(a.id, b.id));
 }
 
-/** The open alerts that this member holds back, also in the topics that forward their events to the source topic. */
+/** The open alerts that are held back, also in the topics that forward their events to the source topic. */
 export function heldAlerts(state: AlertsState, handler: GroupHandler): readonly OpenAlert[] {
   const { queue } = handler;
   return [...state.held.keys()].flatMap((id) => {
@@ -91,10 +82,13 @@ export function heldAlerts(state: AlertsState, handler: GroupHandler): readonly 
     if (topic === undefined || !reaches(state, id, queue.spec.topic, null)) return [];
     return heldIn(state, id).flatMap(({ publication }) => {
       const { event, level, placeNs, tags } = publication;
-      const isCurrent = level !== 'OK' && (shownState(state, topic, event)?.placeNs ?? placeNs) <= placeNs;
-      if (!isCurrent || !isMatched(queue, publication) || !reaches(state, id, queue.spec.topic, publication)) return [];
-      const seen = stateOfPublication(state, publication, ofTask.trail);
-      return [{ topic: id, id: event, seen, isLast: true, name: nameOf(handler, tags) }];
+      const isOwn = (one: SeenState | undefined): boolean => one?.placeNs === placeNs && one.level === level;
+      const seen = heldStates(state, topic, event).find(isOwn);
+      if (seen === undefined || level === 'OK') return [];
+      if (!isMatched(queue, publication) || !reaches(state, id, queue.spec.topic, publication)) return [];
+      return [
+        { topic: id, id: event, seen, isLast: isOwn(shownState(state, topic, event)), name: nameOf(handler, tags) },
+      ];
     });
   });
 }
@@ -109,35 +103,4 @@ function reaches({ handlers }: AlertsState, from: string, to: string, event: Mat
         for (const next of effect.topics) reached.add(next);
     }
   return reached.has(to);
-}
-
-/** For each group, the newest published alert and the worst held alert that this member knows to be open. */
-export function witnesses(state: AlertsState): readonly Witness[] {
-  return groupHandlers(state).flatMap((handler) => [
-    ...onePerGroup(openAlerts(state, handler), false, (a, b) => a.placeNs > b.placeNs),
-    ...onePerGroup(heldAlerts(state, handler), true, (a, b) => isAbove(a.level, b.level)),
-  ]);
-}
-
-function onePerGroup(
-  alerts: readonly OpenAlert[],
-  isHeld: boolean,
-  isBetter: (a: SeenState, b: SeenState) => boolean,
-): readonly Witness[] {
-  const best = new Map<string, OpenAlert>();
-  for (const alert of alerts) {
-    const known = alert.name === null ? undefined : best.get(alert.name.id);
-    if (alert.name !== null && (known === undefined || isBetter(alert.seen, known.seen)))
-      best.set(alert.name.id, alert);
-  }
-  return Array.from(best, ([group, { topic, id: event, seen }]) => {
-    return { group, topic, event, level: seen.level, placeNs: seen.placeNs.toString(), isHeld };
-  });
-}
-
-/** False once this member has the witness's event or a later one, and can judge the alert itself. */
-export function isUnknownHere(state: AlertsState, { topic, event, placeNs }: Witness): boolean {
-  const known = state.topics.get(topic);
-  const seen = known && seenState(state, known, event);
-  return seen === undefined || seen.placeNs < BigInt(placeNs);
 }

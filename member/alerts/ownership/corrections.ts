@@ -7,6 +7,7 @@
 import type { StepContext } from '../context.ts';
 import type { OwnSend } from '../peers/messages.ts';
 import { restatement } from '../publishing/restatement.ts';
+import { endHeld } from '../silences/held.ts';
 import type { AlertsState, Pending, Register } from '../state.ts';
 import { compareRegisters, findHead, mergeRegister, rewriteRegister } from '../topics/topics.ts';
 import { isDropped, laneOf } from './pending.ts';
@@ -15,6 +16,7 @@ import { coversSends, hasSendAfter, hasSent, joinSends, noSends, sendOf } from '
 /** Stores the state of a complete event, unless a newer one is known. Returns true if it was stored. */
 export function mergeComplete(context: StepContext, topic: string, event: string, register: Register): boolean {
   const { state, out } = context;
+  if (state.held.size > 0) endHeld(context, { topic, event }, register);
   const known = findHead(state, topic, event, register.source);
   if (known === undefined) return mergeRegister(state, out, topic, event, register);
   const isNewer = compareRegisters(register, known) > 0;

@@ -42,7 +42,9 @@ export function mayStop(state: AlertsState): boolean {
  * Whether nothing is left to send to this peer. Also true if the peer is unresponsive, because shutdown does not wait
  * for unresponsive peers.
  */
-function isInformed({ failing, goneMs, publications, isPublishing, tells, isTelling, silences }: Peer): boolean {
+function isInformed({ failing, goneMs, publications, isPublishing, tells, isTelling, silences, held }: Peer): boolean {
   if (failing !== null || goneMs !== null) return true;
-  return publications.length === 0 && !isPublishing && tells.length === 0 && !isTelling && silences.size === 0;
+  return (
+    publications.length === 0 && !isPublishing && tells.length === 0 && !isTelling && silences.size + held.size === 0
+  );
 }

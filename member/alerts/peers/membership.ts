@@ -6,6 +6,7 @@ import { forgetAsked, skipDead } from '../ownership/asking.ts';
 import { beginCatchUp } from '../ownership/catching-up.ts';
 import { removePending } from '../ownership/pending.ts';
 import { currentOwners, reassignOutbox, sequenceRowKey, shareCopy } from '../publishing/outbox.ts';
+import { dropHeld, heldIn, heldRowKey, toStoredHeld } from '../silences/held.ts';
 import type { AlertsState } from '../state.ts';
 import { saveExpiry } from '../topics/expiry.ts';
 import { pruneAnnounced } from '../topics/seen.ts';
@@ -87,12 +88,17 @@ function addPeer(state: AlertsState, id: MemberId): ReturnType<typeof newPeer> {
  * Called when this member is removed from the cluster. Outputs the member's shared alert data so that it can be backed
  * up for the operator, then deletes that data from its state and store (rule D11).
  */
-function setAside({ state, out }: StepContext): void {
+function setAside(context: StepContext): void {
+  const { state, out } = context;
   const rows: [AlertsTable, string, JsonValue][] = [];
   for (const topic of state.topics.values()) {
     if (topic.isInline) continue;
     for (const { row, event, register } of registersOf(topic))
       rows.push(['alert-registers', row, { ...toWireRegister(topic.id, event, register) }]);
+    for (const one of heldIn(state, topic.id)) {
+      rows.push(['alert-held', heldRowKey(one.publication), toStoredHeld(one)]);
+      dropHeld(context, one);
+    }
     state.topics.delete(topic.id);
   }
   for (const [table, key] of rows) out.write(table, key, null);

@@ -48,6 +48,7 @@ import type {
   TopicDeletion,
   TopicDigest,
   UnfinishedEvent,
+  WireHeld,
   WirePublication,
   WireRegister,
   WireSeries,
@@ -123,6 +124,11 @@ const copy = message<PublicationCopy>({
   only: [9, added(nullable(text))],
 });
 
+const held = added(
+  list(
+    message<WireHeld>({ copy: [1, copy], previousLevel: [2, level], isSilenced: [3, flag], heldWallMs: [4, number] }),
+  ),
+);
 const origin = message<EventOrigin>({
   task: [1, text],
   node: [2, rank],
@@ -191,10 +197,15 @@ const unfinishedEvent = message<UnfinishedEvent>({
 const topicDeletion = message<TopicDeletion>({ topic: [1, text], atWallMs: [2, number] });
 const position = message<SyncPosition>({
   topic: [1, text],
-  part: [2, words('registers', 'completions')],
+  part: [2, words('registers', 'held', 'completions')],
   id: [3, text],
 });
-const topicDigest = message<TopicDigest>({ topic: [1, text], registers: [2, text], completions: [3, record(text)] });
+const topicDigest = message<TopicDigest>({
+  topic: [1, text],
+  registers: [2, text],
+  completions: [3, record(text)],
+  held: [4, added(text)],
+});
 
 const wallMs = written('double', (value, at) =>
   typeof value === 'number' && value >= 0 && value < 9e12 ? null : `${at}: expected a time`,
@@ -238,6 +249,7 @@ export const peerRequests = messages<PeerRequest>({
     progress: [2, list(progress)],
     silences: [3, added(list(silenceRecord))],
     notes: [4, added(list(note))],
+    held: [5, held],
   },
   ask: {
     keys: [1, list(text)],
@@ -251,6 +263,7 @@ export const peerRequests = messages<PeerRequest>({
     topics: [3, list(topicDigest)],
     deletions: [4, text],
     resume: [5, nullable(position)],
+    wantsHeld: [6, added(flag)],
   },
 });
 
@@ -283,6 +296,7 @@ export const peerAnswer = messageOneOf(
       silences: [12, added(list(silenceRecord))],
       expiredMs: [13, added(nullable(number))],
       syncedMs: [14, added(nullable(number))],
+      held: [15, held],
     },
   }),
 );
@@ -312,7 +326,7 @@ export type StoredPending = PublicationCopy & {
   readonly handlers?: readonly HandlerProgress[];
 };
 
-export type StoredHeld = PublicationCopy & { readonly previousLevel: Level; readonly isSilenced: boolean };
+export type StoredHeld = PublicationCopy & Omit<WireHeld, 'copy'>;
 
 export type StoredRegister = WireRegister & { readonly ownSend?: OwnSend | null };
 
@@ -357,7 +371,7 @@ export const isStoredDelivery = (value: unknown): value is StoredDelivery => del
 export const isStoredCollected = (value: unknown): value is StoredCollected => collected(value, 'row') === null;
 export const isStoredSilence = (value: unknown): value is SilenceRecord => silenceRecord(value, 'row') === null;
 export const isStoredHeld = (value: unknown): value is StoredHeld =>
-  (copy(value, 'row') ?? shape({ previousLevel: level, isSilenced: flag })(value, 'row')) === null;
+  (copy(value, 'row') ?? shape({ previousLevel: level, isSilenced: flag, heldWallMs: number })(value, 'row')) === null;
 export const isStoredExpiry = (value: unknown): value is Expiry =>
   shape({ expiredMs: number, syncedMs: record(number) })(value, 'row') === null;
 export const isStoredCopy = (value: unknown): value is PublicationCopy => copy(value, 'row') === null;

@@ -53,6 +53,16 @@ export type CompletionsRequest = {
   readonly silences?: readonly SilenceRecord[];
   /** So do the notes of the history, which then reach the disk together with the completions that they describe. */
   readonly notes?: readonly Note[];
+  /** And the events that are held back. `silences` then has those that hold them. */
+  readonly held?: readonly WireHeld[];
+};
+
+/** See `Held`. */
+export type WireHeld = {
+  readonly copy: PublicationCopy;
+  readonly previousLevel: Level;
+  readonly isSilenced: boolean;
+  readonly heldWallMs: number;
 };
 
 export type EventProgress = {
@@ -135,18 +145,22 @@ export type SyncRequest = {
   /** Hash of all topic deletions. */
   readonly deletions: string;
   readonly resume: SyncPosition | null;
+  /** Earlier versions don't ask for held events, and would reject a position among them. */
+  readonly wantsHeld?: boolean;
 };
 
 export type TopicDigest = {
   readonly topic: string;
   readonly registers: string;
+  /** Missing or empty if the topic has no held events. */
+  readonly held?: string;
   /** For each minute, a hash of the keys of all events that were completed in that minute. */
   readonly completions: { readonly [minute: string]: string };
 };
 
 export type SyncPosition = {
   readonly topic: string;
-  readonly part: 'registers' | 'completions';
+  readonly part: 'registers' | 'held' | 'completions';
   readonly id: string;
 };
 
@@ -187,6 +201,7 @@ export type AskedState =
 export type SyncAnswer = {
   readonly kind: 'sync-part';
   readonly registers: readonly WireRegister[];
+  readonly held?: readonly WireHeld[];
   readonly completions: readonly Completion[];
   readonly deletions: readonly TopicDeletion[];
   readonly next: SyncPosition | null;

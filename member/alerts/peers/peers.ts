@@ -12,11 +12,14 @@ import type { Outgoing } from '../outgoing.ts';
 import { beginCatchUp, isCatchingUp } from '../ownership/catching-up.ts';
 import { noSends } from '../ownership/sends.ts';
 import { isStarved } from '../ownership/starvation.ts';
-import type { AlertsState, Call, OutboxEntry, Peer, Pending, Register } from '../state.ts';
+import { recordsFor } from '../silences/book.ts';
+import { findHeld, heldRowKey } from '../silences/held.ts';
+import { publicationBytes } from '../size.ts';
+import type { AlertsState, Call, Held, OutboxEntry, Peer, Pending, Register } from '../state.ts';
 import { findHead, originOf, registerOf, sourceForPeers, toWireRegister } from '../topics/topics.ts';
 import { waitMs } from './batching.ts';
 import type { Completion, CompletionsRequest, EventProgress, PeerRequest, PublicationCopy } from './messages.ts';
-import { toHandlerProgress, toWireCopy } from './wire.ts';
+import { toHandlerProgress, toWireCopy, toWireHeld } from './wire.ts';
 
 /**
  * Limits for one call: the number of entries and their total size in bytes. An entry that exceeds the size limit is
@@ -56,6 +59,7 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
     deletions: new Set(),
     silences: new Set(),
     notes: [],
+    held: new Map(),
     retryAtMs: nowMs,
     backoffMs: firstBackoffMs,
     halvings: 0,
@@ -117,8 +121,12 @@ function publishAtMs(state: AlertsState, peer: Peer): Millis {
   return state.isStopping || peer.publications.length >= batchLimit ? 0 : peer.publishAtMs;
 }
 
+function hasNews({ tells, notes, held }: Peer): boolean {
+  return tells.length + notes.length + held.size > 0;
+}
+
 function tellAtMs(state: AlertsState, peer: Peer): Millis {
-  if (peer.tells.length + peer.notes.length === 0 || peer.isTelling) return never;
+  if (!hasNews(peer) || peer.isTelling) return never;
   return state.isStopping || peer.tells.length >= batchLimit ? 0 : peer.tellAtMs;
 }
 
@@ -205,7 +213,8 @@ function timeoutMs(state: AlertsState, { halvings }: Peer, bytes: number): Milli
 }
 
 function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
-  const { entries, bytes } = takeBatch(peer, peer.tells, (key) => {
+  const held = takeHeld(state, peer);
+  const { entries, bytes } = takeBatch(peer, peer.held.size > 0 ? [] : peer.tells, (key) => {
     const texts = state.pending.get(key)?.publication ?? registerOfCompleted(state, state.completed.get(key));
     return texts === null ? 0 : texts.message.length + texts.details.length;
   });
@@ -222,14 +231,33 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
     } else if (pending !== undefined) progress.push(progressOf(state, pending, peer));
   }
   const notes = takeBatch(peer, peer.notes, noteBytes, noteBatchLimit);
-  if (peer.tells.length + peer.notes.length === 0) peer.tellAtMs = never;
-  if (completions.length + progress.length + notes.entries.length === 0) return;
+  if (!hasNews(peer)) peer.tellAtMs = never;
+  if (completions.length + progress.length + notes.entries.length + held.entries.length === 0) return;
   peer.isTelling = true;
-  if (keys.length > 0) peer.toldMs = state.nowMs;
-  const details: Call = { kind: 'completions', to: peer.id, keys, notes: notes.entries, halvings: peer.halvings };
-  const message: PeerRequest = { kind: 'completions', completions, progress, notes: notes.entries };
+  if (keys.length + held.entries.length > 0) peer.toldMs = state.nowMs;
+  const { id: to, halvings } = peer;
+  const details: Call = { kind: 'completions', to, keys, notes: notes.entries, held: held.entries, halvings };
+  const told = { kind: 'completions', completions, progress, notes: notes.entries } as const;
+  // Without their silences, the peer would release the events.
+  const message: PeerRequest =
+    held.entries.length === 0
+      ? told
+      : { ...told, held: held.entries.map(toWireHeld), silences: recordsFor(state, held.entries) };
   out.flush();
-  out.afterDisk(call(state, details, message, timeoutMs(state, peer, bytes + notes.bytes)));
+  out.afterDisk(call(state, details, message, timeoutMs(state, peer, bytes + notes.bytes + held.bytes)));
+}
+
+/** Those that have ended meanwhile are left out. */
+function takeHeld(state: AlertsState, peer: Peer): { readonly entries: readonly Held[]; readonly bytes: number } {
+  const first: Held[] = [];
+  for (const [key, { publication }] of peer.held) {
+    const current = findHeld(state, publication);
+    if (current === undefined) peer.held.delete(key);
+    else if (first.push(current) === batchLimit) break;
+  }
+  const batch = takeBatch(peer, first, ({ publication }) => publicationBytes(publication));
+  for (const { publication } of batch.entries) peer.held.delete(heldRowKey(publication));
+  return batch;
 }
 
 function progressOf(state: AlertsState, pending: Pending, peer: Peer): EventProgress {
@@ -300,6 +328,12 @@ export function tell(state: AlertsState, peer: Peer, key: string, isOwner: boole
 export function queueNote(state: AlertsState, peer: Peer, note: Note): void {
   if (peer.notes.push(note) > tellLimit) peer.notes.shift();
   peer.tellAtMs = Math.min(peer.tellAtMs, state.nowMs + waitMs(state, 'tellOther'));
+}
+
+export function queueHeld(state: AlertsState, peer: Peer, one: Held): void {
+  // A peer that is away for long gets the rest when it syncs.
+  if (peer.held.size < tellLimit || peer.failing === null) peer.held.set(heldRowKey(one.publication), one);
+  peer.tellAtMs = Math.min(peer.tellAtMs, peer.toldMs + waitMs(state, 'tellOwner'));
 }
 
 /** Called when the peer responds. Queued entries can then be sent immediately. */
@@ -403,7 +437,10 @@ export function peerFailed(state: AlertsState, peer: Peer, failed: Call, isRejec
   if (failed.halvings === peer.halvings) peer.halvings = Math.min(mostHalvings, peer.halvings + 1);
   if (failed.kind === 'completions') peer.tellAtMs = state.nowMs;
   // A note that the peer can't read must not keep the completions from it.
-  if (failed.kind === 'completions' && !isRejected) peer.notes.unshift(...failed.notes);
+  if (failed.kind === 'completions' && !isRejected) {
+    peer.notes.unshift(...failed.notes);
+    for (const one of failed.held) peer.held.set(heldRowKey(one.publication), one);
+  }
   if (failed.kind === 'publications') {
     const isAlone = isRejected && failed.sequences.length === 1;
     if (isAlone) peer.publications.push(...failed.sequences);

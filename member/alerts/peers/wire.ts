@@ -1,9 +1,10 @@
 import { setOwn } from '../../base/own-members.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Delivery } from '../delivery/delivery.ts';
-import type { HandlerProgress, PublicationCopy, WirePublication, WireSeries } from './messages.ts';
+import { fitForCluster } from '../size.ts';
+import type { HandlerProgress, PublicationCopy, WireHeld, WirePublication, WireSeries } from './messages.ts';
 import { isNodeKind, type DataSeries, type DataValue, type EventKind, type Publication } from '../publication.ts';
-import type { EventCopy, Trail } from '../state.ts';
+import type { EventCopy, Held, Trail } from '../state.ts';
 
 /**
  * Converts a data value to JSON. Integers, NaN and infinities are tagged, because JSON can't distinguish integers from
@@ -128,6 +129,17 @@ export function fromWireCopy(wire: PublicationCopy): EventCopy {
   const trail =
     corrects === null ? { ordinal, via, cause } : { ordinal, via, cause, corrects, ...(only !== null && { only }) };
   return { key, trail, owners, ownersVersion, publication: fromWirePublication(publication, trail) };
+}
+
+export function toWireHeld({ publication, origin, isSilenced, heldWallMs }: Held): WireHeld {
+  const { trail = { ordinal: '0', via: [], cause: 'first-owner' }, previousLevel = 'OK' } = origin ?? {};
+  const copy = toWireCopy({ key: '', trail, publication: fitForCluster(publication), owners: [], ownersVersion: 0 });
+  return { copy, previousLevel, isSilenced, heldWallMs };
+}
+
+export function fromWireHeld({ copy, previousLevel, isSilenced, heldWallMs }: WireHeld): Held {
+  const { publication, trail } = fromWireCopy(copy);
+  return { publication, origin: trail.via.length === 0 ? null : { trail, previousLevel }, isSilenced, heldWallMs };
 }
 
 export function toHandlerProgress({

@@ -3,7 +3,7 @@ import type { MemberId } from '../../base/ids.ts';
 import type { StepContext } from '../context.ts';
 import type { Publication } from '../publication.ts';
 import { shownState } from '../topics/seen.ts';
-import type { AlertsState } from '../state.ts';
+import type { AlertsState, Held } from '../state.ts';
 import { MatchIndex } from './matching.ts';
 import { unpackMatch } from './packed-match.ts';
 import { alertKey, overMs, type ActiveSilences, type SilenceRecord } from './records.ts';
@@ -14,6 +14,8 @@ const keptMs = 30 * 86_400_000;
 
 /** After a start, the member first gets its handlers, and hears what has changed while it was down. */
 export const firstCheckMs = 5_000;
+/** Silences end by the wall clock, which can jump, so the held events are checked regularly. */
+export const checkMs = 1_000;
 
 /** Merges new or ended records. `from` is the member that sent them. */
 export function mergeRecords(context: StepContext, records: readonly SilenceRecord[], from: MemberId | null): void {
@@ -34,6 +36,22 @@ export function mergeRecords(context: StepContext, records: readonly SilenceReco
 export function armCheck(state: AlertsState, afterMs: number): void {
   state.silences.isCheckDue = true;
   state.timers.set('silenced', state.nowMs + afterMs, { kind: 'silenced' });
+}
+
+/** Makes sure that the next look at the held events includes this one, which another member has held. */
+export function checkSoon(state: AlertsState, { publication, isSilenced }: Held): void {
+  if (isSilenced && silenceOf(state, publication, state.wallMs) === undefined) state.silences.checked = null;
+  if (!state.silences.isCheckDue) armCheck(state, Math.max(checkMs, state.startedMs + firstCheckMs - state.nowMs));
+}
+
+/** The silences and acknowledgements that cover these events. */
+export function recordsFor(state: AlertsState, held: readonly Held[]): readonly SilenceRecord[] {
+  const found = new Set<SilenceRecord | undefined>();
+  for (const { publication } of held) {
+    found.add(state.silences.records.get(silenceOf(state, publication, state.wallMs)?.id ?? ''));
+    for (const record of acknowledgementsOf(state, publication)) found.add(record);
+  }
+  return [...found].filter((record) => record !== undefined);
 }
 
 export function placeRecord({ silences }: AlertsState, record: SilenceRecord): void {

@@ -10,17 +10,15 @@ import { eventKey, eventRef, sourceOf } from '../event-key.ts';
 import { hasGrown } from '../groups/roster.ts';
 import type { Hold } from '../history/notes.ts';
 import { recordHeld } from '../history/recording.ts';
-import type { Publication } from '../publication.ts';
+import type { Level, Publication } from '../publication.ts';
 import type { InhibitingAlert } from '../publishing/inhibitors.ts';
 import type { AlertsState, Held, Origin } from '../state.ts';
 import { seenHead, seenState, shownState, type SeenState } from '../topics/seen.ts';
 import { ensureTopic } from '../topics/topics.ts';
-import { acknowledgementsOf, activeSilences, armCheck, endRecord, silenceOf } from './book.ts';
-import { allHeld, dropAllHeld, dropHeld, findHeld, heldOf, hold } from './held.ts';
+import { acknowledgementsOf, activeSilences, armCheck, checkMs, endRecord, silenceOf } from './book.ts';
+import { allHeld, dropHeld, findHeld, isSameSource, storeHeld } from './held.ts';
 import type { SilenceRecord } from './records.ts';
-
-/** Silences end by the wall clock, which can jump, so the held events are checked regularly. */
-const checkMs = 1_000;
+import { hold, isAhead, isShared } from './sharing.ts';
 
 /** Returns the event to publish, or null if it is held back. */
 export function passGate(context: StepContext, publication: Publication, origin: Origin | null): Publication | null {
@@ -34,20 +32,18 @@ export function passGate(context: StepContext, publication: Publication, origin:
     recordHeld(context, publication, holdOf(holder));
     if (findHeld(state, publication)?.publication.level !== publication.level)
       observeHeld(context, publication, holder);
-    hold(context, { publication, origin, isSilenced: true });
+    hold(context, { publication, origin }, true);
     if (!state.silences.isCheckDue) armCheck(state, checkMs);
     return null;
   }
   const held = findHeld(state, publication);
-  const isReplaced = (one: Held): boolean => one === held || !one.isSilenced || publication.isCleared;
-  dropAllHeld(context, heldOf(state, publication).filter(isReplaced));
+  if (held !== undefined && !isAhead(state, held, publication)) dropHeld(context, held);
   if (publication.level !== 'OK') return publication;
   // Nobody needs the recovery of an alert that was never sent. It is published all the same, so that it overrules what
   // other members hold, and the owner sends it if it knows better (see `judgeMatch`).
-  const isQuiet = held?.isSilenced === true || silenceOf(state, publication, state.wallMs) !== undefined;
-  return isQuiet && (toldOf(state, publication)?.level ?? 'OK') === 'OK'
-    ? { ...publication, isStateOnly: true }
-    : publication;
+  const wasHeld = held !== undefined && (held.isSilenced || isShared(state, held));
+  const isQuiet = wasHeld || silenceOf(state, publication, state.wallMs) !== undefined;
+  return isQuiet && levelTold(state, publication) === 'OK' ? { ...publication, isStateOnly: true } : publication;
 }
 
 /** The silence or the acknowledgement that holds this event back. */
@@ -75,12 +71,19 @@ function inhibitedBy({ id, task }: InhibitingAlert): Hold {
   return { kind: 'inhibitor', id, by: task, reason: '' };
 }
 
-/** The last published event of the group. Topics without owners only know the last one of the ID. */
+/** The last published event of the source, or else of the ID. A task's own topic only knows the latter. */
 export function toldOf(state: AlertsState, publication: Publication): SeenState | undefined {
   const topic = state.topics.get(publication.topic);
   if (topic === undefined) return undefined;
-  if (topic.isInline || !state.view.isInitialized) return seenState(state, topic, publication.event);
+  if (topic.isInline) return seenState(state, topic, publication.event);
   return seenHead(state, topic, publication.event, sourceOf(publication)) ?? seenState(state, topic, publication.event);
+}
+
+/** What the handlers were last told of this source. Another source with the same ID doesn't speak for it. */
+export function levelTold(state: AlertsState, publication: Publication): Level {
+  const told = toldOf(state, publication);
+  const isOthers = told?.origin && !isSameSource(told.origin, publication) && !publication.topic.startsWith('main:');
+  return told === undefined || isOthers ? 'OK' : told.level;
 }
 
 /**
@@ -111,19 +114,27 @@ export function holdInhibited(context: StepContext, publication: Publication, by
   const known = findHeld(state, publication);
   // The node believes that it has sent the silenced level, and learns better when the silence ends.
   const isSilenced = known?.isSilenced === true;
-  const isNews = publication.level !== (toldOf(state, publication)?.level ?? 'OK');
+  const isNews = publication.level !== levelTold(state, publication);
   const isBack = !isNews && known !== undefined && known.publication.level !== publication.level;
   recordHeld(context, publication, isBack || by === undefined ? null : inhibitedBy(by));
-  if (isSilenced || isNews) return hold(context, { publication, origin: null, isSilenced });
-  if (known === undefined) return;
+  if (isSilenced || isNews) return hold(context, { publication, origin: null }, isSilenced);
+  if (known === undefined || isAhead(state, known, publication)) return;
   dropHeld(context, known);
   moveHead(context, { publication, origin: null });
 }
 
-/** Tells the owners that a level has returned to the last one sent, so that a member that lags can't reopen the past. */
-function moveHead({ state, publish }: StepContext, { publication, origin }: Omit<Held, 'isSilenced'>): void {
-  const isShared = state.view.isInitialized && state.topics.get(publication.topic)?.isInline !== true;
-  if (isShared && state.view.hasPlaces) publish({ ...publication, kind: 'change', isStateOnly: true }, origin);
+/**
+ * Tells the owners that a level has returned to the last one sent. That ends the held event on the other members, and a
+ * member that lags can't reopen the past.
+ */
+function moveHead({ state, publish }: StepContext, unsent: Pick<Held, 'publication' | 'origin'>): void {
+  if (isShared(state, unsent)) publish({ ...unsent.publication, kind: 'change', isStateOnly: true }, unsent.origin);
+}
+
+/** A deleted task's alerts stay, as stale ones. A new task with its name must not send them when their silence ends. */
+export function disownHeld(context: StepContext, task: string): void {
+  for (const one of allHeld(context.state))
+    if (one.isSilenced && one.publication.task === task) storeHeld(context, { ...one, isSilenced: false });
 }
 
 /** Hands the events whose silence is over back to their alert nodes, which answer through `releaseHeld`. */
@@ -151,15 +162,16 @@ export function releaseHeld(
     state.silences.checked = null;
     return;
   }
-  const isNews = publication.level !== (toldOf(state, publication)?.level ?? 'OK');
+  const isNews = publication.level !== levelTold(state, publication);
   if (isNews && verdict === 'inhibited') {
     if (by !== undefined) recordHeld(context, publication, inhibitedBy(by));
-    return hold(context, { ...held, isSilenced: false });
+    return storeHeld(context, { ...held, isSilenced: false });
   }
   dropHeld(context, held);
   if (verdict === 'gone') return;
   if (!isNews) return moveHead(context, held);
   // Each member publishes its own last event. The owners send only one of them.
   const asChange = { kind: 'change', stateChangesOnly: true, stateChangesIntervalNs: 0n } as const;
-  context.publish({ ...publication, ...asChange }, origin);
+  // The handlers of this topic have not heard the level that the forwarding topic had before.
+  context.publish({ ...publication, ...asChange }, origin && { ...origin, previousLevel: 'OK' });
 }

@@ -1,29 +1,42 @@
 /**
- * Holding back is not forgetting (rule D34). An event that is silenced or inhibited is still the truth, so the topic
- * shows it. It is kept apart from the published states, which say what the handlers were last told, and other members
- * don't hear of it.
+ * Holding back is not forgetting (rule D36). An event that is silenced or inhibited is still the truth, so the topic
+ * shows it. It is kept apart from the published states, which say what the handlers were last told. Every member keeps
+ * a copy (see `sharing.ts`). The later place wins, and a complete event from that place on ends it, so it needs no
+ * tombstone.
  */
 import type { StepContext } from '../context.ts';
-import { joinKey } from '../event-key.ts';
+import { joinKey, sourceOf } from '../event-key.ts';
 import type { StoredHeld } from '../peers/message-reader.ts';
-import { toWireCopy } from '../peers/wire.ts';
+import { toWireHeld } from '../peers/wire.ts';
 import type { Publication } from '../publication.ts';
-import { ofTask, type AlertsState, type Held } from '../state.ts';
+import type { AlertsState, Held, Register } from '../state.ts';
 import { ensureTopic } from '../topics/topics.ts';
 
-type Grouped = Pick<Publication, 'topic' | 'event' | 'name' | 'group'>;
+type Source = Pick<Publication, 'task' | 'name' | 'group'>;
+type Alert = Pick<Publication, 'topic' | 'event'>;
 
-export const heldRowKey = ({ topic, event, name, group }: Grouped): string => joinKey([topic, event, name, group]);
-const isGroup = (a: Grouped, b: Grouped): boolean => a.name === b.name && a.group === b.group;
+export const heldRowKey = ({ topic, event, name, group, task }: Alert & Source): string =>
+  joinKey([topic, event, name, group, task]);
+
+/** The node's number is left out, because an edit can change it. What it has held must still end then. */
+export const isSameSource = (a: Source, b: Source): boolean =>
+  a.group === b.group && a.name === b.name && a.task === b.task;
+
+/** Whether this complete event has made the held one out of date. */
+export function endsHeld({ origin, source, placeNs }: Register, { publication }: Held): boolean {
+  const isOfSource = origin === null ? source === sourceOf(publication) : isSameSource(origin, publication);
+  return isOfSource && placeNs >= publication.placeNs;
+}
+
 const none: readonly Held[] = [];
 
-/** One event for each group that has this ID, with the latest one last. */
-export function heldOf({ held }: AlertsState, { topic, event }: Pick<Grouped, 'topic' | 'event'>): readonly Held[] {
+/** One event for each source that has this ID, with the latest one last. */
+export function heldOf({ held }: AlertsState, { topic, event }: Alert): readonly Held[] {
   return held.get(topic)?.get(event) ?? none;
 }
 
-export function findHeld(state: AlertsState, of: Grouped): Held | undefined {
-  return heldOf(state, of).find(({ publication }) => isGroup(publication, of));
+export function findHeld(state: AlertsState, of: Alert & Source): Held | undefined {
+  return heldOf(state, of).find(({ publication }) => isSameSource(publication, of));
 }
 
 export function heldIn({ held }: AlertsState, topic: string): readonly Held[] {
@@ -34,38 +47,30 @@ export function allHeld(state: AlertsState): readonly Held[] {
   return [...state.held.keys()].flatMap((topic) => heldIn(state, topic));
 }
 
-export function heldOfTask(state: AlertsState, task: string): readonly Held[] {
-  return allHeld(state).filter(({ publication }) => publication.task === task);
-}
-
-/** Replaces the group's held event. */
-export function hold({ state, out }: StepContext, one: Held): void {
-  const { publication, isSilenced } = one;
-  const known = findHeld(state, publication);
+/** Replaces the source's held event on this member alone. */
+export function storeHeld({ state, out }: StepContext, one: Held): void {
   placeHeld(state, one);
-  // A repeat is not worth a write to the disk.
-  if (known?.publication.level === publication.level && known.isSilenced === isSilenced) return;
-  out.write('alert-held', heldRowKey(publication), toStoredHeld(one));
+  out.write('alert-held', heldRowKey(one.publication), toStoredHeld(one));
 }
 
-export function toStoredHeld({ publication, origin, isSilenced }: Held): StoredHeld {
-  const { trail, previousLevel } = origin ?? ofTask;
-  return { ...toWireCopy({ key: '', trail, publication, owners: [], ownersVersion: 0 }), previousLevel, isSilenced };
+export function toStoredHeld(one: Held): StoredHeld {
+  const { copy, previousLevel, isSilenced, heldWallMs } = toWireHeld(one);
+  return Object.assign(copy, { previousLevel, isSilenced, heldWallMs });
 }
 
-/** Like `hold`, but only in memory. */
+/** Like `storeHeld`, but only in memory. */
 export function placeHeld(state: AlertsState, one: Held): void {
   const { publication } = one;
   const { topic, event } = publication;
   // A task's own topic is listed only while the task runs.
   if (!topic.startsWith('main:')) ensureTopic(state, topic);
-  const others = heldOf(state, publication).filter((other) => !isGroup(other.publication, publication));
+  const others = heldOf(state, publication).filter((other) => !isSameSource(other.publication, publication));
   state.held.set(topic, (state.held.get(topic) ?? new Map()).set(event, [...others, one]));
 }
 
 export function dropHeld({ state, out }: StepContext, { publication: of }: Held): void {
   const events = state.held.get(of.topic);
-  const rest = heldOf(state, of).filter(({ publication }) => !isGroup(publication, of));
+  const rest = heldOf(state, of).filter(({ publication }) => !isSameSource(publication, of));
   if (rest.length > 0) events?.set(of.event, rest);
   else events?.delete(of.event);
   if (events?.size === 0) state.held.delete(of.topic);
@@ -74,4 +79,9 @@ export function dropHeld({ state, out }: StepContext, { publication: of }: Held)
 
 export function dropAllHeld(context: StepContext, all: readonly Held[]): void {
   for (const one of all) dropHeld(context, one);
+}
+
+/** Call this when an event is complete. */
+export function endHeld(context: StepContext, alert: Alert, complete: Register): void {
+  for (const one of heldOf(context.state, alert)) if (endsHeld(complete, one)) dropHeld(context, one);
 }

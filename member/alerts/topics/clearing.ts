@@ -3,7 +3,7 @@ import type { StepContext } from '../context.ts';
 import { ofNoNode, type Publication } from '../publication.ts';
 import { dropAllHeld, heldOf } from '../silences/held.ts';
 import type { Topic } from '../state.ts';
-import { otherOpenSources, seenState, shownState, type SeenState } from './seen.ts';
+import { otherShownSources, seenState, shownState, type SeenState } from './seen.ts';
 
 export function clearEvent(context: StepContext, id: string, event: string, evaluatedNs: bigint): void {
   const { state } = context;
@@ -29,17 +29,19 @@ function clearHere(context: StepContext, topic: Topic, event: string, evaluatedN
   const told = seenState(state, topic, event);
   const isTold = told !== undefined && told.level !== 'OK';
   const cleared = isTold ? told : shown;
-  const others = otherOpenSources(state, topic, event, cleared.level === 'OK' ? { ...cleared, origin: null } : cleared);
-  dropAllHeld(
-    context,
-    heldOf(state, { topic: id, event }).filter(({ isSilenced }) => !isSilenced),
-  );
+  const others = otherShownSources(state, topic, event, cleared);
+  const held = heldOf(state, { topic: id, event });
   const at = (head: SeenState): ClearedAt => ({
     timeNs: shown.timeNs + 1n,
-    placeNs: [head.placeNs, shown.placeNs, evaluatedNs].reduce((a, b) => (a > b ? a : b)) + 1n,
+    placeNs:
+      [head.placeNs, shown.placeNs, evaluatedNs, ...held.map(({ publication }) => publication.placeNs)].reduce((a, b) =>
+        a > b ? a : b,
+      ) + 1n,
   });
   if (cleared.level !== 'OK') publishCleared(context, id, event, cleared, at(cleared), !isTold);
   for (const other of others) publishCleared(context, id, event, other, at(other), true);
+  // What is left are recoveries that were inhibited.
+  dropAllHeld(context, heldOf(state, { topic: id, event }));
 }
 
 /**

@@ -76,7 +76,7 @@ export function hasMissedExpiry(state: AlertsState, peer: MemberId, { expiredMs 
 export function wouldBringBack(
   state: AlertsState,
   { topic, event }: Pick<WireRegister, 'topic' | 'event'>,
-  register: Register,
+  register: Pick<Register, 'level' | 'completedMs'>,
   { syncedMs }: Facts,
 ): boolean {
   const { expiredMs } = state.expiry;

@@ -4,7 +4,7 @@ import { addHandler, deleteStopped, stopHandlers } from '../delivery/handler-set
 import { followMovedHandlers, followRenamedTopics } from '../delivery/inline-backlogs.ts';
 import { joinKey } from '../event-key.ts';
 import type { HandlerSpec } from '../event.ts';
-import { dropAllHeld, heldIn, hold } from '../silences/held.ts';
+import { dropAllHeld, heldIn, storeHeld } from '../silences/held.ts';
 import type { AlertsState, Topic } from '../state.ts';
 import { newTopic, setLocalState, setRegister } from './topics.ts';
 
@@ -52,7 +52,7 @@ export function renameInline(context: StepContext, names: ReadonlyMap<string, st
   }));
   for (const id of [...names].flat()) forgetClosed(context, id);
   for (const { to, events, held } of moving) {
-    for (const one of held) hold(context, { ...one, publication: { ...one.publication, topic: to } });
+    for (const one of held) storeHeld(context, { ...one, publication: { ...one.publication, topic: to } });
     const topic = newTopic(to, true);
     for (const [event, register] of events) setLocalState(state, out, topic, event, register);
     state.closedInline.set(to, topic.events);

@@ -9,10 +9,11 @@ import type { Outgoing } from '../outgoing.ts';
 import { isBefore, isDropped, laneOf } from '../ownership/pending.ts';
 import type { Completion, EventOrigin, WireRegister } from '../peers/messages.ts';
 import type { Publication } from '../publication.ts';
-import { heldOf } from '../silences/held.ts';
+import { heldOf, isSameSource } from '../silences/held.ts';
 import {
   ofTask,
   type AlertsState,
+  type Held,
   type Pending,
   type PlacedState,
   type Register,
@@ -61,15 +62,28 @@ export function stateOfPublication(state: AlertsState, publication: Publication,
   return { level, timeNs, placeNs, durationNs, message, details, origin: originOf(state, publication, trail) };
 }
 
-/** The state that people are shown. It includes a level that this member holds back. */
+/** The state that people are shown. It includes a level that is held back. */
 export function shownState(state: AlertsState, topic: Topic, event: string): SeenState | undefined {
   const seen = seenState(state, topic, event);
-  const held = heldOf(state, { topic: topic.id, event }).at(-1);
-  if (held === undefined) return seen;
-  const { publication, origin } = held;
-  const head = seen?.origin === null || topic.isInline ? seen : seenHead(state, topic, event, sourceOf(publication));
-  const isOvertaken = state.view.isInitialized && head !== undefined && head.placeNs > publication.placeNs;
-  return isOvertaken ? seen : stateOfPublication(state, publication, (origin ?? ofTask).trail);
+  const held = heldStates(state, topic, event).at(-1);
+  if (held === undefined || seen === undefined) return held ?? seen;
+  const isOthers = seen.origin !== null && held.origin !== null && !isSameSource(seen.origin, held.origin);
+  return isOthers && seen.timeNs > held.timeNs ? seen : held;
+}
+
+/** The held events with this ID, oldest first. Those whose source has published a later event are left out. */
+export function heldStates(state: AlertsState, topic: Topic, event: string): readonly SeenState[] {
+  const all = heldOf(state, { topic: topic.id, event });
+  if (all.length === 0) return none;
+  const isOvertaken = ({ publication }: Held): boolean => {
+    const seen = seenState(state, topic, event);
+    const head = seen?.origin === null || topic.isInline ? seen : seenHead(state, topic, event, sourceOf(publication));
+    return state.view.isInitialized && head !== undefined && head.placeNs > publication.placeNs;
+  };
+  return all
+    .filter((one) => !isOvertaken(one))
+    .map(({ publication, origin }) => stateOfPublication(state, publication, (origin ?? ofTask).trail))
+    .sort((a, b) => Number(a.timeNs - b.timeNs));
 }
 
 const none: readonly SeenState[] = [];
@@ -88,6 +102,22 @@ export function otherOpenSources(
   return [...sources]
     .flatMap((source) => (source === null ? [] : (seenHead(state, topic, event, source) ?? [])))
     .filter((head) => head.level !== 'OK' && head.origin !== null);
+}
+
+/** Like `otherOpenSources`, with the levels that are held back. */
+export function otherShownSources(
+  state: AlertsState,
+  topic: Topic,
+  event: string,
+  last: SeenState,
+): readonly SeenState[] {
+  const isSame = (a: SeenState, b: SeenState): boolean =>
+    a.origin === null || b.origin === null ? a.origin === b.origin : isSameSource(a.origin, b.origin);
+  const held = heldStates(state, topic, event).filter((one) => !isSame(one, last));
+  const published = otherOpenSources(state, topic, event, last).filter(
+    (one) => !held.some((other) => isSame(one, other)),
+  );
+  return [...published, ...held.filter(({ level }) => level !== 'OK')];
 }
 
 /** The IDs in a topic of which some source's stored, pending or held level may not be OK. */

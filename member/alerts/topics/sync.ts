@@ -20,12 +20,15 @@ import type {
   SyncRequest,
   TopicDeletion,
   TopicDigest,
+  WireHeld,
   WireRegister,
 } from '../peers/messages.ts';
 import { call, isReachable } from '../peers/peers.ts';
+import { fromWireHeld, toWireHeld } from '../peers/wire.ts';
 import { mergeRecords, openRecords } from '../silences/book.ts';
-import { dropAllHeld, heldIn } from '../silences/held.ts';
+import { dropAllHeld, heldIn, heldRowKey } from '../silences/held.ts';
 import { alertKey } from '../silences/records.ts';
+import { heldHash, receiveHeld, sharedIn } from '../silences/sharing.ts';
 import type { AlertsState, Peer, SyncEntry } from '../state.ts';
 import { expiryFacts, followExpiry, hasMissedExpiry, wouldBringBack } from './expiry.ts';
 import { forgetEvents, fromWireRegister, registersHash, registersOf, toWireRegister } from './topics.ts';
@@ -35,6 +38,7 @@ const answerLimitBytes = 700_000;
 const silencesLimitBytes = 400_000;
 const digestLimitBytes = 200_000;
 const callTimeoutMs = 10_000;
+const parts: readonly SyncPosition['part'][] = ['registers', 'held', 'completions'];
 
 /** Starts fetching missing data from a peer, unless a sync with that peer is already in progress. */
 export function startSync(context: StepContext, peer: Peer): void {
@@ -49,7 +53,14 @@ function requestPart({ state, out }: StepContext, peer: Peer): void {
   // Hashing a topic again for each part would take quadratic time.
   round.digests ??= round.received === null ? digestsAfter(state, round.after) : { topics: [], upTo: null };
   const { after, digests, resume } = round;
-  const message: SyncRequest = { kind: 'sync', after, ...digests, deletions: deletionsHash(state), resume };
+  const message: SyncRequest = {
+    kind: 'sync',
+    after,
+    ...digests,
+    deletions: deletionsHash(state),
+    resume,
+    wantsHeld: true,
+  };
   out.now(call(state, { kind: 'sync', to: peer.id, sentMs: state.nowMs }, message, callTimeoutMs));
 }
 
@@ -77,7 +88,12 @@ function digestOf(state: AlertsState, id: string): TopicDigest {
   const completions: Record<string, string> = {};
   for (const [minute, [high, low, count]] of state.completedHashes.get(id) ?? [])
     completions[minute] = `${hex8(high)}${hex8(low)}.${count}`;
-  return { topic: id, registers: topic === undefined ? '' : registersHash(topic), completions };
+  return {
+    topic: id,
+    registers: topic === undefined ? '' : registersHash(topic),
+    held: heldHash(state, id),
+    completions,
+  };
 }
 
 function deletionsHash(state: AlertsState): string {
@@ -97,12 +113,14 @@ export function answerSync(state: AlertsState, request: SyncRequest, from: Membe
   const entries = (isResumed ? peer.served?.entries : undefined) ?? missingEntries(state, request, from);
   const silences = request.after === null && resume === null ? openRecords(state, silencesLimitBytes) : [];
   const registers: WireRegister[] = [];
+  const held: WireHeld[] = [];
   const completions: Completion[] = [];
   let bytes = JSON.stringify(silences).length;
   let next: SyncPosition | null = null;
   for (let entry = entries.next(); entry.done !== true; entry = entries.next()) {
     const { value, ...position } = entry.value;
     if ('outcome' in value) completions.push(value);
+    else if ('copy' in value) held.push(value);
     else registers.push(value);
     bytes += JSON.stringify(value).length;
     if (bytes <= answerLimitBytes) continue;
@@ -115,12 +133,12 @@ export function answerSync(state: AlertsState, request: SyncRequest, from: Membe
       ? []
       : [...state.deletions].map(([topic, atWallMs]) => ({ topic, atWallMs }));
   const facts = { backlogAgeMs: backlogAgeMs(state, from), ...expiryFacts(state, from) };
-  return { kind: 'sync-part', registers, completions, deletions, silences, next, ...facts };
+  return { kind: 'sync-part', registers, held, completions, deletions, silences, next, ...facts };
 }
 
 /**
- * The entries of a sync's responses, from where the previous one has ended. They are ordered by topic, then by part
- * (event states, called registers, come before completions), then by ID.
+ * The entries of a sync's responses, from where the previous one has ended. They are ordered by topic, then by part,
+ * then by ID.
  */
 function* missingEntries(state: AlertsState, request: SyncRequest, from: MemberId): Generator<SyncEntry, void> {
   const { after, upTo, resume } = request;
@@ -131,12 +149,18 @@ function* missingEntries(state: AlertsState, request: SyncRequest, from: MemberI
     if ((after !== null && id <= after) || (upTo !== null && id > upTo) || (resume !== null && id < resume.topic))
       continue;
     const isBehind = (part: SyncPosition['part'], row: string): boolean =>
-      id === resume?.topic && (part === resume.part ? row <= resume.id : part === 'registers');
+      id === resume?.topic &&
+      (part === resume.part ? row <= resume.id : parts.indexOf(part) < parts.indexOf(resume.part));
     const [topic, ours, theirs] = [state.topics.get(id), digestOf(state, id), asked.get(id)];
     const registers = topic === undefined || ours.registers === theirs?.registers ? [] : registersOf(topic);
     for (const { row, event, register } of registers.toSorted((a, b) => (a.row < b.row ? -1 : 1)))
       if (!isBehind('registers', row))
         yield { topic: id, part: 'registers', id: row, value: toWireRegister(id, event, register) };
+    // A state that the peer lacks may end its held event, and leave it without the later one on the same level.
+    const lacksHeld = request.wantsHeld === true && (ours.held !== (theirs?.held ?? '') || registers.length > 0);
+    const held = (lacksHeld ? sharedIn(state, id) : []).map((one) => ({ row: heldRowKey(one.publication), one }));
+    for (const { row, one } of held.sort((a, b) => (a.row < b.row ? -1 : 1)))
+      if (!isBehind('held', row)) yield { topic: id, part: 'held', id: row, value: toWireHeld(one) };
     const differs = (minute: string | number): boolean => ours.completions[minute] !== theirs?.completions[minute];
     const isOwner = ownersOf(id, members, state.view.redundancy).some((owner) => owner.id === from);
     if (!isOwner || !Object.keys(ours.completions).some(differs)) continue;
@@ -171,6 +195,11 @@ export function syncAnswered(context: StepContext, peer: Peer, answer: SyncAnswe
     round.received?.add(alertKey(wire));
     if (wouldBringBack(state, wire, register, answer)) continue;
     if (mergeComplete(context, wire.topic, wire.event, register)) round.registers++;
+  }
+  for (const one of (answer.held ?? []).map(fromWireHeld)) {
+    round.received?.add(alertKey(one.publication));
+    const asState = { level: one.publication.level, completedMs: one.heldWallMs };
+    if (!wouldBringBack(state, one.publication, asState, answer)) receiveHeld(context, one, peer.id);
   }
   for (const completion of answer.completions) {
     if (isCompletedForgotten(state, completion.atWallMs) || state.completed.has(completion.key)) continue;

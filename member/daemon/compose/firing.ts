@@ -8,7 +8,7 @@ import { lastResults, type Change } from '../../alerts/history/notes.ts';
 import { acknowledgementsOf, silenceOf } from '../../alerts/silences/book.ts';
 import type { AlertsState, Topic } from '../../alerts/state.ts';
 import {
-  otherOpenSources,
+  otherShownSources,
   possiblyOpen,
   shownState,
   stateOfPublication,
@@ -55,7 +55,7 @@ export function firingAlerts(state: AlertsState, wallMs: number, outlookOf: Outl
 function worstSource(state: AlertsState, topic: Topic, id: string, outlookOf: OutlookOf): SeenState | undefined {
   const last = shownState(state, topic, id);
   if (last === undefined) return undefined;
-  return otherOpenSources(state, topic, id, last).reduce(
+  return otherShownSources(state, topic, id, last).reduce(
     (worst, other) => (isAbove(other.level, worst.level) && !outlookOf(topic.id, id, other).isStale ? other : worst),
     last,
   );

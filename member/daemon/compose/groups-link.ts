@@ -1,10 +1,11 @@
 /** Runs the `group` handlers of the topics that this member owns, with what its tasks and the other members know. */
+import { currentWitnesses } from '../../alerts/groups/witnesses.ts';
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { PreparedHandler } from '../../alerts/event.ts';
 import { canGroupEnd, groupHandlers } from '../../alerts/groups/group-handlers.ts';
 import { Grouping, type Standing } from '../../alerts/groups/grouping.ts';
-import { isUnknownHere, sourceKey, type OpenAlert } from '../../alerts/groups/open-alerts.ts';
+import { sourceKey, type OpenAlert } from '../../alerts/groups/open-alerts.ts';
 import { isOwner } from '../../alerts/groups/turn.ts';
 import type { Opinion, Question, Witness } from '../../alerts/publishing/opinions.ts';
 import { questionAbout } from './alert-outlooks.ts';
@@ -73,12 +74,13 @@ export class GroupsLink {
     const questions = new Map<string, Question>();
     const evidence = {
       standingOf: (alert: OpenAlert) => this.#standingOf(alert, questions),
-      witnesses: this.#currentWitnesses(),
+      witnesses: currentWitnesses(alerts.state, this.#witnesses, peers.list()),
     };
     const reviews = Array.from(this.#groupings.values(), (grouping) => ({ grouping, ...grouping.review(evidence) }));
     const size = reviews.reduce((sum, review) => sum + review.size, 0);
     const needsAnswers = reviews.some(({ due }) => due.length > 0) || nowMs - this.#askedMs >= answersLastMs;
-    if (!hasAsked && size > 0 && needsAnswers && peers.list().length > 0) return this.#ask(questions);
+    const hasQuestions = questions.size > 0 || (size > 0 && peers.list().some((id) => !peers.sharesHeld(id)));
+    if (!hasAsked && hasQuestions && needsAnswers && peers.list().length > 0) return this.#ask(questions);
     this.#pausedUntilMs = nowMs + Math.max(shortestPauseMs, size * pausePerAlertMs);
     for (const { grouping, due } of reviews)
       for (const publication of due) {
@@ -124,19 +126,6 @@ export class GroupsLink {
     };
   }
 
-  /** What a member held back still counts after it has died, until the alert has a later event. */
-  #currentWitnesses(): readonly Witness[] {
-    const { alerts, peers } = this.#options;
-    const living = peers.list();
-    for (const [member, all] of this.#witnesses) {
-      const counts = (one: Witness): boolean =>
-        (one.isHeld || living.includes(member)) && isUnknownHere(alerts.state, one);
-      if (alerts.state.peers.has(member)) this.#witnesses.set(member, all.filter(counts));
-      else this.#witnesses.delete(member);
-    }
-    return [...this.#witnesses.values()].flat();
-  }
-
   #ask(asked: ReadonlyMap<string, Question>): void {
     const { peers, clock } = this.#options;
     const all = [...asked];
@@ -151,7 +140,8 @@ export class GroupsLink {
     for (const member of members)
       for (const [index, part] of parts.entries()) {
         const questions = part.map(([, question]) => question);
-        const request = { kind: 'opinions', questions, sources: [], wantsWitnesses: index === 0 } as const;
+        const wantsWitnesses = index === 0 && !peers.sharesHeld(member);
+        const request = { kind: 'opinions', questions, sources: [], wantsWitnesses } as const;
         peers.call(member, request, askTimeoutMs, (answer) => {
           for (const [at, [key]] of part.entries()) opinions.get(key)?.push(answer?.opinions[at] ?? null);
           if (answer !== null && index === 0) this.#witnesses.set(member, answer.witnesses ?? []);

@@ -1,12 +1,10 @@
 /** Connects the member's running tasks to its store, its topics and the same tasks on other members. */
 import type { StoreWrite } from '../../base/store.ts';
-import type { HeldVerdict } from '../../alerts/alerts-io.ts';
-import { joinKey, sourceOf } from '../../alerts/event-key.ts';
+import { joinKey } from '../../alerts/event-key.ts';
 import { canGroupEnd } from '../../alerts/groups/group-handlers.ts';
-import { witnesses } from '../../alerts/groups/open-alerts.ts';
+import { witnesses } from '../../alerts/groups/witnesses.ts';
 import type { EventOrigin } from '../../alerts/peers/messages.ts';
 import type { Publication } from '../../alerts/publication.ts';
-import type { InhibitingAlert } from '../../alerts/publishing/inhibitors.ts';
 import {
   noOpinion,
   type Opinion,
@@ -16,11 +14,8 @@ import {
   type Source,
 } from '../../alerts/publishing/opinions.ts';
 import { placeAfterSeconds } from '../../alerts/publishing/place.ts';
-import { eventState, publishedState, topicEvents } from '../../alerts/queries.ts';
-import { toldOf } from '../../alerts/silences/gate.ts';
-import { findHeld } from '../../alerts/silences/held.ts';
-import type { Held } from '../../alerts/state.ts';
-import { seenHead, type SeenState } from '../../alerts/topics/seen.ts';
+import { eventState, headForNode, publishedState, topicEvents } from '../../alerts/queries.ts';
+import type { SeenState } from '../../alerts/topics/seen.ts';
 import type { AttachedAlert, AttachedRun, LiveTask } from '../../pipeline/live-task.ts';
 import { memoryTable, TaskMemories } from '../../tasks/task-memories.ts';
 import { aboutTasks } from '../../tasks/task-warnings.ts';
@@ -31,6 +26,7 @@ import { GroupsLink } from './groups-link.ts';
 import type { TasksApi } from './member.ts';
 import { askAll, type OpinionPeers } from './opinion-peers.ts';
 import type { ClockPort } from './ports.ts';
+import { Releases } from './releases.ts';
 import { SecondOpinions } from './second-opinions.ts';
 import type { StoreLink } from './store-link.ts';
 
@@ -54,6 +50,7 @@ interface Cleared {
 
 export class LiveTasks implements TasksApi {
   readonly groups: GroupsLink;
+  readonly releases: Releases;
   readonly #options: LiveTasksOptions;
   readonly #runs = new Map<string, { readonly run: AttachedRun; readonly act: Act }>();
   readonly #memories: TaskMemories;
@@ -61,7 +58,6 @@ export class LiveTasks implements TasksApi {
   readonly #gaps: DataGaps;
   readonly #outlooks: AlertOutlooks;
   readonly #cleared: Cleared[] = [];
-  readonly #unsilenced: Held[] = [];
 
   constructor(options: LiveTasksOptions) {
     this.#options = options;
@@ -74,6 +70,13 @@ export class LiveTasks implements TasksApi {
     this.#opinions = new SecondOpinions(peers, clock);
     this.#gaps = new DataGaps(peers, clock, (source) => this.#noteGap(source));
     this.#outlooks = new AlertOutlooks(peers, clock, (question) => this.#opinionOf(question));
+    this.releases = new Releases({
+      ...options,
+      withNode: (of, work) => {
+        this.#runs.get(of.task)?.act(() => work(this.#alertOf(of)));
+        return this.#runs.has(of.task);
+      },
+    });
     this.groups = new GroupsLink({ ...options, opinionOf: (question) => this.#opinionOf(question) });
   }
 
@@ -86,12 +89,7 @@ export class LiveTasks implements TasksApi {
       isRunning: (other) => this.#runs.has(other),
       hasPlaces: () => alerts.state.view.hasPlaces,
       delayMs: () => alerts.state.view.delayPerMemberMs,
-      head: (of) => {
-        // The topic is expected to differ from a level that is silenced.
-        if (findHeld(alerts.state, of)?.isSilenced === true) return undefined;
-        const topic = alerts.state.topics.get(of.topic);
-        return topic && seenHead(alerts.state, topic, of.event, sourceOf(of));
-      },
+      head: (of, ownLevel) => headForNode(alerts.state, of, ownLevel),
       openAlerts: (topic) => (alerts.state.view.isInitialized ? (topicEvents(alerts.state, topic, 'INFO') ?? []) : []),
       isFiring: (topic, event, sinceNs) => {
         const seen = eventState(alerts.state, topic, event);
@@ -136,11 +134,6 @@ export class LiveTasks implements TasksApi {
 
   noteSynced(): void {
     for (const { run } of this.#runs.values()) for (const alert of run.alerts) alert.borrowInhibitors();
-  }
-
-  /** Like `noteCleared`, this reaches the tasks later. */
-  noteUnsilenced(held: Held): void {
-    if (this.#unsilenced.push(held) === 1) this.#options.clock.afterPendingIo(() => this.#judgeUnsilenced());
   }
 
   /** The tasks hear of it later, because one of them may be calling the alerts core right now. */
@@ -217,43 +210,6 @@ export class LiveTasks implements TasksApi {
         clearTimeoutMs,
       ),
     );
-  }
-
-  /** A forwarded event is held by an owner, which need not run its task. A member that doesn't answer may run it. */
-  #ifRunning(question: Question, then: () => void): void {
-    const { peers } = this.#options;
-    if (this.#alertOf(question) !== undefined || peers.hasOld()) return then();
-    const { task, topic, node, group, event, time } = question;
-    askAll(
-      peers,
-      { kind: 'opinions', questions: [{ task, topic, node, group, event, time }], sources: [] },
-      (answers) => {
-        if (answers.some((one) => one?.opinions[0]?.isRunning !== false)) then();
-      },
-    );
-  }
-
-  /** The events of a task that has yet to start stay held. */
-  #judgeUnsilenced(): void {
-    const { alerts } = this.#options;
-    for (const held of this.#unsilenced.splice(0)) {
-      const { publication, origin } = held;
-      const release = (verdict: HeldVerdict, by?: InhibitingAlert): void =>
-        alerts.step({ kind: 'release', held, verdict, by });
-      // A group's next review sends what is true by then.
-      if (publication.roster && origin === null) release('gone');
-      else if (publication.task === '') release('send');
-      else if (origin !== null)
-        this.#ifRunning({ ...publication, topic: origin.trail.via[0] ?? '', time: 0 }, () => release('send'));
-      else if (findHeld(alerts.state, publication) !== held) release('gone');
-      else {
-        const told = toldOf(alerts.state, publication)?.level ?? 'OK';
-        this.#runs.get(publication.task)?.act(() => {
-          const judged = this.#alertOf(publication)?.judgeHeld(publication, told);
-          release(judged?.verdict ?? 'gone', judged?.by);
-        });
-      }
-    }
   }
 
   #forgetCleared(): void {

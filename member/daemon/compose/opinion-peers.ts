@@ -8,6 +8,8 @@ export interface OpinionPeers {
   list(): readonly MemberId[];
   /** Whether some living member is too old to be asked. */
   hasOld(): boolean;
+  /** False for a member of 0.3.0 or earlier. */
+  sharesHeld(id: MemberId): boolean;
   /** `[alert] delay-per-member`. */
   delayMs(): Millis;
   /** `done` gets null if the call has failed or timed out. */

@@ -16,7 +16,7 @@ import type { ClusterError } from '../../cluster/cluster-io.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Refusal } from '../../cluster/credentials.ts';
 import type { IncomingCall } from '../../cluster/rpc-port.ts';
-import { opinionsVersion } from '../../cluster/versions.ts';
+import { heldVersion, opinionsVersion } from '../../cluster/versions.ts';
 import { AlertsLink } from './alerts-link.ts';
 import { ClusterLink, type MemberOutput } from './cluster-link.ts';
 import { clusterView, historyMembers, membersView } from './cluster-view.ts';
@@ -273,7 +273,7 @@ export class RunningMember implements Member {
         this.#onSynced?.();
       },
       onRegroup: () => this.tasks.groups.noteChange(),
-      onUnsilenced: (held) => this.tasks.noteUnsilenced(held),
+      onUnsilenced: (held) => this.tasks.releases.noteUnsilenced(held),
       onCleared: (cleared) => this.tasks.noteCleared(cleared),
       setAsideName: () => {
         const departure = this.#cluster.core.departure;
@@ -305,6 +305,7 @@ export class RunningMember implements Member {
     return {
       list: () => living().flatMap(({ record }) => (record.versions.rpc.max >= opinionsVersion ? [record.id] : [])),
       hasOld: () => living().some(({ record }) => record.versions.rpc.max < opinionsVersion),
+      sharesHeld: (id) => living().some(({ record }) => record.id === id && record.versions.rpc.max >= heldVersion),
       delayMs: () => core.settings().delayPerMemberMs,
       call: (to, message, timeoutMs, done) =>
         this.#call(to, { service: 'tasks', message }, timeoutMs, (result) =>

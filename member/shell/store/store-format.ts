@@ -2,6 +2,7 @@
  * The version of the store's rows, and the migrations between versions. To change the format, raise `store.max` in
  * `ownVersionRanges` and add a migration here. Leave `store.min` at 1, or older members reject this one (rule D7).
  */
+import { toFormat5 } from '../../alerts/format-5.ts';
 import { newerFormat } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { StoreRows, StoreWrite } from '../../base/store.ts';
@@ -29,6 +30,8 @@ export const storeFormat: StoreFormat = {
     3: () => [],
     // Format 4 adds places and expiry, and keeps silenced and inhibited events in one table.
     4: toFormat4,
+    // Format 5 keeps held events by source, and lists the names in each block of the history.
+    5: toFormat5,
   },
 };
 

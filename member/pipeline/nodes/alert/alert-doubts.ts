@@ -78,11 +78,11 @@ export class AlertDoubts {
     return events.take(state, evaluation, placeNs > head.placeNs ? placeNs : head.placeNs + 1n, true);
   }
 
-  private headOf({ id, name, group }: AlertState): SeenState | undefined {
+  private headOf({ id, name, group, level }: AlertState): SeenState | undefined {
     const { context, live, topics, groups } = this.options;
     const { topic, node } = topics;
     if (topic === '' || !live.isClustered()) return undefined;
-    const head = live.head({ topic, event: id, task: context.environment.taskId, node, name, group: group.id });
+    const head = live.head({ topic, event: id, task: context.environment.taskId, node, name, group: group.id }, level);
     return groups.isOwn(topic, head?.origin) ? head : undefined;
   }
 

@@ -1,0 +1,23 @@
+/** Migrates the rows of the alerts core from store format 4 to 5. */
+import { isObject } from '../base/shape.ts';
+import type { StoreRows, StoreWrite } from '../base/store.ts';
+import { fromStoredBlock, type StoredBlock } from './history/block.ts';
+import { namesOf } from './history/terms.ts';
+import { isStoredHeld } from './peers/message-reader.ts';
+import { heldRowKey } from './silences/held.ts';
+
+export function* toFormat5(rows: (table: string) => StoreRows): Iterable<StoreWrite> {
+  // Held events are kept for each task. Their time only has to follow the deletions of their topic, which they have outlived.
+  let heldWallMs = 0;
+  for (const table of ['alert-deletions', 'alert-expiry'])
+    for (const [, row] of rows(table))
+      if (isObject(row)) heldWallMs = Math.max(heldWallMs, Number(row['atWallMs'] ?? row['expiredMs'] ?? 0) + 1);
+  for (const [key, row] of rows('alert-held')) {
+    const value = isObject(row) ? { heldWallMs, ...row } : null;
+    if (!isStoredHeld(value)) continue;
+    yield { table: 'alert-held', key, value: null };
+    yield { table: 'alert-held', key: heldRowKey(value.publication), value };
+  }
+  for (const [key, row] of rows('history-blocks'))
+    yield { table: 'history-names', key, value: namesOf(fromStoredBlock(row as StoredBlock)) };
+}

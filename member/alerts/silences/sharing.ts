@@ -1,0 +1,78 @@
+/** Gives every member a copy of each held event, so that none is lost with the member that has held it (rule D36). */
+import type { MemberId } from '../../base/ids.ts';
+import type { StepContext } from '../context.ts';
+import { levelRank } from '../level.ts';
+import { textHash } from '../ownership/murmur3.ts';
+import { queueHeld } from '../peers/peers.ts';
+import type { Publication } from '../publication.ts';
+import type { AlertsState, Held } from '../state.ts';
+import { deletedWallMs, headsOf } from '../topics/topics.ts';
+import { checkSoon } from './book.ts';
+import { endsHeld, findHeld, heldIn, heldRowKey, placeHeld, storeHeld } from './held.ts';
+
+type Unsent = Pick<Held, 'publication' | 'origin'>;
+
+/** A group's own event is not shared, because its next review makes it again. */
+export function isShared({ view, topics }: AlertsState, { publication: { topic, roster }, origin }: Unsent): boolean {
+  const isInline = topic.startsWith('main:') || topics.get(topic)?.isInline === true;
+  return view.isInitialized && view.hasPlaces && !isInline && !(roster && origin === null);
+}
+
+/** Whether another member has held back a later event than this one. This member is lagging then. */
+export function isAhead(state: AlertsState, held: Held, { placeNs }: Publication): boolean {
+  return held.publication.placeNs > placeNs && isShared(state, held);
+}
+
+/** Holds back one of this member's events, unless a later one is known. */
+export function hold(context: StepContext, unsent: Unsent, isSilenced: boolean): void {
+  const { state } = context;
+  const { publication, origin } = unsent;
+  const heldWallMs = Math.max(state.wallMs, deletedWallMs(state, publication.topic) + 1);
+  const one = { publication, origin, isSilenced, heldWallMs };
+  const known = findHeld(state, publication);
+  const isForAll = isShared(state, one);
+  if (isForAll && (isOver(state, one) || (known !== undefined && compare(one, known) < 0))) return;
+  if (known?.publication.level !== publication.level || known.isSilenced !== isSilenced) {
+    storeHeld(context, one);
+    if (isForAll) for (const peer of state.peers.values()) queueHeld(state, peer, one);
+  } else if (isForAll && (origin !== null || publication.kind === 'summary'))
+    // Only this member sees such a repeat. It keeps the shared place, so that all members release it in one place.
+    placeHeld(state, { ...one, publication: { ...publication, placeNs: known.publication.placeNs } });
+  // A repeat is not worth a write to the disk, or a call.
+  else placeHeld(state, one);
+}
+
+/** Takes a copy from another member. Its silence may be over by now. */
+export function receiveHeld(context: StepContext, one: Held, from: MemberId): void {
+  const { state } = context;
+  const { publication } = one;
+  if (!isShared(state, one) || one.heldWallMs <= deletedWallMs(state, publication.topic) || isOver(state, one)) return;
+  const known = findHeld(state, publication);
+  const order = known === undefined ? 1 : compare(one, known);
+  if (order >= 0) state.peers.get(from)?.held.delete(heldRowKey(publication));
+  if (order <= 0) return;
+  // This member's alert node takes a silenced level for sent, until it is told that the silence is over.
+  const wasSilenced = known?.isSilenced === true && known.publication.level === publication.level;
+  storeHeld(context, { ...one, isSilenced: one.isSilenced || wasSilenced });
+  checkSoon(state, one);
+}
+
+/** Positive if `a` wins. Of two levels in one place, the higher one stands. */
+function compare({ publication: a }: Held, { publication: b }: Held): number {
+  return a.placeNs === b.placeNs ? levelRank(a.level) - levelRank(b.level) : a.placeNs > b.placeNs ? 1 : -1;
+}
+
+function isOver({ topics }: AlertsState, one: Held): boolean {
+  const topic = topics.get(one.publication.topic);
+  return topic !== undefined && headsOf(topic, one.publication.event).some((head) => endsHeld(head, one));
+}
+
+export function sharedIn(state: AlertsState, topic: string): readonly Held[] {
+  return heldIn(state, topic).filter((one) => isShared(state, one));
+}
+
+/** Places are left out, because each member has its own last repeat. */
+export function heldHash(state: AlertsState, topic: string): string {
+  const lines = sharedIn(state, topic).map(({ publication }) => `${publication.level} ${heldRowKey(publication)}`);
+  return lines.length === 0 ? '' : textHash(lines.sort().join('\n'));
+}

@@ -1,0 +1,79 @@
+/** Decides which member sends an event whose silence has ended (rule D36). The owners drop the extra copies. */
+import type { HeldVerdict } from '../../alerts/alerts-io.ts';
+import type { InhibitingAlert } from '../../alerts/publishing/inhibitors.ts';
+import type { Question } from '../../alerts/publishing/opinions.ts';
+import { levelTold } from '../../alerts/silences/gate.ts';
+import { findHeld } from '../../alerts/silences/held.ts';
+import { isShared } from '../../alerts/silences/sharing.ts';
+import type { Held } from '../../alerts/state.ts';
+import type { AttachedAlert } from '../../pipeline/live-task.ts';
+import type { AlertsLink } from './alerts-link.ts';
+import { askAll, type OpinionPeers } from './opinion-peers.ts';
+import type { ClockPort } from './ports.ts';
+
+export interface ReleasesOptions {
+  readonly alerts: AlertsLink;
+  readonly clock: ClockPort;
+  readonly peers: OpinionPeers;
+  /** Calls `work` inside the task, with the alert node if it still has it. Returns false if the task doesn't run here. */
+  readonly withNode: (of: Question, work: (node: AttachedAlert | undefined) => void) => boolean;
+}
+
+export class Releases {
+  readonly #options: ReleasesOptions;
+  readonly #unsilenced: Held[] = [];
+
+  constructor(options: ReleasesOptions) {
+    this.#options = options;
+  }
+
+  /** The tasks hear of it later, because one of them may be calling the alerts core right now. */
+  noteUnsilenced(held: Held): void {
+    if (this.#unsilenced.push(held) === 1) this.#options.clock.afterPendingIo(() => this.#judgeAll());
+  }
+
+  #judgeAll(): void {
+    const { alerts, withNode } = this.#options;
+    const elsewhere = new Map<string, Held[]>();
+    for (const held of this.#unsilenced.splice(0)) {
+      const { publication, origin } = held;
+      // A group's next review sends what is true by then.
+      if (publication.roster && origin === null) this.#release(held, 'gone');
+      else if (publication.task === '') this.#release(held, 'send');
+      else if (findHeld(alerts.state, publication) !== held) this.#release(held, 'gone');
+      else if (!withNode(questionOf(held), (node) => this.#judge(held, node)) && isShared(alerts.state, held)) {
+        const { task, topic, node } = questionOf(held);
+        const key = JSON.stringify([task, topic, node]);
+        if (elsewhere.get(key)?.push(held) === undefined) elsewhere.set(key, [held]);
+      }
+    }
+    for (const all of elsewhere.values()) this.#standIn(all);
+  }
+
+  /** The node of a forwarded event has already let it pass. Without the node, the event stays as a stale alert. */
+  #judge(held: Held, node: AttachedAlert | undefined): void {
+    if (node === undefined) return this.#release(held, 'inhibited');
+    if (held.origin !== null) return this.#release(held, 'send');
+    const { verdict, by } = node.judgeHeld(held.publication, levelTold(this.#options.alerts.state, held.publication));
+    this.#release(held, verdict, by);
+  }
+
+  /** For the events of one alert node that doesn't run here. A member that doesn't answer may be the only one that runs it. */
+  #standIn(all: readonly Held[]): void {
+    const { alerts, peers } = this.#options;
+    askAll(peers, { kind: 'opinions', questions: all.slice(0, 1).map(questionOf), sources: [] }, (answers) => {
+      const isRunning = answers.some((answer) => answer?.opinions[0]?.isRunning === true);
+      const haveAllAnswered = answers.filter((answer) => answer !== null).length === alerts.state.peers.size;
+      // A member of 0.3.0 has no copy of a forwarded event, even if it runs the task.
+      for (const held of all) if (isRunning ? held.origin !== null : !haveAllAnswered) this.#release(held, 'send');
+    });
+  }
+
+  #release(held: Held, verdict: HeldVerdict, by?: InhibitingAlert): void {
+    this.#options.alerts.step({ kind: 'release', held, verdict, by });
+  }
+}
+
+function questionOf({ publication: { task, topic, node, group, event }, origin }: Held): Question {
+  return { task, topic: origin?.trail.via[0] ?? topic, node, group, event, time: 0 };
+}
