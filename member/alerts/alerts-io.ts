@@ -56,11 +56,10 @@ export type AlertsTable =
   | 'alert-pending'
   | 'alert-completed'
   | 'alert-deliveries'
-  | 'alert-collected'
   | 'alert-announced'
   | 'alert-held'
   | 'alert-silences'
-  /** Only store format 1 has rows in this table. */
+  /** Only older store formats leave rows in this table. */
   | 'alert-retries'
   | 'alert-leaps'
   | 'history-blocks'

@@ -43,7 +43,7 @@ import type {
   RestoredTables,
 } from './alerts-io.ts';
 import type { StepContext } from './context.ts';
-import { flushAggregate } from './delivery/aggregating.ts';
+import { endInterval } from './delivery/aggregating.ts';
 import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts';
 import { dispatch, localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
 import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
@@ -288,7 +288,7 @@ function runTimer(context: StepContext, task: TimerTask): void {
     case 'pending':
       return pendingDue(context, task.key);
     case 'aggregate':
-      return flushAggregate(context, task.queue);
+      return endInterval(context, task.queue);
     case 'queue':
       return void state.changedQueues.add(task.queue);
     case 'ask-again':

@@ -243,13 +243,11 @@ describe('the first owner', () => {
     bench.step({ kind: 'handlers', specs: handlers });
     bench.join();
     for (let i = 0; i < 2; i++) bench.step(copyOf(bench, publication({ topic: mine, timeNs: at(i) }), [A, B]));
-    const gathered = (): number => [...bench.state.collections.values()].flatMap(({ events }) => events).length;
-    expect(gathered()).toBe(2);
-    for (const queue of bench.state.handlers.get(mine) ?? []) bench.state.timers.clear(queue);
+    const summaries = (outputs) =>
+      outputs.filter(({ observation }) => observation?.kind === 'published' && observation.topic === 'sum');
+    expect(summaries(bench.pass(1100))).toHaveLength(1);
     bench.nowMs += 3000;
-    bench.step({ kind: 'wake' });
-    bench.pass(1500);
-    expect(gathered()).toBe(2);
+    expect(summaries([...bench.step({ kind: 'wake' }), ...bench.pass(5000)])).toEqual([]);
   });
 
   test('D19 asks about an old copy, or any copy after a pause, and drops it if it is complete elsewhere', () => {

@@ -18,6 +18,11 @@ export function* toFormat5(rows: (table: string) => StoreRows): Iterable<StoreWr
     yield { table: 'alert-held', key, value: null };
     yield { table: 'alert-held', key: heldRowKey(value.publication), value };
   }
+  // These rows don't have their handler's definition, so they join its queue when it starts.
+  for (const [key, row] of rows('alert-collected')) {
+    yield { table: 'alert-collected', key, value: null };
+    yield { table: 'alert-retries', key: `collected ${key}`, value: Object.assign({ previousLevel: 'OK' }, row) };
+  }
   for (const [key, row] of rows('history-blocks'))
     yield { table: 'history-names', key, value: namesOf(fromStoredBlock(row as StoredBlock)) };
 }

@@ -2,6 +2,7 @@
 import type { MemberStatus } from '../base/observation.ts';
 import { compileGlob } from '../base/glob.ts';
 import { ok, type Result } from '../base/result.ts';
+import { isAggregate, untilSummaryMs } from './delivery/aggregating.ts';
 import { allQueues } from './delivery/sending.ts';
 import { sourceOf } from './event-key.ts';
 import { levelRank } from './level.ts';
@@ -130,10 +131,13 @@ export function topicOwners(state: AlertsState, topicId: string): readonly Owner
   return ownersIn(state.view, topicId).map((owner) => ({ ...owner, status: statuses.get(owner.id) ?? 'dead' }));
 }
 
+/** False for an event that only waits for the end of an `aggregate` handler's interval. */
+const isDue = (state: AlertsState, pending: Pending): boolean => untilSummaryMs(state, pending) === null;
+
 /** How many events in a topic this member has received as an owner and not completed yet. */
 export function pendingCount(state: AlertsState, topicId: string): number {
   let count = 0;
-  for (const lane of state.lanes.get(topicId)?.values() ?? []) count += lane.length;
+  for (const lane of state.lanes.get(topicId)?.values() ?? []) count += lane.filter((one) => isDue(state, one)).length;
   return count;
 }
 
@@ -155,11 +159,12 @@ export interface Waiting {
 export function waiting(state: AlertsState): Waiting {
   const { pending, outbox, nowMs } = state;
   let oldestMs = 0;
-  for (const { receivedMs } of pending.values()) oldestMs = Math.max(oldestMs, nowMs - receivedMs);
+  const owned = [...pending.values()].filter((one) => isDue(state, one));
+  for (const { receivedMs } of owned) oldestMs = Math.max(oldestMs, nowMs - receivedMs);
   let queued = 0;
-  for (const { lines } of allQueues(state))
+  for (const { lines } of allQueues(state).filter((queue) => !isAggregate(queue)))
     for (const { deliveries } of lines.values()) for (const { status } of deliveries) if (status === 'queued') queued++;
-  return { owned: pending.size, unsent: outbox.size, queued, oldestMs };
+  return { owned: owned.length, unsent: outbox.size, queued, oldestMs };
 }
 
 /** The work that a member must finish before it can leave its cluster without losing or duplicating an alert. */

@@ -4,7 +4,6 @@
  */
 import { memberId, type MemberId } from '../base/ids.ts';
 import type { AlertsTable, RestoredTables } from './alerts-io.ts';
-import { restoreCollections } from './delivery/aggregating.ts';
 import { twinKey } from './event-key.ts';
 import { completedLimit, hashCompletion } from './ownership/completed-events.ts';
 import { holdPending, newPending } from './ownership/pending.ts';
@@ -64,7 +63,6 @@ export function restoreTables(state: AlertsState, tables: RestoredTables): void 
   for (const row of rows(tables, 'alert-announced', isStoredRegister)) noteAnnounced(state, null, row);
   for (const row of rows(tables, 'alert-silences', isStoredSilence)) placeRecord(state, row);
   for (const row of rows(tables, 'alert-held', isStoredHeld)) placeHeld(state, fromWireHeld({ ...row, copy: row }));
-  restoreCollections(state, tables['alert-collected'] ?? []);
   for (const [key, row] of tables['alert-retries'] ?? []) state.oldRetries.set(key, row);
 }
 

@@ -4,7 +4,6 @@ import type { EventRef, HandlingCause } from '../base/observation.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { Leap } from './age.ts';
 import type { AlertsOptions, EventState, MembersView } from './alerts-io.ts';
-import type { Collection } from './delivery/aggregating.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery/delivery.ts';
 import type {
   Completion,
@@ -66,8 +65,6 @@ export interface AlertsState {
   readonly handlers: Map<string, readonly HandlerQueue[]>;
   /** The queues of handlers that have stopped and still have events, by `handlerName`. */
   readonly drainingQueues: Map<string, HandlerQueue>;
-  /** What each `aggregate` handler has collected, by `handlerName`. */
-  readonly collections: Map<string, Collection>;
   /** What `runQueues` must look at before the step ends. */
   readonly changedLines: Set<Line>;
   readonly changedQueues: Set<HandlerQueue>;
@@ -465,7 +462,6 @@ export function emptyState(given: AlertsOptions): AlertsState {
     history: emptyHistory(options),
     handlers: new Map(),
     drainingQueues: new Map(),
-    collections: new Map(),
     changedLines: new Set(),
     changedQueues: new Set(),
     changedPending: new Set(),

@@ -1,4 +1,4 @@
-/** An `aggregate` handler keeps what it has collected until its summary is published. */
+/** An `aggregate` handler keeps its events on all owners until their summary is published. */
 import { describe, expect, test } from 'vitest';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
@@ -48,18 +48,45 @@ describe.for([1, 3])('with %i members', (count) => {
   });
 });
 
-test('the old recoveries of an owner that returns do not end a later summary', async () => {
+test.for(['crash', 'stop', 'freeze'] as const)(
+  'the next owner sends the summary on time, and once, after a %s',
+  async (how) => {
+    const bench = await open(3);
+    const { cluster } = bench;
+    const [first] = cluster.ranked('hosts');
+    await bench.write(0, { a: 9 }, undefined, 61_000);
+    await bench.write(1, { a: 1 }, undefined, 1_000);
+    if (how === 'freeze') cluster.process(first).freeze();
+    else cluster[how](first);
+    await bench.write(2, { b: 9 }, undefined, 62_000);
+    expect(summaries(bench)).toEqual(['1 CRITICAL', '2 CRITICAL']);
+    if (how === 'freeze') cluster.process(first).thaw();
+    else await cluster.start(first);
+    await bench.wait(130_000);
+    expect(summaries(bench)).toEqual(['1 CRITICAL', '2 CRITICAL']);
+  },
+);
+
+test('a member that is removed publishes its summary first', async () => {
   const bench = await open(3);
   const { cluster } = bench;
-  const { topics } = cluster.member(0).topics.owners();
-  const owner = topics.find(({ topic }) => topic === 'hosts')?.owners[0]?.id;
-  const first = [0, 1, 2].findIndex((index) => cluster.member(index).memberId === owner);
-  await bench.write(0, { a: 9 }, undefined, 61_000);
-  await bench.write(1, { a: 1 }, undefined, 1_000);
-  cluster.crash(first);
-  await bench.write(2, { b: 9 }, undefined, 70_000);
-  await cluster.start(first);
-  await bench.wait(10_000);
-  expect(summaries(bench)).toEqual(['1 CRITICAL', '1 CRITICAL', '1 CRITICAL']);
-  expect(cluster.deliveries.at(-1)?.event.details).toBe('a is OK');
+  const [first, second] = cluster.ranked('hosts');
+  await bench.write(0, { a: 9 }, undefined, 1_000);
+  await cluster.finish(cluster.member(second).removeMember(cluster.member(first).memberId));
+  await bench.wait(1_000);
+  expect(summaries(bench)).toEqual(['1 CRITICAL']);
+  await bench.wait(130_000);
+  expect(summaries(bench)).toEqual(['1 CRITICAL']);
+});
+
+test('events that wait for their summary are no backlog, and show on members that own nothing', async () => {
+  const bench = await TaskBench.open(3, { t: script }, { redundancy: 2 });
+  const { cluster } = bench;
+  await cluster.finish(cluster.member(0).handlers.create({ ...handler, options: { ...options, interval: '600s' } }));
+  await bench.write(0, { a: 9 }, undefined, 120_000);
+  for (const index of [0, 1, 2]) {
+    expect(bench.shown(index, 'hosts')).toEqual(['a=CRITICAL']);
+    expect(cluster.member(index).warnings().join()).not.toContain('waiting');
+    expect(cluster.member(index).topics.waiting()).toEqual({ owned: 0, unsent: 0, queued: 0, oldestMs: 0 });
+  }
 });

@@ -1,126 +1,116 @@
-/** The `aggregate` handler. What it has collected stays on disk until its summary is published (rule D18). */
+/**
+ * The `aggregate` handler. Its events wait in its queue, as for a receiver that takes them all at once when an interval
+ * ends. So they stay on the disks of all owners until their summary is published (rule D18).
+ */
+import { never, type Millis } from '../../base/deadline.ts';
 import { zeroTimeNs } from '../../base/rfc3339.ts';
-import type { StoreRows } from '../../base/store.ts';
 import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
+import type { HandlerEffect } from '../event.ts';
 import { levelRank } from '../level.ts';
-import { isStoredCollected, type StoredCollected } from '../peers/message-reader.ts';
-import { fromWirePublication, toWirePublication } from '../peers/wire.ts';
 import { ofNoNode, type Level, type Publication } from '../publication.ts';
-import { sequenceRowKey } from '../publishing/outbox.ts';
-import type { AlertsState } from '../state.ts';
-import { seenState } from '../topics/seen.ts';
-import { handlerName, type HandlerQueue } from './delivery.ts';
+import type { AlertsState, Pending } from '../state.ts';
+import { shownState } from '../topics/seen.ts';
+import type { Delivery, HandlerQueue } from './delivery.ts';
+import { finish, mustSend } from './finishing.ts';
 
-/** The events that a handler has collected in its current interval. */
-export interface Collection {
-  readonly events: { readonly sequence: number; readonly publication: Publication }[];
-  /** When the first one arrived. */
-  readonly sinceWallMs: number;
-  /** True if it is from before a restart. Another owner may have published a later summary since then. */
-  readonly isRestored: boolean;
+type Aggregate = Extract<HandlerEffect, { kind: 'aggregate' }>;
+
+/** After a start or a takeover, an overdue summary waits for the rest of its events. */
+const gatherMs = 3_000;
+
+export function isAggregate({ prepared }: HandlerQueue): boolean {
+  return prepared.effect.kind === 'aggregate';
 }
 
-/** After a start, an overdue summary waits until the member has learned of the summaries of the others. */
-const firstSummaryMs = 3_000;
-
-export function collect({ state, out }: StepContext, { spec }: HandlerQueue, publication: Publication): void {
-  const sequence = state.nextDelivery++;
-  const row: StoredCollected = {
-    handler: spec.id,
-    publication: toWirePublication(publication),
-    atWallMs: state.wallMs,
-  };
-  collectionOf(state, row, false).events.push({ sequence, publication });
-  out.write('alert-collected', sequenceRowKey(sequence), row);
+function intervalMs({ prepared: { effect } }: HandlerQueue): Millis {
+  return effect.kind === 'aggregate' ? Math.max(1, Number(effect.intervalNs / 1_000_000n)) : never;
 }
 
-export function restoreCollections(state: AlertsState, rows: StoreRows): void {
-  for (const [key, row] of [...rows].sort(([a], [b]) => Number(a) - Number(b))) {
-    const sequence = Number(key);
-    if (!Number.isSafeInteger(sequence) || !isStoredCollected(row)) continue;
-    state.nextDelivery = Math.max(state.nextDelivery, sequence + 1);
-    collectionOf(state, row, true).events.push({ sequence, publication: fromWirePublication(row.publication) });
-  }
+function leftMs(state: AlertsState, { line, sinceWallMs }: Delivery): Millis {
+  return intervalMs(line.queue) - ageMs(state, sinceWallMs);
 }
 
-function collectionOf({ collections }: AlertsState, row: StoredCollected, isRestored: boolean): Collection {
-  const name = handlerName({ topic: row.publication.topic, id: row.handler });
-  const collection = collections.get(name) ?? { events: [], sinceWallMs: row.atWallMs, isRestored };
-  collections.set(name, collection);
-  return collection;
+/** If only summaries still need this event, how long the first of them may take. Otherwise null. */
+export function untilSummaryMs(state: AlertsState, { deliveries }: Pending): Millis | null {
+  const open = deliveries.filter(({ status }) => status !== 'finished');
+  if (open.length === 0 || !open.every(({ line }) => isAggregate(line.queue))) return null;
+  return Math.min(...open.map((delivery) => leftMs(state, delivery)));
 }
 
-function takeCollection({ state, out }: StepContext, name: string): Collection | undefined {
-  const collection = state.collections.get(name);
-  state.collections.delete(name);
-  for (const { sequence } of collection?.events ?? []) out.write('alert-collected', sequenceRowKey(sequence), null);
-  return collection;
+export function beginInterval(state: AlertsState, queue: HandlerQueue): void {
+  if (!isAggregate(queue)) return;
+  endIntervalAt(state, queue, state.nowMs + intervalMs(queue));
+  for (const line of queue.lines.values()) state.changedLines.add(line);
 }
 
-/** Forgets what was collected for handlers that were deleted, or have another kind now. */
-export function dropCollections(context: StepContext): void {
-  const { collections, handlers } = context.state;
-  const aggregates = [...handlers.values()].flat().filter(({ prepared }) => prepared.effect.kind === 'aggregate');
-  const kept = new Set(aggregates.map(({ spec }) => handlerName(spec)));
-  for (const name of collections.keys()) if (!kept.has(name)) takeCollection(context, name);
+function endIntervalAt({ timers }: AlertsState, queue: HandlerQueue, atMs: Millis): void {
+  queue.summaryAtMs = atMs;
+  timers.set(queue, atMs, { kind: 'aggregate', queue });
 }
 
-/** Begins an interval. A restart or an edit doesn't make the collected events wait for a whole further one. */
-export function armAggregate(state: AlertsState, queue: HandlerQueue): void {
+/** A restart, an edit or a takeover doesn't make an event wait for a whole further interval. */
+export function awaitSummary(context: StepContext, delivery: Delivery): void {
+  const { state } = context;
+  const { queue } = delivery.line;
+  if (queue.isDeleted) return finish(context, delivery, 'handler-deleted');
+  const { options, view, pendingBytes, queuedBytes } = state;
+  const isLeaving = view.members.some(({ id, mayOwn }) => id === options.self && !mayOwn);
+  const isUrgent = isLeaving || 2 * Math.max(pendingBytes, queuedBytes) >= options.queueBytesLimit;
+  const waitMs = isUrgent ? 0 : Math.max(leftMs(state, delivery), Math.min(intervalMs(queue), gatherMs));
+  if (state.nowMs + waitMs < queue.summaryAtMs) endIntervalAt(state, queue, state.nowMs + waitMs);
+}
+
+export function endInterval(context: StepContext, queue: HandlerQueue): void {
+  const { state } = context;
   const { effect } = queue.prepared;
-  if (effect.kind !== 'aggregate') return;
-  const intervalMs = Math.max(1, Number(effect.intervalNs / 1_000_000n));
-  const waitedMs = ageMs(state, state.collections.get(handlerName(queue.spec))?.sinceWallMs ?? state.wallMs);
-  const leftMs = Math.max(intervalMs - waitedMs, Math.min(intervalMs, firstSummaryMs));
-  state.timers.set(queue, state.nowMs + leftMs, { kind: 'aggregate', queue });
+  const gathered: Delivery[] = [];
+  for (const { deliveries } of queue.lines.values())
+    for (let [first] = deliveries; first?.status === 'queued'; [first] = deliveries) {
+      if (!mustSend(context, first)) continue;
+      context.storeOf(first).starting(context, first);
+      finish(context, first, 'accepted');
+      gathered.push(first);
+    }
+  if (state.handlers.get(queue.spec.topic)?.includes(queue) === true) beginInterval(state, queue);
+  else queue.summaryAtMs = never;
+  const events = gathered.sort((a, b) => a.sequence - b.sequence).map(({ publication }) => publication);
+  if (effect.kind === 'aggregate' && events.length > 0) context.publish(summaryOf(state, effect, events), null);
 }
 
 /**
- * When an interval ends, combines the collected events into one, as 1.5.4 does. The new event has the highest level,
- * the latest time, the longest duration and all rows. Its details contain the messages, one per line.
+ * Combines the events as 1.5.4 does. The summary has the highest level, the latest time, the longest duration and all
+ * rows. Its details contain the messages, one per line.
  */
-export function flushAggregate(context: StepContext, queue: HandlerQueue): void {
-  const { state } = context;
-  const collection = takeCollection(context, handlerName(queue.spec));
-  armAggregate(state, queue);
-  const { effect } = queue.prepared;
-  if (effect.kind !== 'aggregate' || collection === undefined) return;
-  const gathered = collection.events.map(({ publication }) => publication);
+function summaryOf(state: AlertsState, effect: Aggregate, events: readonly Publication[]): Publication {
   let level: Level = 'OK';
   let timeNs = zeroTimeNs;
   let durationNs = 0n;
-  for (const publication of gathered) {
+  for (const publication of events) {
     if (levelRank(publication.level) > levelRank(level)) level = publication.level;
     if (publication.timeNs > timeNs) timeNs = publication.timeNs;
     if (publication.durationNs > durationNs) durationNs = publication.durationNs;
   }
   const topic = state.topics.get(effect.topic);
-  const last = topic && seenState(state, topic, effect.event);
-  // Old recoveries must not end a later summary that another owner has sent while this member was down.
-  if (collection.isRestored && last !== undefined && last.timeNs > timeNs && levelRank(last.level) > levelRank(level))
-    level = last.level;
-  context.publish(
-    {
-      ...ofNoNode,
-      kind: 'summary',
-      topic: effect.topic,
-      event: effect.event,
-      level,
-      timeNs,
-      placeNs: last !== undefined && last.placeNs >= timeNs ? last.placeNs + 1n : timeNs,
-      durationNs,
-      message: effect.message(gathered.length),
-      details: gathered.map(({ message }) => message).join('\n'),
-      series: gathered.flatMap(({ series }) => series),
-      name: '',
-      group: '',
-      tags: {},
-      fields: {},
-      task: '',
-      recoverable: false,
-      stateChangesOnly: false,
-    },
-    null,
-  );
+  const last = topic && shownState(state, topic, effect.event);
+  return {
+    ...ofNoNode,
+    kind: 'summary',
+    topic: effect.topic,
+    event: effect.event,
+    level,
+    timeNs,
+    placeNs: last !== undefined && last.placeNs >= timeNs ? last.placeNs + 1n : timeNs,
+    durationNs,
+    message: effect.message(events.length),
+    details: events.map(({ message }) => message).join('\n'),
+    series: events.flatMap(({ series }) => series),
+    name: '',
+    group: '',
+    tags: {},
+    fields: {},
+    task: '',
+    recoverable: false,
+    stateChangesOnly: false,
+  };
 }

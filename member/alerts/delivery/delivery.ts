@@ -3,7 +3,7 @@
  * of deliveries per alert ID. Only the first delivery in a line is sent, so the events of one ID arrive in order, and
  * an ID that waits for a retry holds up no other (rule D18 in resources/docs/internals/cluster.md).
  */
-import type { Millis } from '../../base/deadline.ts';
+import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { DropReason, EventRef } from '../../base/observation.ts';
 import type { HandlerSpec, PreparedHandler } from '../event.ts';
@@ -31,6 +31,8 @@ export interface HandlerQueue {
   readonly retries: Timers<Line, Line>;
   runningCount: number;
   readonly pace: Pace;
+  /** When the interval of an `aggregate` handler ends. */
+  summaryAtMs: Millis;
   lastFailure: { readonly message: string; readonly atWallMs: number } | null;
   /** How many events the handler has given up on since the member started, and when it last did. */
   readonly givenUp: { count: number; atMs: Millis };
@@ -129,6 +131,7 @@ export function newQueue(spec: HandlerSpec, prepared: PreparedHandler, isInline:
     retries: new Timers(),
     runningCount: 0,
     pace: new Pace(),
+    summaryAtMs: never,
     lastFailure: null,
     givenUp: { count: 0, atMs: 0 },
   };

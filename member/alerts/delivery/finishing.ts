@@ -18,6 +18,19 @@ export function finish(
   context.storeOf(delivery).finished(context, delivery);
 }
 
+/** Ends the delivery if its handler must not get the event, and returns false then. */
+export function mustSend(context: StepContext, delivery: Delivery): boolean {
+  const verdict = context.storeOf(delivery).judge(context.state, delivery);
+  if (verdict.kind === 'send') {
+    if (delivery.tries === 0) delivery.previousLevel = verdict.previousLevel;
+    return true;
+  }
+  const error = verdict.kind === 'unmatched' ? verdict.error : null;
+  if (error !== null) noteAttempt(context, delivery.line.queue, delivery.ref, { durationMs: 0, error });
+  finish(context, delivery, verdict.kind, error);
+  return false;
+}
+
 /** Only takes the delivery out of its line. For an event that another owner has dealt with. */
 export function unqueue(state: AlertsState, delivery: Delivery, outcome: Outcome | null): void {
   if (delivery.status === 'finished') return;

@@ -1,8 +1,7 @@
-/** The handlers that send nothing outside: `publish`, `aggregate` and `group`. */
+/** The handlers that pass an event on at once: `publish` and `group`. */
 import type { StepContext } from '../context.ts';
 import type { Publication } from '../publication.ts';
 import type { Origin } from '../state.ts';
-import { collect } from './aggregating.ts';
 import type { HandlerQueue } from './delivery.ts';
 
 const maxHops = 16;
@@ -12,8 +11,7 @@ export function passOn(context: StepContext, queue: HandlerQueue, publication: P
   const { effect } = queue.prepared;
   if (effect.kind === 'publish') forward(context, publication, effect.topics, origin);
   // A group is computed from the topic's state, which this event has changed.
-  else if (effect.kind === 'group') context.out.now({ kind: 'regroup' });
-  else collect(context, queue, publication);
+  else context.out.now({ kind: 'regroup' });
 }
 
 /**

@@ -2,6 +2,7 @@
 import type { Millis } from '../../base/deadline.ts';
 import { formatGoDuration } from '../../base/duration.ts';
 import { ageMs } from '../age.ts';
+import { isAggregate } from './aggregating.ts';
 import type { HandlerQueue } from './delivery.ts';
 import { allQueues } from './sending.ts';
 import type { AlertsState } from '../state.ts';
@@ -30,17 +31,21 @@ const mostWarnings = 10;
 /** Sorted by topic and ID. A handler is troubled if it has events waiting, or has had a failure. */
 export function handlerBacklogs(state: AlertsState, which: 'troubled' | 'all' = 'troubled'): readonly HandlerBacklog[] {
   return allQueues(state)
-    .filter(
-      ({ size, lastFailure, givenUp }) => which === 'all' || size > 0 || lastFailure !== null || givenUp.count > 0,
-    )
+    .filter((queue) => which === 'all' || waitingIn(queue) > 0 || queue.lastFailure !== null || queue.givenUp.count > 0)
     .map((queue) => backlogOf(state, queue))
     .sort((a, b) => (a.topic === b.topic ? (a.handler < b.handler ? -1 : 1) : a.topic < b.topic ? -1 : 1));
 }
 
-function backlogOf(state: AlertsState, { spec, size, lines, lastFailure, givenUp }: HandlerQueue): HandlerBacklog {
+/** The events of an `aggregate` handler are meant to wait. */
+function waitingIn(queue: HandlerQueue): number {
+  return isAggregate(queue) ? 0 : queue.size;
+}
+
+function backlogOf(state: AlertsState, queue: HandlerQueue): HandlerBacklog {
+  const { spec, lines, lastFailure, givenUp } = queue;
   let oldest: HandlerBacklog['oldest'] = null;
   let isFailing = false;
-  for (const { deliveries } of lines.values()) {
+  for (const { deliveries } of isAggregate(queue) ? [] : lines.values()) {
     const [first] = deliveries;
     if (first === undefined) continue;
     const age = ageMs(state, first.sinceWallMs);
@@ -51,7 +56,7 @@ function backlogOf(state: AlertsState, { spec, size, lines, lastFailure, givenUp
     topic: spec.topic,
     handler: spec.id,
     kind: spec.kind,
-    waiting: size,
+    waiting: waitingIn(queue),
     oldest,
     isFailing,
     lastError: lastFailure,

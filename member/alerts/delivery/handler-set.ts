@@ -1,6 +1,6 @@
 /** Starts, changes and stops the handlers of topics. A queue outlives its handler until it is empty. */
 import type { StepContext } from '../context.ts';
-import { armAggregate, dropCollections } from './aggregating.ts';
+import { beginInterval, isAggregate } from './aggregating.ts';
 import { handlerName, newQueue, type HandlerQueue } from './delivery.ts';
 import { adoptOldRetries } from './local-deliveries.ts';
 import { retryNow } from './sending.ts';
@@ -25,7 +25,6 @@ export function replaceHandlers(context: StepContext, specs: readonly HandlerSpe
     addHandler(context, spec, false);
   }
   deleteStopped(context, (queue) => !queue.isInline);
-  dropCollections(context);
 }
 
 /** Starts a handler, with the backlog of the last one that had its ID. Reports a definition that is invalid. */
@@ -46,7 +45,7 @@ export function addHandler(context: StepContext, spec: HandlerSpec, isInline: bo
     Object.assign(queue, { spec, prepared: prepared.value, isDeleted: false });
   }
   state.handlers.set(spec.topic, [...(state.handlers.get(spec.topic) ?? []), queue]);
-  armAggregate(state, queue);
+  beginInterval(state, queue);
   // People must be able to give the target topic its handlers before the first group fires.
   if (queue.prepared.effect.kind === 'group') ensureTopic(state, queue.prepared.effect.topic);
   adoptOldRetries(context, queue);
@@ -70,7 +69,7 @@ export function stopHandlers(state: AlertsState, topic: string, isChosen: (queue
       kept.push(queue);
       continue;
     }
-    if (queue.prepared.effect.kind === 'aggregate') state.timers.clear(queue);
+    if (isAggregate(queue)) state.timers.clear(queue);
     if (queue.size > 0) state.drainingQueues.set(handlerName(queue.spec), queue);
   }
   if (kept.length === 0) state.handlers.delete(topic);
@@ -83,5 +82,6 @@ export function deleteStopped(context: StepContext, isChosen: (queue: HandlerQue
     if (queue.isDeleted || !isChosen(queue)) continue;
     queue.isDeleted = true;
     leaveHandler(context, queue);
+    for (const line of queue.lines.values()) context.state.changedLines.add(line);
   }
 }

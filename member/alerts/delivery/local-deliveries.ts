@@ -14,6 +14,7 @@ import { sequenceRowKey } from '../publishing/outbox.ts';
 import { publicationBytes } from '../size.ts';
 import type { AlertsState, Origin } from '../state.ts';
 import { fromWirePublication, toWirePublication } from '../peers/wire.ts';
+import { isAggregate } from './aggregating.ts';
 import { addDelivery, handlerName, newQueue, type Delivery, type HandlerQueue } from './delivery.ts';
 import { finish, noteAttempt, noteDrop } from './finishing.ts';
 import { passOn } from './forwarding.ts';
@@ -48,7 +49,7 @@ export function dispatch(context: StepContext, publication: Publication, ref: Ev
     if (verdict?.kind === 'unmatched') {
       if (verdict.error !== null) noteAttempt(context, queue, ref, { durationMs: 0, error: verdict.error });
       recordOutcome(context, occasion, queue, 'unmatched', verdict.error);
-    } else if (queue.prepared.effect.kind !== 'send') {
+    } else if (queue.prepared.effect.kind !== 'send' && !isAggregate(queue)) {
       recordOutcome(context, occasion, queue, 'accepted', null);
       passOn(context, queue, publication, origin);
     } else if (isFull(state, queue, publication)) {
@@ -138,7 +139,8 @@ export function restoreDeliveries(context: StepContext, rows: StoreRows): void {
 
 /**
  * Moves a handler's rows from the `alert-retries` table of store format 1 into its queue. Those rows don't say whether
- * a newer event was sent after them, so one is dropped if the alert has a different level by now.
+ * a newer event was sent after them, so one is dropped if the alert has a different level by now. What an `aggregate`
+ * handler had collected in store format 4 comes the same way, and is all kept.
  */
 export function adoptOldRetries(context: StepContext, queue: HandlerQueue): void {
   const { state, out } = context;
@@ -149,8 +151,8 @@ export function adoptOldRetries(context: StepContext, queue: HandlerQueue): void
     const publication = fromWirePublication(row.publication);
     const ref = eventRef(eventKey(publication, '0'), publication);
     const level = state.topics.get(publication.topic)?.events.get(publication.event)?.level ?? publication.level;
-    const facts = { publication, ref, previousLevel: row.previousLevel, sinceWallMs: state.wallMs };
-    if (level !== publication.level || queue.prepared.effect.kind !== 'send')
+    const facts = { publication, ref, previousLevel: row.previousLevel, sinceWallMs: row.atWallMs ?? state.wallMs };
+    if (!isAggregate(queue) && (level !== publication.level || queue.prepared.effect.kind !== 'send'))
       noteDrop(context, queue, ref, 'superseded');
     else persist(context, hold(state, queue, { ...facts, sequence: state.nextDelivery++ }));
   }

@@ -11,8 +11,9 @@ import { toAlertEvent } from '../event.ts';
 import type { AttemptedEvent, AttemptFailure, AttemptResult } from '../handler-port.ts';
 import { recordDelay } from '../history/recording.ts';
 import type { AlertsState } from '../state.ts';
+import { awaitSummary, isAggregate } from './aggregating.ts';
 import { handlerName, type Delivery, type HandlerQueue, type Line } from './delivery.ts';
-import { finish, noteAttempt } from './finishing.ts';
+import { finish, mustSend, noteAttempt } from './finishing.ts';
 import { hasNewFollower, offerFollowing } from './following.ts';
 import { passOn } from './forwarding.ts';
 import { retryDelayMs } from './pace.ts';
@@ -36,7 +37,7 @@ export function runQueues(context: StepContext): void {
 function advance(context: StepContext, line: Line): void {
   const { state } = context;
   const { queue } = line;
-  thinOut(context, line);
+  if (!isAggregate(queue)) thinOut(context, line);
   state.changedQueues.add(queue);
   queue.fresh.clear(line);
   queue.retries.clear(line);
@@ -48,20 +49,19 @@ function advance(context: StepContext, line: Line): void {
 }
 
 function needsAttempt(context: StepContext, delivery: Delivery): boolean {
-  const store = context.storeOf(delivery);
-  const verdict = store.judge(context.state, delivery);
   const { queue } = delivery.line;
-  if (verdict.kind !== 'send') {
-    if (verdict.kind === 'unmatched' && verdict.error !== null)
-      noteAttempt(context, queue, delivery.ref, { durationMs: 0, error: verdict.error });
-    finish(context, delivery, verdict.kind, verdict.kind === 'unmatched' ? verdict.error : null);
+  if (!mustSend(context, delivery)) return false;
+  if (queue.prepared.effect.kind === 'send') return true;
+  if (isAggregate(queue)) {
+    awaitSummary(context, delivery);
     return false;
   }
-  if (delivery.tries === 0) delivery.previousLevel = verdict.previousLevel;
-  if (queue.prepared.effect.kind === 'send') return true;
-  store.starting(context, delivery);
-  const { trail, cause } = present(delivery.pending, 'only shared events queue for a handler that sends nothing');
-  passOn(context, queue, delivery.publication, { trail: { ...trail, cause }, previousLevel: verdict.previousLevel });
+  context.storeOf(delivery).starting(context, delivery);
+  const { trail, cause } = present(delivery.pending, 'only shared events queue to be passed on');
+  passOn(context, queue, delivery.publication, {
+    trail: { ...trail, cause },
+    previousLevel: delivery.previousLevel ?? 'OK',
+  });
   finish(context, delivery, 'accepted');
   return false;
 }

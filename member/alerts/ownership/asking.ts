@@ -7,6 +7,7 @@ import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
 import type { StepContext } from '../context.ts';
+import { untilSummaryMs } from '../delivery/aggregating.ts';
 import { groupOfSource, joinKey } from '../event-key.ts';
 import type { AskAnswer, AskedState, UnfinishedEvent } from '../peers/messages.ts';
 import { callTimeoutMs, canAnswer, isDead, possibleHolders } from '../peers/peers.ts';
@@ -102,7 +103,10 @@ export function settle(context: StepContext, pending: Pending, round: AskRound):
   pending.asking = null;
   pending.unanswered = [...round.unanswered, ...round.awaited].filter((id) => pending.union.has(id));
   const waitMs = Math.min(round.lacksEarlier ? callTimeoutMs(state) : never, state.view.delayPerMemberMs);
-  wakePending(state, pending, state.nowMs + waitMs);
+  // Nothing happens to an event before its summary is due, unless an owner dies.
+  const restMs =
+    round.lacksEarlier || round.unanswered.length + round.awaited.size > 0 ? 0 : (untilSummaryMs(state, pending) ?? 0);
+  wakePending(state, pending, state.nowMs + Math.max(waitMs, restMs));
   if (pending.completion !== null || leavesToOthers(state, pending) || round.lacksEarlier) return;
   if (pending.hasHadTurn) announce(state, pending);
   const free = deliveries.filter((delivery) => delivery.status === 'standby' && !round.taken.has(delivery));

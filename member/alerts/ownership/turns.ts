@@ -4,6 +4,7 @@
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
+import { isAggregate } from '../delivery/aggregating.ts';
 import { complete } from './completing.ts';
 import type { StepContext } from '../context.ts';
 import type { Delivery } from '../delivery/delivery.ts';
@@ -11,6 +12,7 @@ import { finish } from '../delivery/finishing.ts';
 import { timeoutDelayMs } from '../delivery/pace.ts';
 import { isDead } from '../peers/peers.ts';
 import type { AlertsState, Pending } from '../state.ts';
+import { announce } from './progress.ts';
 
 /** The next owner asks one delay after it received the event, which may be a little before the first attempt. */
 const turnShareOfDelay = 0.75;
@@ -35,6 +37,7 @@ export function takeTurn(
     if (delivery.timeouts > 1 && !hasRefused(state, delivery))
       delivery.dueMs = state.nowMs + timeoutDelayMs(delivery.timeouts);
     state.changedLines.add(delivery.line);
+    if (isAggregate(delivery.line.queue)) announce(state, pending);
   }
 }
 

@@ -2,6 +2,7 @@ import type { MemberId } from '../../base/ids.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { AlertsTable, MembersView } from '../alerts-io.ts';
 import type { StepContext } from '../context.ts';
+import { reviewQueues } from '../delivery/sending.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';
 import { beginCatchUp } from '../ownership/catching-up.ts';
 import { removePending } from '../ownership/pending.ts';
@@ -61,7 +62,9 @@ export function followMembers(context: StepContext, view: MembersView): void {
     shareWithNewOwners(context);
   }
   if (gone.size > 0) forgetAsked(context, gone);
-  if (hasNewDead) skipDead(context);
+  if (hasNewDead || gone.size > 0) skipDead(context);
+  // A member that is being removed publishes its summaries early.
+  if (haveOwnersChanged) reviewQueues(state);
 }
 
 /** A backlog can outlive its owners, for example if members are replaced while a receiver is down (rule D20). */

@@ -311,13 +311,6 @@ export type StoredDelivery = {
   readonly isInline: boolean;
 };
 
-/** An event that an `aggregate` handler of its topic has collected. */
-export type StoredCollected = {
-  readonly handler: string;
-  readonly publication: WirePublication;
-  readonly atWallMs: number;
-};
-
 /** The rows of store format 1 have no `handlers`. */
 export type StoredPending = PublicationCopy & {
   readonly receivedWallMs?: number;
@@ -330,10 +323,13 @@ export type StoredHeld = PublicationCopy & Omit<WireHeld, 'copy'>;
 
 export type StoredRegister = WireRegister & { readonly ownSend?: OwnSend | null };
 
-/** A failed delivery in store format 1. */
-type StoredRetry = Pick<StoredDelivery, 'publication' | 'previousLevel'> & { readonly handler: string };
+/** A failed delivery in store format 1, or an event that an `aggregate` handler had collected in format 4. */
+type StoredRetry = Pick<StoredDelivery, 'publication' | 'previousLevel'> & {
+  readonly handler: string;
+  readonly atWallMs?: number;
+};
 
-const retry = shape({ publication, handler: text, previousLevel: level });
+const retry = shape({ publication, handler: text, previousLevel: level, atWallMs: added(number) });
 const delivery = shape({
   key: text,
   publication,
@@ -342,7 +338,6 @@ const delivery = shape({
   handler: shape({ id: text, topic: text, kind: text, options: nullable(shape({})), match: text }),
   isInline: flag,
 });
-const collected = shape({ handler: text, publication, atWallMs: number });
 const pending = shape({
   receivedWallMs: added(number),
   updatedWallMs: added(number),
@@ -368,7 +363,6 @@ export const isStoredRegister = (value: unknown): value is StoredRegister =>
 export const isStoredPending = (value: unknown): value is StoredPending =>
   (copy(value, 'row') ?? pending(value, 'row')) === null;
 export const isStoredDelivery = (value: unknown): value is StoredDelivery => delivery(value, 'row') === null;
-export const isStoredCollected = (value: unknown): value is StoredCollected => collected(value, 'row') === null;
 export const isStoredSilence = (value: unknown): value is SilenceRecord => silenceRecord(value, 'row') === null;
 export const isStoredHeld = (value: unknown): value is StoredHeld =>
   (copy(value, 'row') ?? shape({ previousLevel: level, isSilenced: flag, heldWallMs: number })(value, 'row')) === null;

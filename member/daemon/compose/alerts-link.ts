@@ -45,7 +45,6 @@ const tables: readonly AlertsTable[] = [
   'alert-pending',
   'alert-completed',
   'alert-deliveries',
-  'alert-collected',
   'alert-announced',
   'alert-held',
   'alert-silences',

@@ -30,7 +30,7 @@ export const storeFormat: StoreFormat = {
     3: () => [],
     // Format 4 adds places and expiry, and keeps silenced and inhibited events in one table.
     4: toFormat4,
-    // Format 5 keeps held events by source, and lists the names in each block of the history.
+    // Format 5 keeps held events by source, queues what `aggregate` had collected, and lists the names in each block of the history.
     5: toFormat5,
   },
 };
