@@ -58,6 +58,7 @@ import { askAgain, askAnswered, askFailed, doubtAll } from './ownership/asking.t
 import { advanceCatchUp, beginCatchUp, hearBacklog } from './ownership/catching-up.ts';
 import { completedKeptMs, pruneCompleted } from './ownership/completed-events.ts';
 import { receiveCompletion } from './ownership/completing.ts';
+import { noteHeadway } from './ownership/headway.ts';
 import { begin, pendingDue, receiveCopy, receiveOwn } from './ownership/owning.ts';
 import { persistPending } from './ownership/pending.ts';
 import { receiveProgress } from './ownership/progress.ts';
@@ -304,6 +305,8 @@ function runTimer(context: StepContext, task: TimerTask): void {
       pruneOutbox(state, context.out, state.options.retentionMs);
       pruneCompleted(context);
       pruneDisclaimed(state);
+      for (const [topic, { atMs }] of state.headways)
+        if (state.nowMs - atMs > pruneIntervalMs) state.headways.delete(topic);
       expireRecovered(context);
       pruneRecords(context);
       reviewQueues(state);
@@ -408,7 +411,10 @@ function answer(context: StepContext, from: MemberId, request: PeerRequest): Pee
     case 'completions':
       mergeRecords(context, request.silences ?? [], from);
       for (const one of request.held ?? []) receiveHeld(context, fromWireHeld(one), from);
-      for (const { register, ...completion } of request.completions) receiveCompletion(context, completion, register);
+      for (const { register, ...completion } of request.completions) {
+        noteHeadway(state, from, completion.topic, completion.key, request.steady?.includes(completion.topic) === true);
+        receiveCompletion(context, completion, register);
+      }
       for (const progress of request.progress) receiveProgress(context, progress);
       for (const note of request.notes ?? []) keepNote(context, note);
       return { kind: 'accepted' };
@@ -456,6 +462,7 @@ function takeAnswer(context: StepContext, from: MemberId, token: number, message
   }
   peerAnswered(peer, details);
   if ('sentMs' in details && message.kind !== 'accepted') hearBacklog(peer, details.sentMs, message.backlogAgeMs ?? 0);
+  if (details.kind === 'ask') peer.answeredMs = state.nowMs;
   if (details.kind === 'publications') acknowledged(state, out, from, details.sequences);
   else if (message.kind === 'states') askAnswered(context, from, message);
   else if (message.kind === 'sync-part') syncAnswered(context, peer, message);

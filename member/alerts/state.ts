@@ -5,6 +5,7 @@ import type { JsonValue } from '../base/store.ts';
 import type { Leap } from './age.ts';
 import type { AlertsOptions, EventState, MembersView } from './alerts-io.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery/delivery.ts';
+import type { Headway } from './ownership/headway.ts';
 import type {
   Completion,
   EventOrigin,
@@ -100,6 +101,8 @@ export interface AlertsState {
    * other member may have handled the event since then.
    */
   readonly disclaimed: Map<string, Millis>;
+  /** By topic. */
+  readonly headways: Map<string, Headway>;
   readonly completed: Map<string, Completion>;
   /** The keys of pending and completed events that differ from their twin key, by that key (see `twins.ts`). */
   readonly twins: Map<string, readonly string[]>;
@@ -341,6 +344,8 @@ export interface Peer {
   isTelling: boolean;
   readonly asks: Set<string>;
   askCalls: number;
+  /** When the peer last answered a question. */
+  answeredMs: Millis;
   readonly deletions: Set<string>;
   /** The IDs of the silences and acknowledgements to send. */
   readonly silences: Set<string>;
@@ -478,6 +483,7 @@ export function emptyState(given: AlertsOptions): AlertsState {
     lanes: new Map(),
     pendingBytes: 0,
     disclaimed: new Map(),
+    headways: new Map(),
     completed: new Map(),
     twins: new Map(),
     completedSinceWallMs: 0,

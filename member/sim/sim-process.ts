@@ -30,6 +30,9 @@ export class SimProcess {
   #dueTimers: (() => void)[] = [];
   #arrived: (() => void)[] = [];
   #afterIo: (() => void)[] = [];
+  /** What has come up while the process is at work. Null while it is idle. */
+  #backlog: (() => void)[] | null = null;
+  #workMs = 0;
 
   constructor(scheduler: Scheduler, skew: ClockSkew) {
     this.#scheduler = scheduler;
@@ -52,6 +55,8 @@ export class SimProcess {
   kill(): void {
     this.#incarnation++;
     this.#state = 'down';
+    this.#backlog = null;
+    this.#workMs = 0;
     this.#dueTimers = [];
     this.#arrived = [];
     this.#afterIo = [];
@@ -88,6 +93,22 @@ export class SimProcess {
     this.#scheduler.after(delayMs, () => this.deliver(incarnation, run));
   }
 
+  /** The process runs nothing else for this much longer, as after a long stretch of synchronous code. */
+  work(ms: number): void {
+    this.#workMs += ms;
+    if (this.#backlog !== null || ms === 0) return;
+    const backlog: (() => void)[] = [];
+    const next = (): void => {
+      if (this.#backlog !== backlog) return;
+      while (this.#workMs === 0 && backlog.length > 0) backlog.shift()?.();
+      if (this.#workMs === 0) this.#backlog = null;
+      else this.#scheduler.after(this.#workMs, next);
+      this.#workMs = 0;
+    };
+    this.#backlog = backlog;
+    this.#scheduler.after(0, next);
+  }
+
   jumpWallClock(byMs: number): void {
     this.#skew = { ...this.#skew, wallOffsetMs: this.#skew.wallOffsetMs + byMs };
   }
@@ -119,6 +140,8 @@ export class SimProcess {
   #runOrHold(incarnation: number, held: (() => void)[], run: () => void): void {
     if (incarnation !== this.#incarnation || this.#state === 'down') return;
     if (this.#state === 'frozen') held.push(run);
+    else if (this.#backlog !== null)
+      this.#backlog.push(() => (this.#state === 'frozen' ? this.#arrived.push(run) : run()));
     else run();
   }
 }

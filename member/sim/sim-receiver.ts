@@ -47,6 +47,8 @@ export interface ReceiverWitness {
 
 export class SimReceiver {
   behaviour: HandlerBehaviour = { minMs: 2, jitterMs: 20, failureRate: 0 };
+  /** The processor time that a request costs its member. */
+  workMs = 0;
   readonly faults = new Set<ReceiverFault>();
   readonly #random: Random;
   readonly #nowMs: () => number;
@@ -63,6 +65,7 @@ export class SimReceiver {
       attempt: (spec, event, done) => {
         const request = (): Delivery => ({ atMs: this.#nowMs(), member, handler: nameOf(spec), event });
         this.#witness.onAttempt?.(request());
+        process.work(this.workMs);
         const { minMs, jitterMs } = this.behaviour;
         const answerMs = minMs + randomFloat(this.#random) * jitterMs;
         const sentMs = answerMs * randomFloat(this.#random);

@@ -32,6 +32,8 @@ export interface LeavingAnswer {
 export class SimRpc {
   /** How long a member needs before it gets to a call. */
   workMs = 0;
+  /** The processor time that each event in a call costs, on both sides. */
+  entryMs = 0;
   readonly #network: SimNetwork;
   readonly #hosts = new Map<string, Host>();
   readonly #onAnswer: (leaving: LeavingAnswer) => void;
@@ -86,6 +88,7 @@ export class SimRpc {
 
   #call(own: Host, call: RpcCall<MemberRequest>, done: Done): void {
     const { incarnation } = own.process;
+    own.process.work(this.entryMs * entriesIn(call.request));
     let isDone = false;
     const end = (result: Result<MemberResponse, RpcFailure>): void => {
       if (isDone) return;
@@ -117,6 +120,7 @@ export class SimRpc {
     target.underWay.add(broken);
     if (target.isHanging) return;
     const serve = (): void => {
+      target.process.work(this.entryMs * entriesIn(call.request));
       target.serve?.(call, (answer) => {
         if (!target.underWay.delete(broken)) return;
         this.#onAnswer({ member: target.host, call, answer });
@@ -131,6 +135,14 @@ export class SimRpc {
   #host(host: string): Host {
     return present(this.#hosts.get(host), `host ${host}`);
   }
+}
+
+function entriesIn({ service, message }: MemberRequest): number {
+  if (service !== 'alerts') return 0;
+  if (message.kind === 'publications') return message.copies.length;
+  // A question also costs its answer, which has each event's state.
+  if (message.kind === 'ask') return 2 * message.keys.length;
+  return message.kind === 'completions' ? message.completions.length + (message.held?.length ?? 0) : 0;
 }
 
 const nothingKnown: KnownSecrets = { keys: () => [], joinSecret: '' };

@@ -157,6 +157,12 @@ export class SimWorld {
     for (const { process } of this.members.values()) pause(process);
   }
 
+  /** From now on, each request to a receiver and each event in a call keeps its member busy for a while. */
+  chargeForWork(costs: { readonly requestMs: number; readonly entryMs: number }): void {
+    this.receiver.workMs = costs.requestMs;
+    this.#rpc.entryMs = costs.entryMs;
+  }
+
   /** Shuts the member down cleanly, then terminates its process and calls `onDown`. */
   stop(target: SimMember, onDown: () => void): void {
     const { member } = target;

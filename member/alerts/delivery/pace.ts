@@ -44,6 +44,8 @@ export class Pace {
   tryingSinceMs: Millis | null = null;
   /** The kind of the last attempt's failure. Null if the receiver has given a final answer since. */
   failing: AttemptFailure['kind'] | null = null;
+  /** True if the last answer has refused this member, and another owner may fare better. */
+  isRefused = false;
   /** Half the window under which the receiver last failed, during the current backlog. It rises slowly. */
   #ceiling = Infinity;
 
@@ -52,7 +54,8 @@ export class Pace {
   }
 
   /** The receiver has accepted an event or refused it for good. */
-  answered(nowMs: Millis, runningCount: number): void {
+  answered(nowMs: Millis, runningCount: number, isRefused = false): void {
+    this.isRefused = isRefused;
     this.tryingSinceMs = runningCount > 0 ? nowMs : null;
     this.failing = null;
     this.retriesFromMs = 0;

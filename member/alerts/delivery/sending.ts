@@ -130,7 +130,8 @@ function attemptFailed(context: StepContext, delivery: Delivery, failure: Attemp
   delivery.failure = failure;
   if (kind === 'timeout') delivery.timeouts++;
   queue.lastFailure = { message, atWallMs: state.wallMs };
-  if (kind === 'refused' || kind === 'sender-refused') queue.pace.answered(state.nowMs, queue.runningCount);
+  if (kind === 'refused' || kind === 'sender-refused')
+    queue.pace.answered(state.nowMs, queue.runningCount, kind !== 'refused');
   else queue.pace.failed(state.nowMs, failure);
   const leftMs = state.options.handlerRetryForMs - ageMs(state, delivery.sinceWallMs);
   const reason = kind === 'refused' ? kind : queue.isDeleted ? 'handler-deleted' : leftMs <= 0 ? 'expired' : null;

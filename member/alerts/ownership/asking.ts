@@ -10,12 +10,13 @@ import type { StepContext } from '../context.ts';
 import { untilSummaryMs } from '../delivery/aggregating.ts';
 import { groupOfSource, joinKey } from '../event-key.ts';
 import type { AskAnswer, AskedState, UnfinishedEvent } from '../peers/messages.ts';
-import { callTimeoutMs, canAnswer, isDead, possibleHolders } from '../peers/peers.ts';
+import { callTimeoutMs, canAnswer, isDead, isKnownDead, possibleHolders } from '../peers/peers.ts';
 import { shareCopy } from '../publishing/outbox.ts';
 import type { AlertsState, AskReason, AskRound, Pending, Register } from '../state.ts';
 import { fromWireRegister, newerOf } from '../topics/topics.ts';
 import { claimOf } from './answering.ts';
 import { receiveCompletion } from './completing.ts';
+import { workingTowards } from './headway.ts';
 import { wakePending } from './pending.ts';
 import { announce, mergeProgress, noClaim } from './progress.ts';
 import { isStarved, starvedPatienceMs } from './starvation.ts';
@@ -75,7 +76,9 @@ export function ask(context: StepContext, pending: Pending): void {
 /** When a question's time is up. It allows for one retry, because a member that seems healthy may just be busy. */
 function endOf(state: AlertsState, { startedMs, awaited }: AskRound): Millis {
   const usualMs = 2 * callTimeoutMs(state);
-  if (!isStarved(state)) return startedMs + usualMs;
+  // The question may be waiting behind thousands of others, which the member is answering.
+  const answeredMs = Math.max(startedMs, ...[...awaited].map((id) => state.peers.get(id)?.answeredMs ?? 0));
+  if (!isStarved(state)) return Math.min(answeredMs, startedMs + starvedPatienceMs(state)) + usualMs;
   return [...awaited].some((id) => canAnswer(state, id)) ? startedMs + Math.max(usualMs, starvedPatienceMs(state)) : 0;
 }
 
@@ -109,6 +112,9 @@ export function settle(context: StepContext, pending: Pending, round: AskRound):
   wakePending(state, pending, state.nowMs + Math.max(waitMs, restMs));
   if (pending.completion !== null || leavesToOthers(state, pending) || round.lacksEarlier) return;
   if (pending.hasHadTurn) announce(state, pending);
+  // An owner that is too busy to answer is still sending.
+  const busy = workingTowards(state, pending)?.by;
+  if (busy !== undefined && pending.unanswered.includes(busy) && !isKnownDead(state, busy)) return;
   const free = deliveries.filter((delivery) => delivery.status === 'standby' && !round.taken.has(delivery));
   if (free.length > 0 || (!round.isOutranked && deliveries.every(({ status }) => status === 'finished'))) {
     const silent = pending.owners.slice(0, pending.rank).filter((id) => !round.unable.includes(id));

@@ -23,6 +23,7 @@ import {
 } from '../topics/topics.ts';
 import { rememberCompletion } from './completed-events.ts';
 import { checkOwnSend, mergeComplete, ownSendOf, renewCorrection } from './corrections.ts';
+import { isSteady, noteHeadway } from './headway.ts';
 import { removePending } from './pending.ts';
 import { joinSends, noSends } from './sends.ts';
 import { lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
@@ -49,6 +50,7 @@ export function complete(context: StepContext, pending: Pending): void {
   const own = ownSendOf(state, pending);
   const register = becomesState(pending, outcome) ? registerFor(state, pending, own) : null;
   countEvent(state);
+  noteHeadway(state, self, topic, key, isSteady(state, topic));
   removePending(state, out, pending);
   remember(context, {
     key,

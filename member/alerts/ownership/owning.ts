@@ -6,12 +6,13 @@ import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
 import { eventRef } from '../event-key.ts';
-import { possibleHolders } from '../peers/peers.ts';
+import { isKnownDead, possibleHolders } from '../peers/peers.ts';
 import { acknowledged, hasRoom, nextOwn, noteHeldBy } from '../publishing/outbox.ts';
 import type { AlertsState, AskReason, EventCopy, Pending } from '../state.ts';
 import { deletedWallMs } from '../topics/topics.ts';
 import { ask, awaitAnswers, settle, untilTurnMs } from './asking.ts';
 import { widenCompletion } from './completed-events.ts';
+import { workingTowards } from './headway.ts';
 import { holdPending, newPending, wakePending } from './pending.ts';
 import { queueForHandlers } from './shared-deliveries.ts';
 import { leavesToOthers } from './stopping.ts';
@@ -109,6 +110,9 @@ export function begin(context: StepContext, pending: Pending): void {
 export function pendingDue(context: StepContext, key: string): void {
   const pending = context.state.pending.get(key);
   if (pending === undefined) return;
-  if (pending.asking === null) ask(context, pending);
+  const working = pending.asking === null ? workingTowards(context.state, pending) : undefined;
+  if (working !== undefined && !isKnownDead(context.state, working.by))
+    wakePending(context.state, pending, working.untilMs);
+  else if (pending.asking === null) ask(context, pending);
   else if (!awaitAnswers(context.state, pending, pending.asking)) settle(context, pending, pending.asking);
 }

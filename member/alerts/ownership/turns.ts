@@ -12,10 +12,8 @@ import { finish } from '../delivery/finishing.ts';
 import { timeoutDelayMs } from '../delivery/pace.ts';
 import { isDead } from '../peers/peers.ts';
 import type { AlertsState, Pending } from '../state.ts';
+import { turnShareOfDelay } from './headway.ts';
 import { announce } from './progress.ts';
-
-/** The next owner asks one delay after it received the event, which may be a little before the first attempt. */
-const turnShareOfDelay = 0.75;
 
 /** Makes this member the sender of these deliveries. Completes the event if no handler needs it. */
 export function takeTurn(

@@ -250,6 +250,7 @@ export const peerRequests = messages<PeerRequest>({
     silences: [3, added(list(silenceRecord))],
     notes: [4, added(list(note))],
     held: [5, held],
+    steady: [6, added(list(text))],
   },
   ask: {
     keys: [1, list(text)],

@@ -53,7 +53,9 @@ export type CompletionsRequest = {
   readonly silences?: readonly SilenceRecord[];
   /** So do the notes of the history, which then reach the disk together with the completions that they describe. */
   readonly notes?: readonly Note[];
-  /** And the events that are held back. `silences` then has those that hold them. */
+  /** The topics in which the sender's handlers are getting through (see `headway.ts`). Earlier versions name none. */
+  readonly steady?: readonly string[];
+  /** Events that are held back. `silences` then has those that hold them. */
   readonly held?: readonly WireHeld[];
 };
 

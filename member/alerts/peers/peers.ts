@@ -10,6 +10,7 @@ import type { AlertsOutput } from '../alerts-io.ts';
 import { noteBytes, type Note } from '../history/notes.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { beginCatchUp, isCatchingUp } from '../ownership/catching-up.ts';
+import { isSteady } from '../ownership/headway.ts';
 import { noSends } from '../ownership/sends.ts';
 import { isStarved } from '../ownership/starvation.ts';
 import { recordsFor } from '../silences/book.ts';
@@ -56,6 +57,7 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
     isTelling: false,
     asks: new Set(),
     askCalls: 0,
+    answeredMs: 0,
     deletions: new Set(),
     silences: new Set(),
     notes: [],
@@ -237,7 +239,8 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
   if (keys.length + held.entries.length > 0) peer.toldMs = state.nowMs;
   const { id: to, halvings } = peer;
   const details: Call = { kind: 'completions', to, keys, notes: notes.entries, held: held.entries, halvings };
-  const told = { kind: 'completions', completions, progress, notes: notes.entries } as const;
+  const steady = [...new Set(completions.map(({ topic }) => topic))].filter((topic) => isSteady(state, topic));
+  const told = { kind: 'completions', completions, progress, notes: notes.entries, steady } as const;
   // Without their silences, the peer would release the events.
   const message: PeerRequest =
     held.entries.length === 0
@@ -398,6 +401,12 @@ export function possibleHolders(state: AlertsState): readonly MemberId[] {
  */
 export function isDead(state: AlertsState, peer: Peer): boolean {
   return isGone(state.view.members.find(({ id }) => id === peer.id)?.status) && !isReachable(state, peer);
+}
+
+/** Like `isDead`, but by ID. A member that was removed counts too. */
+export function isKnownDead(state: AlertsState, id: MemberId): boolean {
+  const peer = state.peers.get(id);
+  return id !== state.options.self && (peer === undefined || isDead(state, peer));
 }
 
 export function isGone(status: MemberStatus | undefined): boolean {

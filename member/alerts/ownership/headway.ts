@@ -1,0 +1,50 @@
+/**
+ * An owner that works through a long queue keeps its turn (rule D18). Its completions show that it does, so the others
+ * need not ask about each event, which would slow it down. They ask as usual about an event that it has passed over,
+ * and about all of them once its completions stop.
+ */
+import type { Millis } from '../../base/deadline.ts';
+import type { MemberId } from '../../base/ids.ts';
+import type { AlertsState, Pending } from '../state.ts';
+
+/** The last completion in a topic by an owner whose handlers were all getting through. */
+export interface Headway {
+  readonly by: MemberId;
+  readonly atMs: Millis;
+  /** When this member had received that event. */
+  readonly reachedMs: Millis;
+}
+
+/** The next owner asks one delay after it received the event, which may be a little before the first attempt. */
+export const turnShareOfDelay = 0.75;
+
+/** Whether each of this member's handlers for the topic is getting through. */
+export function isSteady({ handlers, nowMs, view }: AlertsState, topic: string): boolean {
+  const limitMs = nowMs - turnShareOfDelay * view.delayPerMemberMs;
+  const queues = handlers.get(topic) ?? [];
+  return queues.every(
+    ({ pace }) => pace.failing === null && !pace.isRefused && (pace.tryingSinceMs ?? nowMs) > limitMs,
+  );
+}
+
+/** Call this before the event leaves `pending`. */
+export function noteHeadway(state: AlertsState, by: MemberId, topic: string, key: string, wasSteady: boolean): void {
+  const { headways, pending, nowMs } = state;
+  if (wasSteady) headways.set(topic, { by, atMs: nowMs, reachedMs: pending.get(key)?.receivedMs ?? nowMs });
+  else headways.delete(topic);
+}
+
+/** The owner that is still on its way to this event, and until when that can be assumed. */
+export function workingTowards(
+  { headways, nowMs, view, options }: AlertsState,
+  { publication, receivedMs, union, hasHadTurn, deliveries }: Pending,
+): { readonly by: MemberId; readonly untilMs: Millis } | undefined {
+  const headway = headways.get(publication.topic);
+  // Members get events in slightly different orders, and completions travel in batches.
+  const slackMs = view.delayPerMemberMs / 2;
+  if (headway === undefined || !union.has(headway.by)) return undefined;
+  const { by, atMs, reachedMs } = headway;
+  if (nowMs >= atMs + slackMs || reachedMs >= receivedMs + slackMs) return undefined;
+  const isLeftOut = by === options.self && (!hasHadTurn || deliveries.some(({ status }) => status === 'standby'));
+  return isLeftOut ? undefined : { by, untilMs: atMs + slackMs };
+}
