@@ -1,5 +1,6 @@
 /** Every owner of the source topic computes its groups. This says how long one leaves a due event to the others. */
 import type { Millis } from '../../base/deadline.ts';
+import { catchUpPatienceMs } from '../ownership/catching-up.ts';
 import { isDead, isReachable, possibleHolders } from '../peers/peers.ts';
 import { currentOwners } from '../publishing/outbox.ts';
 import type { AlertsState } from '../state.ts';
@@ -19,7 +20,9 @@ export function turnMs(state: AlertsState, topic: string): Millis {
 /** Whether this member may lack alerts that the others have: after a start, a pause or lost contact. */
 export function isBehind(state: AlertsState): boolean {
   if (!state.view.isInitialized || state.peers.size === 0) return false;
-  if (state.syncedWallMs === null || state.nowMs < state.doubtUntilMs) return true;
+  // A lone survivor never syncs, and must still be able to end a group.
+  const isStarting = state.syncedWallMs === null && state.nowMs - state.startedMs < catchUpPatienceMs(state);
+  if (isStarting || state.nowMs < state.doubtUntilMs) return true;
   const isSyncing = [...state.peers.values()].some((peer) => peer.sync !== null && isReachable(state, peer));
   return isSyncing || possibleHolders(state).length > 0;
 }

@@ -17,14 +17,14 @@ export function beginCatchUp({ nowMs }: AlertsState, peer: Peer): void {
 }
 
 /** A peer that hands nothing over for this long can't reach this member, and new alerts must not wait for it. */
-function patienceMs({ view }: AlertsState): Millis {
+export function catchUpPatienceMs({ view }: AlertsState): Millis {
   return Math.max(10_000, 3 * view.delayPerMemberMs);
 }
 
 export function isCatchingUp(state: AlertsState, { catchUp, hasCalled }: Peer): boolean {
   // A peer that has not got through to this member yet may still be collecting a backlog.
   if (catchUp === null || (catchUp.isBacklogOver && hasCalled)) return false;
-  return state.nowMs - catchUp.advancedMs < patienceMs(state);
+  return state.nowMs - catchUp.advancedMs < catchUpPatienceMs(state);
 }
 
 /** Called when this member has accepted events from the peer, of which the oldest has the given time. */
