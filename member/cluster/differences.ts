@@ -137,6 +137,14 @@ function aboutServices(members: readonly ComparedMember[], uses: readonly Servic
   });
 }
 
+/** Whether the owners may send with other values. An option that is meant to differ counts too. */
+export function mayDiffer(members: readonly ComparedMember[], use: ServiceUse): boolean {
+  const isIntended = ({ section, element, option, digest }: SetupOption): boolean =>
+    digest === '' && section === use.section && element === use.element && !use.overridden.includes(option);
+  const owners = members.filter(({ id }) => use.owners.includes(id));
+  return unlikeOptions(members, use).length > 0 || owners.some(({ setup }) => setup?.options.some(isIntended));
+}
+
 function placeOf({ section, element }: ServiceUse): string {
   return element === '' ? `[${section}]` : `[[${section}]] ${JSON.stringify(element)}`;
 }

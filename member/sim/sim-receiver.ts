@@ -18,6 +18,7 @@ const failures = {
   down: { kind: 'unavailable', message: 'connection refused' },
   'status-503': { kind: 'unavailable', message: 'status 503' },
   'status-429': { kind: 'throttled', message: 'status 429', retryAfterMs: 2_000 },
+  'status-400': { kind: 'refused', message: 'status 400' },
   'status-403': { kind: 'sender-refused', message: 'status 403' },
   hang: { kind: 'timeout', message: 'timeout' },
 } as const satisfies Record<string, AttemptFailure>;

@@ -1,3 +1,4 @@
+import type { HandlerSpec } from '../../alerts/event.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Observation } from '../../base/observation.ts';
 import type { JsonValue, StoreWrite } from '../../base/store.ts';
@@ -10,7 +11,7 @@ import type {
   RestoredTables,
 } from '../../alerts/alerts-io.ts';
 import { createAlerts, type Alerts } from '../../alerts/alerts.ts';
-import type { HandlerPort } from '../../alerts/handler-port.ts';
+import type { AttemptFailure, HandlerPort } from '../../alerts/handler-port.ts';
 import { mayStop } from '../../alerts/ownership/stopping.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/peers/messages.ts';
 import type { SilenceRecord } from '../../alerts/silences/records.ts';
@@ -26,6 +27,8 @@ export interface AlertsLinkOptions {
   readonly clock: ClockPort;
   readonly store: StoreLink;
   readonly handlers: HandlerPort;
+  /** Whether the owners have different settings for the handler's service. */
+  readonly mayDiffer: (handler: HandlerSpec) => boolean;
   readonly send: (to: MemberId, message: PeerRequest, timeoutMs: number, done: (result: CallResult) => void) => void;
   readonly onObservation: (observation: Observation) => void;
   readonly onSynced: () => void;
@@ -130,13 +133,19 @@ export class AlertsLink {
     }
   }
 
+  /** A service may answer a wrong key with a 400. If the owners' settings differ, each must try once (rule D18). */
+  #weigh(handler: HandlerSpec, failure: AttemptFailure | null): AttemptFailure | null {
+    const isOwn = failure?.kind === 'refused' && this.#options.mayDiffer(handler);
+    return isOwn ? { ...failure, kind: 'sender-refused' } : failure;
+  }
+
   #performOne(output: AlertsOutput): void {
     const { store, handlers, onObservation, onSynced, send } = this.#options;
     switch (output.kind) {
       case 'attempt': {
         const { attempt, handler, event } = output;
         return handlers.attempt(handler, event, ({ failure, durationMs }) =>
-          this.step({ kind: 'attempted', attempt, failure, durationMs }),
+          this.step({ kind: 'attempted', attempt, failure: this.#weigh(handler, failure), durationMs }),
         );
       }
       case 'persist':

@@ -265,6 +265,7 @@ export class RunningMember implements Member {
       clock: this.#ports.clock,
       store: this.#store,
       handlers: this.#ports.handlers,
+      mayDiffer: (handler) => this.setups.mayDiffer(handler),
       send: (to, message, timeoutMs, done) => this.#callPeer(to, message, timeoutMs, done),
       onObservation: (observation) => this.observations.add(observation),
       onSynced: () => {

@@ -5,7 +5,13 @@ import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Observation } from '../../base/observation.ts';
 import type { Cluster, SeenMember } from '../../cluster/cluster.ts';
-import { findDifferences, type Difference, type ServiceUse } from '../../cluster/differences.ts';
+import {
+  findDifferences,
+  mayDiffer,
+  type ComparedMember,
+  type Difference,
+  type ServiceUse,
+} from '../../cluster/differences.ts';
 import type { Setup, SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
 import { setupsVersion } from '../../cluster/versions.ts';
 import type { ClockPort, Timer } from './ports.ts';
@@ -39,6 +45,7 @@ export class SetupWatch {
   #timer: Timer | undefined;
   /** The setups that were compared last. Null if the members or the handlers have changed since. */
   #compared: readonly (Setup | null)[] | null = null;
+  #members: readonly ComparedMember[] = [];
   #differences: readonly Difference[] = [];
   #sinceMs = new Map<string, Millis>();
   #lasting: readonly Difference[] = [];
@@ -77,6 +84,12 @@ export class SetupWatch {
     return this.#differences;
   }
 
+  /** Whether another owner may send this handler's events with other settings, such as a newer key. */
+  mayDiffer(handler: HandlerSpec): boolean {
+    const service = this.#running?.source.serviceOf(handler) ?? null;
+    return service !== null && mayDiffer(this.#members, { ...service, owners: this.#options.ownersOf(handler.topic) });
+  }
+
   /** The differences that have outlasted the grace period, each with only the subjects that have. */
   lasting(): readonly Difference[] {
     return this.#lasting;
@@ -112,6 +125,7 @@ export class SetupWatch {
     const others = this.#others();
     if (others.length === 0) {
       exchange.clear();
+      this.#members = [];
       this.#differences = [];
       return this.#sinceMs.clear();
     }
@@ -126,6 +140,7 @@ export class SetupWatch {
     const before = this.#compared;
     if (before !== null && setups.every((setup, index) => setup === before[index])) return;
     this.#compared = setups;
+    this.#members = members;
     const uses = cluster.handlers().flatMap((handler) => {
       const service = source.serviceOf(handler);
       return service === null ? [] : [{ ...service, owners: ownersOf(handler.topic) }];
