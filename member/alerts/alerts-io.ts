@@ -203,12 +203,15 @@ export type AlertsOutput =
   | { readonly kind: 'regroup' }
   /** This member has synced with all other live members, so it may now own topics (rule D20). */
   | { readonly kind: 'synced' }
+  /** This member has joined a cluster, whose handlers have not been told of its alerts. */
+  | { readonly kind: 'joined' }
   /**
-   * This member was removed from the cluster. The caller must save these rows in `removed/` (rule D11). The tables have
-   * already been emptied.
+   * This member has joined a cluster, or was removed from one. The caller must save these rows in `removed/` (rules D9
+   * and D11). They have already been deleted.
    */
   | {
       readonly kind: 'set-aside';
+      readonly isJoining: boolean;
       readonly rows: readonly (readonly [table: AlertsTable, key: string, value: JsonValue])[];
     };
 

@@ -7,7 +7,7 @@ import type { JsonValue } from '../base/store.ts';
 import type { Level, Publication } from '../alerts/publication.ts';
 import type { Doubt } from '../alerts/publishing/decision.ts';
 import type { InhibitingAlert } from '../alerts/publishing/inhibitors.ts';
-import type { Opinion, Question } from '../alerts/publishing/opinions.ts';
+import type { Opinion, Question, WatchedGroup } from '../alerts/publishing/opinions.ts';
 import type { SeenState } from '../alerts/topics/seen.ts';
 import type { Dbrp } from './definition.ts';
 
@@ -51,6 +51,7 @@ export interface AttachedRun {
   /** Where the task's points come from. Empty for a batch task. */
   readonly sources: readonly Dbrp[];
   readonly alerts: readonly AttachedAlert[];
+  readonly deadmen: readonly AttachedDeadman[];
   /** Called during and after a gap in the data that only this member has. */
   noteGap(): void;
   isWarmingUp(): boolean;
@@ -67,8 +68,20 @@ export interface AttachedAlert {
   judgeHeld(held: Publication, told: Level): HeldJudgement;
   /** Call this when the member may have learned of open alerts that the node has not seen. */
   borrowInhibitors(): void;
+  /** The member has joined a cluster, whose handlers have not been told what the node has sent. */
+  noteJoined(): void;
   /** Forgets the groups whose open alert has this ID. */
   forget(event: string): void;
+}
+
+/** A `stats` node that feeds an alert, and reports its groups even when they have no more data. */
+export interface AttachedDeadman {
+  /** See `GroupsQuestion`. */
+  readonly lineage: string;
+  /** False if it has started without any memory. */
+  readonly hasPast: boolean;
+  groups(from: number, count: number): readonly WatchedGroup[];
+  watch(groups: readonly WatchedGroup[]): void;
 }
 
 export interface HeldJudgement {

@@ -13,6 +13,7 @@ import { saveExpiry } from '../topics/expiry.ts';
 import { pruneAnnounced } from '../topics/seen.ts';
 import { startSync } from '../topics/sync.ts';
 import { registersOf, toWireRegister } from '../topics/topics.ts';
+import { isNewcomer, setOwnStatesAside } from './joining.ts';
 import { isGone, newPeer, queueNote, resume } from './peers.ts';
 
 /**
@@ -28,6 +29,7 @@ export function followMembers(context: StepContext, view: MembersView): void {
     if (before.isInitialized) setAside(context);
     return;
   }
+  if (!before.isInitialized && isNewcomer(state)) setOwnStatesAside(context);
   const wasGone = new Set(before.members.filter(({ status }) => isGone(status)).map(({ id }) => id));
   const wasAlive = new Set(before.members.filter(({ status }) => status === 'alive').map(({ id }) => id));
   const haveOwnersChanged = !before.isInitialized || view.ownersVersion !== before.ownersVersion;
@@ -127,5 +129,5 @@ function setAside(context: StepContext): void {
   state.ownPublications.length = 0;
   state.syncedWallMs = null;
   saveExpiry({ state, out }, { expiredMs: 0, syncedMs: {} });
-  out.afterDisk({ kind: 'set-aside', rows });
+  out.afterDisk({ kind: 'set-aside', rows, isJoining: false });
 }

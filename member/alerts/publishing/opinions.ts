@@ -66,11 +66,23 @@ export type Witness = {
   readonly isHeld: boolean;
 };
 
+/** A group that a deadman watches. `name` is its measurement, if `byName` is true. */
+export type WatchedGroup = {
+  readonly name: string;
+  readonly byName: boolean;
+  readonly tagNames: readonly string[];
+  readonly tagValues: readonly string[];
+};
+
+/** Asks for a deadman's groups, from this position on. `lineage` is equal for two deadmen that watch the same points. */
+export type GroupsQuestion = { readonly task: string; readonly lineage: string; readonly from: number };
+
 export type OpinionsRequest = {
   readonly kind: 'opinions';
   readonly questions: readonly Question[];
   readonly sources: readonly Source[];
   readonly wantsWitnesses?: boolean;
+  readonly groupsOf?: GroupsQuestion | null;
 };
 
 /** Has one entry for each entry of the request. */
@@ -79,6 +91,8 @@ export type OpinionsAnswer = {
   readonly opinions: readonly Opinion[];
   readonly arrivals: readonly Arrival[];
   readonly witnesses?: readonly Witness[];
+  /** Empty after the last one. */
+  readonly groups?: readonly WatchedGroup[];
 };
 
 const question = message<Question>({
@@ -108,11 +122,24 @@ const witness = message<Witness>({
   isHeld: [6, flag],
 });
 
+const groupsQuestion = message<GroupsQuestion>({
+  task: [1, text],
+  lineage: [2, text],
+  from: [3, integer(0, 2 ** 32 - 1)],
+});
+const watchedGroup = message<WatchedGroup>({
+  name: [1, text],
+  byName: [2, flag],
+  tagNames: [3, list(text)],
+  tagValues: [4, list(text)],
+});
+
 export const opinionsRequest = messages<OpinionsRequest>({
   opinions: {
     questions: [1, list(question)],
     sources: [2, list(message<Source>({ db: [1, text], rp: [2, text] }))],
     wantsWitnesses: [3, added(flag)],
+    groupsOf: [4, added(nullable(groupsQuestion))],
   },
 }).opinions;
 
@@ -121,5 +148,6 @@ export const opinionsAnswer = messages<OpinionsAnswer>({
     opinions: [1, list(opinion)],
     arrivals: [2, list(message<Arrival>({ agoMs: [1, number] }))],
     witnesses: [3, added(list(witness))],
+    groups: [4, added(list(watchedGroup))],
   },
 }).opinions;

@@ -32,11 +32,12 @@ export interface AlertsLinkOptions {
   readonly send: (to: MemberId, message: PeerRequest, timeoutMs: number, done: (result: CallResult) => void) => void;
   readonly onObservation: (observation: Observation) => void;
   readonly onSynced: () => void;
+  readonly onJoined: () => void;
   readonly onRegroup: () => void;
   readonly onCleared: (cleared: AlertsOutput & { readonly kind: 'cleared' }) => void;
   readonly onUnsilenced: (held: Held) => void;
-  /** Returns the name under which to save this member's topic state when it is removed from the cluster (rule D11). */
-  readonly setAsideName: () => string;
+  /** Returns the name under which to save this member's topic state when it joins or is removed (rules D9 and D11). */
+  readonly setAsideName: (isJoining: boolean) => string;
 }
 
 const tables: readonly AlertsTable[] = [
@@ -164,26 +165,27 @@ export class AlertsLink {
         return this.#options.onUnsilenced(output.held);
       case 'regroup':
         return this.#options.onRegroup();
+      case 'joined':
+        return this.#options.onJoined();
       case 'synced':
         return onSynced();
       case 'set-aside':
-        // This member was removed from the cluster, so export the alert data that it held to files. `withSetAside` has
-        // already saved a backup of that data in the store.
+        // `withSetAside` has already saved a backup of that data in the store.
         return store.exportSetAside();
     }
   }
 }
 
 /**
- * When this member is removed from the cluster, its alert tables are emptied and a backup of their rows is kept (rule
+ * When this member joins a cluster or is removed, its topics are emptied and a backup of their rows is kept (rule
  * D11). This function writes the backup in the same transaction that empties the tables, so a crash can't lose the
  * rows.
  */
-function withSetAside(outputs: readonly AlertsOutput[], name: () => string): readonly AlertsOutput[] {
+function withSetAside(outputs: readonly AlertsOutput[], name: (isJoining: boolean) => string): readonly AlertsOutput[] {
   const aside = outputs.find((output) => output.kind === 'set-aside');
   if (aside === undefined) return outputs;
   const rows: JsonValue = aside.rows.map(([table, key, value]) => ({ table, key, value }));
-  const write: StoreWrite = { table: 'set-aside', key: name(), value: rows };
+  const write: StoreWrite = { table: 'set-aside', key: name(aside.isJoining), value: rows };
   return outputs.map((output) =>
     output.kind === 'persist'
       ? { ...output, batch: { ...output.batch, writes: [...output.batch.writes, write] } }

@@ -29,6 +29,7 @@ import type { ClockPort } from './ports.ts';
 import { Releases } from './releases.ts';
 import { SecondOpinions } from './second-opinions.ts';
 import type { StoreLink } from './store-link.ts';
+import { WatchedGroups } from './watched-groups.ts';
 
 export interface LiveTasksOptions {
   readonly alerts: AlertsLink;
@@ -57,7 +58,11 @@ export class LiveTasks implements TasksApi {
   readonly #opinions: SecondOpinions;
   readonly #gaps: DataGaps;
   readonly #outlooks: AlertOutlooks;
+  readonly #watched: WatchedGroups;
   readonly #cleared: Cleared[] = [];
+  /** The tasks that were deleted since this member started. Their deadmen are meant to forget. */
+  readonly #deleted = new Set<string>();
+  #hasJoined = false;
 
   constructor(options: LiveTasksOptions) {
     this.#options = options;
@@ -70,6 +75,11 @@ export class LiveTasks implements TasksApi {
     this.#opinions = new SecondOpinions(peers, clock);
     this.#gaps = new DataGaps(peers, clock, (source) => this.#noteGap(source));
     this.#outlooks = new AlertOutlooks(peers, clock, (question) => this.#opinionOf(question));
+    this.#watched = new WatchedGroups(peers, clock, ({ task, lineage }) => {
+      const running = this.#runs.get(task);
+      const deadman = running?.run.deadmen.find((one) => one.lineage === lineage);
+      return running && deadman && { deadman, act: running.act };
+    });
     this.releases = new Releases({
       ...options,
       withNode: (of, work) => {
@@ -112,6 +122,7 @@ export class LiveTasks implements TasksApi {
 
   forget(task: string): void {
     this.#memories.forget(task);
+    this.#deleted.add(task);
     this.#options.alerts.step({ kind: 'task-ended', task });
   }
 
@@ -132,8 +143,16 @@ export class LiveTasks implements TasksApi {
     this.#forgetCleared();
   }
 
+  noteJoined(): void {
+    this.#hasJoined = true;
+    for (const { run } of this.#runs.values()) for (const alert of run.alerts) alert.noteJoined();
+  }
+
   noteSynced(): void {
     for (const { run } of this.#runs.values()) for (const alert of run.alerts) alert.borrowInhibitors();
+    for (const [task, { run }] of this.#hasJoined ? this.#runs : [])
+      for (const deadman of run.deadmen) this.#watched.fetch(task, deadman);
+    this.#hasJoined = false;
   }
 
   /** The tasks hear of it later, because one of them may be calling the alerts core right now. */
@@ -149,15 +168,26 @@ export class LiveTasks implements TasksApi {
     return this.#outlooks.of(topic, event, seen, state.topics.get(seen.origin?.via ?? topic)?.isInline !== true);
   }
 
-  answer({ questions, sources, wantsWitnesses }: OpinionsRequest): OpinionsAnswer {
+  answer({ questions, sources, wantsWitnesses, groupsOf }: OpinionsRequest): OpinionsAnswer {
     const opinions = questions.map((question) => this.#opinionOf(question));
     const arrivals = sources.map((source) => this.#gaps.arrival(source));
     const open = wantsWitnesses === true ? witnesses(this.#options.alerts.state) : [];
-    return { kind: 'opinions', opinions, arrivals, witnesses: open };
+    return {
+      kind: 'opinions',
+      opinions,
+      arrivals,
+      witnesses: open,
+      groups: groupsOf ? this.#watched.answer(groupsOf) : [],
+    };
   }
 
   warnings(): readonly string[] {
     return this.#gaps.warnings();
+  }
+
+  /** What the tasks still need from the other members. */
+  lacks(): readonly string[] {
+    return this.#watched.isFetching ? ['this member is fetching the hosts that its deadmen must watch'] : [];
   }
 
   warmUpWarnings(): readonly string[] {
@@ -172,6 +202,7 @@ export class LiveTasks implements TasksApi {
   stop(): void {
     this.#gaps.stop();
     this.groups.stop();
+    this.#watched.stop();
   }
 
   #attach(task: string, run: AttachedRun, act: Act): () => void {
@@ -180,6 +211,8 @@ export class LiveTasks implements TasksApi {
       if (inlineTopic !== '') this.#options.alerts.step({ kind: 'name-inline', topic: inlineTopic, named: topic });
     for (const alert of run.alerts) alert.borrowInhibitors();
     this.#options.alerts.step({ kind: 'task-started' });
+    for (const deadman of run.deadmen)
+      if (!deadman.hasPast && !this.#deleted.has(task)) this.#watched.fetch(task, deadman);
     const unwatch = run.sources.map((source) => this.#gaps.watch(source));
     return () => {
       this.#runs.delete(task);

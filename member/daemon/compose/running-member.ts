@@ -148,7 +148,7 @@ export class RunningMember implements Member {
     if (this.#cluster.core.isLooking) return ['this member has not found its cluster'];
     const { state } = this.#alerts;
     const isBehind = state.view.isInitialized && (state.syncedWallMs === null || possibleHolders(state).length > 0);
-    return [...(isBehind ? [behind] : []), ...this.tasks.warmUpWarnings()];
+    return [...(isBehind ? [behind] : []), ...this.tasks.lacks(), ...this.tasks.warmUpWarnings()];
   }
 
   versionMismatches(): readonly string[] {
@@ -276,7 +276,9 @@ export class RunningMember implements Member {
       onRegroup: () => this.tasks.groups.noteChange(),
       onUnsilenced: (held) => this.tasks.releases.noteUnsilenced(held),
       onCleared: (cleared) => this.tasks.noteCleared(cleared),
-      setAsideName: () => {
+      onJoined: () => this.tasks.noteJoined(),
+      setAsideName: (isJoining) => {
+        if (isJoining) return `${this.clusterId()}.joined.topics`;
         const departure = this.#cluster.core.departure;
         return `${departure?.clusterId ?? 'none'}.${departure?.epoch ?? 0}.topics`;
       },

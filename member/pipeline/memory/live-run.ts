@@ -8,6 +8,7 @@ import { readParameters, type Parameters } from '../graph/parameters.ts';
 import { ancestorsOf } from '../graph/walk.ts';
 import type { LiveTask } from '../live-task.ts';
 import { AlertMachine, inlineTopicOf } from '../nodes/alert/alert-machine.ts';
+import { StatsMachine } from '../nodes/stats.ts';
 import { RunMemory } from './run-memory.ts';
 import { WarmUp } from './warm-up.ts';
 
@@ -63,6 +64,9 @@ export class LiveRun {
     this.detach = live.attach({
       sources: type === 'stream' ? dbrps : [],
       alerts: alerts.map((machine) => machine.attachment()),
+      deadmen: [...machines.values()].flatMap(
+        (machine) => (machine instanceof StatsMachine && machine.attachment()) || [],
+      ),
       noteGap: () => this.warmUp.restart(environment.clock.monotonicMs()),
       isWarmingUp: () => this.warmUp.isWarmingUp(environment.clock.monotonicMs(), isResumed),
     });

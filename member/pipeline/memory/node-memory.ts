@@ -1,18 +1,11 @@
 /** One node's part of a task's memory: a row for each group that has something to remember. */
 import { joinKey } from '../../alerts/event-key.ts';
+import type { WatchedGroup } from '../../alerts/publishing/opinions.ts';
 import { flag, integer, list, shape, text } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Group, GroupTable } from '../engine/groups.ts';
 
-export type GroupRow = {
-  readonly slot: number;
-  /** The group's measurement, if `byName` is true. */
-  readonly name: string;
-  readonly byName: boolean;
-  readonly tagNames: readonly string[];
-  readonly tagValues: readonly string[];
-  readonly state: JsonValue;
-};
+export type GroupRow = WatchedGroup & { readonly slot: number; readonly state: JsonValue };
 
 const groupRow = shape({
   slot: integer(0, Number.MAX_SAFE_INTEGER),
@@ -28,6 +21,8 @@ export interface NodeMemoryOptions {
   readonly slot: number;
   /** `same` if the node has run before, `edited` if it had other lambdas or parameters then. */
   readonly past: 'none' | 'same' | 'edited';
+  /** Equal for two nodes that get the same points in the same groups. */
+  readonly lineage: string;
   readonly groups: GroupTable;
   readonly set: (key: string, row: GroupRow | null) => void;
   readonly saveSoon: () => void;
@@ -35,6 +30,7 @@ export interface NodeMemoryOptions {
 
 export class NodeMemory {
   readonly past: NodeMemoryOptions['past'];
+  readonly lineage: string;
   /** The rows from the earlier run, until `restore` takes them. */
   readonly stored: GroupRow[] = [];
   /** The memories of the nodes above this one. */
@@ -46,6 +42,7 @@ export class NodeMemory {
   constructor(options: NodeMemoryOptions) {
     this.options = options;
     this.past = options.past;
+    this.lineage = options.lineage;
   }
 
   /**
@@ -54,11 +51,7 @@ export class NodeMemory {
    */
   restore(stateOf: (group: number) => JsonValue | null): readonly (readonly [Group, JsonValue])[] {
     this.stateOf = stateOf;
-    const { groups } = this.options;
-    return this.stored.splice(0).map(({ name, byName, tagNames, tagValues, state }) => {
-      const space = groups.space(name, { tagNames, byName });
-      return [groups.ofTags(space, tagNames, tagValues), state];
-    });
+    return this.stored.splice(0).map((row) => [groupFrom(this.options.groups, row), row.state]);
   }
 
   /** Call this when a group's state has changed. It is saved within seconds. */
@@ -88,8 +81,14 @@ export class NodeMemory {
     const key = joinKey([String(slot), group.id]);
     const state = this.stateOf(number);
     if (state === null) return set(key, null);
-    const { tagNames, byName } = group.dimensions;
-    const tagValues = tagNames.map((tag) => group.tags.get(tag) ?? '');
-    set(key, { slot, name: group.name, byName, tagNames, tagValues, state });
+    set(key, { slot, ...namesOf(group), state });
   }
+}
+
+export function namesOf({ name, tags, dimensions: { tagNames, byName } }: Group): WatchedGroup {
+  return { name, byName, tagNames, tagValues: tagNames.map((tag) => tags.get(tag) ?? '') };
+}
+
+export function groupFrom(groups: GroupTable, { name, byName, tagNames, tagValues }: WatchedGroup): Group {
+  return groups.ofTags(groups.space(name, { tagNames, byName }), tagNames, tagValues);
 }

@@ -2,6 +2,7 @@
  * What a task remembers across restarts, reloads and edits (rule D32): its alerts' levels, `stateDuration` and
  * `stateCount`, and the groups that a deadman knows. One row lists the nodes, and each group has a row of its own.
  */
+import { textHash } from '../../alerts/ownership/murmur3.ts';
 import { never, type Millis } from '../../base/deadline.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Dbrp } from '../definition.ts';
@@ -79,7 +80,14 @@ export class RunMemory {
   private add({ node, name, identities, grouping, lineage }: Described, slot: number, match?: Match): NodeMemory {
     const past = match === undefined ? 'none' : match.isEdited ? 'edited' : 'same';
     const { groups } = this.options;
-    const memory = new NodeMemory({ slot, past, groups, set: this.set, saveSoon: this.saveSoon });
+    const memory = new NodeMemory({
+      slot,
+      past,
+      lineage: textHash([grouping, ...lineage].join()),
+      groups,
+      set: this.set,
+      saveSoon: this.saveSoon,
+    });
     this.ofNode.set(node, memory);
     this.records?.push({ slot, name, identities, grouping, lineage });
     if (match !== undefined && match.record.name !== name) this.renamed.set(match.record.name, name);

@@ -17,6 +17,8 @@ import { PipelineNode } from '../graph/node.ts';
 import type { Graph } from '../graph/node.ts';
 import { flag } from '../graph/own-field.ts';
 import { ancestorsOf } from '../graph/walk.ts';
+import type { AttachedDeadman } from '../live-task.ts';
+import { groupFrom, namesOf } from '../memory/node-memory.ts';
 import { BarrierNode } from './barrier.ts';
 import { NoOpNode } from './no-op.ts';
 
@@ -136,6 +138,26 @@ export class StatsMachine extends Machine<StatsNode> {
     this.remembered.delete(group.number);
     this.context.memory?.saveNow(group.number);
     this.emitDeleteGroup(group);
+  }
+
+  /** Undefined unless the node remembers its groups. */
+  attachment(): AttachedDeadman | undefined {
+    const { context } = this;
+    const { memory, groups } = context;
+    if (memory === undefined) return undefined;
+    return {
+      lineage: memory.lineage,
+      hasPast: memory.past !== 'none',
+      groups: (from, count) =>
+        Array.from(this.counts.entries())
+          .slice(from, from + count)
+          .map(([number]) => namesOf(groups.at(number))),
+      watch: (more) =>
+        context.outside(() => {
+          for (const one of more) this.counts.add(groupFrom(groups, one).number, 0);
+          this.remember();
+        }),
+    };
   }
 
   private remember(): void {

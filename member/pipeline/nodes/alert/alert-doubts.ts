@@ -59,8 +59,13 @@ export class AlertDoubts {
       return undefined;
     }
     if (head !== undefined) state.followTwin(head);
+    state.isUntold &&= head === undefined && this.options.topics.topic !== '';
     const placeNs = events.placeOf(state, evaluation);
-    const situation = this.situationOf(state, evaluation, head && this.locate(state, evaluation, placeNs, head, nowMs));
+    const situation = this.situationOf(
+      state,
+      evaluation,
+      head === undefined ? untold(state) : this.locate(state, evaluation, placeNs, head, nowMs),
+    );
     const decision = decide(situation);
     if (decision === 'drop') return undefined;
     if (decision === 'ask' && !isAnswered) {
@@ -73,7 +78,7 @@ export class AlertDoubts {
       context.memory?.touch(state.group.number);
     }
     const isDisputed = situation.head?.position !== 'apart' && situation.head?.level !== evaluation.level;
-    if (head === undefined || !isDisputed) return events.take(state, evaluation, placeNs);
+    if (head === undefined || !isDisputed) return events.take(state, evaluation, placeNs, state.isUntold && isDisputed);
     state.passedNs = head.placeNs;
     return events.take(state, evaluation, placeNs > head.placeNs ? placeNs : head.placeNs + 1n, true);
   }
@@ -170,6 +175,11 @@ export class AlertDoubts {
       if (mark !== undefined) emit(evaluation, mark);
     }
   }
+}
+
+/** After a join, a topic that has no event of this source has told its handlers nothing. */
+function untold({ isUntold }: AlertState): Head | undefined {
+  return isUntold ? { level: 0, position: 'reached' } : undefined;
 }
 
 /** A window's batch can only be read while it is being passed on. */

@@ -164,6 +164,9 @@ export class AlertMachine extends Machine<AlertNode> {
         opinionOf(context, groups, question, { isDeadman: this.statsNode !== undefined, category: this.node.category }),
       judgeHeld: (held, told) => this.events.judgeHeld(groups.find(held.group), held, told),
       borrowInhibitors: () => groups.borrowInhibitors(),
+      noteJoined: () => {
+        for (const state of groups.states.values()) state.isUntold = state.sent !== 0;
+      },
       forget: (event) =>
         context.outside(() => {
           for (const state of groups.states.values()) if (state.id === event && state.isOpen) this.forget(state);

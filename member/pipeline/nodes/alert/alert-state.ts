@@ -114,6 +114,8 @@ export class AlertState {
   wasInhibited = false;
   /** True if the level was taken from a topic, and this member's data has not confirmed it yet. */
   isAdopted = false;
+  /** True if the level was sent before this member joined its cluster, and the shared topic knows nothing of the alert. */
+  isUntold = false;
   /** Another group's alert with the same ID. This group joins it only if its first evaluation is not OK. */
   offered: EventState | undefined;
 
@@ -240,6 +242,7 @@ export class AlertState {
     this.sent = this.level;
     if (placeNs > this.sentNs) this.sentNs = placeNs;
     this.wasInhibited = false;
+    this.isUntold = false;
     if (this.sent === 0) this.watched = this.node.watchedName;
   }
 

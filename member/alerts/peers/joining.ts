@@ -1,0 +1,27 @@
+/** What becomes of a member's own alerts when it joins a cluster (rule D9). */
+import type { JsonValue } from '../../base/store.ts';
+import type { AlertsTable } from '../alerts-io.ts';
+import type { StepContext } from '../context.ts';
+import type { AlertsState } from '../state.ts';
+import { forgetEvent, registersOf, toWireRegister } from '../topics/topics.ts';
+
+/** True from the join until the first sync, also across a restart. The member that adds another one is never new. */
+export function isNewcomer({ view, options, expiry }: AlertsState): boolean {
+  const mayOwn = view.members.find(({ id }) => id === options.self)?.mayOwn;
+  return mayOwn === false && Object.keys(expiry.syncedMs).length === 0;
+}
+
+/** What this member has handled alone, the cluster's handlers were never told. It must not pass for their state. */
+export function setOwnStatesAside(context: StepContext): void {
+  const { state, out } = context;
+  const rows: [AlertsTable, string, JsonValue][] = [];
+  for (const topic of state.topics.values()) {
+    const own = topic.isInline ? [] : registersOf(topic).filter(({ register }) => register.key === '');
+    for (const { row, event, register } of own.filter((one) => one.register.member === state.options.self)) {
+      rows.push(['alert-registers', row, { ...toWireRegister(topic.id, event, register) }]);
+      forgetEvent(out, topic, event);
+    }
+  }
+  if (rows.length > 0) out.afterDisk({ kind: 'set-aside', rows, isJoining: true });
+  out.now({ kind: 'joined' });
+}
