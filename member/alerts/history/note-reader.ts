@@ -63,6 +63,7 @@ export const searchRequest = message<Omit<Search, 'kind'>>({
   outcome: [2, nullable(outcome)],
   fromMs: [3, number],
   before: [4, position],
+  among: [5, added(list(message<{ event: string; hash: number }>({ event: [1, text], hash: [2, count] })))],
 });
 export const searchAnswer = message<Omit<Found, 'kind'>>({
   notes: [1, list(note)],

@@ -26,6 +26,11 @@ export function startOf(ms: number): Position {
   return { ms, placeNs: (-(2n ** 63n)).toString(), hash: 0 };
 }
 
+/** False for a position that only stands for a time. */
+export function isEndOfPage(position: Position): boolean {
+  return comparePositions(position, startOf(position.ms)) !== 0;
+}
+
 export function positionText({ ms, placeNs, hash }: Position): string {
   return `${ms}_${placeNs}_${hash}`;
 }

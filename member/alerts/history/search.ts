@@ -19,6 +19,8 @@ export type Search = {
   readonly outcome: HistoryOutcome | null;
   readonly fromMs: number;
   readonly before: Position;
+  /** If this has entries, only these changes are wanted. Earlier versions ignore it. */
+  readonly among?: readonly { readonly event: string; readonly hash: number }[];
 };
 
 export type Found = {
@@ -30,7 +32,7 @@ export type Found = {
   readonly oldestMs: number | null;
 };
 
-/** More than a page, because the members date a change a little differently. */
+/** More than a page, because some turn out to belong to the page before. */
 const mostNotes = historyPageSize + 20;
 /** A search reads about this many blocks in one go, so that it doesn't hold up alerts. */
 const mostBlocks = 200;
@@ -61,7 +63,7 @@ export function historySnapshot(state: AlertsState, { match }: Search): LogSnaps
 export function searchHistory(state: AlertsState, snapshot: LogSnapshot, search: Search, readRow: ReadRow): Found {
   const { before, fromMs, outcome } = search;
   const match = unpackMatch(search.match);
-  const isWanted = noteFilter(match);
+  const isWanted = amongFilter(search, noteFilter(match));
   const cache = new Map<BlockSummary, readonly Note[]>();
   const read = (block: BlockSummary): readonly Note[] => {
     if (!cache.has(block)) cache.set(block, readBlock(readRow, block).filter(isWanted));
@@ -111,6 +113,12 @@ function mayHaveOutcome(note: Note, outcome: HistoryOutcome | null): boolean {
   return note.results.length < note.handlerCount;
 }
 
+function amongFilter({ among = [] }: Search, isMatched: (note: Note) => boolean): (note: Note) => boolean {
+  if (among.length === 0) return isMatched;
+  const [events, hashes] = [new Set(among.map(({ event }) => event)), new Set(among.map(({ hash }) => hash))];
+  return (note) => note.kind === 'change' && events.has(note.event) && hashes.has(positionOf(note).hash);
+}
+
 function newerThan(found: ReadonlyMap<string, Note>, ms: number): number {
   let count = 0;
   for (const note of found.values()) if (note.ms > ms && ++count >= mostNotes) break;
@@ -150,8 +158,13 @@ function patternFilter(
 }
 
 /** The blocks that may have an answer, as far as whole names go, by their newest note. */
-function blocksFor({ blocks }: LogSnapshot, { fromMs, before, outcome }: Search, match: Match): BlockSummary[] {
+function blocksFor(
+  { blocks }: LogSnapshot,
+  { fromMs, before, outcome, among = [] }: Search,
+  match: Match,
+): BlockSummary[] {
   const choices = [
+    ...(among.length === 0 ? [] : [{ field: 'id', values: among.map(({ event }) => event) }]),
     ...choicesOf(match).filter((choice) => !hasPattern(choice)),
     ...(outcome === null || outcome === 'unknown' ? [] : [{ field: 'outcome', values: [outcome] }]),
   ].map(({ field, values }) => values.map((value) => termOf(field, value)));

@@ -1,0 +1,92 @@
+/**
+ * Puts the members' answers to a search together. Members may date a change differently. It stands at the latest of its
+ * dates, because a search goes back in time and meets that one first. So it is on exactly one page.
+ */
+import { identityOf, mergeInto, type Note } from '../../alerts/history/notes.ts';
+import { comparePositions, isEndOfPage, positionOf, startOf, type Position } from '../../alerts/history/position.ts';
+import { hasOutcome, type Found, type Search } from '../../alerts/history/search.ts';
+import { historyPageSize } from '../../base/history-words.ts';
+
+/** Asks all members that can be asked, and returns the answers that it gets. */
+export type AskAll = (search: Search) => Promise<readonly Found[]>;
+
+export interface Stretch {
+  /** Newest first. */
+  readonly notes: readonly Note[];
+  /** Null if nothing older is left. */
+  readonly next: Position | null;
+}
+
+interface Placed {
+  readonly identity: string;
+  readonly position: Position;
+}
+
+/** Members whose clocks differ by more than this are warned of (rule D24). */
+const mostApartMs = 600_000;
+
+/** Members search a stretch at a time, so a rare answer may take several rounds. Null if the client has left. */
+export async function searchPage(given: Search, askAll: AskAll, hasLeft: () => boolean): Promise<Stretch | null> {
+  const merged = new Map<string, Note>();
+  const positions = new Map<string, Position>();
+  const isOnEarlierPage = new Map<string, boolean>();
+  let reached: Position | null = given.before;
+  let found: readonly Placed[] = [];
+  while (reached !== null && found.length <= historyPageSize) {
+    if (hasLeft()) return null;
+    const answers: readonly Found[] = await askAll({ ...given, before: reached });
+    const end = (reached = endOf(answers));
+    for (const note of answers.flatMap(({ notes }) => notes)) {
+      const [identity, position] = [identityOf(note), positionOf(note)];
+      positions.set(identity, newerOf(positions.get(identity) ?? null, position) ?? position);
+      mergeInto(merged, note);
+    }
+    const unchecked = [...merged].filter(([identity]) => !isOnEarlierPage.has(identity));
+    const later = await withLaterDate(given, new Map(unchecked), askAll);
+    for (const [identity] of unchecked) isOnEarlierPage.set(identity, later.has(identity));
+    found = Array.from(positions, ([identity, position]) => ({ identity, position }))
+      .filter(({ identity, position }) => {
+        const note = merged.get(identity);
+        const isReached = end === null || comparePositions(position, end) >= 0;
+        return isReached && isOnEarlierPage.get(identity) === false && note && hasOutcome(note, given.outcome);
+      })
+      .sort((a, b) => comparePositions(b.position, a.position));
+  }
+  const notes = found.slice(0, historyPageSize).flatMap(({ identity }) => merged.get(identity) ?? []);
+  return {
+    notes: notes.sort((a, b) => comparePositions(positionOf(b), positionOf(a))),
+    next: found.length > historyPageSize ? (found[historyPageSize - 1]?.position ?? null) : null,
+  };
+}
+
+/** The identities of those changes that some member has dated after the start of this page. */
+async function withLaterDate(
+  given: Search,
+  notes: ReadonlyMap<string, Note>,
+  askAll: AskAll,
+): Promise<ReadonlySet<string>> {
+  const start = given.before;
+  const among = [...notes.values()].flatMap((note) =>
+    note.kind === 'change' && note.member === '' && note.ms > start.ms - mostApartMs
+      ? [{ event: note.event, hash: positionOf(note).hash }]
+      : [],
+  );
+  const later = new Set<string>();
+  let before = among.length > 0 && isEndOfPage(start) ? startOf(start.ms + mostApartMs) : null;
+  while (before !== null) {
+    const answers: readonly Found[] = await askAll({ ...given, fromMs: start.ms, before, among });
+    for (const note of answers.flatMap((answer) => answer.notes))
+      if (comparePositions(positionOf(note), start) >= 0) later.add(identityOf(note));
+    before = endOf(answers);
+  }
+  return later;
+}
+
+/** Up to here, no member has left anything out. */
+function endOf(answers: readonly Found[]): Position | null {
+  return answers.reduce<Position | null>((end, { reached }) => newerOf(end, reached), null);
+}
+
+function newerOf(a: Position | null, b: Position | null): Position | null {
+  return a === null || (b !== null && comparePositions(b, a) > 0) ? b : a;
+}
