@@ -11,9 +11,10 @@ import type { MemberStatus, Observation } from '../base/observation.ts';
 import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../base/store.ts';
 import type { AlertEvent, HandlerSpec, PrepareHandler } from './event.ts';
 import type { AttemptResult } from './handler-port.ts';
+import type { Position } from './history/position.ts';
 import type { EventOrigin, PeerAnswer, PeerRequest } from './peers/messages.ts';
 import type { Level, Publication } from './publication.ts';
-import type { NewAct } from './history/notes.ts';
+import type { NewAct, Note } from './history/notes.ts';
 import type { InhibitingAlert } from './publishing/inhibitors.ts';
 import type { SilenceRecord } from './silences/records.ts';
 import type { Held } from './state.ts';
@@ -155,6 +156,8 @@ export type AlertsEvent =
   | { readonly kind: 'silences'; readonly token: number; readonly records: readonly SilenceRecord[] }
   /** Records what a person has done, with this member's ID and time. */
   | { readonly kind: 'acts'; readonly acts: readonly NewAct[] }
+  /** A new member has fetched the notes of the history back to `reached`, or all of them. */
+  | { readonly kind: 'copied'; readonly notes: readonly Note[]; readonly reached: Position | null }
   | { readonly kind: 'send-again'; readonly topic: string; readonly event: string; readonly handler: string }
   /** The alert node that has this inline topic also publishes to the named one, unless that is empty. */
   | { readonly kind: 'name-inline'; readonly topic: string; readonly named: string }

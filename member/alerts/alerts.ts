@@ -49,6 +49,7 @@ import { dispatch, localStore, restoreDeliveries } from './delivery/local-delive
 import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
 import { eventFacts, eventKey, eventRef } from './event-key.ts';
 import { sendAgain } from './delivery/sending-again.ts';
+import { takeCopied } from './history/copying.ts';
 import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
 import type { ReadRow } from './history/log.ts';
 import { recordDelivery } from './history/recording.ts';
@@ -250,6 +251,8 @@ function take(context: StepContext, input: AlertsEvent): void {
       return releaseHeld(context, input.held, input.verdict, input.by);
     case 'acts':
       return writeActs(context, input.acts);
+    case 'copied':
+      return takeCopied(context, input.notes, input.reached);
     case 'send-again':
       return sendAgain(context, input.topic, input.event, input.handler);
     case 'task-started':

@@ -75,6 +75,8 @@ export const historyPage = z.object({
   next: z.string().nullable(),
   /** The time of the oldest entry that a member still keeps. Null if there is none. */
   oldest: z.string().nullable(),
+  /** Set if none of the members that have answered has all entries from before this time. */
+  'complete-from': z.string().optional(),
   /** The API address of each member, by its ID. */
   members: z.record(z.string(), z.string()),
   /** What only these members know is missing. */

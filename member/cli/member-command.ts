@@ -48,6 +48,8 @@ async function add(context: CommandContext, rpc: string): Promise<void> {
 async function remove(context: CommandContext, id: string): Promise<void> {
   const answer = await context.connection.json('DELETE', `/cluster/members/${encodeURIComponent(id)}`);
   context.out(removedText(id, numberOf(answer, 'undelivered'), answer['was-told'] !== false));
+  const from = answer['history-complete-from'];
+  if (typeof from === 'string') warn(`the history of the other members is complete only from ${from}`);
 }
 
 /**

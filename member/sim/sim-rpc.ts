@@ -34,6 +34,8 @@ export class SimRpc {
   workMs = 0;
   /** The processor time that each event in a call costs, on both sides. */
   entryMs = 0;
+  /** Called when a search of the history gets its result. */
+  onSearched = (): void => undefined;
   readonly #network: SimNetwork;
   readonly #hosts = new Map<string, Host>();
   readonly #onAnswer: (leaving: LeavingAnswer) => void;
@@ -94,6 +96,7 @@ export class SimRpc {
       if (isDone) return;
       isDone = true;
       timer.cancel();
+      if (call.request.service === 'history') this.onSearched();
       done(result);
     };
     const timer = own.process.clock().startTimer(call.timeoutMs, () => end(err({ kind: 'timeout' })));

@@ -65,6 +65,8 @@ export class SimWorld {
   readonly #rpc: SimRpc;
   readonly #witness: Witness;
   #outstanding = 0;
+  /** A new member copies the history with promises that nobody tracks. */
+  #hasSearched = false;
   #isStarved = false;
 
   constructor(seed: number, settings: WorldSettings, witness: Witness) {
@@ -75,6 +77,7 @@ export class SimWorld {
     this.receiver = new SimReceiver(this.random, () => this.nowMs, witness);
     this.#gossip = new SimGossipNetwork(this.network);
     this.#rpc = new SimRpc(this.network, (leaving) => witness.onAnswer?.(leaving));
+    this.#rpc.onSearched = () => void (this.#hasSearched = true);
   }
 
   get nowMs(): number {
@@ -207,7 +210,9 @@ export class SimWorld {
     while (!isDone()) {
       const isMore = this.scheduler.step(endMs);
       // The simulation must yield here, so that the members' promises can settle.
-      if (this.#outstanding > 0) for (let hop = 0; hop < 8; hop++) await Promise.resolve();
+      const hops = this.#hasSearched ? 40 : this.#outstanding > 0 ? 8 : 0;
+      this.#hasSearched = false;
+      for (let hop = 0; hop < hops; hop++) await Promise.resolve();
       if (!isMore) return isDone();
     }
     return true;

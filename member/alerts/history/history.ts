@@ -2,6 +2,7 @@
  * The history of alerts (rule D42). `recording.ts` writes notes about events, `keeping.ts` files them in the log and
  * sends them to the other members, and `search.ts` reads them.
  */
+import type { Copy } from './copying.ts';
 import { HistoryLog } from './log.ts';
 import { OpenChanges } from './open-changes.ts';
 
@@ -10,6 +11,7 @@ export interface History {
   readonly open: OpenChanges;
   /** Each member dates a change by its own clock. This one files all notes under the first time that it has seen. */
   readonly filedMs: Map<string, number>;
+  copy: Copy;
 }
 
 /** About what an open change takes in memory. Together, they may take a quarter of what the topics' states may. */
@@ -20,5 +22,6 @@ export function emptyHistory(limits: { readonly historyBytes: number; readonly s
     log: new HistoryLog(limits.historyBytes),
     open: new OpenChanges(limits.statesBytesLimit / 4 / openBytes),
     filedMs: new Map(),
+    copy: { joinedMs: 0, reached: null },
   };
 }

@@ -5,7 +5,9 @@ import type { StepContext } from '../context.ts';
 import { queueNote } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
 import { shownState } from '../topics/seen.ts';
+import { copyKey, isFromBeforeJoining } from './copying.ts';
 import { historyLastsMs, readBlock, type ReadRow } from './log.ts';
+import { isCopy } from './note-reader.ts';
 import { identityOf, worstOutcome, type Change, type NewAct, type Note } from './notes.ts';
 import { withCounts, type Open } from './open-changes.ts';
 
@@ -18,11 +20,14 @@ export function restoreHistory(state: AlertsState, tables: RestoredTables, readR
   const { log, open } = state.history;
   log.restore(tables['history-summaries'] ?? [], tables['history-tail'] ?? []);
   const firstUnsaved = open.restore(tables['history-open'] ?? []);
+  const copy = readRow('history-open', copyKey);
+  if (isCopy(copy)) state.history.copy = copy;
   const { blocks, tail } = log.snapshot();
   const takeAll = (notes: readonly Note[]): void => {
     for (const note of notes) if (concernsSelf(state, note)) open.take(null, filed(state, note));
   };
-  for (const block of blocks) if (block.number >= firstUnsaved) takeAll(readBlock(readRow, block));
+  for (const block of blocks)
+    if (block.number >= firstUnsaved && block.isCopied !== true) takeAll(readBlock(readRow, block));
   takeAll(tail);
 }
 
@@ -45,8 +50,9 @@ export function keepNote(step: Step, given: Note): void {
 }
 
 /** An alert that another member keeps for itself has the same name as this member's, but its own outcomes. */
-function concernsSelf({ options }: AlertsState, note: Note): note is Change {
-  return note.kind === 'change' && (note.member === '' || note.member === options.self);
+function concernsSelf(state: AlertsState, note: Note): note is Change {
+  if (note.kind !== 'change') return false;
+  return note.member === '' || (note.member === state.options.self && !isFromBeforeJoining(state, note));
 }
 
 function share(state: AlertsState, note: Note): void {

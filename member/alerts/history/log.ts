@@ -27,6 +27,8 @@ export type BlockSummary = {
   readonly terms: string;
   /** A silence has patterns instead of names, so every search reads its block. */
   readonly hasSilence: boolean;
+  /** Set if the notes were copied from other members, and are older than the blocks before. */
+  readonly isCopied?: true;
 };
 
 export type ReadRow = (table: string, key: string) => JsonValue | undefined;
@@ -46,7 +48,7 @@ function storedBytes(row: JsonValue): number {
 
 export class HistoryLog {
   readonly #limitBytes: number;
-  /** In the order of writing. */
+  /** In the order in which they are deleted: the copied ones from the oldest, and then the others as they were written. */
   #blocks: BlockSummary[] = [];
   #bytes = 0;
   #nextBlock = 0;
@@ -77,6 +79,13 @@ export class HistoryLog {
     if (this.#tail.push(note) >= blockNotes) this.#seal(out);
   }
 
+  /** Stores notes that are older than all copied so far. Returns false if there is no room for them. */
+  addCopied(out: Outgoing, notes: readonly Note[]): boolean {
+    const number = this.#nextBlock;
+    this.#write(out, notes, true);
+    return this.#blocks[0]?.number === number;
+  }
+
   /** Call this at the end of each step. */
   save(out: Outgoing): void {
     if (this.#savedCount === this.#tail.length) return;
@@ -98,7 +107,13 @@ export class HistoryLog {
   #seal(out: Outgoing): void {
     const merged = new Map<string, Note>();
     for (const note of this.#tail) mergeInto(merged, note);
-    const notes = [...merged.values()];
+    for (let row = 0; row < this.#rowCount; row++) out.write('history-tail', rowKey(row), null);
+    this.#tail = [];
+    this.#rowCount = this.#savedCount = 0;
+    this.#write(out, [...merged.values()], false);
+  }
+
+  #write(out: Outgoing, notes: readonly Note[], isCopied: boolean): void {
     const block = toStoredBlock(notes);
     const names = namesOf(notes);
     const times = notes.map(({ ms }) => ms);
@@ -109,19 +124,18 @@ export class HistoryLog {
       bytes: storedBytes(block) + storedBytes(names),
       terms: termsOf(notes),
       hasSilence: notes.some(isAboutSilence),
+      ...(isCopied && { isCopied }),
     };
     out.write('history-blocks', rowKey(summary.number), block);
     out.write('history-names', rowKey(summary.number), names);
     out.write('history-summaries', rowKey(summary.number), summary);
-    for (let row = 0; row < this.#rowCount; row++) out.write('history-tail', rowKey(row), null);
-    this.#tail = [];
-    this.#rowCount = this.#savedCount = 0;
     this.#addBlock(summary);
     this.#trim(out, () => false);
   }
 
   #addBlock(summary: BlockSummary): void {
-    this.#blocks.push(summary);
+    if (summary.isCopied === true) this.#blocks.unshift(summary);
+    else this.#blocks.push(summary);
     this.#bytes += summary.bytes;
     this.#nextBlock = summary.number + 1;
   }

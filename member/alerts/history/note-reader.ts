@@ -2,6 +2,7 @@
 import { historyActs, historyOutcomes } from '../../base/history-words.ts';
 import { flag, integer, list, message, messageOneOf, nullable, record, shape, text, words } from '../../base/shape.ts';
 import { added, int64, level, match, number } from '../peers/field-checks.ts';
+import type { Copy } from './copying.ts';
 import type { BlockSummary } from './log.ts';
 import type { Act, Change, HandlerResult, Hold, Note, RepeatCount } from './notes.ts';
 import type { StoredOpen } from './open-changes.ts';
@@ -69,6 +70,7 @@ export const searchAnswer = message<Omit<Found, 'kind'>>({
   notes: [1, list(note)],
   reached: [2, nullable(position)],
   oldestMs: [3, nullable(number)],
+  completeFromMs: [4, added(nullable(number))],
 });
 
 const summary = shape({
@@ -84,3 +86,6 @@ const open = shape({ change, passed: count, held: count, countedNs: int64 });
 export const areNotes = (value: unknown): value is readonly Note[] => list(note)(value, 'row') === null;
 export const isBlockSummary = (value: unknown): value is BlockSummary => summary(value, 'row') === null;
 export const isStoredOpen = (value: unknown): value is StoredOpen => open(value, 'row') === null;
+
+export const isCopy = (value: unknown): value is Copy =>
+  shape({ joinedMs: number, reached: nullable(position) })(value, 'row') === null;

@@ -102,6 +102,10 @@ export class OpenChanges {
     return this.#round !== null;
   }
 
+  removeAll(out: Outgoing, isChosen: (change: Change) => boolean): void {
+    for (const open of this.#open.values()) if (isChosen(open.change)) this.#remove(out, open);
+  }
+
   /** For a member that stops. The counts are in no note yet. */
   saveCounts(out: Outgoing): void {
     for (const open of this.#open.values()) if (!open.isSaved && open.passed + open.held > 0) save(out, open);

@@ -5,6 +5,7 @@ import { reasonToDrop } from '../ownership/verdict.ts';
 import { compileMatch, type Match } from '../silences/matching.ts';
 import { unpackMatch, type PackedMatch } from '../silences/packed-match.ts';
 import type { AlertsState } from '../state.ts';
+import { completeFromMs } from './copying.ts';
 import { noteFilter } from './filter.ts';
 import { readBlock, readNames, type BlockSummary, type LogSnapshot, type ReadRow } from './log.ts';
 import { identityOf, lastResults, mergeChanges, mergeInto, worstOutcome, type Change, type Note } from './notes.ts';
@@ -30,6 +31,8 @@ export type Found = {
   /** The search has stopped here, and has left out nothing newer. Null if nothing older is left. */
   readonly reached: Position | null;
   readonly oldestMs: number | null;
+  /** Set if the member has joined later, and lacks the notes before this time. Earlier versions don't say. */
+  readonly completeFromMs?: number | null;
 };
 
 /** More than a page, because some turn out to belong to the page before. */
@@ -98,7 +101,13 @@ export function searchHistory(state: AlertsState, snapshot: LogSnapshot, search:
     .map(({ note }) => (note.kind === 'change' ? whole(state, note, passedOver, read) : note));
   const times = [...snapshot.blocks.map(({ oldestMs }) => oldestMs), ...snapshot.tail.map(({ ms }) => ms)];
   const oldestMs = times.length === 0 ? null : times.reduce((a, b) => Math.min(a, b));
-  return { kind: 'history', notes: withPartsFrom(tail, notes), reached, oldestMs };
+  return {
+    kind: 'history',
+    notes: withPartsFrom(tail, notes),
+    reached,
+    oldestMs,
+    completeFromMs: completeFromMs(state),
+  };
 }
 
 /** For a note with all its parts. A change has the outcome of each of its handlers. */

@@ -2,6 +2,7 @@
 import type { JsonValue } from '../../base/store.ts';
 import type { AlertsTable } from '../alerts-io.ts';
 import type { StepContext } from '../context.ts';
+import { beginCopy } from '../history/copying.ts';
 import type { AlertsState } from '../state.ts';
 import { forgetEvent, registersOf, toWireRegister } from '../topics/topics.ts';
 
@@ -22,6 +23,7 @@ export function setOwnStatesAside(context: StepContext): void {
       forgetEvent(out, topic, event);
     }
   }
+  beginCopy(context);
   if (rows.length > 0) out.afterDisk({ kind: 'set-aside', rows, isJoining: true });
   out.now({ kind: 'joined' });
 }

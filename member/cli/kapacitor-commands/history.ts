@@ -44,6 +44,10 @@ export const history: Command = {
     // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
     const page = connection.objectIn(reply, `GET ${historyPath}`) as unknown as HistoryPage;
     out(flags.bool.has('json') ? `${JSON.stringify(page, null, 2)}\n` : pageText(page));
+    if (page['complete-from'] !== undefined)
+      warn(
+        `the history is complete only from ${page['complete-from']}, because the members that had the rest are gone`,
+      );
     for (const { member, reason } of page['not-asked'])
       warn(`what only the member ${page.members[member] ?? member} knows is missing, because ${reason}`);
   },

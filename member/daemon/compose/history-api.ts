@@ -22,9 +22,9 @@ export interface HistoryPeers {
   call(to: MemberId, search: Search, done: (found: Found | null) => void): void;
 }
 
-interface Round {
+export interface Round {
   readonly askAll: AskAll;
-  /** Each member's last answer. */
+  /** The last answer of each member that has answered every time. */
   readonly answers: ReadonlyMap<MemberId, Found>;
   readonly problems: ReadonlyMap<MemberId, string>;
 }
@@ -48,15 +48,17 @@ export class HistoryApi {
 
   /** One page. Null if the client has left. */
   async page(given: Search, hasLeft: () => boolean): Promise<HistoryPage | null> {
-    const round = this.#round();
+    const round = this.round();
     const fromMs = Math.max(given.fromMs, this.wallMs() - historyLastsMs);
     const found = await searchPage({ ...given, fromMs }, round.askAll, hasLeft);
     if (found === null) return null;
     const oldestMs = Math.min(...Array.from(round.answers.values(), (answer) => answer.oldestMs ?? Infinity));
+    const completeMs = completeFrom(round.answers.values());
     return {
       entries: found.notes.map(entryOf),
       next: found.next && positionText(found.next),
       oldest: oldestMs === Infinity ? null : wallTime(Math.max(oldestMs, this.wallMs() - historyLastsMs)),
+      ...(Number.isFinite(completeMs) && { 'complete-from': wallTime(completeMs) }),
       members: Object.fromEntries(this.#peers.list().map(({ id, api }) => [id, api])),
       'not-asked': Array.from(round.problems, ([member, reason]) => ({ member, reason })),
     };
@@ -78,15 +80,19 @@ export class HistoryApi {
   }
 
   /** A member that has failed once is not asked again in the same round. */
-  #round(): Round {
-    const members = this.#peers.list();
+  round(isAsked: (id: MemberId) => boolean = () => true): Round {
+    const members = this.#peers.list().filter(({ id }) => isAsked(id));
     const problems = new Map(members.flatMap(({ id, problem }) => (problem === null ? [] : [[id, problem] as const])));
     const answers = new Map<MemberId, Found>();
     const askOne = async (id: MemberId, search: Search): Promise<readonly Found[]> => {
       const answer = await this.#ask(id, search);
-      if (answer === null) problems.set(id, 'it did not answer');
-      else answers.set(id, answer);
-      return answer === null ? [] : [answer];
+      if (answer !== null) {
+        answers.set(id, answer);
+        return [answer];
+      }
+      answers.delete(id);
+      problems.set(id, 'it did not answer');
+      return [];
     };
     const askAll: AskAll = async (search) =>
       (await Promise.all(members.filter(({ id }) => !problems.has(id)).map(({ id }) => askOne(id, search)))).flat();
@@ -99,4 +105,9 @@ export class HistoryApi {
       else this.#peers.call(id, search, resolve);
     });
   }
+}
+
+/** From when the best of these members has all notes. It is -Infinity if one lacks none, and Infinity without answers. */
+export function completeFrom(answers: Iterable<Found>): number {
+  return Math.min(...Array.from(answers, ({ completeFromMs }) => completeFromMs ?? -Infinity));
 }

@@ -77,6 +77,8 @@ export interface RemovedMember {
   readonly wasTold: boolean;
   /** How many alerts were still in the removed member's queue, according to its last report. */
   readonly undelivered: number;
+  /** Set if the other members' history is complete only from this time. */
+  readonly historyFrom: string | null;
 }
 
 /** An event's state as people see it. A stale alert is open, and nothing can end it any more (rule D35). */

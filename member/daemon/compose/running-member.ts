@@ -23,6 +23,7 @@ import { clusterView, historyMembers, membersView } from './cluster-view.ts';
 import { GossipLink } from './gossip-link.ts';
 import { handlersApi } from './handlers-api.ts';
 import { HistoryApi, type HistoryPeers } from './history-api.ts';
+import { HistoryCopier } from './history-copier.ts';
 import { LiveTasks } from './live-tasks.ts';
 import type {
   AddedMember,
@@ -88,6 +89,7 @@ export class RunningMember implements Member {
   readonly #cluster: ClusterLink;
   readonly #gossip: GossipLink;
   readonly #alerts: AlertsLink;
+  readonly #copier: HistoryCopier;
   #settle: () => void = () => undefined;
   #onSynced: (() => void) | undefined;
   #prepareJoining: PrepareJoining | undefined;
@@ -118,6 +120,7 @@ export class RunningMember implements Member {
     this.topics = topicsApi(this.#alerts, this.tasks, ports.clock);
     this.silences = new SilencesApi(this.#alerts, ports);
     this.history = new HistoryApi(this.#alerts, this.#store, ports.clock, this.#historyPeers());
+    this.#copier = new HistoryCopier(this.#alerts, this.history, ports.clock);
     this.handlers = handlersApi(this.#cluster, this.#alerts);
   }
 
@@ -179,12 +182,17 @@ export class RunningMember implements Member {
   }
 
   removeMember(id: string): Promise<Result<RemovedMember, OperationError>> {
+    if (this.#copier.isSafeToRemove(id)) return this.#remove(id, null);
+    return this.#copier.beforeRemoving(id).then((history) => (history.ok ? this.#remove(id, history.value) : history));
+  }
+
+  #remove(id: string, historyFrom: string | null): Promise<Result<RemovedMember, OperationError>> {
     return new Promise((resolve) => {
       this.#cluster.command({ kind: 'remove-member', id }, (result) => {
         if (!result.ok) return resolve(err(operationError(result.error)));
         assert(result.value.kind === 'removed', 'remove-member must return a removed result');
         const { wasTold, undelivered } = result.value;
-        resolve(ok({ note: removalNote, wasTold, undelivered }));
+        resolve(ok({ note: removalNote, wasTold, undelivered, historyFrom }));
       });
     });
   }
@@ -226,6 +234,7 @@ export class RunningMember implements Member {
 
   async #stop(): Promise<void> {
     this.tasks.stop();
+    this.#copier.stop();
     await this.#alerts.finish(finishTimeoutMs);
     this.#isLeaving = true;
     await new Promise<void>((resolve) =>
@@ -271,6 +280,7 @@ export class RunningMember implements Member {
       onSynced: () => {
         this.#cluster.step({ kind: 'topics-synced' });
         this.tasks.noteSynced();
+        this.#copier.start();
         this.#onSynced?.();
       },
       onRegroup: () => this.tasks.groups.noteChange(),

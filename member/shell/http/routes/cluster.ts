@@ -26,7 +26,14 @@ export interface ClusterApi {
       OperationError
     >
   >;
-  remove(id: string): Promise<Result<{ readonly undelivered: number; readonly wasTold: boolean }, OperationError>>;
+  remove(
+    id: string,
+  ): Promise<
+    Result<
+      { readonly undelivered: number; readonly wasTold: boolean; readonly historyFrom: string | null },
+      OperationError
+    >
+  >;
   /** Rotates the cluster's keys. Returns the members that are not using the new keys yet. */
   rotateKeys(): Promise<Result<readonly string[], OperationError>>;
   /**
@@ -74,8 +81,14 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
       handle: async (exchange) => {
         const id = exchange.path.slice(cluster.length + '/members/'.length);
         if (id === '') return failure(400, 'must specify member id on path');
-        return replyOf(await api.remove(id), ({ undelivered, wasTold }) =>
-          undelivered === 0 && wasTold ? noContent : json({ undelivered, 'was-told': wasTold }),
+        return replyOf(await api.remove(id), ({ undelivered, wasTold, historyFrom }) =>
+          undelivered === 0 && wasTold && historyFrom === null
+            ? noContent
+            : json({
+                undelivered,
+                'was-told': wasTold,
+                ...(historyFrom !== null && { 'history-complete-from': historyFrom }),
+              }),
         );
       },
     },

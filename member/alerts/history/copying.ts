@@ -1,0 +1,44 @@
+/** A new member copies the history from the others, newest first, and knows from when its own is complete (rule D42). */
+import type { StepContext } from '../context.ts';
+import type { AlertsState } from '../state.ts';
+import { historyLastsMs } from './log.ts';
+import type { Change, Note } from './notes.ts';
+import { startOf, type Position } from './position.ts';
+
+export type Copy = {
+  /** When this member joined its cluster, or 0. */
+  readonly joinedMs: number;
+  /** It has all notes from here on. Null if it lacks none that it would keep. */
+  readonly reached: Position | null;
+};
+
+/** The row is in the table `history-open`. */
+export const copyKey = 'copy';
+
+export function beginCopy(context: StepContext): void {
+  const { state, out } = context;
+  const joinedMs = Math.floor(state.wallMs);
+  saveCopy(context, { joinedMs, reached: startOf(joinedMs) });
+  state.history.open.removeAll(out, (change) => isFromBeforeJoining(state, change));
+}
+
+/** What this member did alone with a shared topic says nothing about the cluster's alert. */
+export function isFromBeforeJoining({ history }: AlertsState, { member, topic, ms }: Change): boolean {
+  return member !== '' && ms <= history.copy.joinedMs && !topic.startsWith('main:');
+}
+
+export function takeCopied(context: StepContext, notes: readonly Note[], reached: Position | null): void {
+  const { log, copy } = context.state.history;
+  const hasRoom = notes.length === 0 || log.addCopied(context.out, notes);
+  saveCopy(context, { ...copy, reached: hasRoom ? reached : null });
+}
+
+function saveCopy({ state, out }: StepContext, copy: Copy): void {
+  state.history.copy = copy;
+  out.write('history-open', copyKey, copy);
+}
+
+/** Null if this member lacks nothing of the time that the history covers. */
+export function completeFromMs({ history: { copy }, wallMs }: AlertsState): number | null {
+  return copy.reached !== null && copy.reached.ms > wallMs - historyLastsMs ? copy.reached.ms : null;
+}
