@@ -5,7 +5,7 @@
 import type { Millis } from '../base/deadline.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { Level, Publication } from '../alerts/publication.ts';
-import type { Doubt } from '../alerts/publishing/decision.ts';
+import type { Doubt, LateChange } from '../alerts/publishing/decision.ts';
 import type { InhibitingAlert } from '../alerts/publishing/inhibitors.ts';
 import type { Opinion, Question, WatchedGroup } from '../alerts/publishing/opinions.ts';
 import type { SeenState } from '../alerts/topics/seen.ts';
@@ -33,6 +33,8 @@ export interface LiveTask {
   isFiring(topic: string, event: string, sinceNs: bigint): boolean;
   /** Asks the other members. `done` is called within one delay. */
   consult(doubt: Doubt, done: (isOverruled: boolean) => void): void;
+  /** Asks whether the other members have had this change as late. `done` is called within a second. */
+  confirm(change: LateChange, done: (isConfirmed: boolean) => void): void;
   /** Ends the alert in this topic, if it is open. */
   clear(topic: string, event: string): void;
   /** Moves the state of the task's own topics to their new names. */

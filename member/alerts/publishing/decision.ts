@@ -93,3 +93,22 @@ function coversTime(opinion: Opinion, doubt: Doubt): boolean {
   const interval = Math.min(...[opinion.interval, doubt.interval].filter((one) => one > 0));
   return doubt.time <= opinion.time || doubt.time < opinion.time + interval - rounding;
 }
+
+/** A change that has come after newer data. `hasHadHead` is true if this member knows that it has had that data itself. */
+export interface LateChange extends Question {
+  readonly level: number;
+  readonly hasHadHead: boolean;
+}
+
+/**
+ * `opinions` has one entry for each other member. It is undefined if that member has not answered. The one whose event
+ * is the head must be among those that have had the change afterwards, so all that run the task must confirm it.
+ */
+export function weighLate(
+  change: LateChange,
+  opinions: readonly (Opinion | undefined)[],
+): 'confirmed' | 'early' | 'refused' {
+  const running = opinions.filter((opinion) => opinion?.isRunning !== false);
+  if (running.includes(undefined) || (running.length === 0 && !change.hasHadHead)) return 'refused';
+  return running.every((opinion) => opinion?.lateLevel === change.level) ? 'confirmed' : 'early';
+}

@@ -34,6 +34,8 @@ export type Opinion = {
   readonly coldFor: number | null;
   /** Whether another alert inhibits the group now. Earlier versions don't say. */
   readonly isInhibited?: boolean;
+  /** The level of the evaluation in question, if the member too has had it after newer data. Earlier versions don't say. */
+  readonly lateLevel?: number | null;
 };
 
 export const noOpinion: Opinion = {
@@ -112,6 +114,7 @@ const opinion = message<Opinion>({
   canEnd: [6, flag],
   coldFor: [7, nullable(number)],
   isInhibited: [8, added(flag)],
+  lateLevel: [9, added(nullable(integer(0, 3)))],
 });
 const witness = message<Witness>({
   group: [1, text],

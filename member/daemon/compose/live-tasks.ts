@@ -23,6 +23,7 @@ import { AlertOutlooks, questionAbout, type Outlook } from './alert-outlooks.ts'
 import type { AlertsLink } from './alerts-link.ts';
 import { DataGaps } from './data-gaps.ts';
 import { GroupsLink } from './groups-link.ts';
+import { LateChanges } from './late-changes.ts';
 import type { TasksApi } from './member.ts';
 import { askAll, type OpinionPeers } from './opinion-peers.ts';
 import type { ClockPort } from './ports.ts';
@@ -56,6 +57,7 @@ export class LiveTasks implements TasksApi {
   readonly #runs = new Map<string, { readonly run: AttachedRun; readonly act: Act }>();
   readonly #memories: TaskMemories;
   readonly #opinions: SecondOpinions;
+  readonly #late: LateChanges;
   readonly #gaps: DataGaps;
   readonly #outlooks: AlertOutlooks;
   readonly #watched: WatchedGroups;
@@ -73,6 +75,7 @@ export class LiveTasks implements TasksApi {
       commit: (writes) => store.commit({ durability: 'group', writes: this.#durable(writes) }),
     });
     this.#opinions = new SecondOpinions(peers, clock);
+    this.#late = new LateChanges(peers, clock);
     this.#gaps = new DataGaps(peers, clock, (source) => this.#noteGap(source));
     this.#outlooks = new AlertOutlooks(peers, clock, (question) => this.#opinionOf(question));
     this.#watched = new WatchedGroups(peers, clock, ({ task, lineage }) => {
@@ -111,6 +114,7 @@ export class LiveTasks implements TasksApi {
         );
       },
       consult: (doubt, done) => this.#opinions.consult(doubt, (isOverruled) => act(() => done(isOverruled))),
+      confirm: (change, done) => this.#late.confirm(change, (isConfirmed) => act(() => done(isConfirmed))),
       clear: (topic, event) => alerts.step({ kind: 'clear-event', topic, event, evaluatedNs: 0n }),
       renameInlineTopics: (names) => alerts.step({ kind: 'rename-inline', names }),
     };

@@ -6,6 +6,8 @@ import type { MemberId } from '../../base/ids.ts';
 export interface OpinionPeers {
   /** The living members that are new enough to be asked. */
   list(): readonly MemberId[];
+  /** Whether `list` has all other members. */
+  canAskAll(): boolean;
   /** Whether some living member is too old to be asked. */
   hasOld(): boolean;
   /** False for a member of 0.3.0 or earlier. */

@@ -315,8 +315,11 @@ export class RunningMember implements Member {
     const { core } = this.#cluster;
     const living = () =>
       core.members().filter(({ record, seen }) => seen.status === 'alive' && record.id !== this.memberId);
+    const list = () =>
+      living().flatMap(({ record }) => (record.versions.rpc.max >= opinionsVersion ? [record.id] : []));
     return {
-      list: () => living().flatMap(({ record }) => (record.versions.rpc.max >= opinionsVersion ? [record.id] : [])),
+      list,
+      canAskAll: () => list().length === core.members().length - 1,
       hasOld: () => living().some(({ record }) => record.versions.rpc.max < opinionsVersion),
       sharesHeld: (id) => living().some(({ record }) => record.id === id && record.versions.rpc.max >= heldVersion),
       delayMs: () => core.settings().delayPerMemberMs,

@@ -2,6 +2,7 @@
  * Stands between a live alert node's evaluations and its events. It gathers the facts for `decide`, and keeps the
  * evaluations of a group in order while the other members are asked.
  */
+import type { Question } from '../../../alerts/publishing/opinions.ts';
 import { never, type Millis } from '../../../base/deadline.ts';
 import { levelRank } from '../../../alerts/level.ts';
 import { decide, standingLevel, type Head, type Situation } from '../../../alerts/publishing/decision.ts';
@@ -23,6 +24,7 @@ const compareEveryMs = 100;
 const answerLastsMs = 500;
 /** The most evaluations of one group that wait for an answer. Later ones replace the newest. */
 const mostWaiting = 1_000;
+const mostLate = 8;
 
 export interface AlertDoubtsOptions {
   readonly context: MachineContext;
@@ -61,6 +63,8 @@ export class AlertDoubts {
     if (head !== undefined) state.followTwin(head);
     state.isUntold &&= head === undefined && this.options.topics.topic !== '';
     const placeNs = events.placeOf(state, evaluation);
+    if (head !== undefined && placeNs > head.placeNs) state.isLagging = false;
+    if (this.isLate(state, evaluation, placeNs, head)) return void this.confirm(state, evaluation, head);
     const situation = this.situationOf(
       state,
       evaluation,
@@ -81,6 +85,44 @@ export class AlertDoubts {
     if (head === undefined || !isDisputed) return events.take(state, evaluation, placeNs, state.isUntold && isDisputed);
     state.passedNs = head.placeNs;
     return events.take(state, evaluation, placeNs > head.placeNs ? placeNs : head.placeNs + 1n, true);
+  }
+
+  /** Whether the owners would drop this change, because its place is not after the last event's. */
+  private isLate(state: AlertState, evaluation: Evaluation, placeNs: bigint, head: SeenState | undefined): boolean {
+    const { live, topics } = this.options;
+    const { level, confirmedNs } = evaluation;
+    if (level === state.level || confirmedNs !== undefined || state.isLagging || state.isFlapping) return false;
+    const isBehind =
+      placeNs <= state.placeNs || (head !== undefined && placeNs <= head.placeNs && levelRank(head.level) !== level);
+    return isBehind && topics.topic !== '' && live.isClustered() && live.hasPlaces();
+  }
+
+  /** If every member has had it this late, the data itself is out of order. Otherwise this member lags, or has swapped it. */
+  private confirm(state: AlertState, evaluation: Evaluation, head: SeenState | undefined): void {
+    const { context, live } = this.options;
+    const { level } = evaluation;
+    const time = Number(evaluation.timeNs) / 1e9;
+    const hasHadHead = head === undefined || head.placeNs <= state.placeNs;
+    const placeNs = (hasHadHead ? state.placeNs : head.placeNs) + 1n;
+    const first = kept(evaluation);
+    const waiting = [first];
+    state.waiting = waiting;
+    state.late = [...(state.late ?? []).slice(1 - mostLate), { time, level }];
+    live.confirm({ ...this.questionAbout(state), time, level, hasHadHead }, (isConfirmed) =>
+      context.outside(() => {
+        if (state.waiting !== waiting) return;
+        state.isLagging = !isConfirmed;
+        waiting[0] = isConfirmed
+          ? { ...first, isSwapped: false, confirmedNs: placeNs }
+          : { ...first, confirmedNs: null };
+        this.resume(state, waiting, null);
+      }),
+    );
+  }
+
+  private questionAbout({ group, id }: AlertState): Omit<Question, 'time'> {
+    const { context, topics } = this.options;
+    return { task: context.environment.taskId, topic: topics.topic, node: topics.node, group: group.id, event: id };
   }
 
   private headOf({ id, name, group, level }: AlertState): SeenState | undefined {
@@ -135,16 +177,12 @@ export class AlertDoubts {
   }
 
   private ask(state: AlertState, evaluation: Evaluation, situation: Situation): void {
-    const { context, live, topics } = this.options;
+    const { context, live } = this.options;
     const { level, timeNs } = evaluation;
     const waiting = [kept(evaluation)];
     state.waiting = waiting;
     const doubt = {
-      task: context.environment.taskId,
-      topic: topics.topic,
-      node: topics.node,
-      group: state.group.id,
-      event: state.id,
+      ...this.questionAbout(state),
       // The others may never reach the time of a wrong clock.
       time: this.isFuture(timeNs) ? 0 : Number(timeNs) / 1e9,
       level,
@@ -159,18 +197,27 @@ export class AlertDoubts {
     );
   }
 
-  /** The answer also holds for the evaluations that have repeated the level since. */
   private answered(state: AlertState, waiting: readonly Evaluation[], level: LevelRank, isOverruled: boolean): void {
+    const nowMs = this.options.context.environment.clock.monotonicMs();
+    state.overruledLevel = level;
+    state.overruledUntilMs = isOverruled ? nowMs + answerLastsMs : 0;
+    this.resume(state, waiting, { level, isOverruled });
+  }
+
+  /** An answer also holds for the evaluations that have repeated its level since. */
+  private resume(
+    state: AlertState,
+    waiting: readonly Evaluation[],
+    answer: { readonly level: LevelRank; readonly isOverruled: boolean } | null,
+  ): void {
     const { context, groups, emit } = this.options;
     const nowMs = context.environment.clock.monotonicMs();
     state.waiting = undefined;
-    state.overruledLevel = level;
-    state.overruledUntilMs = isOverruled ? nowMs + answerLastsMs : 0;
     let isAnswered = true;
     for (const evaluation of waiting) {
-      isAnswered &&= evaluation.level === level;
+      isAnswered &&= evaluation.level === answer?.level;
       if (groups.states.get(state.group.number) !== state) return;
-      if (isAnswered && isOverruled) continue;
+      if (isAnswered && answer?.isOverruled === true) continue;
       const mark = this.take(state, evaluation, nowMs, isAnswered);
       if (mark !== undefined) emit(evaluation, mark);
     }

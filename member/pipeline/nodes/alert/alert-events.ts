@@ -67,7 +67,8 @@ export class AlertEvents {
     return this.options.templates.renderId({ name, group: group.id, tags }, this.options.report);
   }
 
-  placeOf(state: AlertState, { level, timeNs, eventNs, isSwapped }: Evaluation): bigint {
+  placeOf(state: AlertState, { level, timeNs, eventNs, isSwapped, confirmedNs = null }: Evaluation): bigint {
+    if (confirmedNs !== null) return confirmedNs;
     const { live } = this.options.context.environment;
     const isClustered = live?.isClustered() === true;
     if (isClustered && !live.hasPlaces()) return eventNs;

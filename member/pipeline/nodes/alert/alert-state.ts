@@ -134,6 +134,10 @@ export class AlertState {
   waiting: Evaluation[] | undefined;
   overruledLevel: LevelRank = 0;
   overruledUntilMs: Millis = 0;
+  /** The last few changes that came after newer data. The other members ask about them. */
+  late: readonly { readonly time: number; readonly level: LevelRank }[] | undefined;
+  /** True if they have not confirmed the last one, until the data reaches the head. */
+  isLagging = false;
   /** When the level is next compared with the shared topic's. */
   compareAtMs: Millis = 0;
   /** Since when the head has been apart from this node, with another level. */

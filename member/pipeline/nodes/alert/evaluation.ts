@@ -12,6 +12,8 @@ export interface Evaluation {
   readonly eventNs: bigint;
   /** True if the group has just had slightly newer data. */
   readonly isSwapped: boolean;
+  /** Set once the others were asked whether they have had this late evaluation too. If all have, it is its place. */
+  readonly confirmedNs?: bigint | null;
   readonly name: string;
   readonly tags: TagSet;
   /** The point whose fields the event shows. */

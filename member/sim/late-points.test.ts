@@ -1,0 +1,41 @@
+/** Points that come after newer ones, from hosts that report seldom or not again. */
+import { describe, expect, test } from 'vitest';
+import { byHost, from, TaskBench } from './testing/task-bench.ts';
+
+const threshold = `${from}|alert().crit(lambda: "v" > 5)${byHost}`;
+
+describe.for([1, 3])('with %i members', (count) => {
+  test('a recovery that is dated slightly back is sent, even if the fault returns at once', async () => {
+    const bench = await TaskBench.open(count, { t: threshold });
+    for (const [second, a] of [
+      [10, 9],
+      [9, 1],
+      [11, 9],
+    ])
+      await bench.write(second, { a });
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@10', 'a=OK@9', 'a=CRITICAL@11']);
+  });
+
+  test.for(['edit', 'restart', 'clear'])('a point that is dated before the last %s pages', async (how) => {
+    const bench = await TaskBench.open(count, { t: threshold });
+    const { cluster } = bench;
+    await bench.write(18, { a: 9 });
+    await bench.write(20, { a: how === 'clear' ? 9 : 1 });
+    if (how === 'edit') cluster.define('t', `${threshold}.details('new')`);
+    if (how === 'restart') for (let index = 0; index < count; index++) await bench.restart(index);
+    if (how === 'clear') cluster.world.track(cluster.member(0).topics.clear('alerts', 'a'), () => undefined);
+    await bench.wait(3_000);
+    await bench.write(19, { a: 9 });
+    await bench.write(21, { a: 1 }, undefined, 1_000);
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'a=CRITICAL', 'a=OK']);
+  });
+});
+
+test('points that only one member gets swapped end no alert', async () => {
+  const bench = await TaskBench.open(3, { t: threshold });
+  await bench.write(8, { a: 1 });
+  await bench.write(9, { a: 1 }, [0, 1]);
+  await bench.write(10, { a: 9 });
+  await bench.write(9, { a: 1 }, [2], 20_000);
+  expect(bench.told()).toEqual(['a=CRITICAL']);
+});
