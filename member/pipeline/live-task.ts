@@ -35,6 +35,8 @@ export interface LiveTask {
   consult(doubt: Doubt, done: (isOverruled: boolean) => void): void;
   /** Asks whether the other members have had this change as late. `done` is called within a second. */
   confirm(change: LateChange, done: (isConfirmed: boolean) => void): void;
+  /** Calls `work` after this time, unless the run has ended. */
+  later(ms: Millis, work: () => void): void;
   /** Ends the alert in this topic, if it is open. */
   clear(topic: string, event: string): void;
   /** Moves the state of the task's own topics to their new names. */

@@ -39,3 +39,33 @@ test('points that only one member gets swapped end no alert', async () => {
   await bench.write(9, { a: 1 }, [2], 20_000);
   expect(bench.told()).toEqual(['a=CRITICAL']);
 });
+
+describe('while a member is down, the last point of a host', () => {
+  test('pages one delay later, if it is dated before an edit', async () => {
+    const bench = await TaskBench.open(3, { t: threshold });
+    bench.cluster.crash(bench.cluster.ranked('alerts')[2]);
+    await bench.write(18, { a: 9 });
+    await bench.write(20, { a: 1 });
+    bench.cluster.define('t', `${threshold}.details('new')`);
+    await bench.write(19, { a: 9 }, undefined, 10_000);
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@18', 'a=OK@20', 'a=CRITICAL@19']);
+  });
+
+  test('ends the alert, if it is dated slightly back', async () => {
+    const bench = await TaskBench.open(3, { t: threshold });
+    bench.cluster.crash(bench.cluster.ranked('alerts')[2]);
+    await bench.write(10, { a: 9 });
+    await bench.write(9, { a: 1 }, undefined, 10_000);
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@10', 'a=OK@9']);
+  });
+
+  test('ends no alert on a member that has only had older data', async () => {
+    const bench = await TaskBench.open(2, { t: threshold });
+    await bench.write(5, { a: 9 });
+    await bench.write(6, { a: 1 }, [0]);
+    await bench.write(7, { a: 9 }, [0], 2_000);
+    bench.cluster.crash(0);
+    await bench.write(6, { a: 1 }, [1], 30_000);
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@5', 'a=OK@6', 'a=CRITICAL@7']);
+  });
+});

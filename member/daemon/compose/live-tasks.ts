@@ -115,6 +115,10 @@ export class LiveTasks implements TasksApi {
       },
       consult: (doubt, done) => this.#opinions.consult(doubt, (isOverruled) => act(() => done(isOverruled))),
       confirm: (change, done) => this.#late.confirm(change, (isConfirmed) => act(() => done(isConfirmed))),
+      later: (ms, work) => {
+        const running = this.#runs.get(task);
+        this.#options.clock.startTimer(ms, () => this.#runs.get(task) === running && act(work));
+      },
       clear: (topic, event) => alerts.step({ kind: 'clear-event', topic, event, evaluatedNs: 0n }),
       renameInlineTopics: (names) => alerts.step({ kind: 'rename-inline', names }),
     };

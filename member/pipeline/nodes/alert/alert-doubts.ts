@@ -42,6 +42,8 @@ export interface AlertDoubtsOptions {
 
 export class AlertDoubts {
   private readonly options: AlertDoubtsOptions;
+  /** Each group's last evaluation, while the head is apart from it and has another level. */
+  private readonly unheard = new WeakMap<AlertState, { evaluation: Evaluation; atMs: Millis }>();
 
   constructor(options: AlertDoubtsOptions) {
     this.options = options;
@@ -70,6 +72,8 @@ export class AlertDoubts {
       evaluation,
       head === undefined ? untold(state) : this.locate(state, evaluation, placeNs, head, nowMs),
     );
+    if (state.apartSinceMs === never) this.unheard.delete(state);
+    else if (evaluation.isAgain !== true) this.noteUnheard(state, evaluation, nowMs);
     const decision = decide(situation);
     if (decision === 'drop') return undefined;
     if (decision === 'ask' && !isAnswered) {
@@ -117,6 +121,39 @@ export class AlertDoubts {
           : { ...first, confirmedNs: null };
         this.resume(state, waiting, null);
       }),
+    );
+  }
+
+  /** The owners may drop an event that is placed before the head, and no further data may come. */
+  private noteUnheard(state: AlertState, last: Evaluation, nowMs: Millis): void {
+    const { context, live } = this.options;
+    const known = this.unheard.get(state);
+    const noted = Object.assign(known ?? {}, { evaluation: kept(last), atMs: nowMs });
+    if (known !== undefined) return;
+    this.unheard.set(state, noted);
+    const look = (): void => {
+      if (this.unheard.get(state) !== noted) return;
+      const leftMs = noted.atMs + live.delayMs() - context.environment.clock.monotonicMs();
+      if (leftMs > 0) return live.later(leftMs, look);
+      this.unheard.delete(state);
+      context.outside(() => this.lookAgain(state, noted.evaluation));
+    };
+    live.later(live.delayMs(), look);
+  }
+
+  private lookAgain(state: AlertState, last: Evaluation): void {
+    const { context, groups } = this.options;
+    const isLast =
+      groups.states.get(state.group.number) === state && state.computed === last.level && state.level === last.level;
+    const head = isLast && state.waiting === undefined ? this.headOf(state) : undefined;
+    // If the event is placed after the head, it is only on its way.
+    if (head === undefined || levelRank(head.level) === last.level || head.placeNs < last.timeNs) return;
+    // A member that has not had the head's data may only be lagging, and must not lower the level.
+    if (last.level < levelRank(head.level) && head.placeNs > state.placeNs) return;
+    this.take(
+      state,
+      { ...last, isSwapped: false, confirmedNs: null, isAgain: true },
+      context.environment.clock.monotonicMs(),
     );
   }
 

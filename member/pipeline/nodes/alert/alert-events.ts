@@ -82,9 +82,9 @@ export class AlertEvents {
   take(state: AlertState, evaluation: Evaluation, placeNs: bigint, differsFromHead = false): EventMark | undefined {
     const { node, context } = this.options;
     const { level, eventNs } = evaluation;
-    state.addEvent(level);
+    if (evaluation.isAgain !== true) state.addEvent(level);
     if (node.stateChangesIntervalNs !== 0n) state.expire(eventNs);
-    const isDue = this.isDue(state, evaluation);
+    const isDue = evaluation.isAgain !== true && this.isDue(state, evaluation);
     // The level has changed while its event was held back.
     const isOwed = level !== state.sent && !state.isFlapping;
     const isDisputed = differsFromHead && !state.isFlapping;
@@ -121,7 +121,8 @@ export class AlertEvents {
     return { verdict: isSent ? 'send' : 'inhibited', by };
   }
 
-  private kindOf({ level }: Evaluation, isUnchanged: boolean): NodeKind {
+  private kindOf({ level, isAgain }: Evaluation, isUnchanged: boolean): NodeKind {
+    if (isAgain === true) return 'change';
     if (level !== 0 && this.reportsPoints) return 'point';
     return isUnchanged ? 'repeat' : 'change';
   }

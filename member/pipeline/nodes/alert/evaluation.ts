@@ -14,6 +14,8 @@ export interface Evaluation {
   readonly isSwapped: boolean;
   /** Set once the others were asked whether they have had this late evaluation too. If all have, it is its place. */
   readonly confirmedNs?: bigint | null;
+  /** True if the node has taken it before, and the shared topic has not followed. */
+  readonly isAgain?: true;
   readonly name: string;
   readonly tags: TagSet;
   /** The point whose fields the event shows. */
