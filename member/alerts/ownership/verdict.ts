@@ -11,7 +11,7 @@ import { isNodeKind, type Level, type Publication } from '../publication.ts';
 import type { AlertsState, Pending, Register } from '../state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
 import { findHead, newerOf } from '../topics/topics.ts';
-import { isBefore, isDropped, pendingBefore } from './pending.ts';
+import { isBefore, isDropped, laneOf, pendingBefore } from './pending.ts';
 import { hasSentTwin } from './twins.ts';
 
 type Head = Pick<Register, 'level' | 'placeNs' | 'confirmedMs'>;
@@ -36,6 +36,7 @@ export function reasonToDrop(state: AlertsState, pending: Pending): DropReason |
   }
   if (complete?.key === key || hasSentTwin(state, key)) return 'late';
   if (kind === 'point') return complete !== undefined && isLateAfter(state, publication, complete) ? 'late' : null;
+  if (isSaidByNext(state, pending)) return 'late';
   const head = headBefore(state, pending, complete);
   if (head === undefined) return isStateOnly && level !== 'OK' ? 'late' : null;
   if (placeNs <= head.placeNs) return 'late';
@@ -43,6 +44,15 @@ export function reasonToDrop(state: AlertsState, pending: Pending): DropReason |
   if (isStateOnly) return level === 'OK' || level === head.level ? null : 'late';
   if (kind === 'repeat') return head.placeNs > afterNs ? 'no-change' : null;
   return level === head.level && !mayHaveChanged(state, pending, head) ? 'no-change' : null;
+}
+
+/** Two members have published one change in different places, and a handler has begun with the later one. */
+function isSaidByNext(state: AlertsState, pending: Pending): boolean {
+  const { publication, source, confirmedMs } = pending;
+  const lane = laneOf(state, publication);
+  if (lane.at(-1) === pending || confirmedMs !== null) return false;
+  const next = lane.find((one) => one.source === source && one.publication.placeNs > publication.placeNs && !isDropped(one));
+  return next?.publication.kind === 'change' && next.publication.level === publication.level && next.confirmedMs !== null;
 }
 
 /** Whether an event is out of date once the handlers have had this one, which is not placed before it. */
