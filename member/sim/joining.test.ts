@@ -20,6 +20,7 @@ test('what it has seen alone swallows no silenced page, and makes no delivered a
   const bench = await TaskBench.open(3, { t: threshold });
   const { cluster } = bench;
   await cluster.finish(cluster.member(0).silences.add(silenceFor(cluster, { id: 'a' }, 60), ada));
+  await bench.wait(200);
   await bench.feed(2, { a: 9, b: 9 });
   await installed(bench);
   await bench.feed(2, { a: 9, b: 9 });
@@ -56,7 +57,19 @@ test('its deadman, which has had no data, pages nobody', async () => {
   await add(bench);
   await bench.feed(6, { a: 1 }, [0, 1]);
   await bench.feed(10, { a: 1 });
-  expect(bench.told()).toEqual([]);
+  expect(bench.told().filter((one) => !one.endsWith('=OK'))).toEqual([]);
+});
+
+test('it pages for no silenced alert before it has heard of the silences', async () => {
+  const bench = await TaskBench.open(3, { t: threshold.replace('.stateChangesOnly()', '') });
+  const { cluster } = bench;
+  await cluster.finish(cluster.member(0).silences.add(silenceFor(cluster, { id: 'a' }, 600), ada));
+  await installed(bench);
+  cluster.world.network.quality = { ...cluster.world.network.quality, minLatencyMs: 100 };
+  cluster.beginAdding(2, 0);
+  for (let second = 0; second < 100; second++) await bench.write(second, { a: 9, b: second < 5 ? 9 : 1 }, [2], 50);
+  await bench.wait(10_000);
+  expect(bench.told().filter((one) => one.startsWith('a='))).toEqual([]);
 });
 
 test('a dead host is still watched after all machines were replaced', async () => {

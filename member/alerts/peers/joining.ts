@@ -6,6 +6,8 @@ import { beginCopy } from '../history/copying.ts';
 import type { AlertsState } from '../state.ts';
 import { forgetEvent, registersOf, toWireRegister } from '../topics/topics.ts';
 
+const silencesWaitMs = 2_500;
+
 /** True from the join until the first sync, also across a restart. The member that adds another one is never new. */
 export function isNewcomer({ view, options, expiry }: AlertsState): boolean {
   const mayOwn = view.members.find(({ id }) => id === options.self)?.mayOwn;
@@ -23,6 +25,7 @@ export function setOwnStatesAside(context: StepContext): void {
       forgetEvent(out, topic, event);
     }
   }
+  state.silences.unknownUntilMs = state.nowMs + silencesWaitMs;
   beginCopy(context);
   if (rows.length > 0) out.afterDisk({ kind: 'set-aside', rows, isJoining: true });
   out.now({ kind: 'joined' });

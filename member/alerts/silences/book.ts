@@ -38,8 +38,8 @@ export function armCheck(state: AlertsState, afterMs: number): void {
   state.timers.set('silenced', state.nowMs + afterMs, { kind: 'silenced' });
 }
 
-/** Makes sure that the next look at the held events includes this one, which another member has held. */
-export function checkSoon(state: AlertsState, { publication, isSilenced }: Held): void {
+/** Makes sure that the next look at the held events includes this one, even if no silence has changed. */
+export function checkSoon(state: AlertsState, { publication, isSilenced }: Pick<Held, 'publication' | 'isSilenced'>): void {
   if (isSilenced && silenceOf(state, publication, state.wallMs) === undefined) state.silences.checked = null;
   if (!state.silences.isCheckDue) armCheck(state, Math.max(checkMs, state.startedMs + firstCheckMs - state.nowMs));
 }

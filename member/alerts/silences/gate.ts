@@ -15,7 +15,7 @@ import type { InhibitingAlert } from '../publishing/inhibitors.ts';
 import type { AlertsState, Held, Origin } from '../state.ts';
 import { seenHead, seenState, shownState, type SeenState } from '../topics/seen.ts';
 import { ensureTopic } from '../topics/topics.ts';
-import { acknowledgementsOf, activeSilences, armCheck, checkMs, endRecord, silenceOf } from './book.ts';
+import { acknowledgementsOf, activeSilences, armCheck, checkMs, checkSoon, endRecord, silenceOf } from './book.ts';
 import { allHeld, dropHeld, findHeld, isSameSource, storeHeld } from './held.ts';
 import type { SilenceRecord } from './records.ts';
 import { hold, isAhead, isShared } from './sharing.ts';
@@ -23,7 +23,8 @@ import { hold, isAhead, isShared } from './sharing.ts';
 /** Returns the event to publish, or null if it is held back. */
 export function passGate(context: StepContext, publication: Publication, origin: Origin | null): Publication | null {
   const { state } = context;
-  if (state.silences.records.size === 0 && state.held.size === 0) return publication;
+  const isUnsure = state.nowMs < state.silences.unknownUntilMs;
+  if (state.silences.records.size === 0 && state.held.size === 0 && !isUnsure) return publication;
   // A correction repeats what the handlers should already have.
   if (publication.replay !== null || origin?.trail.corrects !== undefined) return publication;
   endAcknowledgements(context, publication);
@@ -34,6 +35,11 @@ export function passGate(context: StepContext, publication: Publication, origin:
       observeHeld(context, publication, holder);
     hold(context, { publication, origin }, true);
     if (!state.silences.isCheckDue) armCheck(state, checkMs);
+    return null;
+  }
+  if (isUnsure && publication.level !== 'OK' && !publication.isStateOnly && isShared(state, { publication, origin })) {
+    hold(context, { publication, origin }, true);
+    checkSoon(state, { publication, isSilenced: true });
     return null;
   }
   const held = findHeld(state, publication);
@@ -141,7 +147,7 @@ export function disownHeld(context: StepContext, task: string): void {
 export function checkHeld({ state, out }: StepContext): void {
   const { silences } = state;
   const active = activeSilences(state, state.wallMs);
-  if (silences.checked !== active) {
+  if (silences.checked !== active && state.nowMs >= silences.unknownUntilMs) {
     silences.checked = active;
     for (const held of allHeld(state))
       if (held.isSilenced && holderOf(state, held.publication) === undefined) out.now({ kind: 'unsilenced', held });

@@ -47,6 +47,8 @@ export interface SilencesState {
   checked: ActiveSilences | null;
   /** Whether the timer for that check is set. */
   isCheckDue: boolean;
+  /** A member that has just joined doesn't know the cluster's silences yet. Until then, at most, it holds everything back. */
+  unknownUntilMs: number;
   /** For an inline topic, the topic that its alert node also publishes to. Its silences and acknowledgements cover both. */
   readonly namedTopics: Map<string, string>;
 }
@@ -58,6 +60,7 @@ export function noSilences(): SilencesState {
     active: null,
     checked: null,
     isCheckDue: false,
+    unknownUntilMs: 0,
     namedTopics: new Map(),
   };
 }

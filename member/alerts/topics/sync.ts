@@ -184,6 +184,7 @@ export function syncAnswered(context: StepContext, peer: Peer, answer: SyncAnswe
   const round = peer.sync;
   if (round === null) return;
   mergeRecords(context, answer.silences ?? [], peer.id);
+  state.silences.unknownUntilMs = 0;
   if (round.received === null && hasMissedExpiry(state, peer.id, answer)) {
     // Only the peer's whole state shows which alerts have ended and expired.
     peer.sync = { ...round, after: null, digests: null, resume: null, received: new Set() };
