@@ -34,7 +34,10 @@ export function reasonToDrop(state: AlertsState, pending: Pending): DropReason |
     // A member of an earlier version records an event's state before it has sent the event.
     return null;
   }
-  if (complete?.key === key || hasSentTwin(state, key)) return 'late';
+  if (complete?.key === key) return 'late';
+  // A twin that tells nobody anything must still move the head, or what its member has held before it would never end.
+  const isQuiet = isStateOnly && headBefore(state, pending, complete)?.level === level;
+  if (!isQuiet && hasSentTwin(state, key)) return 'late';
   if (kind === 'point') return complete !== undefined && isLateAfter(state, publication, complete) ? 'late' : null;
   if (isSaidByNext(state, pending)) return 'late';
   const head = headBefore(state, pending, complete);
