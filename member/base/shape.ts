@@ -1,4 +1,4 @@
-import { present } from './assert.ts';
+import { assert, present } from './assert.ts';
 
 /**
  * Validates a value of unknown shape. Returns null if it is valid. Otherwise reports which part is invalid and what is
@@ -179,9 +179,12 @@ export function messageOneOf(
   fields[tag[0]] = { name: tag[1], wire: 'text' };
   for (const { wire } of Object.values(kinds)) {
     if (typeof wire !== 'object' || !('fields' in wire)) continue;
-    for (const [number, field] of wire.fields.entries())
-      if (field !== undefined)
-        fields[number] = { name: field.name, wire: isPart(field.wire) ? { optional: field.wire } : field.wire };
+    for (const [number, field] of wire.fields.entries()) {
+      if (field === undefined) continue;
+      const isClash = fields.some((other, at) => (other?.name === field.name) !== (at === number));
+      assert(!isClash, `the variants of a message must agree on the number of "${field.name}"`);
+      fields[number] = { name: field.name, wire: isPart(field.wire) ? { optional: field.wire } : field.wire };
+    }
   }
   return written({ fields }, oneOf(kinds, tag[1]));
 }

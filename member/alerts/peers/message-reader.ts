@@ -297,7 +297,7 @@ export const peerAnswer = messageOneOf(
       silences: [12, added(list(silenceRecord))],
       expiredMs: [13, added(nullable(number))],
       syncedMs: [14, added(nullable(number))],
-      held: [15, held],
+      heldEvents: [15, held],
     },
   }),
 );

@@ -203,7 +203,7 @@ export type AskedState =
 export type SyncAnswer = {
   readonly kind: 'sync-part';
   readonly registers: readonly WireRegister[];
-  readonly held?: readonly WireHeld[];
+  readonly heldEvents?: readonly WireHeld[];
   readonly completions: readonly Completion[];
   readonly deletions: readonly TopicDeletion[];
   readonly next: SyncPosition | null;

@@ -133,7 +133,7 @@ export function answerSync(state: AlertsState, request: SyncRequest, from: Membe
       ? []
       : [...state.deletions].map(([topic, atWallMs]) => ({ topic, atWallMs }));
   const facts = { backlogAgeMs: backlogAgeMs(state, from), ...expiryFacts(state, from) };
-  return { kind: 'sync-part', registers, held, completions, deletions, silences, next, ...facts };
+  return { kind: 'sync-part', registers, heldEvents: held, completions, deletions, silences, next, ...facts };
 }
 
 /**
@@ -197,7 +197,7 @@ export function syncAnswered(context: StepContext, peer: Peer, answer: SyncAnswe
     if (wouldBringBack(state, wire, register, answer)) continue;
     if (mergeComplete(context, wire.topic, wire.event, register)) round.registers++;
   }
-  for (const one of (answer.held ?? []).map(fromWireHeld)) {
+  for (const one of (answer.heldEvents ?? []).map(fromWireHeld)) {
     round.received?.add(alertKey(one.publication));
     const asState = { level: one.publication.level, completedMs: one.heldWallMs };
     if (!wouldBringBack(state, one.publication, asState, answer)) receiveHeld(context, one, peer.id);

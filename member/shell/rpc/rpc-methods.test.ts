@@ -271,6 +271,14 @@ describe('encoded messages', () => {
     expect(method.readResponse(method.writeResponse(response))).toMatchObject({ ok: true, value: response });
   });
 
+  test('the answer to a sync carries held events', () => {
+    const [{ copies }, , , , sync] = alertRequests;
+    const heldEvents = [{ copy: copies[0], previousLevel: 'OK', isSilenced: true, heldWallMs: 2 }];
+    const method = methodOf({ service: 'alerts', message: sync });
+    const response = { service: 'alerts', message: { ...alertAnswers[3][1], heldEvents } };
+    expect(method.readResponse(method.writeResponse(response))).toMatchObject({ ok: true, value: response });
+  });
+
   test('tags, fields and series with special JavaScript names arrive unchanged', () => {
     const names = ['__proto__', '___proto__', '_proto__', 'constructor', 'hasOwnProperty', 'toString'];
     const tags = Object.fromEntries(names.map((name) => [name, `of ${name}`]));
