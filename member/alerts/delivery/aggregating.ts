@@ -11,7 +11,7 @@ import { levelRank } from '../level.ts';
 import { ofNoNode, type Level, type Publication } from '../publication.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { shownState } from '../topics/seen.ts';
-import type { Delivery, HandlerQueue } from './delivery.ts';
+import type { Delivery, HandlerQueue, Line } from './delivery.ts';
 import { finish, mustSend } from './finishing.ts';
 
 type Aggregate = Extract<HandlerEffect, { kind: 'aggregate' }>;
@@ -54,11 +54,21 @@ export function awaitSummary(context: StepContext, delivery: Delivery): void {
   const { state } = context;
   const { queue } = delivery.line;
   if (queue.isDeleted) return finish(context, delivery, 'handler-deleted');
+  collect(context, delivery.line);
   const { options, view, pendingBytes, queuedBytes } = state;
   const isLeaving = view.members.some(({ id, mayOwn }) => id === options.self && !mayOwn);
   const isUrgent = isLeaving || 2 * Math.max(pendingBytes, queuedBytes) >= options.queueBytesLimit;
   const waitMs = isUrgent ? 0 : Math.max(leftMs(state, delivery), Math.min(intervalMs(queue), gatherMs));
   if (state.nowMs + waitMs < queue.summaryAtMs) endIntervalAt(state, queue, state.nowMs + waitMs);
+}
+
+/** Judges the newest events of a line. Those that the handler must not get stay, so that all leave it in order. */
+function collect(context: StepContext, { deliveries }: Line): void {
+  for (const delivery of deliveries.slice(deliveries.findLastIndex(({ isCollected }) => isCollected) + 1)) {
+    if (delivery.status !== 'queued') return;
+    const verdict = context.storeOf(delivery).judge(context.state, delivery);
+    if (verdict.kind === 'send') Object.assign(delivery, { isCollected: true, previousLevel: verdict.previousLevel });
+  }
 }
 
 export function endInterval(context: StepContext, queue: HandlerQueue): void {
@@ -67,7 +77,7 @@ export function endInterval(context: StepContext, queue: HandlerQueue): void {
   const gathered: Delivery[] = [];
   for (const { deliveries } of queue.lines.values())
     for (let [first] = deliveries; first?.status === 'queued'; [first] = deliveries) {
-      if (!mustSend(context, first)) continue;
+      if (!first.isCollected && !mustSend(context, first)) continue;
       context.storeOf(first).starting(context, first);
       finish(context, first, 'accepted');
       gathered.push(first);

@@ -113,6 +113,8 @@ export interface Delivery {
   sends: Sends;
   /** The sends of earlier events that were known to be over when this member's last attempt began. */
   sendsBefore: Sends | null;
+  /** True once an `aggregate` handler has taken it for its next summary. A later event then can't make it late. */
+  isCollected: boolean;
   /** True if a person has asked for the level to be sent to this handler again. */
   isResent: boolean;
   /** True if the stored row counts this member as a sender, because an attempt may be running. */
@@ -173,6 +175,7 @@ export function addDelivery(
     refusedBy: nobody,
     sends: noSends,
     sendsBefore: null,
+    isCollected: false,
     isResent: pending?.trail.only === queue.spec.id,
     isStoredAsSent: false,
   };

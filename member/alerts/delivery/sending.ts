@@ -50,7 +50,7 @@ function advance(context: StepContext, line: Line): void {
 
 function needsAttempt(context: StepContext, delivery: Delivery): boolean {
   const { queue } = delivery.line;
-  if (!mustSend(context, delivery)) return false;
+  if (!delivery.isCollected && !mustSend(context, delivery)) return false;
   if (queue.prepared.effect.kind === 'send') return true;
   if (isAggregate(queue)) {
     awaitSummary(context, delivery);

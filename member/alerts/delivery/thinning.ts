@@ -47,7 +47,10 @@ function mergeRepeats(context: StepContext, { deliveries }: Line): void {
 function isRepeat({ publication: earlier }: Delivery, { publication: later }: Delivery): boolean {
   // A `stateChangesOnly` node without an interval has no repeats. Its equal levels are several members' copies.
   const mayRepeat = !later.stateChangesOnly || later.stateChangesIntervalNs > 0n;
-  return mayRepeat && earlier.level === later.level && sourceOf(earlier) === sourceOf(later);
+  // Each summary speaks of other events.
+  return (
+    mayRepeat && later.kind !== 'summary' && earlier.level === later.level && sourceOf(earlier) === sourceOf(later)
+  );
 }
 
 function wouldSend(context: StepContext, delivery: Delivery): boolean {

@@ -43,6 +43,7 @@ export function takeTurn(
 export function release(state: AlertsState, delivery: Delivery): void {
   if (delivery.status !== 'queued') return;
   delivery.status = 'standby';
+  delivery.isCollected = false;
   // The answers to a question that is under way were given while this member had the turn.
   delivery.pending?.asking?.taken.add(delivery);
   state.changedLines.add(delivery.line);

@@ -54,8 +54,12 @@ function isSaidByNext(state: AlertsState, pending: Pending): boolean {
   const { publication, source, confirmedMs } = pending;
   const lane = laneOf(state, publication);
   if (lane.at(-1) === pending || confirmedMs !== null) return false;
-  const next = lane.find((one) => one.source === source && one.publication.placeNs > publication.placeNs && !isDropped(one));
-  return next?.publication.kind === 'change' && next.publication.level === publication.level && next.confirmedMs !== null;
+  const next = lane.find(
+    (one) => one.source === source && one.publication.placeNs > publication.placeNs && !isDropped(one),
+  );
+  return (
+    next?.publication.kind === 'change' && next.publication.level === publication.level && next.confirmedMs !== null
+  );
 }
 
 /** Whether an event is out of date once the handlers have had this one, which is not placed before it. */
@@ -70,7 +74,7 @@ export function isLateAfter({ view }: AlertsState, event: Publication, head: Pla
       return view.hasPlaces && isPointLate(event, head);
     // It speaks of other events than the later summary does, so it is only left out if it would be a false recovery.
     case 'summary':
-      return view.hasPlaces && event.placeNs < head.placeNs && levelRank(event.level) < levelRank(head.level);
+      return view.hasPlaces && event.placeNs < head.placeNs && event.level === 'OK' && head.level !== 'OK';
     case 'unplaced':
       return event.stateChangesOnly && event.placeNs < head.placeNs;
     case 'correction':
