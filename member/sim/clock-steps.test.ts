@@ -16,3 +16,15 @@ describe.for([1, 3])('with %i members', (count) => {
     },
   );
 });
+
+test('an aligned query goes on after the clock was set back', async () => {
+  const query = `batch|query('SELECT v FROM "db"."rp".m').period(2s).every(2s).align()|alert()`;
+  const bench = await TaskBench.open(1, { t: query });
+  let count = 0;
+  bench.cluster.answerQuery = () => (count++, '{"results":[{}]}');
+  await bench.wait(5_000);
+  bench.cluster.process(0).jumpWallClock(-3_600_000);
+  count = 0;
+  await bench.wait(20_000);
+  expect(count).toBeGreaterThanOrEqual(9);
+});

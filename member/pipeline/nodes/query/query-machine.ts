@@ -80,6 +80,8 @@ export class QueryMachine extends Machine<ScheduledQueryNode> {
       return;
     }
     const due = this.dueNs;
+    // The clock was set back. Waiting for the old time would leave the data unwatched until then.
+    if (this.node.everyNs !== 0n && due - wall > this.node.everyNs) return this.schedule();
     if (wall < due) {
       this.waitUntil(due, wall);
       return;
