@@ -23,6 +23,7 @@ export function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
 
 export function healthApi(parts: Parts): HealthApi {
   return {
+    clusterId: () => parts.member.clusterId(),
     problems: () => healthProblems(parts),
     lacks: () => publicLacks(parts.member.lacks(), parts.live.current()),
     warnings: () => publicWarnings(warningsOf(parts), parts.live.current()),

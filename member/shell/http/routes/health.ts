@@ -5,6 +5,7 @@ import type { Statistic } from '../../statistics/statistics.ts';
 import { hiddenText } from '../../../api/hidden.ts';
 
 export interface HealthApi {
+  clusterId(): string;
   /** Reasons why this member should not currently receive requests. */
   problems(): readonly string[];
   /** Problems that don't make the member unhealthy, such as a receiver that is down. */
@@ -72,7 +73,7 @@ function counter(name: string, from: Metric['from'], help: string): Metric {
 
 export function healthRoutes(api: HealthApi): readonly Route[] {
   // A member also catches up whenever another one returns. That must not take all of them out of service at once.
-  let hasCaughtUp = false;
+  let caughtUpWith: string | null = null;
   return [
     {
       method: 'GET',
@@ -92,8 +93,8 @@ export function healthRoutes(api: HealthApi): readonly Route[] {
       isForEverybody: true,
       needsNoLogin: true,
       handle: () => {
-        const lacks = hasCaughtUp ? [] : api.lacks();
-        hasCaughtUp = lacks.length === 0;
+        const lacks = caughtUpWith === api.clusterId() ? [] : api.lacks();
+        if (lacks.length === 0) caughtUpWith = api.clusterId();
         const reasons = [...api.problems(), ...lacks];
         return reasons.length === 0 ? json({ status: 'pass', reasons }) : json({ status: 'fail', reasons }, 503);
       },
