@@ -29,7 +29,14 @@ export function checkHistory(plan: Plan, { history, deliveries, memberNames }: O
   for (const [index, delivery] of deliveries.entries()) {
     const { level, previousLevel, timeNs } = delivery.event;
     const send = `${sends[index]} ${formatRfc3339(timeNs)}`;
-    if (level !== previousLevel && !noted.has(send) && !isBeforeItsEnd(plan, delivery)) problems.push(`lacks ${send}`);
+    // What is sent again is noted with the time of the change.
+    if (
+      level !== previousLevel &&
+      delivery.handler !== 'alerts/again' &&
+      !noted.has(send) &&
+      !isBeforeItsEnd(plan, delivery)
+    )
+      problems.push(`lacks ${send}`);
   }
   if (new Set(history.map(({ key }) => key)).size < history.length) problems.push('has an entry twice');
   return problems.map((problem) => `the history ${problem}`);

@@ -7,8 +7,10 @@ import { farNs } from '../../alerts/publishing/place.ts';
 import type { Delivery } from '../sim-receiver.ts';
 import { delayPerMemberMs } from '../task-cluster.ts';
 import type { TaskRunReport } from '../task-run.ts';
+import { checkDerived } from './check-derived.ts';
 import { checkHistory } from './check-history.ts';
-import { drawPlan, type Action, type Plan } from './plan.ts';
+import { drawFleetPlan } from './fleet.ts';
+import type { Action, Plan } from './plan.ts';
 import { play, type Outcome } from './play.ts';
 import { phases, shortWindow } from './scripts.ts';
 
@@ -31,6 +33,8 @@ interface Run {
 type Check = (story: Story, run: Run) => string | undefined;
 
 const unfiltered = 'alerts/post';
+const judged: ReadonlySet<string> = new Set([unfiltered, 'alerts/changed', 'alerts/critical']);
+const isShared = (task: string): boolean => task.startsWith('twin');
 const holdingActions: ReadonlySet<Action['kind']> = new Set(['silence', 'acknowledge']);
 
 const checks: Readonly<Record<Plan['weather'], readonly Check[]>> = {
@@ -39,8 +43,11 @@ const checks: Readonly<Record<Plan['weather'], readonly Check[]>> = {
   'any-fault': [hasNoSwappedRecovery, wasComputed, hasLastingLevels, endsRight],
 };
 
-export async function runOracle(seed: number): Promise<TaskRunReport> {
-  const plan = drawPlan(seed);
+export function runOracle(seed: number): Promise<TaskRunReport> {
+  return judgePlan(drawFleetPlan(seed));
+}
+
+export async function judgePlan(plan: Plan): Promise<TaskRunReport> {
   const run = { plan, cluster: await play(plan, 'cluster'), reference: await play(plan, 'reference') };
   const violations = storiesOf(run).flatMap((story) => {
     const weather = isRefilled(story, plan) ? 'any-fault' : plan.weather;
@@ -51,16 +58,20 @@ export async function runOracle(seed: number): Promise<TaskRunReport> {
     const [told, expected] = [story.told, story.expected].map((all) => all.slice(from).map(describe).join(', '));
     return [`${plan.weather}: ${story.handler} ${story.id} ${problem}\n  told: ${told}\n  right: ${expected}`];
   });
-  return { violations: [...violations, ...checkHistory(plan, run.cluster)], deliveries: run.cluster.deliveries.length };
+  const others = [...checkDerived(plan, run.cluster, run.reference), ...checkHistory(plan, run.cluster)];
+  return { violations: [...violations, ...others], deliveries: run.cluster.deliveries.length };
 }
 
 function storiesOf({ cluster, reference }: Run): readonly Story[] {
   const stories = new Map<string, Story>();
   for (const { handler, event } of [...reference.deliveries, ...cluster.deliveries]) {
     const { id, task } = event;
-    if (stories.has(`${handler} ${id}`)) continue;
-    const of = ({ deliveries }: Outcome) => deliveries.filter((one) => one.handler === handler && one.event.id === id);
-    stories.set(`${handler} ${id}`, { handler, id, task, told: of(cluster), expected: of(reference) });
+    // Whether an event changes an ID that two tasks share depends on which of them a member has run first.
+    const isJudged = judged.has(handler) && !(isShared(task) && handler === 'alerts/changed');
+    if (!isJudged || stories.has(`${handler} ${id} ${task}`)) continue;
+    const of = ({ deliveries }: Outcome) =>
+      deliveries.filter((one) => one.handler === handler && one.event.id === id && one.event.task === task);
+    stories.set(`${handler} ${id} ${task}`, { handler, id, task, told: of(cluster), expected: of(reference) });
   }
   return [...stories.values()];
 }
@@ -90,7 +101,7 @@ function isExact({ task, told, expected }: Story, { plan }: Run): string | undef
     task === 'child' || isCleared(event) || plan.actions.get(Math.floor((atMs - 500) / 1000))?.kind === 'end-silences';
   const isAlike = (a: Delivery, b: Delivery | undefined): boolean =>
     a.event.level === b?.event.level &&
-    a.event.previousLevel === b.event.previousLevel &&
+    (a.event.previousLevel === b.event.previousLevel || isShared(task)) &&
     (a.event.timeNs === b.event.timeNs || isReleased(b));
   const left = told.filter((one) => !isExtra(one));
   return left.length === expected.length && left.every((one, at) => isAlike(one, expected[at])) ? undefined : 'differs';
@@ -126,7 +137,7 @@ function hasSameChanges(story: Story, { plan }: Run): string | undefined {
       .map(({ event }) => event.level)
       .filter((level, at, levels) => level !== (levels[at - 1] ?? 'OK'))
       .join();
-  if (story.task === 'unaligned' || story.handler === 'alerts/critical') return undefined;
+  if (story.task === 'unaligned') return undefined;
   return changes(withoutExcused(story, plan)) === changes(story.expected) ? undefined : 'has other changes';
 }
 
@@ -139,7 +150,8 @@ function hasNoDuplicate(story: Story, { plan }: Run): string | undefined {
 /** Members evaluate an unaligned window at different times. Each level must be right for its time. */
 function fitsItsWindow({ task, id, told }: Story, { plan, cluster }: Run): string | undefined {
   if (task !== 'unaligned') return undefined;
-  const wrong = told.find(({ event }) => {
+  const wrong = told.find(({ event, atMs }) => {
+    if (plan.pauseAt !== null && atMs > 1000 * plan.pauseAt) return false;
     const end = (Number(event.timeNs / 1_000_000_000n) - cluster.firstSeconds) / plan.stride;
     const window = plan.points.slice(Math.max(0, end - shortWindow), end).flat();
     const own = window.filter(({ name, host }) => name === 'm' && id === `${task}:${host}`);
@@ -194,7 +206,7 @@ function wasComputed({ id, told }: Story, { cluster }: Run): string | undefined 
 function hasLastingLevels({ handler, task, told, expected }: Story, { plan }: Run): string | undefined {
   const { faults, good, points } = plan;
   const hasAllData = !faults.some(({ kind, member }) => member === good && kind === 'crash');
-  if (handler !== unfiltered || task === 'noRecoveries' || !hasAllData || plan.isStarved) return undefined;
+  if (handler === 'alerts/critical' || task === 'noRecoveries' || !hasAllData || plan.isStarved) return undefined;
   const missed = expected.find(({ event: { level }, atMs }, at) => {
     const endMs = expected.slice(at).find(({ event }) => event.level !== level)?.atMs ?? 1000 * points.length;
     const dueMs = atMs + patienceMs(plan);
@@ -218,10 +230,10 @@ function endsRight(
   { plan, cluster, reference }: Run,
 ): string | undefined {
   const isDeleted = [...plan.actions.values()].some((action) => action.kind === 'delete' && action.task === task);
-  if (handler !== unfiltered || isDeleted) return undefined;
+  if (handler === 'alerts/critical' || isDeleted) return undefined;
   const [level = 'OK'] = reference.topics.map((topic) => topic.get(id));
   const shown = cluster.topics.map((topic) => topic.get(id) ?? 'OK');
-  if (shown.some((one) => one !== level)) return `is shown as ${shown.join()} instead of ${level}`;
+  if (!isShared(task) && shown.some((one) => one !== level)) return `is shown as ${shown.join()} instead of ${level}`;
   const [last, right] = [told, expected].map((all) => all.at(-1)?.event.level ?? 'OK');
   return task === 'noRecoveries' || last === right ? undefined : 'ends on another level';
 }

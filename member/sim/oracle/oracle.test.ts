@@ -1,11 +1,19 @@
 import { expect, test } from 'vitest';
-import { runOracle } from './judge.ts';
+import { judgePlan, runOracle } from './judge.ts';
+import { drawPlan } from './plan.ts';
 
-/** Ten of each weather, and one in which two points get the same place. `npm run sim -- --oracle` tries others. */
-const seeds = [...Array.from({ length: 30 }, (_, index) => index + 1), 78];
+/** Ten of each weather. `npm run sim -- --oracle` tries others. */
+const seeds = Array.from({ length: 30 }, (_, index) => index + 1);
 
 test.for(seeds)('with seed %i, a cluster tells what a standalone member tells', async (seed) => {
   const { violations, deliveries } = await runOracle(seed);
   expect(violations).toEqual([]);
   expect(deliveries).toBeGreaterThan(0);
+});
+
+test.for([
+  [78, 'two points get the same place'],
+  [70_117, 'a member that lags releases an older held event than the others'],
+] as const)('with three members that stay, in seed %i, %s', async ([seed]) => {
+  expect((await judgePlan(drawPlan(seed, { members: [0, 1, 2], isHealthy: false }))).violations).toEqual([]);
 });

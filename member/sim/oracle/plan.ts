@@ -1,13 +1,14 @@
 /** Draws everything that happens in one of the oracle's runs, so that a cluster and a standalone member can both play it. */
 import { present } from '../../base/assert.ts';
-import { randomBelow, randomFloat, seededRandom, type Random } from '../../base/random.ts';
-import { hosts, longestWindow, taskNames, type Host, type TaskName } from './scripts.ts';
+import { Dice } from './dice.ts';
+import { commonTasks, hosts, longestWindow, taskNames, type Host, type TaskName } from './scripts.ts';
 
 /** What a run allows, and so what the cluster must achieve (see `judge.ts`). Each includes the ones before it. */
 export type Weather = 'lag' | 'one-good-member' | 'any-fault';
 
 export interface Point {
-  readonly name: 'm' | 'p';
+  /** `s` reports only when its value changes. */
+  readonly name: 'm' | 'p' | 's';
   readonly host: Host;
   readonly value: number;
   /** The number of the second that the point claims to be from. */
@@ -17,6 +18,7 @@ export interface Point {
 export type Action =
   | { readonly kind: 'silence' | 'acknowledge' | 'clear'; readonly host: Host }
   | { readonly kind: 'end-silences' }
+  | { readonly kind: 'send-again'; readonly host: Host; readonly member: number }
   | { readonly kind: 'edit'; readonly task: TaskName; readonly limit: number }
   | { readonly kind: 'delete'; readonly task: TaskName };
 
@@ -25,7 +27,15 @@ export type Action =
  * With `ahead`, this member alone gets a point from tomorrow, and then no more points of that host.
  */
 export interface Fault {
-  readonly kind: 'lag' | 'gap' | 'stop' | 'crash' | 'swap' | 'ahead' | 'split' | 'freeze' | 'receiver-down';
+  readonly kind: 'lag' | 'gap' | 'stop' | 'crash' | 'swap' | 'ahead' | 'split' | 'freeze' | 'receiver-down' | 'clock';
+  /**
+   * What a member has after a crash, if not its own disk. A number is the second of a backup. With `empty`, a new machine
+   * is added and the old one removed. With `installed`, the old one is removed while it runs, and the new one has run
+   * the tasks alone before it is added.
+   */
+  readonly disk?: number | 'empty' | 'installed';
+  /** How wrong the member's wall clock is meanwhile. */
+  readonly stepMs?: number;
   readonly member: number;
   readonly from: number;
   readonly to: number;
@@ -46,54 +56,74 @@ export interface Plan {
   readonly good: number;
   /** True if all members get little processor time during the storm, instead of having faults. */
   readonly isStarved: boolean;
+  readonly members: readonly number[];
+  /** True if nothing goes wrong with any member. The data and the edits are then the hardest. */
+  readonly isHealthy: boolean;
+  /** The topic that the tasks publish to. If it is `raw`, a handler forwards their events to `alerts`. */
+  readonly taskTopic: 'alerts' | 'raw';
+  /** The topic in which people silence and acknowledge. */
+  readonly quietTopic: 'alerts' | 'raw';
+  readonly hasAggregate: boolean;
+  readonly hasGroup: boolean;
+  /** Just before this second, all members are switched off for hours. One of them returns later than the others. */
+  readonly pauseAt: number | null;
 }
 
-export const members = [0, 1, 2] as const;
 /** Values change, faults occur and people act only during the storm. Afterwards, the longest window fills again. */
 export const storm = { from: 8, to: 68 } as const;
 const seconds = storm.to + longestWindow + 26;
 const weathers = ['any-fault', 'lag', 'one-good-member'] as const;
-const values = [1, 1, 4, 6, 9];
+export const values = [1, 1, 4, 6, 9];
 
-class Dice {
-  readonly #random: Random;
-
-  constructor(seed: number) {
-    this.#random = seededRandom(seed);
-  }
-
-  chance(share: number): boolean {
-    return randomFloat(this.#random) < share;
-  }
-
-  between(min: number, max: number): number {
-    return min + randomBelow(this.#random, max - min + 1);
-  }
-
-  pick<Item>(items: readonly Item[]): Item {
-    return present(items[randomBelow(this.#random, items.length)], 'an item to pick');
-  }
+export function weatherOf(seed: number): Weather {
+  return present(weathers[seed % weathers.length], 'a weather');
 }
 
-export function drawPlan(seed: number): Plan {
+/** The tasks, data, actions and faults of a cluster that keeps its machines. `fleet.ts` adds the rest. */
+export function drawPlan(seed: number, { members, isHealthy }: Pick<Plan, 'members' | 'isHealthy'>): Plan {
   const dice = new Dice(seed);
-  const weather = present(weathers[seed % weathers.length], 'a weather');
-  const drawn = Array.from({ length: 8 }, () => dice.pick(taskNames));
+  const weather = weatherOf(seed);
+  const drawn: TaskName[] = Array.from({ length: 8 }, () => dice.pick(commonTasks));
   if (drawn.includes('parent') || drawn.includes('child')) drawn.push('parent', 'child');
   const tasks = taskNames.filter((task) => drawn.includes(task));
-  const [stride, redundancy, good] = [dice.pick([1, 120]), dice.pick([2, 3]), dice.pick(members)];
+  const [stride, redundancy, good] = [
+    dice.pick([1, 120]),
+    dice.pick(members.length > 3 ? [2] : [2, 3]),
+    dice.pick(members),
+  ];
   const isStarved = weather === 'one-good-member' && dice.chance(0.1);
-  const actions = isStarved ? new Map<number, Action>() : drawActions(dice, weather, tasks);
-  const points = drawPoints(dice, weather, stride, actions);
-  const faults = isStarved ? [] : drawFaults(dice, weather, good);
-  return { seed, weather, points, actions, faults, tasks, stride, redundancy, good, isStarved };
+  const actions = isStarved
+    ? new Map<number, Action>()
+    : drawActions(dice, weather === 'any-fault' || isHealthy, tasks);
+  const points = drawPoints(dice, { weather, stride, actions, isHealthy });
+  const faults = isStarved || isHealthy ? [] : drawFaults(dice, weather, good, members);
+  const plain = {
+    taskTopic: 'alerts',
+    quietTopic: 'alerts',
+    hasAggregate: false,
+    hasGroup: false,
+    pauseAt: null,
+  } as const;
+  return {
+    seed,
+    weather,
+    points,
+    actions,
+    faults,
+    tasks,
+    stride,
+    redundancy,
+    good,
+    isStarved,
+    members,
+    isHealthy,
+    ...plain,
+  };
 }
 
 function drawPoints(
   dice: Dice,
-  weather: Weather,
-  stride: number,
-  actions: Plan['actions'],
+  { weather, stride, actions, isHealthy }: Pick<Plan, 'weather' | 'stride' | 'actions' | 'isHealthy'>,
 ): readonly (readonly Point[])[] {
   // A cluster may need a delay for a change, and an action in that time would find another level.
   const isBeforeAction = (at: number): boolean =>
@@ -112,25 +142,25 @@ function drawPoints(
     const isMute = at >= muteFrom && at < muteTo;
     const points = current.filter(({ host }) => !isMute || host !== 'mute').map((one) => ({ ...one, at }));
     if (!isStorm || !dice.chance(oddRate)) return points;
-    const odd = oddPoint(dice, weather, at, stride);
+    const odd = oddPoint(dice, weather === 'any-fault' || isHealthy, at, stride);
     if (weather === 'any-fault') return [...points, odd];
-    // A task that was restarted, or has forgotten a cleared group, takes a point from before that for a backlog.
+    // While a member lags or is down, a point from before a restart or a clear can't be told from a backlog.
     const since = [...actions].filter(([second]) => odd.at <= second && second < at);
-    if (since.some(([, { kind }]) => kind === 'clear' || kind === 'edit')) return points;
+    if (!isHealthy && since.some(([, { kind }]) => kind === 'clear' || kind === 'edit')) return points;
     // If one write has two points of a series, a fast member's second event may overtake a slow member's first.
     return points.map((one) => (one.name === odd.name && one.host === odd.host ? odd : one));
   });
 }
 
 /** A point from a wrong clock, or one that comes a little late or a second time. */
-function oddPoint(dice: Dice, weather: Weather, at: number, stride: number): Point {
+function oddPoint(dice: Dice, mayRecover: boolean, at: number, stride: number): Point {
   const point = { name: 'm', host: 'odd', value: dice.pick(values) } as const;
   if (dice.chance(0.6)) return { ...point, at: at + (dice.pick([1, 1, -1]) * 86_400) / stride };
-  // A cluster may skip a recovery that is dated slightly back.
-  return { ...point, at: at - dice.between(1, 3), value: weather === 'any-fault' ? point.value : 9 };
+  // While a member lags or is down, a recovery that is dated slightly back can't be told from swapped points.
+  return { ...point, at: at - dice.between(1, 3), value: mayRecover ? point.value : 9 };
 }
 
-function drawActions(dice: Dice, weather: Weather, tasks: readonly TaskName[]): ReadonlyMap<number, Action> {
+function drawActions(dice: Dice, mayChangeLimit: boolean, tasks: readonly TaskName[]): ReadonlyMap<number, Action> {
   const actions = new Map<number, Action>([[storm.to, { kind: 'end-silences' }]]);
   for (let at = storm.from + dice.between(0, 30); at < storm.to - 4; at += dice.between(4, 20)) {
     const [host, task] = [dice.pick(hosts), dice.pick(tasks)];
@@ -142,7 +172,7 @@ function drawActions(dice: Dice, weather: Weather, tasks: readonly TaskName[]): 
       { kind: 'acknowledge', host },
       { kind: 'clear', host },
       // A member that lags would judge old points by the new limit.
-      { kind: 'edit', task, limit: weather === 'any-fault' ? 7 : 5 },
+      { kind: 'edit', task, limit: mayChangeLimit ? 7 : 5 },
       { kind: 'delete', task },
     ];
     actions.set(at, dice.pick(choices));
@@ -150,7 +180,7 @@ function drawActions(dice: Dice, weather: Weather, tasks: readonly TaskName[]): 
   return actions;
 }
 
-function drawFaults(dice: Dice, weather: Weather, good: number): readonly Fault[] {
+function drawFaults(dice: Dice, weather: Weather, good: number, members: readonly number[]): readonly Fault[] {
   const kindsOf = (member: number): readonly Fault['kind'][] => {
     const ofLinks = weather === 'any-fault' ? (['split', 'freeze', 'receiver-down'] as const) : [];
     if (member === good) return ofLinks.length > 0 && dice.chance(0.3) ? ['crash', ...ofLinks] : ofLinks;

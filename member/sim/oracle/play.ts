@@ -5,8 +5,10 @@ import type { HistoryEntry } from '../../api/history.ts';
 import { isolate, silenceFor } from '../silence-run.ts';
 import type { Delivery, ReceiverFault } from '../sim-receiver.ts';
 import { TaskCluster } from '../task-cluster.ts';
-import { members, storm, type Action, type Fault, type Plan, type Point } from './plan.ts';
-import { hosts, scriptOf, type TaskName } from './scripts.ts';
+import { handlersOf } from './handlers.ts';
+import { Machines } from './machines.ts';
+import { storm, type Action, type Fault, type Plan, type Point } from './plan.ts';
+import { hosts, idOf, scriptOf, type TaskName } from './scripts.ts';
 
 export interface Outcome {
   /** The times count from the plan's first second. */
@@ -17,6 +19,10 @@ export interface Outcome {
   readonly firstSeconds: number;
   /** For each member, the level that the topic shows for each ID at the end. */
   readonly topics: readonly ReadonlyMap<string, Level>[];
+  /** For each second, the IDs that Firing lists on the first member. Only the reference has them. */
+  readonly firing: readonly (readonly string[])[];
+  /** The alerts that a member has agreed to send again. */
+  readonly resent: readonly { readonly id: string; readonly atMs: number }[];
   readonly history: readonly HistoryEntry[];
   /** By member ID. */
   readonly memberNames: ReadonlyMap<string, string>;
@@ -25,19 +31,16 @@ export interface Outcome {
 const startMs = 10_000;
 /** Queries and deadmen run on the full second. Points and people come later in it, so that their order is certain. */
 const [writeMs, writeJitterMs, actMs] = [300, 100, 750];
-const matches = { changed: 'changed() == TRUE', critical: 'level() == CRITICAL' };
+const pauseSeconds = 3 * 3_600;
 
 export async function play(plan: Plan, who: 'cluster' | 'reference'): Promise<Outcome> {
-  const cluster = await TaskCluster.open(who === 'cluster' ? members.length : 1, plan.seed, {
+  const cluster = await TaskCluster.open(who === 'cluster' ? plan.members.length : 1, plan.seed, {
     redundancy: plan.redundancy,
   });
-  for (const [id, match] of Object.entries(matches))
-    await cluster.finish(
-      cluster.member(0).handlers.create({ topic: 'alerts', id, kind: 'post', options: null, match }),
-    );
+  for (const spec of handlersOf(plan)) await cluster.finish(cluster.member(0).handlers.create(spec));
   await cluster.world.run(startMs - cluster.world.nowMs);
-  const played = who === 'cluster' ? plan : { ...plan, faults: [], good: 0, isStarved: false };
-  return new Player(cluster, played, who === 'cluster' ? members : [0]).play();
+  const played = who === 'cluster' ? plan : { ...plan, faults: [], good: 0, isStarved: false, members: [0] };
+  return new Player(cluster, played).play();
 }
 
 class Player {
@@ -47,15 +50,21 @@ class Player {
   /** The time of the data in the first second. With any stride, the data reaches the present in the last one. */
   readonly #firstSeconds: number;
   /** The points that each member's writer has not got rid of. */
-  readonly #backlogs = members.map((): Point[] => []);
+  readonly #backlogs: readonly Point[][];
+  readonly #machines: Machines;
+  readonly #resent: Outcome['resent'][number][] = [];
+  /** How long all members were switched off. */
+  #pausedMs = 0;
   readonly #deleted = new Set<TaskName>();
   readonly #receiverFault: ReceiverFault = { mode: 'down', member: null, handler: null };
   #second = 0;
 
-  constructor(cluster: TaskCluster, plan: Plan, playing: readonly number[]) {
+  constructor(cluster: TaskCluster, plan: Plan) {
     this.#cluster = cluster;
     this.#plan = plan;
-    this.#members = playing;
+    this.#members = plan.members;
+    this.#backlogs = plan.members.map(() => []);
+    this.#machines = new Machines(cluster, plan.good);
     this.#firstSeconds = cluster.wallSeconds - (plan.stride - 1) * plan.points.length;
     cluster.answerQuery = () => this.#answer();
   }
@@ -65,9 +74,12 @@ class Player {
     const { world } = cluster;
     const { tasks, points, actions, isStarved } = this.#plan;
     for (const task of tasks) if (task !== 'unaligned') cluster.define(task, this.#script(task));
+    const firing: string[][] = [];
     for (const [second, written] of points.entries()) {
       this.#second = second;
-      const until = (ms: number): Promise<boolean> => world.run(startMs + 1000 * second + ms - world.nowMs);
+      if (second === this.#plan.pauseAt) await this.#pause();
+      const until = (ms: number): Promise<boolean> =>
+        world.run(startMs + this.#pausedMs + 1000 * second + ms - world.nowMs);
       // Each member starts in another phase.
       if (this.#members.includes(second) && tasks.includes('unaligned'))
         cluster.define('unaligned', this.#script('unaligned'), [second]);
@@ -79,22 +91,46 @@ class Player {
       const action = actions.get(second);
       if (action !== undefined) this.#act(action);
       await until(1000);
+      if (this.#members.length === 1 && this.#plan.hasGroup)
+        firing.push(
+          cluster
+            .member(0)
+            .topics.firing()
+            .map(({ id }) => id),
+        );
     }
     const topics = this.#members.map((member) => {
       const events = cluster.member(member).topics.events('alerts', 'OK') ?? [];
       return new Map(events.map(({ id, level }) => [id, level]));
     });
-    const deliveries = cluster.deliveries.map((one) => ({ ...one, atMs: one.atMs - startMs }));
+    const sinceStart = (atMs: number): number => atMs - startMs - (atMs > this.#pausedMs ? this.#pausedMs : 0);
+    // A new machine goes by the name of the one that it has replaced.
+    const nameOf = (name: string): string => name.replace(/\++$/, '');
+    const deliveries = cluster.deliveries.map((one) => ({
+      ...one,
+      atMs: sinceStart(one.atMs),
+      member: nameOf(one.member),
+    }));
     // Nothing may be delivered while the history is read.
     world.receiver.faults.add(this.#receiverFault);
     const history = (await historyPages(cluster, 0)).flatMap(({ entries }) => entries);
-    const memberNames = new Map(this.#members.map((member) => [cluster.member(member).memberId, `m${member}`]));
-    return { deliveries, computed: cluster.computed, topics, history, memberNames, firstSeconds: this.#firstSeconds };
+    const memberNames = new Map(Array.from(world.members.values(), ({ id, name }) => [id, nameOf(name)]));
+    const [{ computed }, firstSeconds, resent] = [cluster, this.#firstSeconds, this.#resent];
+    return { deliveries, computed, topics, firing, resent, history, memberNames, firstSeconds };
+  }
+
+  async #pause(): Promise<void> {
+    const cluster = this.#cluster;
+    const running = this.#members.filter((member) => this.#faultOf(member) === undefined);
+    for (const member of running) cluster.stop(member);
+    this.#pausedMs = 1000 * pauseSeconds;
+    await cluster.world.run(this.#pausedMs);
+    for (const member of running) await cluster.boot(member);
   }
 
   #script(task: TaskName, limit = 5): string {
-    const { stride, weather } = this.#plan;
-    return scriptOf(task, { stride, limit, hasSoundWindows: weather !== 'lag' || task === 'unaligned' });
+    const { stride, weather, taskTopic: topic } = this.#plan;
+    return scriptOf(task, { stride, limit, topic, hasSoundWindows: weather !== 'lag' || task === 'unaligned' });
   }
 
   #faultOf(member: number): Fault['kind'] | undefined {
@@ -105,11 +141,11 @@ class Player {
   async #applyFaults(): Promise<void> {
     const cluster = this.#cluster;
     const { network, receiver } = cluster.world;
-    for (const { kind, member, from, to } of this.#plan.faults) {
-      if (from === this.#second && (kind === 'stop' || kind === 'crash')) cluster[kind](member);
+    for (const fault of this.#plan.faults) {
+      const { kind, member, from, to } = fault;
+      await this.#machines.play(fault, this.#second);
       if (from === this.#second && kind === 'freeze') cluster.process(member).freeze();
       if (to !== this.#second) continue;
-      if (kind === 'stop' || kind === 'crash') await cluster.boot(member);
       if (kind === 'stop') cluster.onceReady(member, () => cluster.write(this.#takeBacklog(member), [member]));
       if (kind === 'freeze') cluster.process(member).thaw();
       if (kind === 'split') network.healAll();
@@ -125,7 +161,7 @@ class Player {
     const cluster = this.#cluster;
     const fault = this.#faultOf(member);
     const backlog = this.#backlogs[member] ?? [];
-    if (fault === 'gap' || fault === 'crash') return;
+    if (fault === 'gap' || (fault === 'crash' && !cluster.isReady(member))) return;
     if (fault === 'swap') backlog.unshift(...written);
     else backlog.push(...(fault === 'ahead' ? this.#withClockAhead(member, written) : written));
     const isKept = fault === 'swap' ? cluster.world.chance(0.4) : fault === 'lag' || fault === 'freeze';
@@ -137,7 +173,7 @@ class Player {
 
   #takeBacklog(member: number): string {
     const lineOf = ({ name, host, value, at }: Point): string =>
-      `${name},h=${host} v=${value} ${this.#firstSeconds + at * this.#plan.stride}`;
+      `${name},h=${host} v=${value} ${this.#firstSeconds + at * this.#plan.stride + this.#pausedMs / 1000}`;
     return (this.#backlogs[member] ?? []).splice(0).map(lineOf).join('\n');
   }
 
@@ -150,7 +186,7 @@ class Player {
 
   /** InfluxDB has the points of the second before. */
   #answer(): string {
-    const second = Math.floor((this.#cluster.world.nowMs - startMs) / 1000) - 1;
+    const second = Math.floor((this.#cluster.world.nowMs - startMs - this.#pausedMs) / 1000) - 1;
     const time = new Date(1000 * (this.#cluster.wallSeconds - 1)).toISOString();
     const series = hosts.flatMap((h) => {
       const point = this.#plan.points[second]?.find(({ name, host }) => name === 'm' && host === h);
@@ -159,9 +195,21 @@ class Player {
     return JSON.stringify({ results: [{ series }] });
   }
 
+  #sendAgain({ host, member }: Action & { kind: 'send-again' }): void {
+    const cluster = this.#cluster;
+    const index = member % this.#members.length;
+    if (!cluster.isReady(index) || !['lag', 'gap', undefined].includes(this.#faultOf(index))) return;
+    for (const id of new Set(this.#plan.tasks.map((task) => idOf(task, host)))) {
+      const resend = { topic: 'alerts', event: id, handler: 'again' };
+      if (cluster.member(index).history.sendAgain(resend, { login: '', author: 'ada' }).ok)
+        this.#resent.push({ id, atMs: 1000 * this.#second + actMs });
+    }
+  }
+
   #act(action: Action): void {
     const cluster = this.#cluster;
-    const { good, tasks } = this.#plan;
+    const { good, tasks, quietTopic } = this.#plan;
+    if (action.kind === 'send-again') return this.#sendAgain(action);
     if (action.kind === 'edit' || action.kind === 'delete') {
       if (action.kind === 'delete') this.#deleted.add(action.task);
       if (action.kind === 'delete' || this.#deleted.has(action.task)) return cluster.delete(action.task);
@@ -173,10 +221,13 @@ class Player {
         for (const { id } of silences.list()) track(silences.end(id, 'silence'));
         return;
       }
-      const alerts = tasks.map((task) => ({ topic: 'alerts', id: `${task}:${action.host}` }));
-      const match = { topic: 'alerts', tags: { h: action.host } };
+      const alerts = [...new Set(tasks.map((task) => idOf(task, action.host)))].map((id) => ({
+        topic: quietTopic,
+        id,
+      }));
+      const match = { topic: quietTopic, tags: { h: action.host } };
       if (action.kind === 'silence')
-        track(silences.add(silenceFor(cluster, match, 3_600), { login: '', author: 'ada' }));
+        track(silences.add(silenceFor(cluster, match, 86_400), { login: '', author: 'ada' }));
       else if (action.kind === 'acknowledge') track(silences.acknowledge(alerts, { login: '', author: 'ada' }));
       else for (const { topic, id } of alerts) track(topics.clear(topic, id));
     });

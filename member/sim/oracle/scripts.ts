@@ -10,6 +10,7 @@ export interface ScriptOptions {
    * restarts therefore keep the host with that clock out of their windows.
    */
   readonly hasSoundWindows: boolean;
+  readonly topic: string;
 }
 
 /** In points. */
@@ -22,7 +23,7 @@ export const hosts = ['odd', 'mute'] as const;
 export type Host = (typeof hosts)[number];
 
 /** An inhibiting task comes before the one that it inhibits. */
-export const taskNames = [
+export const commonTasks = [
   'parent',
   'child',
   'points',
@@ -36,9 +37,11 @@ export const taskNames = [
   'batch',
   'deadman',
 ] as const;
+/** `twinM` and `twinP` share their alert IDs. */
+export const taskNames = [...commonTasks, 'sparse', 'twinM', 'twinP'] as const;
 export type TaskName = (typeof taskNames)[number];
 
-export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows }: ScriptOptions): string {
+export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic }: ScriptOptions): string {
   const span = (points: number): string => `${points * stride}s`;
   const from = `stream|from().measurement('m').groupBy('h')`;
   const inOrder = `${from}.where(lambda: "h" != 'odd')`;
@@ -58,10 +61,17 @@ export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows }: Scr
     window: `${window(shortWindow, 2)}.align()${max}`,
     longWindow: `${window(longestWindow, 2)}.align()${max}.stateChangesOnly()`,
     unaligned: `${window(shortWindow, phases)}${max}`,
-    // It turns a late point into a recovery that is dated slightly back, which a cluster may skip.
+    // It turns a late point into a recovery that is dated slightly back, which a cluster with a fault may skip.
     duration: `${inOrder}|stateDuration(lambda: "v" > 3).unit(${span(1)})|alert().crit(lambda: "state_duration" >= 3).stateChangesOnly()`,
     batch: `batch|query('SELECT v FROM "db"."rp".m').period(2s).every(2s).align().groupBy('h')${levels}`,
     deadman: `${from}|deadman(0.0, 2s).stateChangesOnly()`,
+    sparse: `${from.replace("'m'", "'s'")}${levels}.stateChangesOnly()`,
+    twinM: `${inOrder}${levels}.stateChangesOnly()`,
+    twinP: `${from.replace("'m'", "'p'")}${levels}.stateChangesOnly()`,
   };
-  return `${scripts[task]}.id('{{ .TaskName }}:{{ index .Tags "h" }}').topic('alerts')`;
+  return `${scripts[task]}.id('${idOf(task, '{{ index .Tags "h" }}')}').topic('${topic}')`;
+}
+
+export function idOf(task: string, host: string): string {
+  return `${task.startsWith('twin') ? 'twin' : task}:${host}`;
 }

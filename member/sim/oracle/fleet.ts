@@ -1,0 +1,97 @@
+/** Adds to a plan what happens in the life of a fleet: more members, new machines, longer ways for alerts and sparse data. */
+import { Dice } from './dice.ts';
+import { drawPlan, storm, values, weatherOf, type Action, type Fault, type Plan, type Point } from './plan.ts';
+import { hosts, type TaskName } from './scripts.ts';
+
+const clockStepsMs = [-7_200_000, -120_000, 120_000, 1_800_000];
+/** Members forget what is over an hour old a minute after they have started. */
+const afterPause = { returns: 64, ends: 100 };
+
+export function drawFleetPlan(seed: number): Plan {
+  const dice = new Dice(seed + 2 ** 30);
+  const members = dice.chance(0.25) ? [0, 1, 2, 3, 4] : [0, 1, 2];
+  const base = drawPlan(seed, { members, isHealthy: weatherOf(seed) === 'lag' && dice.chance(0.4) });
+  const taskTopic = dice.pick(['alerts', 'alerts', 'raw'] as const);
+  const more: readonly TaskName[] = [
+    ...(dice.chance(0.5) ? (['sparse'] as const) : []),
+    ...(dice.chance(0.3) ? (['twinM', 'twinP'] as const) : []),
+  ];
+  const plan = {
+    ...base,
+    tasks: [...base.tasks, ...more],
+    taskTopic,
+    quietTopic: dice.pick(['alerts', taskTopic] as const),
+    hasAggregate: dice.chance(0.25),
+    hasGroup: dice.chance(0.3),
+    faults: drawMachineFaults(dice, base),
+    actions: withResends(dice, base),
+  };
+  const withData = { ...plan, points: withSparseData(dice, plan) };
+  return base.weather === 'any-fault' && dice.chance(0.1) ? withPause(withData) : withData;
+}
+
+function drawMachineFaults(dice: Dice, { faults, weather, good, members }: Plan): readonly Fault[] {
+  const drawn = faults.map((fault): Fault => {
+    if (weather === 'lag' || fault.member === good || dice.chance(0.6)) return fault;
+    const disk = dice.pick(['empty', 'installed', dice.between(2, fault.from)] as const);
+    return dice.chance(0.25)
+      ? { ...fault, kind: 'clock', stepMs: dice.pick(clockStepsMs) }
+      : { ...fault, kind: 'crash', disk };
+  });
+  // An event is only safe while one of its owners keeps its disk, and machines are replaced one at a time.
+  const isDown = ({ kind }: Fault): boolean => kind === 'stop' || kind === 'crash';
+  const isAlone = (one: Fault): boolean => one.disk !== undefined || (members.length > 3 && weather !== 'any-fault');
+  const clash = (a: Fault, b: Fault): boolean =>
+    ((isAlone(a) && isDown(a)) || (isAlone(b) && isDown(b))) &&
+    (weather === 'any-fault' || a.member === b.member || (isDown(a) && isDown(b))) &&
+    a.from < b.to + 8 &&
+    b.from < a.to + 8;
+  const kept: Fault[] = [];
+  for (const fault of drawn) {
+    // A backup from before a machine was replaced is that of a removed member.
+    const isOfOldMachine = kept.some((one) => one.member === fault.member && typeof one.disk === 'string');
+    const own = isOfOldMachine && typeof fault.disk === 'number' ? { ...fault, disk: fault.from } : fault;
+    if (!kept.some((other) => clash(own, other))) kept.push(own);
+  }
+  return kept;
+}
+
+function withResends(dice: Dice, { actions, members, isStarved }: Plan): Plan['actions'] {
+  const at = dice.between(storm.from, storm.to + 20);
+  if (isStarved || actions.has(at) || dice.chance(0.5)) return actions;
+  const resend: Action = { kind: 'send-again', host: dice.pick(hosts), member: dice.pick(members) };
+  return new Map([...actions, [at, resend]]);
+}
+
+/** A host reports now and then, and never again after the storm. Its points may be late. */
+function withSparseData(dice: Dice, { points, actions, weather, isHealthy, tasks }: Plan): Plan['points'] {
+  if (!tasks.includes('sparse')) return points;
+  return points.map((written, at) => {
+    const isBeforeAction = [...actions.keys()].some((second) => at <= second && at >= second - 3);
+    // With such faults, the only member that has a point may be lost.
+    const isRepeated = weather === 'any-fault' && at === storm.to + 10;
+    const reporting = hosts.filter(
+      () => isRepeated || (at >= storm.from && at < storm.to && !isBeforeAction && dice.chance(0.1)),
+    );
+    const pointOf = (host: Point['host']): Point => {
+      const backSeconds = isHealthy && dice.chance(0.4) ? dice.between(1, 15) : 0;
+      return { name: 's', host, value: dice.pick(values), at: at - backSeconds };
+    };
+    return [...written, ...reporting.map(pointOf)];
+  });
+}
+
+/** One member crashes during the storm, and stays away until after all the others have been off for hours. */
+function withPause(plan: Plan): Plan {
+  const { points, faults, members, good } = plan;
+  const pauseAt = points.length;
+  const member = (good + 1) % members.length;
+  const from = storm.to - 15;
+  const last = points.at(-1) ?? [];
+  const later = Array.from({ length: afterPause.ends }, (_, index) =>
+    last.map((one) => ({ ...one, at: pauseAt + index })),
+  );
+  const away: Fault = { kind: 'crash', member, from, to: pauseAt + afterPause.returns };
+  const others = faults.filter((one) => one.to + 8 < from || (one.member !== member && one.disk === undefined));
+  return { ...plan, pauseAt, points: [...points, ...later], faults: [...others, away] };
+}

@@ -1,0 +1,31 @@
+/** The handlers of the oracle's runs, besides `alerts/post`, which gets every event. */
+import type { HandlerSpec } from '../../alerts/event.ts';
+import type { Plan } from './plan.ts';
+
+/** The tasks whose alerts are grouped by host. More would keep the groups open all the time. */
+export const groupedTasks = ['changes', 'sparse', 'twinM', 'twinP'] as const;
+
+export function handlersOf({ taskTopic, hasAggregate, hasGroup, actions }: Plan): readonly HandlerSpec[] {
+  const post = (topic: string, id: string, match = ''): HandlerSpec => ({
+    topic,
+    id,
+    kind: 'post',
+    options: null,
+    match,
+  });
+  const passing = (topic: string, kind: string, options: HandlerSpec['options'], match = ''): HandlerSpec => {
+    return { topic, id: kind, kind, options, match };
+  };
+  const grouped = groupedTasks.map((task) => `taskName() == '${task}'`).join(' OR ');
+  const group = passing('alerts', 'group', { by: ['h'], topic: 'groups', wait: '2s', interval: '2s' }, grouped);
+  const aggregate = passing('alerts', 'aggregate', { id: 'sum', topic: 'sums', interval: '7s' });
+  return [
+    post('alerts', 'changed', 'changed() == TRUE'),
+    post('alerts', 'critical', 'level() == CRITICAL'),
+    // It only gets what is sent again.
+    ...([...actions.values()].some(({ kind }) => kind === 'send-again') ? [post('alerts', 'again', 'FALSE')] : []),
+    ...(taskTopic === 'raw' ? [passing('raw', 'publish', { topics: ['alerts'] })] : []),
+    ...(hasAggregate ? [aggregate, post('sums', 'post')] : []),
+    ...(hasGroup ? [group, post('groups', 'post')] : []),
+  ];
+}

@@ -1,0 +1,50 @@
+/** Takes the machines of a plan down, and brings them back, restores them or replaces them. */
+import type { TaskCluster } from '../task-cluster.ts';
+import type { Fault } from './plan.ts';
+
+export class Machines {
+  readonly #cluster: TaskCluster;
+  /** The member on which people act. */
+  readonly #good: number;
+  /** What is left to do when a fault ends. */
+  readonly #endings = new Map<Fault, () => void>();
+
+  constructor(cluster: TaskCluster, good: number) {
+    this.#cluster = cluster;
+    this.#good = good;
+  }
+
+  async play(fault: Fault, second: number): Promise<void> {
+    const cluster = this.#cluster;
+    const { kind, member, from, to, disk, stepMs = 0 } = fault;
+    if (kind === 'clock' && (second === from || second === to))
+      cluster.process(member).jumpWallClock(second === from ? stepMs : -stepMs);
+    if (kind !== 'stop' && kind !== 'crash') return;
+    if (second === disk) this.#endings.set(fault, cluster.backup(member));
+    if (second === from && disk === 'installed') this.#retire(fault);
+    else if (second === from) cluster[kind](member);
+    if (second !== to) return;
+    if (disk === 'empty') {
+      const oldId = cluster.install(member);
+      return cluster.beginAdding(member, this.#good, () => cluster.beginRemoving(oldId, this.#good));
+    }
+    const ending = this.#endings.get(fault);
+    if (disk === 'installed' && ending === undefined) this.#endings.set(fault, () => undefined);
+    ending?.();
+    if (disk !== 'installed') await cluster.boot(member);
+  }
+
+  /** The new machine is added when the fault ends, or at once if the removal has taken longer than that. */
+  #retire(fault: Fault): void {
+    const cluster = this.#cluster;
+    const { member } = fault;
+    cluster.beginRemoving(cluster.member(member).memberId, this.#good, () => {
+      cluster.crash(member);
+      cluster.install(member);
+      cluster.runAlone(member);
+      const add = (): void => cluster.beginAdding(member, this.#good);
+      if (this.#endings.has(fault)) add();
+      else this.#endings.set(fault, add);
+    });
+  }
+}
