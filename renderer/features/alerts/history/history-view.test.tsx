@@ -96,6 +96,11 @@ test('a further page is read on request, with the same filters, and stays', asyn
   expect(screen.queryByRole('button', { name: 'Show older' })).toBeNull();
 });
 
+test('says from when the history is complete, if the members that had the rest are gone', async () => {
+  await open(() => ({ entries: [act(1)], 'complete-from': new Date(2026, 10, 3, 4, 5).toISOString() }));
+  expect(screen.getByText(/have the whole history only from 3 Nov.*04:05/)).toBeTruthy();
+});
+
 test('a search never shows the answer to the previous one, and an empty result says when the history begins', async () => {
   const oldest = new Date(2026, 10, 3, 4, 5).toISOString();
   const { user, pass } = await open((_member, query) => (query.has('tag') ? { oldest } : { entries: [act(1)] }));

@@ -151,8 +151,17 @@ function Missing({ page, member, notAsked, onAsk }: MissingProps): ReactElement 
   const isApart = (id: string | null): boolean =>
     id === null ? all.length > Object.keys(page.members).length : !Object.hasOwn(page.members, id);
   const apart = all.filter(({ name, id }) => name !== member && isApart(id));
+  const completeFrom = page['complete-from'];
   return (
     <>
+      {completeFrom !== undefined && (
+        <TroubleLine isBad={false}>
+          <span>
+            <b className="font-semibold">Older entries may be missing.</b> The members that responded have the whole
+            history only from {dayAndTime(Date.parse(completeFrom), wallNow())}.
+          </span>
+        </TroubleLine>
+      )}
       {reasons.size > 0 && (
         <TroubleLine isBad={false}>
           <span>
