@@ -101,8 +101,8 @@ test('D7: both members report that they have no RPC version in common, until one
   world.start('b');
   world.runFor(60_000);
   expect([a.up.versionMismatches(), b.up.versionMismatches()]).toEqual([
-    [expect.stringContaining('at b:9091: no common rpc version: this member speaks 2 to 4, the other one 8 to 9')],
-    [expect.stringContaining('at a:9091: no common rpc version: this member speaks 8 to 9, the other one 2 to 4')],
+    [expect.stringContaining('at b:9091: no common rpc version: this member speaks 2 to 5, the other one 8 to 9')],
+    [expect.stringContaining('at a:9091: no common rpc version: this member speaks 8 to 9, the other one 2 to 5')],
   ]);
   world.crash(b);
   Object.assign(b.overrides, { versions: ownVersionRanges });
