@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { toFormat5 } from './format-5.ts';
+import { toWirePublication } from './peers/wire.ts';
 import { eventState, topic, topicEvents, topics } from './queries.ts';
-import { attempts, Bench, handler, observed, order } from './testing/bench.ts';
+import { A, attempts, Bench, handler, observed, order } from './testing/bench.ts';
 import { publication } from './testing/publications.ts';
 import type { AlertsOutput } from './alerts-io.ts';
 import type { JsonValue, StoreRows } from '../base/store.ts';
@@ -137,6 +139,19 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     bench.step({ kind: 'delete-inline', topic: 'main:t:alert2' });
     bench.step({ kind: 'open-inline', topic: 'main:t:alert2', handlers: [inline] });
     expect(topic(bench.state, 'main:t:alert2')?.level).toBe('OK');
+  });
+
+  test('what an aggregate had collected in store format 4 is in its next summary', () => {
+    const rows = ['CRITICAL', 'OK'].map((level, index) => {
+      const collected = toWirePublication(publication({ topic: 'cpu', level, timeNs: at(index), message: level }));
+      return [String(index), { handler: 'agg', publication: collected, atWallMs: 1 }];
+    });
+    const migrated = [...toFormat5((table) => (table === 'alert-collected' ? rows : []))];
+    const retries = migrated.filter(({ value }) => value !== null).map(({ key, value }) => [key, value]);
+    const bench = new Bench(A, { 'alert-retries': new Map(retries) });
+    const specs = [handler('cpu', 'agg', 'aggregate'), handler('sum', 'send')];
+    const outputs = [...bench.step({ kind: 'handlers', specs }), ...bench.pass(1000)];
+    expect(outputs.flatMap((one) => (one.kind === 'attempt' ? [one.event.details] : []))).toEqual(['CRITICAL\nOK']);
   });
 
   test('aggregate combines the events of an interval into one', () => {
