@@ -76,7 +76,7 @@ export default function HistoryView(): ReactElement {
           key={`${cluster} ${path}`}
           answer={answer}
           search={search.value}
-          missing={(notAsked) => <Missing {...answer} notAsked={notAsked} onAsk={setFirst} />}
+          renderMissing={(notAsked) => <Missing {...answer} notAsked={notAsked} onAsk={setFirst} />}
           empty={<NoEntries page={answer.page} filter={filter} />}
         />
         <OfferCommand

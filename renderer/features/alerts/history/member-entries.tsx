@@ -22,12 +22,17 @@ interface MemberEntriesProps {
   readonly answer: NonNullable<HistoryReading['answer']>;
   readonly search: Search;
   /** Names the members whose part of these pages may be missing. */
-  readonly missing: (notAsked: HistoryPage['not-asked']) => ReactNode;
+  readonly renderMissing: (notAsked: HistoryPage['not-asked']) => ReactNode;
   readonly empty: ReactNode;
 }
 
 /** Once there are further pages, the rows stay held. */
-export function MemberEntries({ answer: { page, member }, search, missing, empty }: MemberEntriesProps): ReactElement {
+export function MemberEntries({
+  answer: { page, member },
+  search,
+  renderMissing,
+  empty,
+}: MemberEntriesProps): ReactElement {
   const api = useMemberApi();
   const seen = useHost((host) => host.alerts);
   const [held, setHeld] = useState<Held | null>(null);
@@ -44,7 +49,7 @@ export function MemberEntries({ answer: { page, member }, search, missing, empty
   const { entries, unseen, hasOlder } = useMemo(() => shownEntries(held ?? page, page), [held, page]);
   return (
     <>
-      {missing([...page['not-asked'], ...(base.notAsked ?? [])])}
+      {renderMissing([...page['not-asked'], ...(base.notAsked ?? [])])}
       <HistoryList
         rows={useMemo(() => entryRows(entries, seen), [entries, seen])}
         addresses={page.members}
