@@ -125,7 +125,8 @@ function placeTogether(names: readonly string[], frame: Frame): Layout {
 function placeTriangle(names: readonly string[], { left, right, width, height }: Frame): Layout {
   const radius = ringLimits.most;
   const cy = (height - foot) / 2 + 6;
-  const h = Math.min(128, cy - radius - 60);
+  // Above the top ring, there must be room for its name and for "took over".
+  const h = Math.min(128, cy - radius - 72);
   const x2 = Math.min(Math.round(0.675 * width), right - 100);
   const x1 = Math.max(Math.min(Math.round(0.455 * width), x2 - 138), left + radius + 20);
   const spots: readonly Spot[] =
