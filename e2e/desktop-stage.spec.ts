@@ -90,7 +90,7 @@ test('a lesson works under a silence, and Space always means Next', async ({ sta
   await expect(inbox).toContainText('nothing yet');
   const isAwake = () =>
     app.main.evaluate(({ powerSaveBlocker }) => [0, 1].some((id) => powerSaveBlocker.isStarted(id)));
-  expect(await isAwake()).toBe(true);
+  await expect.poll(isAwake).toBe(true);
 
   await inbox.click();
   await page.getByRole('menuitem', { name: 'Inbox is down' }).focus();
@@ -114,7 +114,7 @@ test('a lesson works under a silence, and Space always means Next', async ({ sta
       (await call().catch(() => ({ silences: [] }))).silences.filter(({ status }) => status === 'active'),
     )
     .toMatchObject([{ author: 'ada', match: { topic: 'cpu-alerts' } }]);
-  expect(await isAwake()).toBe(false);
+  await expect.poll(isAwake).toBe(false);
 });
 
 test('a rack dies, and the history explains a silenced host', async ({ start, home }) => {
