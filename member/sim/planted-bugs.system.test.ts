@@ -4,7 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { expect, onTestFinished, test } from 'vitest';
-import { groupBugs, historyBugs, plantedBugs, rulesSwitchedOff, type PlantedBug } from './testing/planted-bugs.ts';
+import { drawPlan } from './oracle/plan.ts';
+import {
+  fleetBugs,
+  groupBugs,
+  historyBugs,
+  plantedBugs,
+  rulesSwitchedOff,
+  type PlantedBug,
+} from './testing/planted-bugs.ts';
 
 async function simulatorWith(entry: string, { file, right, wrong }: PlantedBug) {
   const path = join(import.meta.dirname, '..', file);
@@ -49,10 +57,16 @@ test.for([...rulesSwitchedOff, ...historyBugs])(
   'within 300 seeds, the oracle finds that $name',
   { timeout: 900_000 },
   async (bug) => {
-    const { runOracle } = await simulatorWith('oracle/judge.ts', bug);
-    expect(await firstFindingSeed(bug, runOracle)).toBeLessThanOrEqual(300);
+    const { judgePlan } = await simulatorWith('oracle/judge.ts', bug);
+    const run = (seed: number) => judgePlan(drawPlan(seed, { members: [0, 1, 2], isHealthy: false }));
+    expect(await firstFindingSeed(bug, run)).toBeLessThanOrEqual(300);
   },
 );
+
+test.for(fleetBugs)("within 300 seeds, a fleet's oracle finds that $name", { timeout: 900_000 }, async (bug) => {
+  const { runOracle } = await simulatorWith('oracle/judge.ts', bug);
+  expect(await firstFindingSeed(bug, runOracle)).toBeLessThanOrEqual(300);
+});
 
 test.for(groupBugs)('within 300 seeds, the check of groups finds that $name', { timeout: 900_000 }, async (bug) => {
   const { runGroups } = await simulatorWith('groups/judge.ts', bug);

@@ -18,7 +18,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/owning.ts',
     right: 'rank > 0 || pending.askFirst !== null',
     wrong: 'rank > 0 || pending.askFirst === "same-level"',
-    seed: 29,
+    seed: 36,
   },
   {
     name: 'an outbox entry is dropped after one acknowledgement',
@@ -39,7 +39,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'cluster/membership-keeper.ts',
     right: 'memberships.every((membership) => acks.includes(membership))',
     wrong: 'acks.length > 1',
-    seed: 20,
+    seed: 34,
   },
   {
     name: 'a failed attempt counts as delivered',
@@ -60,7 +60,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/turns.ts',
     right: 'if (deliveries.length === 0) return',
     wrong: 'if (deliveries.length === 0 || pending.askFirst === "same-level") return',
-    seed: 2,
+    seed: 1,
   },
   {
     name: 'an owner takes over while another one is trying',
@@ -81,7 +81,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/corrections.ts',
     right: 'context.publish(',
     wrong: 'Array.of(',
-    seed: 9,
+    seed: 40,
   },
 ];
 
@@ -92,7 +92,7 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
     file: 'alerts/publishing/place.ts',
     right: 'ownNs > lastPlaceNs || isSwappedLowering ? ownNs : lastPlaceNs + 1n',
     wrong: 'ownNs',
-    seed: 2,
+    seed: 14,
   },
   {
     name: 'a change before the head is sent',
@@ -111,7 +111,7 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
   {
     name: 'twins with different places are both sent',
     file: 'alerts/ownership/verdict.ts',
-    right: "if (hasSentTwin(state, key)) return 'late';",
+    right: "if (!isQuiet && hasSentTwin(state, key)) return 'late';",
     wrong: '',
     seed: 5,
   },
@@ -178,6 +178,52 @@ export const historyBugs: readonly PlantedBug[] = [
   },
 ];
 
+/** Each puts something back on one machine, or loses a change that is late. The oracle must notice with a fleet's plans. */
+export const fleetBugs: readonly PlantedBug[] = [
+  {
+    name: 'a held event stays on the member that has held it',
+    file: 'alerts/silences/sharing.ts',
+    right: 'view.isInitialized && view.hasPlaces && !isInline',
+    wrong: 'origin === null && view.isInitialized && !isInline',
+    seed: 20,
+  },
+  {
+    name: "a newcomer's own states pass for the cluster's",
+    file: 'alerts/peers/joining.ts',
+    right: 'forgetEvent(out, topic, event);',
+    wrong: '',
+    seed: 95,
+  },
+  {
+    name: 'only the first owner sums events up',
+    file: 'alerts/delivery/aggregating.ts',
+    right: 'gathered.push(first);',
+    wrong: 'if (first.pending?.rank !== 1) gathered.push(first);',
+    seed: 36,
+  },
+  {
+    name: 'a late change is never confirmed',
+    file: 'alerts/publishing/decision.ts',
+    right: "? 'confirmed' : 'early'",
+    wrong: "? 'refused' : 'early'",
+    seed: 64,
+  },
+  {
+    name: 'a late change needs no confirmation',
+    file: 'alerts/publishing/decision.ts',
+    right: "? 'confirmed' : 'early'",
+    wrong: "? 'confirmed' : 'confirmed'",
+    seed: 5,
+  },
+  {
+    name: "a deadman's rate follows the wall clock",
+    file: 'pipeline/nodes/derivative.ts',
+    right: 'this.isOfDeadman ? this.withoutClockStep(previous, datedNs) : datedNs',
+    wrong: 'datedNs',
+    seed: 47,
+  },
+];
+
 /** Each breaks one promise of a `group` handler (rule D39). */
 export const groupBugs: readonly PlantedBug[] = [
   {
@@ -185,7 +231,7 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/difference.ts',
     right: 'isAbove(heldLevel, lastLevel) ? lastLevel : heldLevel',
     wrong: '"OK"',
-    seed: 1,
+    seed: 9,
   },
   {
     name: 'a silenced alert opens a group',
@@ -199,7 +245,7 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/grouping.ts',
     right: 'standing.isInhibited || ',
     wrong: '',
-    seed: 3,
+    seed: 9,
   },
   {
     name: 'a new group does not wait',
@@ -220,14 +266,14 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/grouping.ts',
     right: 'hasRisen({ level: last.level, alerts: listed }, alerts)',
     wrong: 'isAbove(worstLevel(alerts), last.level)',
-    seed: 3,
+    seed: 9,
   },
   {
     name: 'an alert that joins leaves the group acknowledged',
     file: 'alerts/silences/gate.ts',
     right: ' && !hasGroupGrown(context.state, publication)',
     wrong: '',
-    seed: 3,
+    seed: 5,
   },
   {
     name: 'no other owner takes over a group',
