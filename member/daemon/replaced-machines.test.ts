@@ -25,7 +25,7 @@ async function setUp({ api }, url: string): Promise<string> {
 }
 
 async function acceptedChanges(api): Promise<string[]> {
-  const changes = [];
+  const changes: string[] = [];
   for (let before = ''; before !== null;) {
     const page = await api.get(`/alerts/history?outcome=accepted&before=${before}`);
     expect(page['complete-from']).toBeUndefined();
@@ -39,7 +39,7 @@ async function acceptedChanges(api): Promise<string[]> {
 }
 
 test('the receiver hears what a standalone member says, and the history is whole', { timeout: 300_000 }, async () => {
-  const told = { '/cluster': [], '/alone': [] };
+  const told: Record<string, string[]> = { '/cluster': [], '/alone': [] };
   const receiverState = { isDown: false };
   const receiver = await standIn(({ path, body }) => {
     const { id, level, previousLevel } = JSON.parse(body);
@@ -81,7 +81,7 @@ test('the receiver hears what a standalone member says, and the history is whole
     await until(readiness, ({ status }) => status === 'pass', 60_000);
     await write();
     const old = all.shift();
-    await fresh.api.delete(`/cluster/members/${(await old.api.get('/cluster'))['member-id']}`);
+    await fresh.api.delete(`/cluster/members/${old.member.listening.memberId}`);
     await old.member.end('SIGTERM');
     await write(round === 1 ? { 'grouped,rack=r1': 0 } : {});
   }

@@ -39,7 +39,10 @@ export function armCheck(state: AlertsState, afterMs: number): void {
 }
 
 /** Makes sure that the next look at the held events includes this one, even if no silence has changed. */
-export function checkSoon(state: AlertsState, { publication, isSilenced }: Pick<Held, 'publication' | 'isSilenced'>): void {
+export function checkSoon(
+  state: AlertsState,
+  { publication, isSilenced }: Pick<Held, 'publication' | 'isSilenced'>,
+): void {
   if (isSilenced && silenceOf(state, publication, state.wallMs) === undefined) state.silences.checked = null;
   if (!state.silences.isCheckDue) armCheck(state, Math.max(checkMs, state.startedMs + firstCheckMs - state.nowMs));
 }

@@ -16,7 +16,7 @@ describe.for([1, 3])('with %i members', (count) => {
     let second = 0;
     return {
       bench,
-      async feed(seconds: number, u: number, i: number) {
+      feed: async (seconds: number, u: number, i: number) => {
         for (let left = seconds; left > 0; left--)
           await bench.lines(second++, [`u,h=a v=${u}`, `i,h=a v=${i}`], undefined, 1_000);
       },

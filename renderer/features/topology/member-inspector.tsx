@@ -256,12 +256,7 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
           <Button icon={ScrollText} onClick={() => openLog(facts.name)}>
             Log
           </Button>
-          <Button
-            icon={SquareTerminal}
-            bare={isCrowded}
-            aria-label="Terminal"
-            onClick={() => openTerminal(facts.name)}
-          >
+          <Button icon={SquareTerminal} bare={isCrowded} aria-label="Terminal" onClick={() => openTerminal(facts.name)}>
             {isCrowded ? null : 'Terminal'}
           </Button>
           <Button

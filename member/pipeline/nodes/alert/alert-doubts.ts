@@ -66,7 +66,10 @@ export class AlertDoubts {
     state.isUntold &&= head === undefined && this.options.topics.topic !== '';
     const placeNs = events.placeOf(state, evaluation);
     if (head !== undefined && placeNs > head.placeNs) state.isLagging = false;
-    if (this.isLate(state, evaluation, placeNs, head)) return void this.confirm(state, evaluation, head);
+    if (this.isLate(state, evaluation, placeNs, head)) {
+      this.confirm(state, evaluation, head);
+      return undefined;
+    }
     const situation = this.situationOf(
       state,
       evaluation,
