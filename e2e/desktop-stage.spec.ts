@@ -17,7 +17,7 @@ async function startLab({ page }: ElectronApp, home: string): Promise<LabWindow>
 }
 
 async function ownerOf({ topology }: LabWindow, rank: '1st' | '2nd'): Promise<string> {
-  const line = topology.inspector.getByRole('listitem').filter({ hasText: rank });
+  const line = topology.inspector.getByRole('listitem').filter({ hasText: new RegExp(`^${rank}`) });
   return line.getByRole('button').innerText();
 }
 
