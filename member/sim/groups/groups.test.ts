@@ -316,7 +316,7 @@ describe('in a cluster', () => {
     expect(await racks.within(130)).toEqual(['rack=r1 is CRITICAL: 1 alert (a)']);
   });
 
-  test('a member that has not synced sends no OK', async () => {
+  test('a member that starts cut off sends no OK for 10 s, and the others correct the one that it sends then', async () => {
     const racks = await Racks.open(3);
     await racks.set({ a: 9 });
     await racks.within(11);
@@ -325,7 +325,8 @@ describe('in a cluster', () => {
     isolate(racks.cluster, 0);
     await racks.cluster.start(0);
     await racks.set({ a: 1 });
-    expect(await racks.within(200)).toEqual(['rack=r1 is CRITICAL: 1 alert (b)']);
+    expect(await racks.within(8)).toEqual([]);
+    expect(await racks.within(200)).toEqual([recovered, 'rack=r1 is CRITICAL: 1 alert (b)']);
     racks.cluster.world.network.healAll();
     expect(await racks.within(130)).toEqual([]);
   });
