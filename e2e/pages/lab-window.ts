@@ -159,10 +159,11 @@ export class LabWindow {
    * before `since`.
    */
   async saidAt(sentence: RegExp, since: number, limitMs: number): Promise<number> {
-    const find = async (): Promise<number> =>
-      (await this.keptStory()).find(([said, at]) => at >= since && sentence.test(said))?.[1] ?? 0;
-    await expect.poll(find, { message: `a new sentence like ${sentence}`, timeout: limitMs }).toBeGreaterThan(0);
-    return find();
+    const said = async () => (await this.keptStory()).filter(([, at]) => at >= since);
+    await expect
+      .poll(async () => (await said()).map(([text]) => text), { timeout: limitMs })
+      .toContainEqual(expect.stringMatching(sentence));
+    return (await said()).find(([text]) => sentence.test(text))?.[1] ?? 0;
   }
 
   /** Waits for the status line to show a matching sentence. Any sentence shown since the call to `keepStory` counts. */
