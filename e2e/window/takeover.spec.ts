@@ -7,14 +7,21 @@ import { clusterTopics, observed } from '../fixtures/member-api.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { reportTime } from '../fixtures/timing.ts';
+import { FirstStart } from '../pages/first-start.ts';
+import { LabWindow } from '../pages/lab-window.ts';
 
 const rounds = Number(process.env['TAKEOVERS'] ?? 2);
 const topic = 'cpu-alerts';
 
 test(`${rounds} takeovers in a row: each is announced while the first owner is down, and the line starts at the member that delivers`, async ({
-  lab,
+  fresh,
 }) => {
   test.setTimeout(60_000 + rounds * 60_000);
+  // The headline speaks of the newest alert, which in the shared lab may come from another test's task.
+  const app = await fresh();
+  await new FirstStart(app.page).startLab();
+  const lab = new LabWindow(app.page, app.home);
+  await lab.beCalm();
   for (let round = 0; round < rounds; round += 1) {
     const members = await runningMembers(lab.home);
     const { topics } = await clusterTopics(members[0]?.api ?? '');
