@@ -51,7 +51,8 @@ test('lists what `kapacitor list tasks` lists on each member, and follows change
   await expect(lab.tasks.task('cpu_high')).toBeVisible();
   await expect(lab.tasks.task(id)).toBeHidden();
 
-  await defineOn(apis.slice(0, 2));
+  // With a topic that has no handler, the list would name that problem instead.
+  await defineOn(apis.slice(0, 2), script.replace("'rooms'", "'cpu-alerts'"));
   const definedMs = performance.now();
   await expect(lab.tasks.task(id)).toHaveAccessibleName(`${id}, stream, on kapacitor-1, kapacitor-2, 0 events`);
   console.log(`a new task appeared ${Math.round(performance.now() - definedMs)} ms after its command`);
@@ -142,7 +143,11 @@ test('the command of a button does the same in a terminal, and deleting can be u
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
   await lab.page.getByRole('button', { name: `Actions for ${id}` }).click();
-  const line = (await lab.page.getByRole('menu').textContent()) ?? '';
+  await lab.page.evaluate(() => {
+    navigator.clipboard.writeText = async (text) => void Reflect.set(window, 'copied', text);
+  });
+  await lab.page.getByRole('menuitem', { name: 'Disable' }).press('ControlOrMeta+c');
+  const line = await lab.page.evaluate(() => String(Reflect.get(window, 'copied')));
   const [, words = ''] = new RegExp(`kapacitor (-url \\S+ disable ${id})`).exec(line) ?? [];
   await lab.page.keyboard.press('Escape');
   expect((await run('member/kapacitor.js', words.split(' '))).code).toBe(0);
