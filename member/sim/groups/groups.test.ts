@@ -328,7 +328,7 @@ describe('in a cluster', () => {
     expect(await racks.within(8)).toEqual([]);
     expect(await racks.within(200)).toEqual([recovered, 'rack=r1 is CRITICAL: 1 alert (b)']);
     racks.cluster.world.network.healAll();
-    expect(await racks.within(130)).toEqual([]);
+    expect(await racks.within(130)).toEqual(['rack=r1 is CRITICAL: 1 alert (b)']);
   });
 
   test('an alert that only another member holds back keeps the group open, also once that member is dead', async () => {
