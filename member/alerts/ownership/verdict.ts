@@ -54,6 +54,8 @@ function isSaidByNext(state: AlertsState, pending: Pending): boolean {
   const { publication, source, confirmedMs } = pending;
   const lane = laneOf(state, publication);
   if (lane.at(-1) === pending || confirmedMs !== null) return false;
+  // If another owner has finished it for some handler, it becomes the head, and the later one counts as unchanged.
+  if (pending.deliveries.some(({ outcome }) => outcome !== null && outcome !== 'late')) return false;
   const next = lane.find(
     (one) => one.source === source && one.publication.placeNs > publication.placeNs && !isDropped(one),
   );
