@@ -22,7 +22,7 @@ export function finish(
 export function mustSend(context: StepContext, delivery: Delivery): boolean {
   const verdict = context.storeOf(delivery).judge(context.state, delivery);
   if (verdict.kind === 'send') {
-    if (delivery.tries === 0) delivery.previousLevel = verdict.previousLevel;
+    delivery.previousLevel = verdict.previousLevel;
     return true;
   }
   const error = verdict.kind === 'unmatched' ? verdict.error : null;

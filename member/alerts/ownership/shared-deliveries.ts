@@ -27,7 +27,14 @@ export const sharedStore: DeliveryStore = {
     const { queue } = delivery.line;
     const reason = delivery.isOvertaken && isLateInLine(state, delivery) ? 'late' : reasonToDrop(state, pending);
     if (reason !== null) return { kind: reason };
-    if (delivery.tries > 0) return { kind: 'send', previousLevel: delivery.previousLevel ?? 'OK' };
+    if (delivery.tries > 0) {
+      // A new owner may have got the event before this one only after its first attempt.
+      const isLikeRepeat = delivery.previousLevel === publication.level && trail.only === undefined;
+      return {
+        kind: 'send',
+        previousLevel: isLikeRepeat ? previousLevelOf(state, pending) : (delivery.previousLevel ?? 'OK'),
+      };
+    }
     if (trail.only !== undefined)
       return delivery.isResent
         ? { kind: 'send', previousLevel: levelBeforeChange(state, publication) }
