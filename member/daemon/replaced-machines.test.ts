@@ -1,5 +1,5 @@
 /** All three machines are replaced under traffic. A standalone member gets the same data, and says what is right. */
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { standIn } from '../shell/autoscale/testing/stand-in.ts';
 import { until } from '../shell/testing/until.ts';
 import { useMembers } from './testing/use-members.ts';
@@ -94,6 +94,8 @@ test('the receiver hears what a standalone member says, and the history is whole
   await bothHave('hosts:g:rack=r1 OK');
 
   const byId = (lines) => lines.toSorted((a, b) => a.split(' ')[0].localeCompare(b.split(' ')[0]));
-  await expect.poll(() => byId(told['/cluster'])).toEqual(byId(told['/alone']));
+  // A handler may wait for 30 s before it tries again.
+  const lists = () => [byId(told['/cluster']), byId(told['/alone'])];
+  await vi.waitFor(() => expect(lists()[0]).toEqual(lists()[1]), 60_000);
   for (const { api } of all) await expect.poll(() => acceptedChanges(api)).toEqual(told['/cluster'].toSorted());
 });
