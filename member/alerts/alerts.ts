@@ -45,7 +45,7 @@ import type {
 import type { StepContext } from './context.ts';
 import { endInterval } from './delivery/aggregating.ts';
 import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts';
-import { dispatch, localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
+import { dispatch, localFollowers, localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
 import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
 import { eventFacts, eventKey, eventRef } from './event-key.ts';
 import { sendAgain } from './delivery/sending-again.ts';
@@ -377,7 +377,10 @@ function handleHere(
   const topic = ensureTopic(state, publication.topic);
   // If the topic has no state for this event ID yet, use the previous level that came with the event, as Kapacitor
   // 1.5.4 does.
-  const previousLevel = topic.events.get(publication.event)?.level ?? (publication.isStateOnly ? 'OK' : givenLevel);
+  const last = topic.events.get(publication.event);
+  const previousLevel = last?.level ?? (publication.isStateOnly ? 'OK' : givenLevel);
+  const origin = { previousLevel, trail };
+  const followers = localFollowers(state, publication, origin, last);
   const key = eventKey(publication, trail.ordinal);
   // In a cluster, events from a replay do not change the shared state (rule D22).
   if (publication.replay === null || topic.isInline || !state.view.isInitialized)
@@ -386,7 +389,7 @@ function handleHere(
       out,
       topic,
       publication.event,
-      localRegister(state, publication, previousLevel, originOf(state, publication, trail)),
+      localRegister(state, publication, previousLevel, originOf(state, publication, trail), followers),
     );
   topic.collected++;
   const ref = eventRef(key, publication);
@@ -394,7 +397,7 @@ function handleHere(
   if (topic.isInline)
     out.observe({ kind: 'inline-handled', topic: id, event, level, eventTime, key, task: publication.task });
   else out.observe({ kind: 'handled', ...ref, ...eventFacts(publication), rank: 0, latencyMs: 0 });
-  dispatch(context, publication, ref, { previousLevel, trail });
+  dispatch(context, publication, ref, origin, last);
 }
 
 /** Handles a request from a peer. The response is sent once the data it acknowledges is on disk. */

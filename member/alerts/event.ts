@@ -136,6 +136,8 @@ export interface PreparedHandler {
   readonly effect: HandlerEffect;
   /** Null if the handler has no `match`. */
   readonly matches: Matcher | null;
+  /** True if the handler gets every change of an alert that it has got, until the alert recovers (rule D43). */
+  readonly isUntilOk?: boolean;
 }
 
 /**

@@ -188,6 +188,8 @@ export interface Register extends PlacedState {
    */
   readonly confirmedMs: Millis | null;
   readonly origin: EventOrigin | null;
+  /** The IDs of the handlers with `until-ok` that have got the alert since its last recovery (rule D43). */
+  followers: readonly string[];
   sends: Sends;
   ownSend: OwnSend | null;
 }

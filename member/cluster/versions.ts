@@ -28,6 +28,8 @@ export const placesVersion = 4;
 export const setupsVersion = 4;
 /** The RPC version from which members share the events that they hold back. */
 export const heldVersion = 5;
+/** The RPC version from which members know the handlers' options in `handlers/newer-options.ts`. */
+export const newerOptionsVersion = 5;
 
 export interface VersionMismatch {
   readonly service: keyof VersionRanges;

@@ -28,6 +28,7 @@ import type { Answer, HandlerPorts, OutgoingRequest } from './ports.ts';
 import { handlerKind } from './registry.ts';
 import { smallEvent } from './shorten.ts';
 import { PartialMails, type Attempted, type Mail } from './smtp/partial-mails.ts';
+import { isUntilOk, withoutUntilOk } from './until-ok.ts';
 
 /** Compiles a `match` expression. The caller provides this function, because handlers must not depend on TICKscript. */
 export type CompileMatch = (text: string) => Result<Matcher, string>;
@@ -65,7 +66,9 @@ function contained<T>(run: () => Result<T, string>): Result<T, string> {
 export function prepareHandler(spec: HandlerSpec, environment: HandlerEnvironment): Result<RunnableHandler, string> {
   const kind = handlerKind(spec.kind);
   if (kind === undefined) return err(`unsupported action kind ${goQuote(spec.kind)}`);
-  const handler = contained(() => kind.prepare(spec, environment));
+  const own = withoutUntilOk(spec);
+  if (!own.ok) return own;
+  const handler = contained(() => kind.prepare(own.value, environment));
   // As in Kapacitor 1.8, the handlers in scripts are not disabled. They belong to the topic `main:TASK:NODE`.
   if (!handler.ok || environment.disabledKinds?.includes(spec.kind) !== true || spec.topic.startsWith('main:'))
     return handler;
@@ -86,7 +89,7 @@ export function prepareForCore(environment: () => HandlerEnvironment, compileMat
     const effect = withConcurrency(runnable.value.effect, spec.kind, current);
     if (spec.match === '') return ok({ effect, matches: null });
     const matches = compileMatch(spec.match);
-    return matches.ok ? ok({ effect, matches: matches.value }) : matches;
+    return matches.ok ? ok({ effect, matches: matches.value, isUntilOk: isUntilOk(spec) }) : matches;
   };
 }
 

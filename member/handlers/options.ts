@@ -4,6 +4,7 @@
  */
 import { byteOrder } from '../base/byte-order.ts';
 import { parseGoDuration } from '../base/duration.ts';
+import { parseDuration } from '../tick/text/duration.ts';
 import { ownOf } from '../base/own-members.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { isObject } from '../base/shape.ts';
@@ -127,6 +128,12 @@ export function flag(): Option<boolean> {
   };
 }
 
+/** Takes Go's units and TICKscript's, such as `1.5h` and `1d`. */
+export function parseOptionDuration(written: string): bigint | undefined {
+  const asInScripts = parseDuration(written);
+  return parseGoDuration(written) ?? (asInScripts.ok ? asInScripts.value : undefined);
+}
+
 /** A duration in whole nanoseconds. */
 export function duration(initial = 0n): Option<bigint> {
   return {
@@ -134,7 +141,7 @@ export function duration(initial = 0n): Option<bigint> {
     shape: 'duration',
     read: (name, value, mistakes) => {
       if (typeof value === 'number') return BigInt(Math.trunc(value));
-      const written = typeof value === 'string' ? parseGoDuration(value) : undefined;
+      const written = typeof value === 'string' ? parseOptionDuration(value) : undefined;
       if (written !== undefined) return written;
       mistakes.push(wrongType(name, 'time.Duration', value));
       return initial;

@@ -11,6 +11,7 @@ import { lanSettings, type GossipSettings } from '../gossip/settings.ts';
 import { aggregate } from '../handlers/aggregate/aggregate.ts';
 import { group } from '../handlers/group/group.ts';
 import { compileMatch } from '../handlers/match.ts';
+import { isUntilOk, withoutUntilOk } from '../handlers/until-ok.ts';
 import { publish } from '../handlers/publish/publish.ts';
 import { Scheduler } from './scheduler.ts';
 import { simCipher } from './sim-cipher.ts';
@@ -238,9 +239,12 @@ export class SimWorld {
         const runtime = { nowMs: () => this.nowMs, wallNs: () => 0n, zone: utc };
         const matcher = match === '' ? ok(null) : compileMatch(match, runtime);
         if (!matcher.ok) return matcher;
-        const internal = [publish, aggregate, group].find((one) => one.kind === kind)?.prepare(spec, noServices);
+        const own = withoutUntilOk(spec);
+        if (!own.ok) return own;
+        const internal = [publish, aggregate, group].find((one) => one.kind === kind)?.prepare(own.value, noServices);
         if (internal?.ok === false) return internal;
-        return ok({ effect: internal?.value.effect ?? { kind: 'send', ...simSendLimits }, matches: matcher.value });
+        const effect = internal?.value.effect ?? { kind: 'send', ...simSendLimits };
+        return ok({ effect, matches: matcher.value, isUntilOk: isUntilOk(spec) });
       },
       run: `${target.name}-${target.process.incarnation}`,
       onFatal: (reason) => this.#witness.onFatal(target, reason),

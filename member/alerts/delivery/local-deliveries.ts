@@ -12,13 +12,13 @@ import { isStoredDelivery, isStoredRetry, type StoredDelivery } from '../peers/m
 import type { Publication } from '../publication.ts';
 import { sequenceRowKey } from '../publishing/outbox.ts';
 import { publicationBytes } from '../size.ts';
-import type { AlertsState, Origin } from '../state.ts';
+import type { AlertsState, Origin, Register } from '../state.ts';
 import { fromWirePublication, toWirePublication } from '../peers/wire.ts';
 import { isAggregate } from './aggregating.ts';
 import { addDelivery, handlerName, newQueue, type Delivery, type HandlerQueue } from './delivery.ts';
 import { finish, noteAttempt, noteDrop } from './finishing.ts';
 import { passOn } from './forwarding.ts';
-import { judgeMatch } from './matching.ts';
+import { followersAfter, follows, judgeMatch } from './matching.ts';
 
 export const localStore: DeliveryStore = {
   // The `match` expression was applied when the event was queued.
@@ -34,8 +34,28 @@ export const localStore: DeliveryStore = {
   },
 };
 
-/** Passes an event to each of its topic's handlers whose `match` accepts it. */
-export function dispatch(context: StepContext, publication: Publication, ref: EventRef, origin: Origin): void {
+/** The handlers that follow the alert after this event (rule D43). `last` is the alert's state before it. */
+export function localFollowers(
+  state: AlertsState,
+  publication: Publication,
+  { trail, previousLevel }: Origin,
+  last: Register | undefined,
+): readonly string[] {
+  const isGiven = (queue: HandlerQueue): boolean =>
+    trail.only === undefined
+      ? judgeMatch(queue, publication, previousLevel).kind === 'send'
+      : trail.only === queue.spec.id;
+  return followersAfter(handlersOf(state, publication), publication, (queue) => follows(queue, last) || isGiven(queue));
+}
+
+/** Passes an event to each of its topic's handlers whose `match` accepts it, or that follows the alert. */
+export function dispatch(
+  context: StepContext,
+  publication: Publication,
+  ref: EventRef,
+  origin: Origin,
+  last: Register | undefined,
+): void {
   const { state } = context;
   const { trail } = origin;
   const queues = handlersOf(state, publication);
@@ -45,7 +65,8 @@ export function dispatch(context: StepContext, publication: Publication, ref: Ev
   const occasion = { publication, previousLevel, sinceWallMs, isShared: false, handlerCount: queues.length, isResent };
   if (queues.length === 0) record(context, occasion, []);
   for (const queue of isResent ? queues.filter(({ spec }) => spec.id === trail.only) : queues) {
-    const verdict = isResent ? null : judgeMatch(queue, publication, previousLevel);
+    const isOwedChange = publication.level !== previousLevel && follows(queue, last);
+    const verdict = isResent ? null : judgeMatch(queue, publication, previousLevel, isOwedChange);
     if (verdict?.kind === 'unmatched') {
       if (verdict.error !== null) noteAttempt(context, queue, ref, { durationMs: 0, error: verdict.error });
       recordOutcome(context, occasion, queue, 'unmatched', verdict.error);

@@ -2,6 +2,7 @@
 import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
 import { sourceOf } from '../event-key.ts';
+import { gainsFollower } from '../ownership/followers.ts';
 import type { Delivery, Line } from './delivery.ts';
 import { finish } from './finishing.ts';
 
@@ -39,6 +40,8 @@ function mergeRepeats(context: StepContext, { deliveries }: Line): void {
     const [before, middle, after] = deliveries.slice(at - 1, at + 2);
     if (before === undefined || middle === undefined || after === undefined) return;
     if (!isRepeat(before, middle) || !isRepeat(middle, after)) return;
+    // A merged event never becomes the alert's state, which must list the new follower.
+    if (middle.pending !== null && gainsFollower(context.state, middle.pending)) continue;
     if (middle.status === 'queued' && (wouldSend(context, after) || !wouldSend(context, middle)))
       finish(context, middle, 'merged');
   }

@@ -23,6 +23,7 @@ import {
 } from '../topics/topics.ts';
 import { rememberCompletion } from './completed-events.ts';
 import { checkOwnSend, mergeComplete, ownSendOf, renewCorrection } from './corrections.ts';
+import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
 import { removePending } from './pending.ts';
 import { joinSends, noSends } from './sends.ts';
@@ -102,6 +103,7 @@ function registerFor(state: AlertsState, pending: Pending, ownSend: OwnSend | nu
     source,
     confirmedMs: pending.confirmedMs ?? (last?.level === publication.level ? last.confirmedMs : null),
     origin: originOf(state, publication, pending.trail),
+    followers: followersOf(state, pending),
     sends,
     ownSend,
   });

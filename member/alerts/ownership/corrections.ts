@@ -20,9 +20,10 @@ export function mergeComplete(context: StepContext, topic: string, event: string
   const known = findHead(state, topic, event, register.source);
   if (known === undefined) return mergeRegister(state, out, topic, event, register);
   const isNewer = compareRegisters(register, known) > 0;
+  const [winner, loser] = isNewer ? [register, known] : [known, register];
+  if (adoptFollowers(winner, loser) && !isNewer) rewriteRegister(state, out, topic, event, known);
   if (known.level === register.level) {
     // It doesn't matter in which order two sends of the same level have arrived.
-    const [winner, loser] = isNewer ? [register, known] : [known, register];
     const before = winner.sends;
     winner.sends = joinSends(before, loser.sends);
     if (!isNewer && winner.sends !== before) rewriteRegister(state, out, topic, event, known);
@@ -36,6 +37,14 @@ export function mergeComplete(context: StepContext, topic: string, event: string
   if (!isNewer || !mergeRegister(state, out, topic, event, register)) return false;
   if (isJudged && isUnknownTo(register, own)) correct(context, { topic, event }, own, register);
   return true;
+}
+
+/** On the other side of a split, a handler may have begun to follow the alert (rule D43). Returns true if one was added. */
+function adoptFollowers(winner: Register, loser: Register): boolean {
+  if (loser.followers.length === 0 || winner.level === 'OK' || coversSends(winner.sends, loser.sends)) return false;
+  const added = loser.followers.filter((id) => !winner.followers.includes(id));
+  if (added.length > 0) winner.followers = [...winner.followers, ...added];
+  return added.length > 0;
 }
 
 /** An earlier version lists no sends at all, and can't be judged. */

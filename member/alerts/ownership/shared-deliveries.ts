@@ -11,6 +11,7 @@ import { levelBeforeChange } from '../history/recording.ts';
 import type { Sends } from '../peers/messages.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { complete, finishStraggler, noteSend } from './completing.ts';
+import { isOwedChange } from './followers.ts';
 import { laneOf, pendingBefore, wakePending } from './pending.ts';
 import { announce, takeProgress, tellOwners } from './progress.ts';
 import { joinSends, noSends, sendOf, sendsTo } from './sends.ts';
@@ -42,7 +43,7 @@ export const sharedStore: DeliveryStore = {
     // Other topics have recognized the overtaken attempt as a duplicate, so they need no correction.
     if (trail.corrects !== undefined && queue.prepared.effect.kind !== 'send')
       return { kind: 'unmatched', error: null };
-    return judgeMatch(queue, publication, previousLevelOf(state, pending));
+    return judgeMatch(queue, publication, previousLevelOf(state, pending), isOwedChange(state, pending, queue));
   },
 
   starting({ state }, delivery) {

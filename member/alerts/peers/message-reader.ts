@@ -157,6 +157,7 @@ const register = message<WireRegister>({
   origin: [14, added(nullable(origin))],
   placeNs: [15, added(nullable(int64))],
   completedMs: [16, added(nullable(number))],
+  followers: [17, added(list(text))],
 });
 
 const completionFields = {

@@ -256,6 +256,8 @@ export type WireRegister = {
   readonly sends?: Sends;
   /** Members running earlier versions neither send nor store it. */
   readonly origin?: EventOrigin | null;
+  /** See `Register`. Missing if there are none. */
+  readonly followers?: readonly string[];
 };
 
 /** The alert node and the group that an event came from. Only an open alert keeps its tags. */

@@ -11,6 +11,7 @@ import { noteBytes, type Note } from '../history/notes.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { beginCatchUp, isCatchingUp } from '../ownership/catching-up.ts';
 import { isSteady } from '../ownership/headway.ts';
+import { noFollowers } from '../delivery/matching.ts';
 import { noSends } from '../ownership/sends.ts';
 import { isStarved } from '../ownership/starvation.ts';
 import { recordsFor } from '../silences/book.ts';
@@ -275,6 +276,7 @@ function progressOf(state: AlertsState, pending: Pending, peer: Peer): EventProg
     source,
     confirmedMs: null,
     origin: originOf(state, publication, pending.trail),
+    followers: noFollowers,
     sends: noSends,
     ownSend: null,
   });

@@ -1,4 +1,5 @@
 import type { HandlerQueue } from '../delivery/delivery.ts';
+import { noFollowers } from '../delivery/matching.ts';
 import { groupOf, groupOfSource, joinKey, sourceOf } from '../event-key.ts';
 import { levelRank } from '../level.ts';
 import type { Outgoing } from '../outgoing.ts';
@@ -235,6 +236,7 @@ export function localRegister(
   given: PlacedState,
   previousLevel: Level,
   origin: EventOrigin | null,
+  followers = noFollowers,
 ): Register {
   return registerOf(given, {
     member: state.options.self,
@@ -245,6 +247,7 @@ export function localRegister(
     source: origin && sourceOf(origin),
     confirmedMs: null,
     origin,
+    followers,
     sends: noSends,
     ownSend: null,
   });
@@ -295,6 +298,7 @@ export function registerOf(given: PlacedState, facts: Omit<Register, keyof Place
     source,
     confirmedMs,
     origin,
+    followers: facts.followers,
     sends,
     ownSend,
   };
@@ -307,7 +311,7 @@ function toStoredRegister(topic: string, event: string, register: Register): Sto
 
 export function toWireRegister(topic: string, event: string, register: Register): WireRegister {
   const { level, timeNs, durationNs, message, details, member, key, previousLevel, updatedWallMs, source } = register;
-  return {
+  const wire: WireRegister = {
     topic,
     event,
     level,
@@ -325,6 +329,7 @@ export function toWireRegister(topic: string, event: string, register: Register)
     sends: register.sends,
     origin: register.origin,
   };
+  return register.followers.length === 0 ? wire : Object.assign(wire, { followers: register.followers });
 }
 
 export function fromWireRegister(wire: StoredRegister): Register {
@@ -344,6 +349,7 @@ export function fromWireRegister(wire: StoredRegister): Register {
     source: origin === null ? group : sourceOf(origin),
     confirmedMs: null,
     origin,
+    followers: wire.followers === undefined || wire.followers.length === 0 ? noFollowers : wire.followers,
     sends: wire.sends ?? noSends,
     ownSend: wire.ownSend ?? null,
   };

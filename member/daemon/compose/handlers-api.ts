@@ -3,6 +3,8 @@ import type { HandlerSpec } from '../../alerts/event.ts';
 import { groupRefusal } from '../../alerts/groups/group-handlers.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { ClusterError, HandlerChange } from '../../cluster/cluster-io.ts';
+import { newerOptionsVersion } from '../../cluster/versions.ts';
+import { newerOption } from '../../handlers/newer-options.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import type { ClusterLink } from './cluster-link.ts';
 import type { HandlersApi, OperationError } from './member.ts';
@@ -18,7 +20,10 @@ export function handlersApi(cluster: ClusterLink, alerts: AlertsLink): HandlersA
   const change = (topic: string, wanted: HandlerChange): Promise<Result<void, OperationError>> =>
     new Promise((resolve) => {
       const replaced = wanted.kind === 'create' ? wanted.definition.id : wanted.id;
-      const problem = wanted.kind === 'delete' ? null : groupRefusal(alerts.state, wanted.definition, replaced);
+      const problem =
+        wanted.kind === 'delete'
+          ? null
+          : (groupRefusal(alerts.state, wanted.definition, replaced) ?? versionRefusal(cluster, wanted.definition));
       if (problem !== null) return resolve(err(refusal(wanted.kind, { code: 'failed', message: problem })));
       const owners = topicOwners(alerts.state, topic).map(({ id }) => id);
       cluster.command({ kind: 'change-handler', change: wanted, owners }, (result) => {
@@ -34,6 +39,13 @@ export function handlersApi(cluster: ClusterLink, alerts: AlertsLink): HandlersA
     reconfigure: () => alerts.step({ kind: 'reconfigured' }),
     delete: (topic, id) => change(topic, { kind: 'delete', topic, id }),
   };
+}
+
+function versionRefusal(cluster: ClusterLink, spec: HandlerSpec): string | null {
+  const newer = newerOption(spec);
+  if (newer === null || cluster.core.members().every(({ record }) => record.versions.rpc.max >= newerOptionsVersion))
+    return null;
+  return `a member runs an earlier version, which doesn't know ${newer}: upgrade all members first`;
 }
 
 function withSpec(spec: HandlerSpec, result: Result<void, OperationError>): Result<HandlerSpec, OperationError> {

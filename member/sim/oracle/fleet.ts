@@ -23,6 +23,8 @@ export function drawFleetPlan(seed: number): Plan {
     quietTopic: dice.pick(['alerts', taskTopic] as const),
     hasAggregate: dice.chance(0.25),
     hasGroup: dice.chance(0.3),
+    // It has its own dice, so that the seeds keep their other draws.
+    hasPager: new Dice(seed + 13 * 2 ** 24).chance(0.4),
     faults: drawMachineFaults(dice, base),
     actions: withResends(dice, base),
   };

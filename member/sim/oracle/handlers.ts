@@ -5,7 +5,7 @@ import type { Plan } from './plan.ts';
 /** The tasks whose alerts are grouped by host. More would keep the groups open all the time. */
 export const groupedTasks = ['changes', 'sparse', 'twinM', 'twinP'] as const;
 
-export function handlersOf({ taskTopic, hasAggregate, hasGroup, actions }: Plan): readonly HandlerSpec[] {
+export function handlersOf({ taskTopic, hasAggregate, hasGroup, hasPager, actions }: Plan): readonly HandlerSpec[] {
   const post = (topic: string, id: string, match = ''): HandlerSpec => ({
     topic,
     id,
@@ -22,6 +22,7 @@ export function handlersOf({ taskTopic, hasAggregate, hasGroup, actions }: Plan)
   return [
     post('alerts', 'changed', 'changed() == TRUE'),
     post('alerts', 'critical', 'level() == CRITICAL'),
+    ...(hasPager ? [{ ...post('alerts', 'pager', 'level() == CRITICAL'), options: { 'until-ok': true } }] : []),
     // It only gets what is sent again.
     ...([...actions.values()].some(({ kind }) => kind === 'send-again') ? [post('alerts', 'again', 'FALSE')] : []),
     ...(taskTopic === 'raw' ? [passing('raw', 'publish', { topics: ['alerts'] })] : []),

@@ -33,7 +33,8 @@ interface Run {
 type Check = (story: Story, run: Run) => string | undefined;
 
 const unfiltered = 'alerts/post';
-const judged: ReadonlySet<string> = new Set([unfiltered, 'alerts/changed', 'alerts/critical']);
+const pager = 'alerts/pager';
+const judged: ReadonlySet<string> = new Set([unfiltered, 'alerts/changed', 'alerts/critical', pager]);
 const isShared = (task: string): boolean => task.startsWith('twin');
 const holdingActions: ReadonlySet<Action['kind']> = new Set(['silence', 'acknowledge']);
 
@@ -67,7 +68,7 @@ function storiesOf({ cluster, reference }: Run): readonly Story[] {
   for (const { handler, event } of [...reference.deliveries, ...cluster.deliveries]) {
     const { id, task } = event;
     // Whether an event changes an ID that two tasks share depends on which of them a member has run first.
-    const isJudged = judged.has(handler) && !(isShared(task) && handler === 'alerts/changed');
+    const isJudged = judged.has(handler) && !(isShared(task) && (handler === 'alerts/changed' || handler === pager));
     if (!isJudged || stories.has(`${handler} ${id} ${task}`)) continue;
     const of = ({ deliveries }: Outcome) =>
       deliveries.filter((one) => one.handler === handler && one.event.id === id && one.event.task === task);
@@ -217,7 +218,9 @@ function hasLastingLevels({ handler, task, told, expected }: Story, { plan }: Ru
       );
     });
     const isActedOn = [...plan.actions.keys()].some((second) => 1000 * second > atMs && 1000 * second < dueMs);
-    if (endMs < dueMs || isBlocked || isActedOn) return false;
+    // The pager is owed a lower level only if it has got the CRITICAL before it, which may have been too short to arrive.
+    const isUnowed = handler === pager && level === 'WARNING';
+    if (endMs < dueMs || isBlocked || isActedOn || isUnowed) return false;
     const before = told.findLast((one) => one.atMs <= atMs)?.event.level ?? 'OK';
     return before !== level && !told.some((one) => one.atMs > atMs && one.atMs <= dueMs && one.event.level === level);
   });
@@ -235,5 +238,8 @@ function endsRight(
   const shown = cluster.topics.map((topic) => topic.get(id) ?? 'OK');
   if (!isShared(task) && shown.some((one) => one !== level)) return `is shown as ${shown.join()} instead of ${level}`;
   const [last, right] = [told, expected].map((all) => all.at(-1)?.event.level ?? 'OK');
+  // With the worst faults, only one of the two pagers may have got a CRITICAL. Each must be quiet, or on the true level.
+  const mayDiffer = handler === pager && plan.weather === 'any-fault' && right !== 'CRITICAL';
+  if (mayDiffer && (last === 'OK' || last === level)) return undefined;
   return task === 'noRecoveries' || last === right ? undefined : 'ends on another level';
 }

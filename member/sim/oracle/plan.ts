@@ -65,6 +65,8 @@ export interface Plan {
   readonly quietTopic: 'alerts' | 'raw';
   readonly hasAggregate: boolean;
   readonly hasGroup: boolean;
+  /** True if a handler matches only CRITICAL, and has `until-ok`. */
+  readonly hasPager: boolean;
   /** Just before this second, all members are switched off for hours. One of them returns later than the others. */
   readonly pauseAt: number | null;
 }
@@ -102,6 +104,7 @@ export function drawPlan(seed: number, { members, isHealthy }: Pick<Plan, 'membe
     quietTopic: 'alerts',
     hasAggregate: false,
     hasGroup: false,
+    hasPager: false,
     pauseAt: null,
   } as const;
   return {

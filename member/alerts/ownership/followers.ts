@@ -1,0 +1,57 @@
+/**
+ * Which handlers with `until-ok` follow a shared alert (rule D43). The alert's state lists them as of its last complete
+ * event, and every owner works out the rest from the pending events after it.
+ */
+import type { HandlerQueue } from '../delivery/delivery.ts';
+import { followersAfter, follows, judgeMatch, mayNeedCorrection } from '../delivery/matching.ts';
+import type { AlertsState, Pending } from '../state.ts';
+import { newerOf } from '../topics/topics.ts';
+import { isBefore, isDropped, laneOf } from './pending.ts';
+import { previousLevelOf } from './verdict.ts';
+
+/** Whether the handler must get this event whatever its `match` says. */
+export function isOwedChange(state: AlertsState, pending: Pending, queue: HandlerQueue): boolean {
+  const { publication, trail } = pending;
+  if (queue.prepared.isUntilOk !== true || publication.level === previousLevelOf(state, pending)) return false;
+  const isCorrected = trail.corrects !== undefined && mayNeedCorrection(queue, publication, trail.corrects);
+  return isCorrected || followsBefore(state, pending, queue);
+}
+
+export function followersOf(state: AlertsState, pending: Pending): readonly string[] {
+  const { publication } = pending;
+  const isFollower = (queue: HandlerQueue): boolean =>
+    isGiven(state, pending, queue) || followsBefore(state, pending, queue);
+  return followersAfter(state.handlers.get(publication.topic) ?? [], publication, isFollower);
+}
+
+/** Whether this is the first event of the alert that some handler with `until-ok` gets. */
+export function gainsFollower(state: AlertsState, pending: Pending): boolean {
+  return pending.deliveries.some(
+    ({ line: { queue } }) =>
+      queue.prepared.isUntilOk === true && isGiven(state, pending, queue) && !followsBefore(state, pending, queue),
+  );
+}
+
+function followsBefore(state: AlertsState, pending: Pending, queue: HandlerQueue): boolean {
+  const { publication, told } = pending;
+  const last = newerOf(state.topics.get(publication.topic)?.events.get(publication.event), told ?? undefined);
+  const lane = laneOf(state, publication);
+  for (let at = lane.lastIndexOf(pending) - 1; at >= 0; at--) {
+    const earlier = lane[at];
+    if (earlier === undefined || isDropped(earlier) || (last !== undefined && isBefore(earlier, last))) continue;
+    if (earlier.publication.level === 'OK') return false;
+    if (isGiven(state, earlier, queue)) return true;
+  }
+  return follows(queue, last);
+}
+
+/** An event that the handler has given up on counts too, because an attempt may have arrived. */
+function isGiven(state: AlertsState, pending: Pending, queue: HandlerQueue): boolean {
+  const delivery = pending.deliveries.find(({ line }) => line.queue === queue);
+  if (delivery === undefined) return false;
+  const { outcome, tries, isResent } = delivery;
+  if (tries > 0) return true;
+  if (outcome !== null) return outcome !== 'unmatched' && outcome !== 'late' && outcome !== 'no-change';
+  if (pending.trail.only !== undefined) return isResent;
+  return judgeMatch(queue, pending.publication, previousLevelOf(state, pending)).kind === 'send';
+}
