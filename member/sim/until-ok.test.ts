@@ -54,6 +54,7 @@ describe.for([1, 3])('with %i members', (count) => {
     await play('WARNING');
     const silence = silenceFor(cluster, { topic: 'alerts', tags: { h: 'a' } }, 3_600);
     await cluster.finish(cluster.member(0).silences.add(silence, { login: '', author: 'ada' }));
+    await cluster.world.run(1_000);
     await play('CRITICAL', 'OK');
     expect(paged()).toBe('');
   });
