@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process';
 import { readFile, readdir, readlink } from 'node:fs/promises';
 
-const unknownHolder = 'unknown process';
+export const unknownHolder = 'unknown process';
 
 /** Describes the process that is using the port, for example `kafka (pid 2114)` or `unknown process`. */
 export async function portHolder(port: number, udp: boolean): Promise<string> {

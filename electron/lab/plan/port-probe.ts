@@ -1,16 +1,40 @@
 /** Detects which ports are in use by trying to bind them, and creates lab plans that use only free ports. */
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { createSocket } from 'node:dgram';
 import { type Result } from '../../../member/base/result.ts';
 import { addMember, makePlan, portsOf, type Plan, type PlannedMember, type PlanOptions } from './plan.ts';
 import { reservedPorts } from './port-book.ts';
-import { portHolder } from './port-holder.ts';
+import { portHolder, unknownHolder } from './port-holder.ts';
 import { portOffset } from './port-offset.ts';
 import { freshSecret } from '../access/secret.ts';
 
 /** Whether this port is free on 127.0.0.1. A port that is bound on all addresses counts as in use. */
-export async function isPortFree(port: number, udp: boolean): Promise<boolean> {
-  return (await canListen(port)) && (!udp || (await canBind(port)));
+export async function isPortFree(port: number, udp: boolean, system = thisSystem): Promise<boolean> {
+  if (!(await system.canListen(port)) || (udp && !(await system.canBind(port)))) return false;
+  if (system.platform === 'linux') return true;
+  // Other systems let us bind 127.0.0.1 beside a program that listens on all addresses, and we would take its traffic.
+  // Binding all addresses would find it, but the firewall would then ask the user for permission.
+  if (await answers(port)) return false;
+  // Only Windows allows the same for UDP.
+  return !udp || system.platform !== 'win32' || (await system.portHolder(port, true)) === unknownHolder;
+}
+
+const thisSystem = { platform: process.platform, canListen, canBind, portHolder };
+
+/** A listener on this computer accepts at once, but Windows can take two seconds to refuse a connection. */
+const answerLimitMs = 250;
+
+function answers(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const end = (hasAnswered: boolean): void => {
+      socket.destroy();
+      resolve(hasAnswered);
+    };
+    const socket = connect({ port, host: '127.0.0.1', timeout: answerLimitMs }, () => end(true));
+    socket.once('error', () => end(false));
+    // If this process was busy, the timer comes before the news of a connection that has long been accepted.
+    socket.once('timeout', () => setImmediate(() => end(false)));
+  });
 }
 
 function canListen(port: number): Promise<boolean> {
