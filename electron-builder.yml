@@ -57,6 +57,8 @@ mac:
   target: dmg
   artifactName: kapacitor-lab-${version}-${arch}.${ext}
   category: public.app-category.developer-tools
+  extendInfo:
+    NSLocalNetworkUsageDescription: Kapacitor Lab connects to the Kapacitor and InfluxDB servers that you name.
 win:
   target: nsis
 protocols:

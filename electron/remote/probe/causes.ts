@@ -8,7 +8,16 @@ interface Place {
   readonly protocol: string;
 }
 
-export function causeOf(step: ProbeStepName, { code, text }: StepFailure, place: Place): string {
+/** Without this permission, macOS reports that there is no route to a host in the same network. */
+const localNetworkAdvice =
+  ' If it is in your own network, allow Kapacitor Lab under System Settings, Privacy & Security, Local Network.';
+
+export function causeOf(
+  step: ProbeStepName,
+  { code, text }: StepFailure,
+  place: Place,
+  platform = process.platform,
+): string {
   const { host, port } = place;
   switch (step) {
     case 'tunnel':
@@ -18,7 +27,7 @@ export function causeOf(step: ProbeStepName, { code, text }: StepFailure, place:
         ? `The hostname ${host} could not be resolved. Check the spelling. Internal names may need a VPN.`
         : 'The DNS server is not responding. Check your network connection.';
     case 'route':
-      return `${host} can't be reached from this computer. It may be down, behind a firewall, or only reachable over a VPN.`;
+      return `${host} can't be reached from this computer. It may be down, behind a firewall, or only reachable over a VPN.${platform === 'darwin' ? localNetworkAdvice : ''}`;
     case 'port':
       return `The host is up but nothing is listening on ${port}. Kapacitor may have stopped, or a firewall may be blocking this computer.`;
     case 'tls':

@@ -5,6 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { ProbeReport, ProbeStepName } from '../../contract/connections.ts';
 import { testAuthority } from '../testing/certificates.contract.ts';
 import { aConnection } from '../../contract/testing/states.ts';
+import { causeOf } from './causes.ts';
 import { probe, type ProbeOptions } from './probe.ts';
 import { realNetwork, type ProbeNetwork } from './probe-network.ts';
 
@@ -84,6 +85,13 @@ describe('a probe', () => {
       stepLimitMs: 400,
     });
     expect([failedStep(report), report.cause]).toEqual([step, expect.stringContaining(cause)]);
+  });
+
+  it('names the Local Network permission only on macOS', () => {
+    const place = { host: '10.9.8.7', port: 9092, protocol: 'http:' };
+    const causeOn = (os: NodeJS.Platform) => causeOf('route', { code: 'EHOSTUNREACH', text: '' }, place, os);
+    expect(causeOn('darwin')).toContain('Privacy & Security, Local Network');
+    expect(causeOn('linux')).not.toContain('Local Network');
   });
 
   it('distinguishes a refused connection from an unreachable host', async () => {
