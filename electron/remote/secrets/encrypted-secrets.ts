@@ -10,8 +10,8 @@ import { savedJson } from '../../lab/folder/saved-file.ts';
 import type { SecretStore } from './secret-store.ts';
 
 export interface Cipher {
-  readonly encrypt: (text: string) => Buffer;
-  readonly decrypt: (bytes: Buffer) => string;
+  readonly encrypt: (text: string) => Buffer | Promise<Buffer>;
+  readonly decrypt: (bytes: Buffer) => string | Promise<string>;
 }
 
 const secretsSchema = z.record(z.string(), z.base64());
@@ -30,7 +30,7 @@ export function encryptedSecrets(file: string, cipher: Cipher): EncryptedSecrets
     if (!all.ok) return all;
     try {
       const { [name]: _old, ...others } = all.value;
-      const kept = secret === null ? others : { ...others, [name]: cipher.encrypt(secret).toString('base64') };
+      const kept = secret === null ? others : { ...others, [name]: (await cipher.encrypt(secret)).toString('base64') };
       await mkdir(dirname(file), { recursive: true, mode: 0o700 });
       await writeWhole(file, `${JSON.stringify({ version: formatVersions.secrets, secrets: kept })}\n`);
       return ok(undefined);
@@ -51,7 +51,7 @@ export function encryptedSecrets(file: string, cipher: Cipher): EncryptedSecrets
       const encrypted = all.ok ? all.value[name] : undefined;
       if (encrypted === undefined) return null;
       try {
-        return cipher.decrypt(Buffer.from(encrypted, 'base64'));
+        return await cipher.decrypt(Buffer.from(encrypted, 'base64'));
       } catch {
         // The secret was encrypted on another system or by another user, so the user is asked for it again.
         return null;

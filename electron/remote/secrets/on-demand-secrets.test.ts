@@ -10,7 +10,7 @@ beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'secrets-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
 function start(hasKeyStore: boolean) {
-  const ask = vi.fn(() => hasKeyStore);
+  const ask = vi.fn(() => Promise.resolve(hasKeyStore));
   const cipher = { encrypt: (text: string) => Buffer.from(text), decrypt: String };
   return { ask, secrets: onDemandSecrets(encryptedSecrets(join(folder, 'secrets.json'), cipher), ask) };
 }
@@ -37,4 +37,12 @@ test('without a key store, secrets stay in memory and stored ones survive', asyn
   expect([await secrets.get('test'), secrets.kind]).toEqual(['swordfish', 'memory']);
   const later = start(true).secrets;
   expect([await later.get('prod'), await later.get('test')]).toEqual(['hunter2', null]);
+});
+
+test('calls that overlap ask the key store once, and one that fails counts as none', async () => {
+  const { ask, secrets } = start(true);
+  ask.mockRejectedValue(new Error('access denied'));
+  await Promise.all([secrets.set('prod', 'hunter2'), secrets.set('test', 'swordfish')]);
+  expect([await secrets.get('prod'), secrets.kind]).toEqual(['hunter2', 'memory']);
+  expect(ask).toHaveBeenCalledOnce();
 });
