@@ -43,6 +43,8 @@ export interface AlertsOptions {
   readonly statesBytesLimit?: number;
   /** `[alert] history-size-mb`, in bytes. Default: 500 MB. */
   readonly historyBytes?: number;
+  /** The size of the store's pages, in which the history counts its own size. Default: 4,096. */
+  readonly storePageBytes?: number;
 }
 
 /** The rows of each table when the process started. Missing tables are empty. */

@@ -445,6 +445,7 @@ const defaultOptions = {
   queueBytesLimit: 256e6,
   statesBytesLimit: 256e6,
   historyBytes: 500e6,
+  storePageBytes: 4096,
 };
 
 export function emptyState(given: AlertsOptions): AlertsState {

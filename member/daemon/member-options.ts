@@ -19,7 +19,11 @@ type MemberParts = Pick<
   'addresses' | 'isReachableFromOutside' | 'belongings' | 'prepareHandler' | 'onFatal' | 'onStayOut'
 >;
 
-export function memberOptions(config: MemberConfig, parts: MemberParts): Result<MemberOptions, string> {
+export function memberOptions(
+  config: MemberConfig,
+  parts: MemberParts,
+  storePageBytes: number,
+): Result<MemberOptions, string> {
   const { alert, cluster, rpc } = config;
   const key = gossipKey(cluster['gossip-key']);
   if (!key.ok) return key;
@@ -38,6 +42,7 @@ export function memberOptions(config: MemberConfig, parts: MemberParts): Result<
       outboxBytesLimit: bytesLimit,
       queueBytesLimit: bytesLimit,
       historyBytes: alert['history-size-mb'] * 1e6,
+      storePageBytes,
       // As in Kapacitor 1.8, a small value means the default.
       queueLimit: alert['topic-buffer-length'] < 1_000 ? 5_000 : alert['topic-buffer-length'],
     },

@@ -17,9 +17,13 @@ export interface History {
 /** About what an open change takes in memory. Together, they may take a quarter of what the topics' states may. */
 const openBytes = 600;
 
-export function emptyHistory(limits: { readonly historyBytes: number; readonly statesBytesLimit: number }): History {
+export function emptyHistory(limits: {
+  readonly historyBytes: number;
+  readonly storePageBytes: number;
+  readonly statesBytesLimit: number;
+}): History {
   return {
-    log: new HistoryLog(limits.historyBytes),
+    log: new HistoryLog(limits.historyBytes, limits.storePageBytes),
     open: new OpenChanges(limits.statesBytesLimit / 4 / openBytes),
     filedMs: new Map(),
     copy: { joinedMs: 0, reached: null },

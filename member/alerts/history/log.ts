@@ -13,8 +13,6 @@ import { namesOf, termsOf, type BlockNames } from './terms.ts';
 export const historyLastsMs = 30 * 86_400_000;
 
 const blockNotes = 128;
-/** The store keeps a large row in whole pages. */
-const pageBytes = 4096;
 /** The rest of the size is left for the summaries, and for the gaps that deleted blocks leave in the store's file. */
 const shareOfBlocks = 0.8;
 
@@ -41,13 +39,15 @@ export interface LogSnapshot {
 
 const rowKey = (number: number): string => String(number).padStart(12, '0');
 
-function storedBytes(row: JsonValue): number {
+/** The store keeps a large row in whole pages. */
+function storedBytes(row: JsonValue, pageBytes: number): number {
   const bytes = utf8Length(JSON.stringify(row));
   return bytes < pageBytes / 2 ? bytes : Math.ceil(bytes / pageBytes) * pageBytes;
 }
 
 export class HistoryLog {
   readonly #limitBytes: number;
+  readonly #pageBytes: number;
   /** In the order in which they are deleted: the copied ones from the oldest, and then the others as they were written. */
   #blocks: BlockSummary[] = [];
   #bytes = 0;
@@ -57,7 +57,8 @@ export class HistoryLog {
   #rowCount = 0;
   #savedCount = 0;
 
-  constructor(sizeBytes: number) {
+  constructor(sizeBytes: number, pageBytes: number) {
+    this.#pageBytes = pageBytes;
     this.#limitBytes = shareOfBlocks * sizeBytes;
   }
 
@@ -121,7 +122,7 @@ export class HistoryLog {
       number: this.#nextBlock,
       oldestMs: Math.min(...times),
       newestMs: Math.max(...times),
-      bytes: storedBytes(block) + storedBytes(names),
+      bytes: storedBytes(block, this.#pageBytes) + storedBytes(names, this.#pageBytes),
       terms: termsOf(notes),
       hasSilence: notes.some(isAboutSilence),
       ...(isCopied && { isCopied }),

@@ -29,7 +29,7 @@ export interface MemberOptions extends Omit<ClusterOptions, 'versions' | 'mac' |
   /** Limits for the alerts core's memory and history. Default: the core's own limits. */
   readonly alertLimits?: Pick<
     AlertsOptions,
-    'statesBytesLimit' | 'outboxBytesLimit' | 'queueBytesLimit' | 'queueLimit' | 'historyBytes'
+    'statesBytesLimit' | 'outboxBytesLimit' | 'queueBytesLimit' | 'queueLimit' | 'historyBytes' | 'storePageBytes'
   >;
   readonly gossipSettings: GossipSettings;
   /** Supported protocol versions (rule D7). Default: those of this build. */

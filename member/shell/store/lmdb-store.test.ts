@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
+import { open } from 'lmdb';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { openStore, type DurableStore } from './lmdb-store.ts';
 
@@ -129,4 +130,10 @@ test('any string is a key, and is read back as it was written', async () => {
     writes: [...again.rows('t')].map(([key]) => ({ table: 't', key, value: null })),
   });
   expect([...again.rows('t')]).toEqual([]);
+});
+
+test.each([4096, 16_384])('a store that was created with pages of %i bytes reports that size', async (pageSize) => {
+  const path = join(folder, 'kapacitor.db');
+  await open(path, { noSubdir: true, pageSize }).close();
+  expect(reopen(path).pageBytes).toBe(pageSize);
 });

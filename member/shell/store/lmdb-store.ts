@@ -23,6 +23,8 @@ export interface DurableStore {
   readonly path: string;
   /** The path of a BoltDB file from Kapacitor 1.5.4, if there is one at the configured path. */
   readonly boltPath: string | undefined;
+  /** A file keeps the page size of the system that created it: usually 4 kB, but 16 kB on Apple Silicon. */
+  readonly pageBytes: number;
   /** The rows of one table in key order. */
   rows(table: string): StoreRows;
   row(table: string, key: string): JsonValue | undefined;
@@ -89,6 +91,7 @@ interface Queued {
 class LmdbStore implements DurableStore {
   readonly path: string;
   readonly boltPath: string | undefined;
+  readonly pageBytes: number;
   private readonly database: RootDatabase<JsonValue, string>;
   private readonly lock: StoreLock;
   /**
@@ -108,6 +111,7 @@ class LmdbStore implements DurableStore {
     this.lock = lock;
     this.path = file.path;
     this.boltPath = file.boltPath;
+    this.pageBytes = pageBytesOf(database);
   }
 
   migrate(format: StoreFormat): Result<void, string> {
@@ -226,6 +230,11 @@ class LmdbStore implements DurableStore {
   private flush(): Promise<Committed> {
     return this.commit({ durability: 'sync', writes: [] });
   }
+}
+
+/** LMDB's types don't promise this statistic. */
+function pageBytesOf(database: { getStats?(): { readonly pageSize?: number } }): number {
+  return database.getStats?.().pageSize ?? 4096;
 }
 
 /** The folder for backups in progress. Files left behind by a crash are removed at the next startup. */

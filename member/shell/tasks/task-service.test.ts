@@ -17,6 +17,7 @@ function memoryStore(): DurableStore {
   return {
     path: '',
     boltPath: undefined,
+    pageBytes: 4096,
     rows: (table) => [...(tables.get(table) ?? [])],
     has: (table, key) => tables.get(table)?.has(key) === true,
     async commit({ writes }) {
