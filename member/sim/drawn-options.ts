@@ -2,7 +2,7 @@
 import { randomBelow, randomFloat, type Random } from '../base/random.ts';
 import { goodLink, type LinkQuality } from './sim-network.ts';
 import type { HandlerBehaviour } from './sim-receiver.ts';
-import type { ClockSkew } from './sim-process.ts';
+import type { ClockSkew } from '../daemon/compose/virtual/sim-process.ts';
 
 const faultKinds = [
   'crash',

@@ -4,7 +4,7 @@ import type { GossipNetworkInput } from '../gossip/input.ts';
 import type { GossipNetworkOutput } from '../gossip/output.ts';
 import type { GossipNetworkPort } from '../daemon/compose/ports.ts';
 import type { SimNetwork } from './sim-network.ts';
-import type { SimProcess } from './sim-process.ts';
+import type { SimProcess } from '../daemon/compose/virtual/sim-process.ts';
 
 const gossipPort = 9_090;
 

@@ -4,7 +4,7 @@
  * interrupted.
  */
 import { randomBelow, randomFloat, type Random } from '../base/random.ts';
-import type { Scheduler } from './scheduler.ts';
+import type { Scheduler } from '../daemon/compose/virtual/scheduler.ts';
 
 /** The behaviour of one direction of a link. */
 export interface LinkQuality {

@@ -2,7 +2,7 @@
 import type { AlertEvent, HandlerSpec, SendLimits } from '../alerts/event.ts';
 import type { AttemptFailure, HandlerPort } from '../alerts/handler-port.ts';
 import { randomFloat, type Random } from '../base/random.ts';
-import type { SimProcess } from './sim-process.ts';
+import type { SimProcess } from '../daemon/compose/virtual/sim-process.ts';
 
 export const simSendLimits: SendLimits = { concurrency: 8, timeoutMs: 10_000 };
 

@@ -1,8 +1,8 @@
 import { seededRandom } from '../base/random.ts';
 import { rpcPortContract } from '../daemon/compose/rpc-port.contract.ts';
-import { Scheduler } from './scheduler.ts';
+import { Scheduler } from '../daemon/compose/virtual/scheduler.ts';
 import { SimNetwork } from './sim-network.ts';
-import { SimProcess } from './sim-process.ts';
+import { SimProcess } from '../daemon/compose/virtual/sim-process.ts';
 import { SimRpc } from './sim-rpc.ts';
 
 rpcPortContract('simulated', () => {

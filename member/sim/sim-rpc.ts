@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../base/result.ts';
 import type { CallHandler, IncomingCall, KnownSecrets, RpcAnswer, RpcCall, RpcFailure } from '../cluster/rpc-port.ts';
 import type { MemberRequest, MemberResponse, MemberRpc } from '../daemon/compose/ports.ts';
 import type { SimNetwork } from './sim-network.ts';
-import type { SimProcess } from './sim-process.ts';
+import type { SimProcess } from '../daemon/compose/virtual/sim-process.ts';
 
 type Done = (result: Result<MemberResponse, RpcFailure>) => void;
 

@@ -13,14 +13,14 @@ import { group } from '../handlers/group/group.ts';
 import { compileMatch } from '../handlers/match.ts';
 import { isUntilOk, withoutUntilOk } from '../handlers/until-ok.ts';
 import { publish } from '../handlers/publish/publish.ts';
-import { Scheduler } from './scheduler.ts';
-import { simCipher } from './sim-cipher.ts';
+import { Scheduler } from '../daemon/compose/virtual/scheduler.ts';
+import { simCipher } from '../daemon/compose/virtual/sim-cipher.ts';
 import { SimGossipNetwork } from './sim-gossip-network.ts';
 import { SimNetwork } from './sim-network.ts';
-import { SimProcess, type ClockSkew } from './sim-process.ts';
+import { SimProcess, type ClockSkew } from '../daemon/compose/virtual/sim-process.ts';
 import { SimReceiver, simSendLimits, type ReceiverWitness } from './sim-receiver.ts';
 import { SimRpc, type LeavingAnswer } from './sim-rpc.ts';
-import { SimStore } from './sim-store.ts';
+import { SimStore } from '../daemon/compose/virtual/sim-store.ts';
 
 const noServices = { config: {}, endpoints: [], apiUrl: '', memberId: null, zone: utc, inbox: null };
 

@@ -3,7 +3,7 @@ import { present } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import type { Publication } from '../alerts/publication.ts';
 import type { Member } from '../daemon/compose/member.ts';
-import { SimProcess } from './sim-process.ts';
+import { SimProcess } from '../daemon/compose/virtual/sim-process.ts';
 import type { Delivery } from './sim-receiver.ts';
 import { SimTasks } from './sim-tasks.ts';
 import { SimWorld, type SimMember, type WorldSettings } from './sim-world.ts';
