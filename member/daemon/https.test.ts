@@ -25,7 +25,7 @@ async function secure(variables: Record<string, string> = {}) {
     const [answer] = await once(request, 'response');
     return { cipher: answer.socket.getCipher().name, ...JSON.parse(await text(answer)) };
   };
-  return { key, plain, health, start: () => members.start(folder, [], environment) };
+  return { dir: folder.dir, key, plain, health, start: () => members.start(folder, [], environment) };
 }
 
 async function withInflux(variables: Record<string, string> = {}) {
@@ -74,4 +74,28 @@ test('names the option when no cipher or no key is usable', async () => {
   const damaged = await secure();
   writeFileSync(damaged.key, 'no key');
   await expect(damaged.start()).rejects.toThrow('[http] https-certificate: ');
+});
+
+test('replaces an expired certificate without a restart, and keeps the new one when its key is damaged', async () => {
+  const { dir, key, plain, health, start } = await secure();
+  const served = async () => {
+    const url = plain.replace('http', 'https').replace('health', 'metrics');
+    const [answer] = await once(get(url, { rejectUnauthorized: false, agent: false }), 'response');
+    const untilMs = Date.parse(answer.socket.getPeerCertificate().valid_to);
+    const [, metric] = /^kapacitor_https_certificate_expiry_timestamp_seconds (.*)/m.exec(await text(answer)) ?? [];
+    return [untilMs / 1000, Number(metric)];
+  };
+  const endOf = (year: number) => Array(2).fill(Date.parse(`${year}-12-31T23:59:59Z`) / 1000);
+  selfSigned(dir, 2020);
+  await start();
+  expect(await served()).toEqual(endOf(2020));
+  expect((await health()).warnings).toEqual([expect.stringContaining('the HTTPS certificate has expired')]);
+  selfSigned(dir, 2100);
+  await expect.poll(served, { timeout: 60_000 }).toEqual(endOf(2100));
+  expect((await health()).warnings).toBeUndefined();
+  writeFileSync(key, 'no key');
+  await expect
+    .poll(health, { timeout: 60_000 })
+    .toMatchObject({ warnings: [expect.stringContaining('keeps the old one')] });
+  expect(await served()).toEqual(endOf(2100));
 });

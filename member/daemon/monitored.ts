@@ -42,7 +42,12 @@ function allStatistics(parts: Parts): readonly Statistic[] {
 }
 
 function runningStatistics(parts: Parts): readonly Statistic[] {
-  return [{ name: 'health', tags: {}, values: { warnings: lastingWarnings(parts).length } }, ...parts.statistics()];
+  const expiresMs = parts.options.api.certificateExpiresMs();
+  return [
+    { name: 'health', tags: {}, values: { warnings: lastingWarnings(parts).length } },
+    ...(expiresMs === undefined ? [] : [{ name: 'https_certificate', tags: {}, values: { expires_ms: expiresMs } }]),
+    ...parts.statistics(),
+  ];
 }
 
 function figuresOf({ tasks, keepers }: Parts): MemberFigures {

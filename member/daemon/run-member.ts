@@ -3,12 +3,9 @@
  * The network ports come first (if one is in use, the member exits before writing anything), then the store, the member
  * and its tasks. Finally the API starts serving requests. Shutdown uses the reverse order.
  */
-import fs from 'node:fs';
-import { createSecureContext } from 'node:tls';
 import { join } from 'node:path';
 import { timerMs } from '../base/duration.ts';
 import { errorText } from '../base/error-text.ts';
-import { readTextFile } from '../base/text-file.ts';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import type { MemberLinks } from '../api/private-channel.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -18,6 +15,7 @@ import { tightenFolder } from '../shell/files/private-files.ts';
 import { openGossipSockets, type GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { openApiServer, type ApiServer, type ApiServerOptions } from '../shell/http/api-server.ts';
 import { openSslCipher, unusableCiphers } from '../shell/http/ciphers.ts';
+import { HttpsCertificate, type CertificateSource } from '../shell/http/https-certificate.ts';
 import { OwnerGate } from '../shell/http/owner-gate.ts';
 import type { Router } from '../shell/http/router.ts';
 import type { Log } from '../shell/log/log.ts';
@@ -222,23 +220,18 @@ function apiOptions(
     return err(
       '[tls] ciphers: all of them are unknown or too weak; name one such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256',
     );
-  try {
-    const read = (path: string): Buffer => Buffer.from(readTextFile(fs, path).text);
-    const cert = read(http['https-certificate']);
-    const key = http['https-private-key'] === '' ? cert : read(http['https-private-key']);
-    const isNewest = config.tls['min-version'].toUpperCase().replace('TLS', '') === '1.3';
-    const tls = {
-      cert,
-      key,
+  const isNewest = config.tls['min-version'].toUpperCase().replace('TLS', '') === '1.3';
+  const source: CertificateSource = {
+    certFile: http['https-certificate'],
+    keyFile: http['https-private-key'] === '' ? http['https-certificate'] : http['https-private-key'],
+    settings: {
       minVersion: isNewest ? 'TLSv1.3' : 'TLSv1.2',
       ...(ciphers.length === 0 ? {} : { ciphers: ciphers.map(openSslCipher).join(':') }),
-    } as const;
-    // This throws if a file isn't PEM, or the key belongs to another certificate.
-    createSecureContext(tls);
-    return ok({ ...plain, tls });
-  } catch (error) {
-    return err(`[http] https-certificate: ${errorText(error)}`);
-  }
+    },
+  };
+  const certificate = HttpsCertificate.open(source, plain.logger);
+  if (!certificate.ok) return err(`[http] https-certificate: ${certificate.error}`);
+  return ok({ ...plain, certificate: certificate.value });
 }
 
 async function stop(opened: Opened, services: Services, config: MemberConfig): Promise<void> {

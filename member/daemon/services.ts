@@ -12,6 +12,7 @@ import { alertServices } from '../handlers/registry.ts';
 import type { ServerInfo } from '../pipeline/environment.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { basePath } from '../api/paths.ts';
+import type { ApiServer } from '../shell/http/api-server.ts';
 import { failure, noContent } from '../shell/http/exchange.ts';
 import { createRouter, type Route, type Router } from '../shell/http/router.ts';
 import { carriedAlertRoutes } from '../shell/http/routes/carried-alerts.ts';
@@ -118,7 +119,7 @@ export interface ServicesOptions {
   readonly addresses: { readonly api: string; readonly rpc: string; readonly gossip: string };
   readonly isReachableFromOutside: boolean;
   readonly apiPort: number;
-  readonly api: { warnings(): readonly string[] };
+  readonly api: Pick<ApiServer, 'warnings' | 'certificateExpiresMs'>;
   readonly parser: LineProtocolParser;
   readonly commandLine: readonly string[];
   readonly onFatal: (reason: string) => void;

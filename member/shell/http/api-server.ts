@@ -6,9 +6,8 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerOptions, type ServerResponse } from 'node:http';
-import { createServer as createSecureServer } from 'node:https';
+import { createServer as createSecureServer, type Server as SecureServer } from 'node:https';
 import { Socket, type AddressInfo } from 'node:net';
-import type { SecureContextOptions } from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -17,6 +16,7 @@ import type { Logger } from '../log/log.ts';
 import { cleanPath, decodePath } from '../network/clean-path.ts';
 import { ClientLimits, endUnread } from './client-limits.ts';
 import { FailedHandshakes } from './failed-handshakes.ts';
+import type { HttpsCertificate } from './https-certificate.ts';
 import { nameForLog } from '../users/credentials.ts';
 import { compact, failure, type Exchange, type PlainReply } from './exchange.ts';
 import { compactJson, prettyJson } from '../json/go-json.ts';
@@ -62,7 +62,8 @@ export interface ApiServerOptions {
   readonly ownerGate?: OwnerGate;
   /** How long a request or response may go without progress. Default: 30 s. */
   readonly patienceMs?: number;
-  readonly tls?: Pick<SecureContextOptions, 'cert' | 'key' | 'ciphers' | 'minVersion'>;
+  /** If omitted, the server speaks plain HTTP. */
+  readonly certificate?: HttpsCertificate;
 }
 
 export interface ApiServer {
@@ -73,6 +74,8 @@ export interface ApiServer {
    */
   close(limitMs: number): Promise<void>;
   warnings(): readonly string[];
+  /** When the certificate in use expires. Undefined without HTTPS. */
+  certificateExpiresMs(): number | undefined;
 }
 
 const corsHeaders = [
@@ -103,10 +106,15 @@ export async function openApiServer(
   // As in 1.5.4, idle connections stay open, and long uploads and log sessions are not interrupted.
   const timeouts = { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: patienceMs };
   const serverOptions: ServerOptions = { ...timeouts, connectionsCheckingInterval: patienceMs };
+  const { certificate } = options;
   const server =
-    options.tls === undefined
+    certificate === undefined
       ? createServer(serverOptions, listener)
-      : createSecureServer({ ...serverOptions, ...options.tls }, listener);
+      : withRenewals(
+          createSecureServer({ ...serverOptions, ...certificate.tlsOptions }, listener),
+          certificate,
+          options.now,
+        );
   const handshakes = new FailedHandshakes();
   server.on('tlsClientError', (error: Error) => handshakes.note(error, options.now()));
   server.timeout = patienceMs;
@@ -130,11 +138,25 @@ export async function openApiServer(
   const bound = server.address() as AddressInfo;
   return ok({
     address: { host: bound.address, port: bound.port },
-    warnings: () => handshakes.warnings(options.now()),
+    warnings: () => [...(certificate?.warnings(options.now()) ?? []), ...handshakes.warnings(options.now())],
+    certificateExpiresMs: () => certificate?.expiresMs,
     close(limitMs) {
       lane?.close();
       return closeServer(server, streams, limitMs);
     },
+  });
+}
+
+/** Watching the files would miss the links that certbot and Kubernetes swap, so they are polled. */
+const renewalPollMs = 5_000;
+
+/** Connections that are open keep the old certificate. */
+function withRenewals(server: SecureServer, certificate: HttpsCertificate, now: () => number): SecureServer {
+  return server.once('listening', () => {
+    const poll = setInterval(() => {
+      if (certificate.renew(now())) server.setSecureContext(certificate.tlsOptions);
+    }, renewalPollMs);
+    server.once('close', () => clearInterval(poll));
   });
 }
 
@@ -148,8 +170,8 @@ function openLane(
   limits: ClientLimits,
   isReady: () => boolean,
 ): LaneSplitter | undefined {
-  const { fastWrite } = options;
-  if (fastWrite === undefined || options.isAccessLogged || options.admit !== undefined || options.tls !== undefined)
+  const { fastWrite, certificate } = options;
+  if (fastWrite === undefined || options.isAccessLogged || options.admit !== undefined || certificate !== undefined)
     return undefined;
   return splitConnections(server, {
     limits,

@@ -30,6 +30,11 @@ interface Metric {
 const metrics: readonly Metric[] = [
   gauge('members', ['members', 'members'], 'Members of the cluster by status, as this member sees them.'),
   gauge('warnings', ['health', 'warnings'], 'Warnings of this member; GET /kapacitor/v1/cluster lists them.'),
+  gauge(
+    'https_certificate_expiry_timestamp_seconds',
+    ['https_certificate', 'expires_ms', 1_000],
+    'When the HTTPS certificate in use expires.',
+  ),
   counter('alerts_handled', ['alerts', 'handled'], 'Alert events that this member has passed to handlers.'),
   counter(
     'alert_delay_seconds',
