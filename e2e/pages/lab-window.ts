@@ -1,6 +1,7 @@
 /** The app's UI for a running lab: the controls that surround the screens, and navigation between screens. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { Alerts } from './alerts.ts';
+import { FirstStart } from './first-start.ts';
 import { Player } from './player.ts';
 import { Tasks } from './tasks.ts';
 import { Terminals } from './terminals.ts';
@@ -115,12 +116,14 @@ export class LabWindow {
     await expect(dialog).toBeHidden();
   }
 
+  /** Resolves once the lab has stopped. */
   async stopLab(): Promise<void> {
     await this.runFromPalette('Stop lab', 'Stop lab');
     await this.page
       .getByRole('dialog', { name: /^Stop / })
       .getByRole('button', { name: 'Stop lab' })
       .click();
+    await expect(new FirstStart(this.page).start).toBeVisible({ timeout: 30_000 });
   }
 
   /**

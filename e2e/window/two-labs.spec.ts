@@ -47,7 +47,6 @@ test('two labs and two connections have four colours; stopping one lab leaves th
 
   await tabs.nth(2).click();
   await window.stopLab();
-  await expect(start.start).toBeVisible({ timeout: 15_000 });
   await tabs.nth(1).click();
   for (const { name } of ofFirst) await expect(window.memberLink(name)).toHaveAccessibleName(`${name}, alive`);
   expect((await clusterView(ofFirst[0]?.api ?? '')).members.map(({ status }) => status)).toEqual([
