@@ -4,7 +4,7 @@ import { joinKey } from './event-key.ts';
 import { isStoredRegister, type StoredRegister } from './peers/message-reader.ts';
 import { ofNoNode, type Publication } from './publication.ts';
 import { heldRowKey, toStoredHeld } from './silences/held.ts';
-import { fromWireRegister } from './topics/topics.ts';
+import { fromWireRegister } from './topics/register.ts';
 
 export function* toFormat4(rows: (table: string) => StoreRows): Iterable<StoreWrite> {
   yield* bySource([...rows('alert-registers')]);

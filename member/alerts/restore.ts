@@ -28,8 +28,9 @@ import { placeHeld } from './silences/held.ts';
 import { publicationBytes, registerBytes } from './size.ts';
 import type { AlertsState, OutboxEntry, Register } from './state.ts';
 import { boundStates } from './topics/eviction.ts';
+import { fromWireRegister } from './topics/register.ts';
 import { noteAnnounced } from './topics/seen.ts';
-import { ensureTopic, fromWireRegister, placeRegister } from './topics/topics.ts';
+import { ensureTopic, placeRegister } from './topics/topics.ts';
 
 export function restoreTables(state: AlertsState, tables: RestoredTables): void {
   state.leaps = [...rows(tables, 'alert-leaps', areStoredLeaps)].flat();

@@ -1,12 +1,13 @@
 /** Answers another owner's question about pending events (see `asking.ts`). */
 import type { MemberId } from '../../base/ids.ts';
+import { toWireRegister } from '../topics/register.ts';
 import { backlogAgeMs, backlogOf } from './catching-up.ts';
 import type { AskAnswer, AskedState, AskRequest } from '../peers/messages.ts';
 import { laneOf } from './pending.ts';
 import { noClaim } from './progress.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { leavesToOthers } from './stopping.ts';
-import { findHead, toWireRegister } from '../topics/topics.ts';
+import { findHead } from '../topics/topics.ts';
 import { releaseIfStuck } from './turns.ts';
 import { toHandlerProgress } from '../peers/wire.ts';
 

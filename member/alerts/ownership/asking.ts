@@ -13,7 +13,8 @@ import type { AskAnswer, AskedState, UnfinishedEvent } from '../peers/messages.t
 import { callTimeoutMs, canAnswer, isDead, isKnownDead, possibleHolders } from '../peers/peers.ts';
 import { shareCopy } from '../publishing/outbox.ts';
 import type { AlertsState, AskReason, AskRound, Pending, Register } from '../state.ts';
-import { fromWireRegister, newerOf } from '../topics/topics.ts';
+import { fromWireRegister } from '../topics/register.ts';
+import { newerOf } from '../topics/topics.ts';
 import { claimOf } from './answering.ts';
 import { receiveCompletion } from './completing.ts';
 import { workingTowards } from './headway.ts';

@@ -12,15 +12,9 @@ import { tell } from '../peers/peers.ts';
 import { movesHeadUnchanged } from '../publication.ts';
 import { currentOwners, forgetPublished } from '../publishing/outbox.ts';
 import type { AlertsState, Pending, Register } from '../state.ts';
+import { fromWireRegister, registerOf } from '../topics/register.ts';
 import { withdrawAnnounced } from '../topics/seen.ts';
-import {
-  deletedWallMs,
-  ensureTopic,
-  fromWireRegister,
-  originOf,
-  registerOf,
-  sourceForPeers,
-} from '../topics/topics.ts';
+import { deletedWallMs, ensureTopic, originOf, sourceForPeers } from '../topics/topics.ts';
 import { rememberCompletion } from './completed-events.ts';
 import { checkOwnSend, mergeComplete, ownSendOf, renewCorrection } from './corrections.ts';
 import { followersOf } from './followers.ts';

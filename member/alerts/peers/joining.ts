@@ -4,7 +4,8 @@ import type { AlertsTable } from '../alerts-io.ts';
 import type { StepContext } from '../context.ts';
 import { beginCopy } from '../history/copying.ts';
 import type { AlertsState } from '../state.ts';
-import { forgetEvent, registersOf, toWireRegister } from '../topics/topics.ts';
+import { toWireRegister } from '../topics/register.ts';
+import { forgetEvent, registersOf } from '../topics/topics.ts';
 
 const silencesWaitMs = 2_500;
 

@@ -10,9 +10,10 @@ import { currentOwners, reassignOutbox, sequenceRowKey, shareCopy } from '../pub
 import { dropHeld, heldIn, heldRowKey, toStoredHeld } from '../silences/held.ts';
 import type { AlertsState } from '../state.ts';
 import { saveExpiry } from '../topics/expiry.ts';
+import { toWireRegister } from '../topics/register.ts';
 import { pruneAnnounced } from '../topics/seen.ts';
 import { startSync } from '../topics/sync.ts';
-import { registersOf, toWireRegister } from '../topics/topics.ts';
+import { registersOf } from '../topics/topics.ts';
 import { isNewcomer, setOwnStatesAside } from './joining.ts';
 import { isGone, newPeer, queueNote, resume } from './peers.ts';
 

@@ -20,7 +20,8 @@ import {
   type Topic,
   type Trail,
 } from '../state.ts';
-import { deletedWallMs, ensureTopic, findHead, fromWireRegister, headsOf, newerOf, originOf } from './topics.ts';
+import { fromWireRegister } from './register.ts';
+import { deletedWallMs, ensureTopic, findHead, headsOf, newerOf, originOf } from './topics.ts';
 
 /** An event's state, with the node that it came from. */
 export interface SeenState extends PlacedState {

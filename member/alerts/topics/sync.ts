@@ -31,7 +31,8 @@ import { alertKey } from '../silences/records.ts';
 import { heldHash, receiveHeld, sharedIn } from '../silences/sharing.ts';
 import type { AlertsState, Peer, SyncEntry } from '../state.ts';
 import { expiryFacts, followExpiry, hasMissedExpiry, wouldBringBack } from './expiry.ts';
-import { forgetEvents, fromWireRegister, registersHash, registersOf, toWireRegister } from './topics.ts';
+import { fromWireRegister, toWireRegister } from './register.ts';
+import { forgetEvents, registersHash, registersOf } from './topics.ts';
 
 /** A sync response ends with the entry that takes it past this size, measured as JSON. */
 const answerLimitBytes = 700_000;

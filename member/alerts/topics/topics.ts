@@ -1,16 +1,16 @@
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import { noFollowers } from '../delivery/matching.ts';
-import { groupOf, groupOfSource, joinKey, sourceOf } from '../event-key.ts';
+import { groupOfSource, joinKey, sourceOf } from '../event-key.ts';
 import { levelRank } from '../level.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { textHash } from '../ownership/murmur3.ts';
 import { noSends } from '../ownership/sends.ts';
-import type { StoredRegister } from '../peers/message-reader.ts';
-import type { EventOrigin, WireRegister } from '../peers/messages.ts';
-import { mapValues, toWirePlace, toWireValue } from '../peers/wire.ts';
+import type { EventOrigin } from '../peers/messages.ts';
+import { mapValues, toWireValue } from '../peers/wire.ts';
 import type { Level, Publication } from '../publication.ts';
 import { registerBytes } from '../size.ts';
 import type { AlertsState, Pending, PlacedState, Register, Topic, Trail } from '../state.ts';
+import { registerOf, toStoredRegister } from './register.ts';
 
 const noLevels = (): Topic['levelCounts'] => ({ OK: 0, INFO: 0, WARNING: 0, CRITICAL: 0 });
 
@@ -278,81 +278,6 @@ function persistRegister(state: AlertsState, out: Outgoing, topic: Topic, event:
   if (!state.options.persistTopics && !state.view.isInitialized) return;
   const row = toStoredRegister(topic.id, event, register);
   out.write(topic.isInline ? 'alert-inline' : 'alert-registers', rowKey(topic, event), row);
-}
-
-export function registerOf(given: PlacedState, facts: Omit<Register, keyof PlacedState>): Register {
-  const { level, timeNs, placeNs, durationNs, message, details } = given;
-  const { member, key, previousLevel, updatedWallMs, completedMs, source, confirmedMs, origin, sends, ownSend } = facts;
-  return {
-    level,
-    timeNs,
-    placeNs,
-    durationNs,
-    message,
-    details,
-    member,
-    key,
-    previousLevel,
-    updatedWallMs,
-    completedMs,
-    source,
-    confirmedMs,
-    origin,
-    followers: facts.followers,
-    sends,
-    ownSend,
-  };
-}
-
-function toStoredRegister(topic: string, event: string, register: Register): StoredRegister {
-  const wire = toWireRegister(topic, event, register);
-  return register.ownSend === null ? wire : Object.assign(wire, { ownSend: register.ownSend });
-}
-
-export function toWireRegister(topic: string, event: string, register: Register): WireRegister {
-  const { level, timeNs, durationNs, message, details, member, key, previousLevel, updatedWallMs, source } = register;
-  const wire: WireRegister = {
-    topic,
-    event,
-    level,
-    timeNs: timeNs.toString(),
-    placeNs: toWirePlace(register),
-    durationNs: durationNs.toString(),
-    message,
-    details,
-    member,
-    key,
-    previousLevel,
-    updatedWallMs,
-    completedMs: register.completedMs === updatedWallMs ? null : register.completedMs,
-    group: register.origin === null || source === null ? source : groupOf(register.origin),
-    sends: register.sends,
-    origin: register.origin,
-  };
-  return register.followers.length === 0 ? wire : Object.assign(wire, { followers: register.followers });
-}
-
-export function fromWireRegister(wire: StoredRegister): Register {
-  const { level, message, details, member, key, previousLevel, updatedWallMs, group = null, origin = null } = wire;
-  return {
-    level,
-    timeNs: BigInt(wire.timeNs),
-    placeNs: BigInt(wire.placeNs ?? wire.timeNs),
-    durationNs: BigInt(wire.durationNs),
-    message,
-    details,
-    member,
-    key,
-    previousLevel,
-    updatedWallMs,
-    completedMs: wire.completedMs ?? updatedWallMs,
-    source: origin === null ? group : sourceOf(origin),
-    confirmedMs: null,
-    origin,
-    followers: wire.followers === undefined || wire.followers.length === 0 ? noFollowers : wire.followers,
-    sends: wire.sends ?? noSends,
-    ownSend: wire.ownSend ?? null,
-  };
 }
 
 /**

@@ -1,0 +1,83 @@
+/** Makes the state of one event ID, and converts it to and from its row in the store and its form in calls. */
+import { noFollowers } from '../delivery/matching.ts';
+import { groupOf, sourceOf } from '../event-key.ts';
+import { noSends } from '../ownership/sends.ts';
+import type { StoredRegister } from '../peers/message-reader.ts';
+import type { WireRegister } from '../peers/messages.ts';
+import { toWirePlace } from '../peers/wire.ts';
+import type { PlacedState, Register } from '../state.ts';
+
+export function registerOf(given: PlacedState, facts: Omit<Register, keyof PlacedState>): Register {
+  const { level, timeNs, placeNs, durationNs, message, details } = given;
+  const { member, key, previousLevel, updatedWallMs, completedMs, source, confirmedMs, origin, sends, ownSend } = facts;
+  return {
+    level,
+    timeNs,
+    placeNs,
+    durationNs,
+    message,
+    details,
+    member,
+    key,
+    previousLevel,
+    updatedWallMs,
+    completedMs,
+    source,
+    confirmedMs,
+    origin,
+    followers: facts.followers,
+    sends,
+    ownSend,
+  };
+}
+
+export function toStoredRegister(topic: string, event: string, register: Register): StoredRegister {
+  const wire = toWireRegister(topic, event, register);
+  return register.ownSend === null ? wire : Object.assign(wire, { ownSend: register.ownSend });
+}
+
+export function toWireRegister(topic: string, event: string, register: Register): WireRegister {
+  const { level, timeNs, durationNs, message, details, member, key, previousLevel, updatedWallMs, source } = register;
+  const wire: WireRegister = {
+    topic,
+    event,
+    level,
+    timeNs: timeNs.toString(),
+    placeNs: toWirePlace(register),
+    durationNs: durationNs.toString(),
+    message,
+    details,
+    member,
+    key,
+    previousLevel,
+    updatedWallMs,
+    completedMs: register.completedMs === updatedWallMs ? null : register.completedMs,
+    group: register.origin === null || source === null ? source : groupOf(register.origin),
+    sends: register.sends,
+    origin: register.origin,
+  };
+  return register.followers.length === 0 ? wire : Object.assign(wire, { followers: register.followers });
+}
+
+export function fromWireRegister(wire: StoredRegister): Register {
+  const { level, message, details, member, key, previousLevel, updatedWallMs, group = null, origin = null } = wire;
+  return {
+    level,
+    timeNs: BigInt(wire.timeNs),
+    placeNs: BigInt(wire.placeNs ?? wire.timeNs),
+    durationNs: BigInt(wire.durationNs),
+    message,
+    details,
+    member,
+    key,
+    previousLevel,
+    updatedWallMs,
+    completedMs: wire.completedMs ?? updatedWallMs,
+    source: origin === null ? group : sourceOf(origin),
+    confirmedMs: null,
+    origin,
+    followers: wire.followers === undefined || wire.followers.length === 0 ? noFollowers : wire.followers,
+    sends: wire.sends ?? noSends,
+    ownSend: wire.ownSend ?? null,
+  };
+}
