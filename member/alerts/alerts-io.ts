@@ -41,6 +41,8 @@ export interface AlertsOptions {
   readonly queueBytesLimit?: number;
   /** Maximum total size in bytes of the stored event states. Default: 256 MB, or less if the heap is small. */
   readonly statesBytesLimit?: number;
+  /** How many recovered alerts stay in memory whole (see `topics/registers.ts`). Default: 2000. */
+  readonly wholeRecoveries?: number;
   /** `[alert] history-size-mb`, in bytes. Default: 500 MB. */
   readonly historyBytes?: number;
   /** The size of the store's pages, in which the history counts its own size. Default: 4,096. */

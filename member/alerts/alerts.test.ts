@@ -215,8 +215,8 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     expect(known(bench)).toEqual(expect.arrayContaining(['request 0', 'request 999']));
     expect(topic(bench.state, 'cpu')?.level).toBe('CRITICAL');
     expect(rows.size).toBe(known(bench).length);
-    // Restart with half the memory limit for event states.
-    const again = new Bench(undefined, { 'alert-registers': rows }, { statesBytesLimit: 50_000 });
+    // After a restart, recovered alerts take less memory, so the limit must be much lower.
+    const again = new Bench(undefined, { 'alert-registers': rows }, { statesBytesLimit: 20_000 });
     expect(known(again).length).toBeLessThan(100);
     expect(known(again)).toEqual(expect.arrayContaining(['request 0', 'request 999']));
   });

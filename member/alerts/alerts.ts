@@ -20,7 +20,7 @@
  * wait for the write.
  *
  * ```js
- * const alerts = createAlerts(options, {});
+ * const alerts = createAlerts(options, {}, () => undefined); // the store is empty
  * const specs = [{ id: 'ops', topic: 'cpu', kind: 'slack', options: null, match: '' }];
  * perform(alerts.step({ kind: 'handlers', specs }, now()));
  * perform(alerts.step({ kind: 'publish', publication }, now())); // attempts to run the handler
@@ -31,7 +31,7 @@ import { assert, unreachable } from '../base/assert.ts';
 import type { Core, Now } from '../base/core.ts';
 import { never } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
-import type { StoreRows } from '../base/store.ts';
+import type { ReadRow, StoreRows } from '../base/store.ts';
 import { noteLeap, pruneLeaps } from './age.ts';
 import type {
   AlertsEvent,
@@ -51,7 +51,6 @@ import { eventFacts, eventKey, eventRef } from './event-key.ts';
 import { sendAgain } from './delivery/sending-again.ts';
 import { takeCopied } from './history/copying.ts';
 import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
-import type { ReadRow } from './history/log.ts';
 import { recordDelivery } from './history/recording.ts';
 import { Outgoing } from './outgoing.ts';
 import { answerAsk, pruneDisclaimed } from './ownership/answering.ts';
@@ -106,12 +105,8 @@ export interface Alerts extends Core<AlertsEvent, AlertsOutput> {
 }
 
 /** Restores the core's state after a restart, or creates an empty core. Nothing happens before the first `step`. */
-export function createAlerts(
-  options: AlertsOptions,
-  restored: RestoredTables,
-  readRow: ReadRow = () => undefined,
-): Alerts {
-  const state = emptyState(options);
+export function createAlerts(options: AlertsOptions, restored: RestoredTables, readRow: ReadRow): Alerts {
+  const state = emptyState(options, readRow);
   restoreTables(state, restored);
   restoreHistory(state, restored, readRow);
   let deadlineMs = never;
@@ -149,6 +144,7 @@ function step(
   state.history.log.save(out);
   flushPeers(state, out);
   boundStates(state, out);
+  state.shelf.tidy(state.nowMs);
   return out.finish();
 }
 
@@ -495,7 +491,7 @@ function deleteTopic(context: StepContext, id: string): void {
   if (state.view.isInitialized) {
     // An earlier deletion, and the events since, may be dated by a clock that is ahead of this one.
     let atWallMs = Math.max(state.wallMs, deletedWallMs(state, id) + 1);
-    for (const { updatedWallMs } of topic?.events.values() ?? []) atWallMs = Math.max(atWallMs, updatedWallMs);
+    for (const [, { updatedWallMs }] of topic?.events.outlines() ?? []) atWallMs = Math.max(atWallMs, updatedWallMs);
     applyDeletion(context, { topic: id, atWallMs });
     for (const peer of state.peers.values()) peer.deletions.add(id);
   } else forgetEvents(state, out, id, Number.POSITIVE_INFINITY);

@@ -12,6 +12,7 @@ import { isWithNoOwner } from './publishing/unreached.ts';
 import { findHeld } from './silences/held.ts';
 import {
   otherShownSources,
+  possiblyOpen,
   seenHead,
   seenState,
   shownState,
@@ -72,7 +73,9 @@ export function topicEvents(
 ): readonly (SeenState & { readonly id: string })[] | undefined {
   const found = state.topics.get(id);
   if (found === undefined) return undefined;
-  return [...new Set([...found.events.keys(), ...undeliveredIds(state, id)])]
+  const ids =
+    minLevel === 'OK' ? new Set([...found.events.keys(), ...undeliveredIds(state, id)]) : possiblyOpen(state, id);
+  return [...ids]
     .flatMap((event) => {
       const seen = shownState(state, found, event);
       return seen === undefined || levelRank(seen.level) < levelRank(minLevel) ? [] : [{ id: event, ...stateOf(seen) }];

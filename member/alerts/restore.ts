@@ -4,7 +4,7 @@
  */
 import { memberId, type MemberId } from '../base/ids.ts';
 import type { AlertsTable, RestoredTables } from './alerts-io.ts';
-import { twinKey } from './event-key.ts';
+import { joinKey, twinKey } from './event-key.ts';
 import { completedLimit, hashCompletion } from './ownership/completed-events.ts';
 import { holdPending, newPending } from './ownership/pending.ts';
 import { indexTwin } from './ownership/twins.ts';
@@ -19,6 +19,7 @@ import {
   isStoredRegister,
   isStoredSilence,
   type StoredPending,
+  type StoredRegister,
 } from './peers/message-reader.ts';
 import type { PublicationCopy } from './peers/messages.ts';
 import { fromWireCopy, fromWireHeld } from './peers/wire.ts';
@@ -26,27 +27,18 @@ import { holdEntry } from './publishing/outbox.ts';
 import { placeRecord } from './silences/book.ts';
 import { placeHeld } from './silences/held.ts';
 import { publicationBytes, registerBytes } from './size.ts';
-import type { AlertsState, OutboxEntry, Register } from './state.ts';
+import type { AlertsState, OutboxEntry } from './state.ts';
 import { boundStates } from './topics/eviction.ts';
 import { fromWireRegister } from './topics/register.ts';
+import { Registers } from './topics/registers.ts';
 import { noteAnnounced } from './topics/seen.ts';
 import { ensureTopic, placeRegister } from './topics/topics.ts';
 
 export function restoreTables(state: AlertsState, tables: RestoredTables): void {
   state.leaps = [...rows(tables, 'alert-leaps', areStoredLeaps)].flat();
-  for (const row of rows(tables, 'alert-registers', isStoredRegister)) {
-    const register = fromWireRegister(row);
-    placeRegister(ensureTopic(state, row.topic), row.event, register);
-    state.newStatesBytes += registerBytes(row.event, register);
-    boundStates(state, null);
-  }
-  for (const row of rows(tables, 'alert-inline', isStoredRegister)) {
-    const events = state.closedInline.get(row.topic) ?? new Map<string, Register>();
-    const register = fromWireRegister(row);
-    state.closedInline.set(row.topic, events.set(row.event, register));
-    state.newStatesBytes += registerBytes(row.event, register);
-    boundStates(state, null);
-  }
+  for (const table of ['alert-registers', 'alert-inline'] as const)
+    for (const [key, row] of tables[table] ?? [])
+      if (isStoredRegister(row)) restoreRegister(state, key, row, table === 'alert-inline');
   for (const row of rows(tables, 'alert-deletions', isStoredDeletion)) state.deletions.set(row.topic, row.atWallMs);
   for (const row of rows(tables, 'alert-expiry', isStoredExpiry)) state.expiry = row;
   const limit = completedLimit(state);
@@ -73,6 +65,22 @@ function* rows<Row>(
   isRow: (value: unknown) => value is Row,
 ): Iterable<Row> {
   for (const [, value] of tables[table] ?? []) if (isRow(value)) yield value;
+}
+
+function restoreRegister(state: AlertsState, key: string, row: StoredRegister, isInline: boolean): void {
+  const { topic, event } = row;
+  const register = fromWireRegister(row);
+  const events = isInline
+    ? (state.closedInline.get(topic) ?? new Registers(state.shelf, topic, true))
+    : ensureTopic(state, topic).events;
+  if (isInline) {
+    state.closedInline.set(topic, events);
+    events.set(event, register);
+  } else placeRegister(ensureTopic(state, topic), event, register);
+  // The rows of an ID's other sources have longer keys.
+  if (key === joinKey([topic, event])) events.shelve(event, register);
+  state.newStatesBytes += registerBytes(event, events.outline(event) ?? register);
+  boundStates(state, null);
 }
 
 function restoreOutbox(state: AlertsState, sequence: number, value: unknown): void {

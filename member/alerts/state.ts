@@ -1,7 +1,7 @@
 import { never, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
-import type { JsonValue } from '../base/store.ts';
+import type { JsonValue, ReadRow } from '../base/store.ts';
 import type { Leap } from './age.ts';
 import type { AlertsOptions, EventState, MembersView } from './alerts-io.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery/delivery.ts';
@@ -23,6 +23,7 @@ import type { Note } from './history/notes.ts';
 import type { Level, Publication } from './publication.ts';
 import { noSilences, type SilencesState } from './silences/records.ts';
 import { Timers } from './timers.ts';
+import { Shelf, type Registers } from './topics/registers.ts';
 
 /**
  * The core's complete state. Only functions in this folder change it, and only during `step`.
@@ -50,7 +51,8 @@ export interface AlertsState {
    * Event states from the inline topics (a task's own topics) of tasks that are not running. They are restored when the
    * task starts again.
    */
-  readonly closedInline: Map<string, Map<string, Register>>;
+  readonly closedInline: Map<string, Registers>;
+  readonly shelf: Shelf;
   /** Bytes of event state added since the last memory check. */
   newStatesBytes: number;
   hasForgottenStates: boolean;
@@ -156,11 +158,11 @@ export interface Topic {
   /** A task's own topic (rule D13): it has no owners, no deduplication and no sync. */
   readonly isInline: boolean;
   /** The state of each event ID. In a shared topic, it is the head of the source that was heard last. */
-  readonly events: Map<string, Register>;
+  readonly events: Registers;
   /** If several sources share an event ID, the heads of those that are not in `events`, by ID and source. */
   readonly otherSources: Map<string, Map<string, Register>>;
   /** The number of events at each level. The topic's own level is calculated from these. */
-  levelCounts: Record<Level, number>;
+  readonly levelCounts: Record<Level, number>;
   collected: number;
   /** Cached hash of all event states (registers). Null after a change. */
   hash: string | null;
@@ -444,11 +446,12 @@ const defaultOptions = {
   queueLimit: 5000,
   queueBytesLimit: 256e6,
   statesBytesLimit: 256e6,
+  wholeRecoveries: 2_000,
   historyBytes: 500e6,
   storePageBytes: 4096,
 };
 
-export function emptyState(given: AlertsOptions): AlertsState {
+export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState {
   const options = { ...defaultOptions, ...given };
   return {
     options,
@@ -460,6 +463,7 @@ export function emptyState(given: AlertsOptions): AlertsState {
     owners: new Map(),
     topics: new Map(),
     closedInline: new Map(),
+    shelf: new Shelf(readRow, options.wholeRecoveries),
     newStatesBytes: 0,
     hasForgottenStates: false,
     deletions: new Map(),

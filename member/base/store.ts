@@ -28,3 +28,6 @@ export interface StoreBatch {
  * table may be too large to fit into memory.
  */
 export type StoreRows = Iterable<readonly [key: string, value: JsonValue]>;
+
+/** Reads one row that has been committed. */
+export type ReadRow = (table: string, key: string) => JsonValue | undefined;

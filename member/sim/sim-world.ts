@@ -226,6 +226,8 @@ export class SimWorld {
       roles: ['worker'],
       keepRecoveredMs: 7 * 86_400_000,
       ...this.settings,
+      // Every recovered alert is shelved as early as possible, because no run has enough of them for the usual limit.
+      alertLimits: { wholeRecoveries: 0, ...this.settings.alertLimits },
       handlerRetryForMs: 86_400_000,
       persistTopics: true,
       joinSecret: '',

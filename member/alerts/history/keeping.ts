@@ -1,4 +1,5 @@
 /** Takes in the notes of this member and of the others, passes them on, and forgets the old ones (rule D42). */
+import type { ReadRow } from '../../base/store.ts';
 import { ageMs } from '../age.ts';
 import type { RestoredTables } from '../alerts-io.ts';
 import type { StepContext } from '../context.ts';
@@ -6,7 +7,7 @@ import { queueNote } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
 import { shownState } from '../topics/seen.ts';
 import { copyKey, isFromBeforeJoining } from './copying.ts';
-import { historyLastsMs, readBlock, type ReadRow } from './log.ts';
+import { historyLastsMs, readBlock } from './log.ts';
 import { isCopy } from './note-reader.ts';
 import { identityOf, worstOutcome, type Change, type NewAct, type Note } from './notes.ts';
 import { withCounts, type Open } from './open-changes.ts';
@@ -97,7 +98,7 @@ export function tendHistory(step: Step): void {
     if (level === 'OK' && ['refused', 'given-up'].includes(worstOutcome(change)))
       return ageMs(state, ms) > historyLastsMs;
     const known = state.topics.get(topic);
-    const shown = known === undefined ? state.closedInline.get(topic)?.get(event) : shownState(state, known, event);
+    const shown = known === undefined ? state.closedInline.get(topic)?.outline(event) : shownState(state, known, event);
     // A member that doesn't own the topic may hear of an alert only when all handlers have got it.
     return (
       level === 'OK' ||

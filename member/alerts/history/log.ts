@@ -2,7 +2,7 @@
  * Stores the notes of the history. New notes go into small rows, in the transaction of the step that made them. When
  * enough have come together they become one block, which is read only by a search. Memory holds a summary of each block.
  */
-import type { JsonValue, StoreRows } from '../../base/store.ts';
+import type { JsonValue, ReadRow, StoreRows } from '../../base/store.ts';
 import { utf8Length } from '../../base/utf8.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { fromStoredBlock, toStoredBlock, type StoredBlock } from './block.ts';
@@ -28,8 +28,6 @@ export type BlockSummary = {
   /** Set if the notes were copied from other members, and are older than the blocks before. */
   readonly isCopied?: true;
 };
-
-export type ReadRow = (table: string, key: string) => JsonValue | undefined;
 
 /** What a search reads. Its blocks are in the store once all earlier writes are. */
 export interface LogSnapshot {

@@ -1,5 +1,6 @@
 /** Searches what one member knows. `daemon/compose/history-api.ts` puts the members' answers together. */
 import { historyPageSize, type HistoryOutcome } from '../../base/history-words.ts';
+import type { ReadRow } from '../../base/store.ts';
 import { allQueues } from '../delivery/sending.ts';
 import { reasonToDrop } from '../ownership/verdict.ts';
 import { compileMatch, type Match } from '../silences/matching.ts';
@@ -7,7 +8,7 @@ import { unpackMatch, type PackedMatch } from '../silences/packed-match.ts';
 import type { AlertsState } from '../state.ts';
 import { completeFromMs } from './copying.ts';
 import { noteFilter } from './filter.ts';
-import { readBlock, readNames, type BlockSummary, type LogSnapshot, type ReadRow } from './log.ts';
+import { readBlock, readNames, type BlockSummary, type LogSnapshot } from './log.ts';
 import { identityOf, lastResults, mergeChanges, mergeInto, worstOutcome, type Change, type Note } from './notes.ts';
 import { withCounts } from './open-changes.ts';
 import { comparePositions, newestFirst, positionOf, startOf, type Position } from './position.ts';

@@ -1,7 +1,14 @@
 import { memberId, type MemberId } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import type { MemberStatus } from '../../base/observation.ts';
-import type { AlertsEvent, AlertsOptions, AlertsOutput, MembersView, RestoredTables } from '../alerts-io.ts';
+import type {
+  AlertsEvent,
+  AlertsOptions,
+  AlertsOutput,
+  AlertsTable,
+  MembersView,
+  RestoredTables,
+} from '../alerts-io.ts';
 import { createAlerts, type Alerts } from '../alerts.ts';
 import type { HandlerEffect, HandlerSpec, MatchContext } from '../event.ts';
 import type { AttemptFailure } from '../handler-port.ts';
@@ -63,6 +70,7 @@ export class Bench {
         ...options,
       },
       restored,
+      (table, key) => new Map(restored[table as AlertsTable] ?? []).get(key),
     );
   }
 

@@ -6,7 +6,8 @@
 import { joinKey } from '../event-key.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { registerBytes } from '../size.ts';
-import type { AlertsState, Register, Topic } from '../state.ts';
+import type { AlertsState, Topic } from '../state.ts';
+import type { Outline, Registers } from './registers.ts';
 import { forgetEvent } from './topics.ts';
 
 /**
@@ -17,7 +18,7 @@ const slack = 0.1;
 
 interface Holder {
   readonly id: string;
-  readonly events: Map<string, Register>;
+  readonly events: Registers;
   /** Null if these events belong to the inline topic of a task that is not running. */
   readonly topic: Topic | null;
 }
@@ -34,7 +35,7 @@ export function boundStates(state: AlertsState, out: Outgoing | null): void {
   let bytes = 0;
   const ages: number[] = [];
   for (const { events, topic } of holders) {
-    for (const [event, register] of events) {
+    for (const [event, register] of events.outlines()) {
       bytes += registerBytes(event, register);
       ages.push(ageOf(register));
     }
@@ -56,14 +57,14 @@ function holdersOf({ topics, closedInline }: AlertsState): readonly Holder[] {
 }
 
 /** The sort key for eviction. States with the lowest keys are evicted first. */
-function ageOf({ level, updatedWallMs }: Register): number {
+function ageOf({ level, updatedWallMs }: Outline): number {
   return level === 'OK' ? updatedWallMs - Number.MAX_SAFE_INTEGER : updatedWallMs;
 }
 
 function forget(holders: readonly Holder[], out: Outgoing | null, surplus: number, youngest: number): void {
   let left = surplus;
   for (const { id, events, topic } of holders) {
-    for (const [event, register] of events) {
+    for (const [event, register] of events.outlines()) {
       if (left === 0 || ageOf(register) > youngest) continue;
       left--;
       if (topic !== null) forgetEvent(out, topic, event);

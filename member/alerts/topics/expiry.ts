@@ -12,8 +12,9 @@ import type { Expiry, SyncAnswer, WireRegister } from '../peers/messages.ts';
 import { dropAllHeld, heldIn } from '../silences/held.ts';
 import { alertKey } from '../silences/records.ts';
 import type { AlertsState, Register } from '../state.ts';
+import type { Outline } from './registers.ts';
 import { undeliveredIds } from './seen.ts';
-import { forgetEvent, headsOf } from './topics.ts';
+import { forgetEvent } from './topics.ts';
 
 /** Call this regularly. */
 export function expireRecovered({ state, out }: StepContext): void {
@@ -22,16 +23,16 @@ export function expireRecovered({ state, out }: StepContext): void {
   for (const topic of state.topics.values()) {
     if (topic.levelCounts.OK === 0) continue;
     const undelivered = undeliveredIds(state, topic.id);
-    for (const [event, newest] of topic.events) {
+    for (const [event, newest] of topic.events.outlines()) {
       if (!isExpired(state, newest) || undelivered.has(event) || isQueued(state, topic.id, event)) continue;
-      const heads = headsOf(topic, event);
+      const heads = [newest, ...(topic.otherSources.get(event)?.values() ?? [])];
       if (!heads.every((head) => isExpired(state, head))) continue;
       if (!topic.isInline) expiredMs = Math.max(expiredMs, ...heads.map(({ completedMs }) => completedMs));
       forgetEvent(out, topic, event);
     }
   }
   for (const [id, events] of state.closedInline)
-    for (const [event, register] of events)
+    for (const [event, register] of events.outlines())
       if (isExpired(state, register) && events.delete(event)) out.write('alert-inline', joinKey([id, event]), null);
   if (expiredMs > state.expiry.expiredMs) saveExpiry({ state, out }, { ...state.expiry, expiredMs });
 }
@@ -41,7 +42,7 @@ function isExpiring({ options, view, syncedWallMs }: AlertsState): boolean {
   return options.keepRecoveredMs > 0 && (!view.isInitialized || (view.hasPlaces && syncedWallMs !== null));
 }
 
-function isExpired(state: AlertsState, { level, completedMs }: Register): boolean {
+function isExpired(state: AlertsState, { level, completedMs }: Outline): boolean {
   return level === 'OK' && ageMs(state, completedMs) >= state.options.keepRecoveredMs;
 }
 
@@ -96,7 +97,7 @@ export function followExpiry(
   for (const topic of theirs === null ? [] : state.topics.values()) {
     if (topic.isInline) continue;
     const isEnded = (event: string): boolean => theirs?.has(alertKey({ topic: topic.id, event })) === false;
-    for (const [event, { completedMs }] of topic.events)
+    for (const [event, { completedMs }] of topic.events.outlines())
       if (completedMs <= expiredMs && isEnded(event)) forgetEvent(out, topic, event);
     dropAllHeld(
       context,

@@ -6,16 +6,14 @@ import { joinKey } from '../event-key.ts';
 import type { HandlerSpec } from '../event.ts';
 import { dropAllHeld, heldIn, storeHeld } from '../silences/held.ts';
 import type { AlertsState, Topic } from '../state.ts';
-import { newTopic, setLocalState, setRegister } from './topics.ts';
+import { newTopic, registersOf, setLocalState } from './topics.ts';
 
 /** Called when the task starts. The topic's count of collected events starts again at 0. */
 export function openInline(context: StepContext, id: string, handlers: readonly HandlerSpec[]): void {
   const { state } = context;
   closeInline(state, id);
-  const topic = newTopic(id, true);
-  for (const [event, register] of state.closedInline.get(id) ?? []) setRegister(topic, event, register);
+  state.topics.set(id, newTopic(state, id, true, state.closedInline.get(id)));
   state.closedInline.delete(id);
-  state.topics.set(id, topic);
   followMovedHandlers(context, id, handlers);
   for (const spec of handlers) addHandler(context, spec, true);
   deleteStopped(context, ({ spec }) => spec.topic === id);
@@ -38,7 +36,7 @@ export function deleteInline(context: StepContext, id: string): void {
 /** Deletes the states of a running task's topic. Its handlers stay. */
 export function emptyInline({ state, out }: StepContext, { id, events }: Topic): void {
   for (const event of events.keys()) out.write('alert-inline', joinKey([id, event]), null);
-  state.topics.set(id, newTopic(id, true));
+  state.topics.set(id, newTopic(state, id, true));
 }
 
 /** All states move at once, because one node may get the former name of another. */
@@ -47,14 +45,14 @@ export function renameInline(context: StepContext, names: ReadonlyMap<string, st
   followRenamedTopics(context, names);
   const moving = [...names].map(([from, to]) => ({
     to,
-    events: state.closedInline.get(from) ?? [],
+    events: registersOf(newTopic(state, from, true, state.closedInline.get(from))),
     held: heldIn(state, from),
   }));
   for (const id of [...names].flat()) forgetClosed(context, id);
   for (const { to, events, held } of moving) {
     for (const one of held) storeHeld(context, { ...one, publication: { ...one.publication, topic: to } });
-    const topic = newTopic(to, true);
-    for (const [event, register] of events) setLocalState(state, out, topic, event, register);
+    const topic = newTopic(state, to, true);
+    for (const { event, register } of events) setLocalState(state, out, topic, event, register);
     state.closedInline.set(to, topic.events);
   }
 }

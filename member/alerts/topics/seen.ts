@@ -125,7 +125,7 @@ export function otherShownSources(
 export function possiblyOpen(state: AlertsState, id: string): ReadonlySet<string> {
   const ids = new Set(undeliveredIds(state, id));
   const topic = state.topics.get(id);
-  for (const [event, { level }] of topic?.events ?? []) if (level !== 'OK') ids.add(event);
+  for (const [event, { level }] of topic?.events.outlines() ?? []) if (level !== 'OK') ids.add(event);
   for (const event of topic?.otherSources.keys() ?? []) ids.add(event);
   return ids;
 }

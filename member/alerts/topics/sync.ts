@@ -32,7 +32,7 @@ import { heldHash, receiveHeld, sharedIn } from '../silences/sharing.ts';
 import type { AlertsState, Peer, SyncEntry } from '../state.ts';
 import { expiryFacts, followExpiry, hasMissedExpiry, wouldBringBack } from './expiry.ts';
 import { fromWireRegister, toWireRegister } from './register.ts';
-import { forgetEvents, registersHash, registersOf } from './topics.ts';
+import { forgetEvents, registersHash, sortedRegisters } from './topics.ts';
 
 /** A sync response ends with the entry that takes it past this size, measured as JSON. */
 const answerLimitBytes = 700_000;
@@ -153,12 +153,13 @@ function* missingEntries(state: AlertsState, request: SyncRequest, from: MemberI
       id === resume?.topic &&
       (part === resume.part ? row <= resume.id : parts.indexOf(part) < parts.indexOf(resume.part));
     const [topic, ours, theirs] = [state.topics.get(id), digestOf(state, id), asked.get(id)];
-    const registers = topic === undefined || ours.registers === theirs?.registers ? [] : registersOf(topic);
-    for (const { row, event, register } of registers.toSorted((a, b) => (a.row < b.row ? -1 : 1)))
-      if (!isBehind('registers', row))
-        yield { topic: id, part: 'registers', id: row, value: toWireRegister(id, event, register) };
+    const lacksStates = topic !== undefined && topic.events.size > 0 && ours.registers !== theirs?.registers;
+    for (const { row, event, register } of lacksStates
+      ? sortedRegisters(topic, (one) => !isBehind('registers', one))
+      : [])
+      yield { topic: id, part: 'registers', id: row, value: toWireRegister(id, event, register) };
     // A state that the peer lacks may end its held event, and leave it without the later one on the same level.
-    const lacksHeld = request.wantsHeld === true && (ours.held !== (theirs?.held ?? '') || registers.length > 0);
+    const lacksHeld = request.wantsHeld === true && (ours.held !== (theirs?.held ?? '') || lacksStates);
     const held = (lacksHeld ? sharedIn(state, id) : []).map((one) => ({ row: heldRowKey(one.publication), one }));
     for (const { row, one } of held.sort((a, b) => (a.row < b.row ? -1 : 1)))
       if (!isBehind('held', row)) yield { topic: id, part: 'held', id: row, value: toWireHeld(one) };

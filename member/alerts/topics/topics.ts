@@ -11,16 +11,21 @@ import type { Level, Publication } from '../publication.ts';
 import { registerBytes } from '../size.ts';
 import type { AlertsState, Pending, PlacedState, Register, Topic, Trail } from '../state.ts';
 import { registerOf, toStoredRegister } from './register.ts';
+import { Registers } from './registers.ts';
 
 const noLevels = (): Topic['levelCounts'] => ({ OK: 0, INFO: 0, WARNING: 0, CRITICAL: 0 });
 
-export function newTopic(id: string, isInline: boolean): Topic {
+/** `known` are the states that an inline topic had when its task stopped. */
+export function newTopic({ shelf }: AlertsState, id: string, isInline: boolean, known?: Registers): Topic {
+  const events = known ?? new Registers(shelf, id, isInline);
+  const levelCounts = noLevels();
+  for (const [, { level }] of events.outlines()) levelCounts[level]++;
   return {
     id,
     isInline,
-    events: new Map(),
+    events,
     otherSources: new Map(),
-    levelCounts: noLevels(),
+    levelCounts,
     collected: 0,
     hash: null,
   };
@@ -30,13 +35,13 @@ export function newTopic(id: string, isInline: boolean): Topic {
 export function ensureTopic(state: AlertsState, id: string): Topic {
   const known = state.topics.get(id);
   if (known !== undefined) return known;
-  const made = newTopic(id, false);
+  const made = newTopic(state, id, false);
   state.topics.set(id, made);
   return made;
 }
 
-export function setRegister(topic: Topic, event: string, register: Register): void {
-  const before = topic.events.get(event);
+function setRegister(topic: Topic, event: string, register: Register): void {
+  const before = topic.events.outline(event);
   if (before !== undefined) topic.levelCounts[before.level]--;
   topic.levelCounts[register.level]++;
   topic.events.set(event, register);
@@ -45,9 +50,9 @@ export function setRegister(topic: Topic, event: string, register: Register): vo
 
 /** Forgets an event ID, with all its sources. `out` is null while the stored state is being restored. */
 export function forgetEvent(out: Outgoing | null, topic: Topic, event: string): void {
-  const register = topic.events.get(event);
-  if (register === undefined) return;
-  topic.levelCounts[register.level]--;
+  const known = topic.events.outline(event);
+  if (known === undefined) return;
+  topic.levelCounts[known.level]--;
   topic.hash = null;
   topic.events.delete(event);
   out?.write(topic.isInline ? 'alert-inline' : 'alert-registers', rowKey(topic, event), null);
@@ -157,6 +162,7 @@ export function rewriteRegister(
   register: Register,
 ): void {
   const topic = ensureTopic(state, id);
+  if (topic.events.get(event) === register) topic.events.set(event, register);
   out.write('alert-registers', rowOf(topic, event, register), toStoredRegister(id, event, register));
 }
 
@@ -179,13 +185,33 @@ export function placeRegister(topic: Topic, event: string, register: Register): 
   return true;
 }
 
+interface RegisterRow {
+  readonly row: string;
+  readonly event: string;
+  readonly register: Register;
+}
+
 /** All of a topic's event states (registers), each with the key of its row in the store. */
-export function registersOf(
-  topic: Topic,
-): readonly { readonly row: string; readonly event: string; readonly register: Register }[] {
+export function registersOf(topic: Topic): readonly RegisterRow[] {
   return [...topic.events.keys()].flatMap((event) =>
     headsOf(topic, event).map((register) => ({ row: rowOf(topic, event, register), event, register })),
   );
+}
+
+/** Like `registersOf`, but sorted by row, and a state is only read when its turn comes. It may have gone by then. */
+export function* sortedRegisters(topic: Topic, isWanted: (row: string) => boolean): Iterable<RegisterRow> {
+  const rows: { readonly row: string; readonly event: string; readonly source?: string }[] = [];
+  for (const event of topic.events.keys()) {
+    rows.push({ row: rowKey(topic, event), event });
+    for (const source of topic.otherSources.get(event)?.keys() ?? [])
+      rows.push({ row: rowKey(topic, event, source), event, source });
+  }
+  for (const { row, event, source } of rows
+    .filter((one) => isWanted(one.row))
+    .sort((a, b) => (a.row < b.row ? -1 : 1))) {
+    const register = source === undefined ? topic.events.get(event) : storedHead(topic, event, source);
+    if (register !== undefined) yield { row, event, register };
+  }
 }
 
 function rowOf(topic: Topic, event: string, register: Register): string {
@@ -287,7 +313,7 @@ function persistRegister(state: AlertsState, out: Outgoing, topic: Topic, event:
 export function registersHash(topic: Topic): string {
   if (topic.hash !== null) return topic.hash;
   const lines: string[] = [];
-  for (const [event, { placeNs, level, member }] of topic.events)
+  for (const [event, { placeNs, level, member }] of topic.events.outlines())
     lines.push(joinKey([event, placeNs.toString(), level, member]));
   for (const [event, others] of topic.otherSources)
     for (const [source, { placeNs, level }] of others) lines.push(joinKey([event, source, placeNs.toString(), level]));
@@ -302,11 +328,10 @@ export function registersHash(topic: Topic): string {
 export function forgetEvents(state: AlertsState, out: Outgoing, topicId: string, upToWallMs: number): void {
   const topic = state.topics.get(topicId);
   if (topic === undefined || topic.isInline) return;
+  for (const [event, { updatedWallMs }] of topic.events.outlines())
+    if (updatedWallMs <= upToWallMs && !topic.otherSources.has(event)) forgetEvent(out, topic, event);
   const before = new Map(registersOf(topic).map(({ row, ...held }) => [row, held]));
-  topic.events.clear();
-  topic.otherSources.clear();
-  topic.levelCounts = noLevels();
-  topic.hash = null;
+  for (const event of topic.events.keys()) forgetEvent(null, topic, event);
   for (const { event, register } of before.values())
     if (register.updatedWallMs > upToWallMs) placeRegister(topic, event, register);
   for (const { row, event, register } of registersOf(topic)) {

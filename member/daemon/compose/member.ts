@@ -29,7 +29,13 @@ export interface MemberOptions extends Omit<ClusterOptions, 'versions' | 'mac' |
   /** Limits for the alerts core's memory and history. Default: the core's own limits. */
   readonly alertLimits?: Pick<
     AlertsOptions,
-    'statesBytesLimit' | 'outboxBytesLimit' | 'queueBytesLimit' | 'queueLimit' | 'historyBytes' | 'storePageBytes'
+    | 'statesBytesLimit'
+    | 'outboxBytesLimit'
+    | 'queueBytesLimit'
+    | 'queueLimit'
+    | 'historyBytes'
+    | 'storePageBytes'
+    | 'wholeRecoveries'
   >;
   readonly gossipSettings: GossipSettings;
   /** Supported protocol versions (rule D7). Default: those of this build. */
