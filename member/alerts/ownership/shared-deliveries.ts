@@ -4,6 +4,7 @@
  */
 import { present } from '../../base/assert.ts';
 import type { DeliveryStore, StepContext } from '../context.ts';
+import { isAggregate } from '../delivery/aggregating.ts';
 import { addDelivery, holdsPlace, overtakes, type Delivery, type HandlerQueue } from '../delivery/delivery.ts';
 import { unqueue } from '../delivery/finishing.ts';
 import { judgeMatch } from '../delivery/matching.ts';
@@ -27,7 +28,9 @@ export const sharedStore: DeliveryStore = {
     const { publication, trail } = pending;
     const { queue } = delivery.line;
     const reason = delivery.isOvertaken && isLateInLine(state, delivery) ? 'late' : reasonToDrop(state, pending);
-    if (reason !== null) return { kind: reason };
+    // A summary has no order, so it counts what the other handlers have got, even if a newer event is complete by now.
+    const isCounted = isAggregate(queue) && pending.deliveries.some(({ outcome }) => outcome === 'accepted');
+    if (reason !== null && !isCounted) return { kind: reason };
     if (delivery.tries > 0) {
       // A new owner may have got the event before this one only after its first attempt.
       const isLikeRepeat = delivery.previousLevel === publication.level && trail.only === undefined;

@@ -17,3 +17,10 @@ test.for([
 ] as const)('with three members that stay, in seed %i, %s', async ([seed]) => {
   expect((await judgePlan(drawPlan(seed, { members: [0, 1, 2], isHealthy: false }))).violations).toEqual([]);
 });
+
+test.for([[132, 'an event that other handlers have got is summed up, although a newer one is complete']] as const)(
+  'in seed %i of a fleet, %s',
+  async ([seed]) => {
+    expect((await runOracle(seed)).violations).toEqual([]);
+  },
+);
