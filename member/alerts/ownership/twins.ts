@@ -15,8 +15,10 @@ export function indexTwin({ twins, pending, completed }: AlertsState, key: strin
 export function hasSentTwin({ twins, pending, completed }: AlertsState, key: string): boolean {
   if (twins.size === 0) return false;
   const twin = twinKeyOf(key);
+  const hasBegun = (one: string): boolean =>
+    pending.get(one)?.deliveries.some(({ outcome }) => outcome === 'accepted' || outcome === 'unmatched') === true;
+  // In a split, both twins may have begun. Each would make the other late, and the remaining handlers would get neither.
   const isSent = (other: string): boolean =>
-    completed.get(other)?.outcome === 'handled' ||
-    pending.get(other)?.deliveries.some(({ outcome }) => outcome === 'accepted' || outcome === 'unmatched') === true;
+    completed.get(other)?.outcome === 'handled' || (hasBegun(other) && !hasBegun(key));
   return [twin, ...(twins.get(twin) ?? [])].some((other) => other !== key && isSent(other));
 }

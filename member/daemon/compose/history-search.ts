@@ -23,7 +23,7 @@ interface Placed {
 }
 
 /** Members whose clocks differ by more than this are warned of (rule D24). */
-const mostApartMs = 600_000;
+export const mostApartMs = 600_000;
 
 /** Members search a stretch at a time, so a rare answer may take several rounds. Null if the client has left. */
 export async function searchPage(given: Search, askAll: AskAll, hasLeft: () => boolean): Promise<Stretch | null> {

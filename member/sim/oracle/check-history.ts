@@ -1,6 +1,7 @@
 /** Compares a cluster's history with what its receivers have got (invariant 12). */
 import type { HistoryChange } from '../../api/history.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
+import { mostApartMs } from '../../daemon/compose/history-search.ts';
 import type { Delivery } from '../sim-receiver.ts';
 import type { Plan } from './plan.ts';
 import type { Outcome } from './play.ts';
@@ -38,7 +39,9 @@ export function checkHistory(plan: Plan, { history, deliveries, memberNames }: O
     )
       problems.push(`lacks ${send}`);
   }
-  if (new Set(history.map(({ key }) => key)).size < history.length) problems.push('has an entry twice');
+  const hasWrongClock = plan.faults.some(({ stepMs = 0 }) => Math.abs(stepMs) > mostApartMs);
+  if (!hasWrongClock && new Set(history.map(({ key }) => key)).size < history.length)
+    problems.push('has an entry twice');
   return problems.map((problem) => `the history ${problem}`);
 }
 

@@ -18,9 +18,9 @@ test.for([
   expect((await judgePlan(drawPlan(seed, { members: [0, 1, 2], isHealthy: false }))).violations).toEqual([]);
 });
 
-test.for([[132, 'an event that other handlers have got is summed up, although a newer one is complete']] as const)(
-  'in seed %i of a fleet, %s',
-  async ([seed]) => {
-    expect((await runOracle(seed)).violations).toEqual([]);
-  },
-);
+test.for([
+  [132, 'an event that other handlers have got is summed up, although a newer one is complete'],
+  [225, 'both sides of a split have begun with twins while the receiver was down'],
+] as const)('in seed %i of a fleet, %s', async ([seed]) => {
+  expect((await runOracle(seed)).violations).toEqual([]);
+});
