@@ -113,6 +113,20 @@ describe.for([1, 3])('with %i members', (count) => {
   });
 });
 
+test('the first point after a clear fires again, although the OK still waits for a summary', async () => {
+  const bench = await TaskBench.open(3, { t: threshold });
+  const { cluster } = bench;
+  const options = { id: 'sum', topic: 'sums', interval: '60s' };
+  await cluster.finish(
+    cluster.member(0).handlers.create({ topic: 'alerts', id: 'sum', kind: 'aggregate', options, match: '' }),
+  );
+  await bench.write(0, { a: 9 });
+  void cluster.member(0).topics.clear('alerts', 'a');
+  await bench.wait(500);
+  await bench.write(1, { a: 9 }, [1, 2], 3_000);
+  expect(bench.toldAt()).toEqual(['a=CRITICAL@0', 'a=OK@0', 'a=CRITICAL@1']);
+});
+
 test('a member that was down forgets a host that was cleared meanwhile', async () => {
   const bench = await TaskBench.open(3, { t: deadman });
   await bench.feed(12, { a: 1, b: 1 });

@@ -35,7 +35,8 @@ export interface AlertDoubtsOptions {
   readonly isStateChangesOnly: boolean;
   /** True if the node alerts on missing data, as a deadman does. The data may be missing only here. */
   readonly isDeadman: boolean;
-  readonly onCleared: (state: AlertState) => void;
+  /** Forgets the group. Returns a new state for it, unless this evaluation would not have been made without the old one. */
+  readonly onCleared: (state: AlertState, evaluation: Evaluation) => AlertState | undefined;
   /** Passes on the point or batch of an event that had to wait. */
   readonly emit: (evaluation: Evaluation, mark: EventMark) => void;
 }
@@ -59,8 +60,11 @@ export class AlertDoubts {
     state.compareAtMs = nowMs + compareEveryMs;
     const head = this.headOf(state);
     if (head?.origin?.isCleared === true && !this.passClear(state, head)) {
-      onCleared(state);
-      return undefined;
+      const fresh = onCleared(state, evaluation);
+      if (fresh === undefined) return undefined;
+      fresh.passedNs = head.placeNs;
+      fresh.hear(evaluation.level, Number(evaluation.timeNs) / 1e9, nowMs);
+      return this.take(fresh, evaluation, nowMs);
     }
     if (head !== undefined) state.followTwin(head);
     state.isUntold &&= head === undefined && this.options.topics.topic !== '';
@@ -256,9 +260,10 @@ export class AlertDoubts {
     let isAnswered = true;
     for (const evaluation of waiting) {
       isAnswered &&= evaluation.level === answer?.level;
-      if (groups.states.get(state.group.number) !== state) return;
+      const current = groups.states.get(state.group.number);
+      if (current === undefined) return;
       if (isAnswered && answer?.isOverruled === true) continue;
-      const mark = this.take(state, evaluation, nowMs, isAnswered);
+      const mark = this.take(current, evaluation, nowMs, isAnswered);
       if (mark !== undefined) emit(evaluation, mark);
     }
   }

@@ -76,7 +76,11 @@ export class AlertMachine extends Machine<AlertNode> {
         groups: this.groups,
         events: this.events,
         isDeadman: this.statsNode !== undefined,
-        onCleared: (state) => this.forget(state),
+        onCleared: (state, { name, tags, isAgain }) => {
+          this.forget(state);
+          const isData = this.statsNode === undefined && isAgain !== true;
+          return isData ? this.begin(state.group, name, tags.toRecord()) : undefined;
+        },
         emit: (evaluation, mark) => this.emitOne(evaluation, mark),
       });
   }
