@@ -28,7 +28,7 @@ function checkSummaries({ weather, points }: Plan, cluster: Outcome): readonly s
     const own = (all: readonly Delivery[]) => all.filter(({ event }) => event.message === message);
     const distinct = new Set(own(due).map(({ event }) => event.timeNs)).size;
     const [least, most] = [
-      weather === 'any-fault' ? Math.min(Number(!message.endsWith('OK')), distinct) : distinct,
+      weather === 'any-fault' ? Math.min(Number(!message.includes(' is OK')), distinct) : distinct,
       weather === 'lag' && !message.startsWith('unaligned') ? own(sent).length : Infinity,
     ];
     const count = lines.filter((line) => line === message).length;

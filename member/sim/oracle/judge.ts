@@ -12,7 +12,7 @@ import { checkHistory } from './check-history.ts';
 import { drawFleetPlan } from './fleet.ts';
 import type { Action, Plan } from './plan.ts';
 import { play, type Outcome } from './play.ts';
-import { phases, shortWindow } from './scripts.ts';
+import { idOf, phases, shortWindow } from './scripts.ts';
 
 /** What one handler was told of one alert. */
 interface Story {
@@ -63,13 +63,16 @@ export async function judgePlan(plan: Plan): Promise<TaskRunReport> {
   return { violations: [...violations, ...others], deliveries: run.cluster.deliveries.length };
 }
 
-function storiesOf({ cluster, reference }: Run): readonly Story[] {
+function storiesOf({ plan, cluster, reference }: Run): readonly Story[] {
   const stories = new Map<string, Story>();
   for (const { handler, event } of [...reference.deliveries, ...cluster.deliveries]) {
     const { id, task } = event;
     // Whether an event changes an ID that two tasks share depends on which of them a member has run first.
     const isJudged = judged.has(handler) && !(isShared(task) && (handler === 'alerts/changed' || handler === pager));
-    if (!isJudged || stories.has(`${handler} ${id} ${task}`)) continue;
+    // After a clear, both tasks begin anew, and one may take over the level that the other has just published.
+    const isBegunAnew =
+      isShared(task) && [...plan.actions.values()].some((one) => one.kind === 'clear' && id === idOf(task, one.host));
+    if (!isJudged || isBegunAnew || stories.has(`${handler} ${id} ${task}`)) continue;
     const of = ({ deliveries }: Outcome) =>
       deliveries.filter((one) => one.handler === handler && one.event.id === id && one.event.task === task);
     stories.set(`${handler} ${id} ${task}`, { handler, id, task, told: of(cluster), expected: of(reference) });
