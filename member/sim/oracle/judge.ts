@@ -160,7 +160,12 @@ function fitsItsWindow({ task, id, told }: Story, { plan, cluster }: Run): strin
     const window = plan.points.slice(Math.max(0, end - shortWindow), end).flat();
     const own = window.filter(({ name, host }) => name === 'm' && id === `${task}:${host}`);
     const max = Math.max(...own.map(({ value }) => value));
-    return !isCleared(event) && event.level !== (max > 5 ? 'CRITICAL' : max > 3 ? 'WARNING' : 'OK');
+    const limits = [...plan.actions].flatMap(([second, one]) =>
+      one.kind === 'edit' && one.task === task && 1000 * second < atMs ? one.limit : [],
+    );
+    const levelWith = (limit: number): string => (max > limit ? 'CRITICAL' : max > 3 ? 'WARNING' : 'OK');
+    // An event that was held back may be older than the edit.
+    return !isCleared(event) && ![5, ...limits].map(levelWith).includes(event.level);
   });
   return wrong && `has ${describe(wrong)}, which its window doesn't have`;
 }
