@@ -46,7 +46,11 @@ export const sharedStore: DeliveryStore = {
     // Other topics have recognized the overtaken attempt as a duplicate, so they need no correction.
     if (trail.corrects !== undefined && queue.prepared.effect.kind !== 'send')
       return { kind: 'unmatched', error: null };
-    return judgeMatch(queue, publication, previousLevelOf(state, pending), isOwedChange(state, pending, queue));
+    // The handler has had a newer event, which may still be pending for another one.
+    const overtaker = delivery.isOvertaken && trail.corrects === undefined ? overtakerOf(state, delivery) : undefined;
+    const previousLevel = overtaker?.publication.level ?? previousLevelOf(state, pending);
+    const isOwed = previousLevel !== publication.level && isOwedChange(state, pending, queue);
+    return judgeMatch(queue, publication, previousLevel, isOwed);
   },
 
   starting({ state }, delivery) {
