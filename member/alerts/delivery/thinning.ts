@@ -1,7 +1,7 @@
 /** Keeps the backlog of a failing receiver small, and never drops an ID's newest event before it expires (rule D18). */
 import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
-import { sourceOf } from '../event-key.ts';
+import { sourceOf, twinKeyOf } from '../event-key.ts';
 import { gainsFollower } from '../ownership/followers.ts';
 import type { Delivery, Line } from './delivery.ts';
 import { finish } from './finishing.ts';
@@ -42,6 +42,9 @@ function mergeRepeats(context: StepContext, { deliveries }: Line): void {
     if (!isRepeat(before, middle) || !isRepeat(middle, after)) return;
     // A merged event never becomes the alert's state, which must list the new follower.
     if (middle.pending !== null && gainsFollower(context.state, middle.pending)) continue;
+    // A merged event counts as handled, which would make its twin late.
+    const twin = twinKeyOf(middle.ref.key);
+    if (middle.pending !== null && deliveries.slice(0, at).some(({ ref }) => twinKeyOf(ref.key) === twin)) continue;
     if (middle.status === 'queued' && (wouldSend(context, after) || !wouldSend(context, middle)))
       finish(context, middle, 'merged');
   }

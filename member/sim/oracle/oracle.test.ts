@@ -22,6 +22,7 @@ test.for([
   [132, 'an event that other handlers have got is summed up, although a newer one is complete'],
   [225, 'both sides of a split have begun with twins while the receiver was down'],
   [433, 'an old point repeats the level of an event that still waits for its summary'],
+  [585, 'a change waits for a failing receiver, and its twin looks like a repeat'],
 ] as const)('in seed %i of a fleet, %s', async ([seed]) => {
   expect((await runOracle(seed)).violations).toEqual([]);
 });
