@@ -60,9 +60,9 @@ export function holdsPlace(outcome: Outcome | null): boolean {
   return outcome !== null && outcome !== 'late' && outcome !== 'merged' && outcome !== 'superseded';
 }
 
-/** Whether a finished delivery has made one that comes before it in the line out of date. */
-export function overtakes({ outcome, publication, pending }: Delivery, earlier: Delivery): boolean {
-  const isHead = outcome === 'no-change' ? movesHeadUnchanged(publication) : holdsPlace(outcome);
+/** Whether a finished or collected delivery has made one that comes before it in the line out of date. */
+export function overtakes({ outcome, isCollected, publication, pending }: Delivery, earlier: Delivery): boolean {
+  const isHead = outcome === 'no-change' ? movesHeadUnchanged(publication) : isCollected || holdsPlace(outcome);
   return isHead && pending?.source === earlier.pending?.source;
 }
 

@@ -145,7 +145,9 @@ function sendsBefore(state: AlertsState, delivery: Delivery): Sends {
 
 /** The event's delivery to the same handler, if it has taken its place in the order of the line. */
 function placedIn({ deliveries }: Pending, { line: { queue } }: Delivery): Delivery | undefined {
-  return deliveries.find(({ line, outcome }) => line.queue === queue && holdsPlace(outcome));
+  return deliveries.find(
+    ({ line, outcome, isCollected }) => line.queue === queue && (isCollected || holdsPlace(outcome)),
+  );
 }
 
 function laterThan(state: AlertsState, pending: Pending): readonly Pending[] {
