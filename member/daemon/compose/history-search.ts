@@ -2,7 +2,7 @@
  * Puts the members' answers to a search together. Members may date a change differently. It stands at the latest of its
  * dates, because a search goes back in time and meets that one first. So it is on exactly one page.
  */
-import { identityOf, mergeInto, type Note } from '../../alerts/history/notes.ts';
+import { identityOf, lastResults, mergeInto, type Note } from '../../alerts/history/notes.ts';
 import { comparePositions, isEndOfPage, positionOf, startOf, type Position } from '../../alerts/history/position.ts';
 import { hasOutcome, type Found, type Search } from '../../alerts/history/search.ts';
 import { historyPageSize } from '../../base/history-words.ts';
@@ -52,7 +52,14 @@ export async function searchPage(given: Search, askAll: AskAll, hasLeft: () => b
       })
       .sort((a, b) => comparePositions(b.position, a.position));
   }
-  const notes = found.slice(0, historyPageSize).flatMap(({ identity }) => merged.get(identity) ?? []);
+  const page = (): Note[] => found.slice(0, historyPageSize).flatMap(({ identity }) => merged.get(identity) ?? []);
+  // The rest of a change may be on members that have dated it before the end of this page.
+  if (reached !== null) {
+    const fromMs = Math.max(given.fromMs, reached.ms - mostApartMs);
+    for (const part of await partsOf(page().filter(lacksResults), { ...given, fromMs, before: reached }, askAll))
+      mergeInto(merged, part);
+  }
+  const notes = page().filter((note) => hasOutcome(note, given.outcome));
   return {
     notes: notes.sort((a, b) => comparePositions(positionOf(b), positionOf(a))),
     next: found.length > historyPageSize ? (found[historyPageSize - 1]?.position ?? null) : null,
@@ -66,20 +73,29 @@ async function withLaterDate(
   askAll: AskAll,
 ): Promise<ReadonlySet<string>> {
   const start = given.before;
-  const among = [...notes.values()].flatMap((note) =>
-    note.kind === 'change' && note.member === '' && note.ms > start.ms - mostApartMs
-      ? [{ event: note.event, hash: positionOf(note).hash }]
-      : [],
+  if (!isEndOfPage(start)) return new Set();
+  const near = [...notes.values()].filter(({ ms }) => ms > start.ms - mostApartMs);
+  const parts = await partsOf(near, { ...given, fromMs: start.ms, before: startOf(start.ms + mostApartMs) }, askAll);
+  return new Set(parts.filter((note) => comparePositions(positionOf(note), start) >= 0).map(identityOf));
+}
+
+function lacksResults(note: Note): boolean {
+  return note.kind === 'change' && lastResults(note).length < note.handlerCount;
+}
+
+/** What the members have of these shared changes, in the time of the search. */
+async function partsOf(notes: readonly Note[], search: Search, askAll: AskAll): Promise<readonly Note[]> {
+  const among = notes.flatMap((note) =>
+    note.kind === 'change' && note.member === '' ? [{ event: note.event, hash: positionOf(note).hash }] : [],
   );
-  const later = new Set<string>();
-  let before = among.length > 0 && isEndOfPage(start) ? startOf(start.ms + mostApartMs) : null;
+  const parts: Note[] = [];
+  let before = among.length > 0 ? search.before : null;
   while (before !== null) {
-    const answers: readonly Found[] = await askAll({ ...given, fromMs: start.ms, before, among });
-    for (const note of answers.flatMap((answer) => answer.notes))
-      if (comparePositions(positionOf(note), start) >= 0) later.add(identityOf(note));
+    const answers: readonly Found[] = await askAll({ ...search, before, among });
+    parts.push(...answers.flatMap((answer) => answer.notes));
     before = endOf(answers);
   }
-  return later;
+  return parts;
 }
 
 /** Up to here, no member has left anything out. */

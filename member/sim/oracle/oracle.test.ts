@@ -24,6 +24,7 @@ test.for([
   [433, 'an old point repeats the level of an event that still waits for its summary'],
   [585, 'a change waits for a failing receiver, and its twin looks like a repeat'],
   [667, 'a member that lags publishes silenced points after the recovery has been collected for a summary'],
+  [689, 'a member from a backup dates a change a minute later than the others'],
 ] as const)('in seed %i of a fleet, %s', async ([seed]) => {
   expect((await runOracle(seed)).violations).toEqual([]);
 });
