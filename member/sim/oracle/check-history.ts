@@ -11,9 +11,13 @@ const unnotedMs = 1_500;
 
 export function checkHistory(plan: Plan, { history, deliveries, memberNames }: Outcome): readonly string[] {
   const changes = history.filter((entry) => entry.kind === 'change');
+  // Whether an entry may be on two pages is judged below.
+  const counted = new Set<string>();
+  const isNew = (name: string): boolean => !counted.has(name) && counted.add(name).size > 0;
   const accepted = changes.flatMap((change) =>
     change.handlers
       .filter(({ outcome, kind }) => outcome === 'accepted' && kind === 'post')
+      .filter((result) => isNew(JSON.stringify([change.key, result])))
       .map(({ handler, member }) => ({
         change,
         send: sendOf(change, `${change.topic}/${handler}`, memberNames.get(member)),
