@@ -114,9 +114,10 @@ function isExact({ task, told, expected }: Story, { plan }: Run): string | undef
 /** An owner that is down may have sent events without telling the one that takes over, or that returns (rule D25). */
 function withoutExcused({ told, expected }: Story, { faults }: Plan): readonly Delivery[] {
   const isUntold = (first: Delivery, again: Delivery): boolean =>
-    faults.some(({ kind, member, from, to }) => {
-      const isSenderLost =
-        ['crash', 'stop'].includes(kind) && first.member === `m${member}` && first.atMs <= 1000 * from;
+    faults.some(({ kind, member, from, to, disk }) => {
+      // Such a machine runs until its removal has ended.
+      const lostMs = 1000 * from + (disk === 'installed' ? delayPerMemberMs : 0);
+      const isSenderLost = ['crash', 'stop'].includes(kind) && first.member === `m${member}` && first.atMs <= lostMs;
       const wasAway = faults.some(
         (one) => again.member === `m${one.member}` && 1000 * one.to > first.atMs && one.from <= from,
       );
