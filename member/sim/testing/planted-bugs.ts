@@ -222,6 +222,20 @@ export const fleetBugs: readonly PlantedBug[] = [
     wrong: 'datedNs',
     seed: 47,
   },
+  {
+    name: 'a group knows only the last source of an ID',
+    file: 'alerts/groups/open-alerts.ts',
+    right: '[last, ...otherOpenSources(state, topic, id, last)]',
+    wrong: '[last]',
+    seed: 136,
+  },
+  {
+    name: 'the owners ignore what is sent again',
+    file: 'alerts/delivery/delivery.ts',
+    right: 'isResent: pending?.trail.only === queue.spec.id',
+    wrong: 'isResent: false',
+    seed: 4,
+  },
 ];
 
 /** Each breaks one promise of a `group` handler (rule D39). */
