@@ -6,6 +6,7 @@ import {
   CodeActionKind,
   CompletionItemKind,
   DiagnosticSeverity,
+  DidChangeWatchedFilesNotification,
   InsertTextFormat,
   MarkupKind,
   TextDocuments,
@@ -19,6 +20,7 @@ import {
   type Position,
   type Range,
 } from 'vscode-languageserver';
+import { errorText } from '../../base/error-text.ts';
 import { findProblems } from '../../pipeline/check/check-script.ts';
 import type { CheckOptions, Span } from '../../pipeline/check/finding.ts';
 import { noNames, type DataNames } from '../../pipeline/editing/data-names.ts';
@@ -33,10 +35,10 @@ type Target = Pick<CheckOptions, 'isCluster' | 'original'>;
 export function serveLanguage(connection: Connection, target: Target): void {
   const documents = new TextDocuments(TextDocument);
   const findings = new Map<string, readonly FileFinding[]>();
-  let hasSnippets = false;
+  let [hasSnippets, canWatch] = [false, false];
   const on = <T>(uri: string, answer: (document: TextDocument) => T): T | null => {
     const document = documents.get(uri);
-    return document === undefined ? null : answer(document);
+    return document === undefined || isDocument(document) ? null : answer(document);
   };
   const check = (document: TextDocument): void => {
     const found = findingsOf(document, target);
@@ -46,6 +48,7 @@ export function serveLanguage(connection: Connection, target: Target): void {
   };
   connection.onInitialize(({ capabilities }) => {
     hasSnippets = capabilities.textDocument?.completion?.completionItem?.snippetSupport === true;
+    canWatch = capabilities.workspace?.didChangeWatchedFiles?.dynamicRegistration === true;
     return {
       serverInfo: { name: 'kapacitor-lab' },
       capabilities: {
@@ -56,6 +59,16 @@ export function serveLanguage(connection: Connection, target: Target): void {
         codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix] },
       },
     };
+  });
+  connection.onInitialized(() => {
+    if (!canWatch) return;
+    connection.client
+      .register(DidChangeWatchedFilesNotification.type, {
+        watchers: [{ globPattern: '**/*.{tick,yaml,yml,json,lp,csv}' }],
+      })
+      .catch((error: unknown) =>
+        connection.console.warn(`The editor does not report changed files: ${errorText(error)}`),
+      );
   });
   documents.onDidChangeContent(({ document }) => check(document));
   // A saved handler or test changes what is known about the scripts.
@@ -87,14 +100,23 @@ export function serveLanguage(connection: Connection, target: Target): void {
   connection.listen();
 }
 
-/** Null for a text that has not been saved yet. */
+/** Null for a text that has not been saved yet, or that is on another computer. */
 function fileOf({ uri }: TextDocument): string | null {
-  return uri.startsWith('file:') && existsSync(fileURLToPath(uri)) ? fileURLToPath(uri) : null;
+  const url = URL.canParse(uri) ? new URL(uri) : undefined;
+  if (url?.protocol !== 'file:' || /%2f|%5c/i.test(url.pathname)) return null;
+  // An editor on Windows names a file in WSL as //wsl.localhost/DISTRIBUTION/PATH, also if this server runs inside WSL.
+  const isForeign = url.host !== '' && process.platform !== 'win32';
+  if (isForeign && !/^wsl(\.localhost|\$|%24)$/i.test(url.host)) return null;
+  const file = fileURLToPath(isForeign ? `file://${url.pathname.replace(/^\/[^/]*/, '')}` : url);
+  return existsSync(file) ? file : null;
 }
+
+/** Editors may also send a project's handlers, task files and tests. They only get findings. */
+const isDocument = ({ uri }: TextDocument): boolean => /\.(ya?ml|json)$/i.test(uri);
 
 function findingsOf(document: TextDocument, target: Target): readonly FileFinding[] {
   const [file, script] = [fileOf(document), document.getText()];
-  if (file === null || script.trim() === '') return findProblems(script, target);
+  if (file === null || script.trim() === '') return isDocument(document) ? [] : findProblems(script, target);
   return checkFiles([namedFile(file)], target, new Map([[file, script]]))[0]?.findings ?? [];
 }
 
