@@ -10,8 +10,9 @@ import { blocks, code, codeBlock, contents, page, propertyTable, prose, table } 
 
 const typeNames: Readonly<Record<OptionShape, string>> = {
   text: 'string',
+  lines: 'string',
   flag: 'bool',
-  duration: 'nanoseconds',
+  duration: 'duration',
   number: 'number',
   quality: '`at-most-once`, `at-least-once` or `exactly-once`',
   list: 'list of strings',
@@ -36,7 +37,8 @@ export function handlersPage(): string {
     'Alert handlers',
     'Each example has up to three parts: the lines for `kapacitor.conf`, a topic handler for ' +
       '`kapacitor define-topic-handler FILE`, and a script with an inline handler. Use either the topic handler or the ' +
-      'script. [Sending alerts](../guides/alerts.md) explains the steps.',
+      'script. [Sending alerts](../guides/alerts.md) explains the steps. Every topic handler also has the option ' +
+      '[`until-ok`](../guides/alerts.md#pages-that-end). A duration is a text such as `30s` or `1d`, or a number of nanoseconds.',
     contents(handlerKinds.map(({ kind }) => kind)),
     ...handlerKinds.map(handlerText),
   );

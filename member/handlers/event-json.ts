@@ -78,18 +78,22 @@ function level(name: AlertEvent['level']): GoEnum {
 }
 
 /** The same data as in `eventJson`, for the templates of httppost. `more` adds fields that `json` doesn't print. */
-export function eventTemplateData(event: AlertEvent, more: Readonly<Record<string, TemplateValue>> = {}): GoStruct {
+export function eventTemplateData(
+  event: AlertEvent,
+  more: Readonly<Record<string, TemplateValue>> = {},
+  levels: 'enum' | 'text' = 'enum',
+): GoStruct {
   const fields: Record<string, TemplateValue> = {
     ID: event.id,
     Message: event.message,
     Details: event.details,
     Time: new GoTime(event.timeNs),
     Duration: new GoDuration(event.durationNs),
-    Level: level(event.level),
+    Level: levels === 'text' ? event.level : level(event.level),
     Data: goStruct('models.Result', { Series: new GoSlice('models.Rows', event.series.map(rowValue)) }, [
       { field: 'Series', name: 'series', omitEmpty: false },
     ]),
-    PreviousLevel: level(event.previousLevel),
+    PreviousLevel: levels === 'text' ? event.previousLevel : level(event.previousLevel),
     Recoverable: event.recoverable,
   };
   // In JSON, `ID` becomes `id` and `PreviousLevel` becomes `previousLevel`.

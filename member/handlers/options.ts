@@ -28,7 +28,7 @@ export interface Option<Value> {
  * The kind of form field for an option. `list` and `map` are for collections of strings; anything more complex is
  * edited as `json`.
  */
-export type OptionShape = 'text' | 'flag' | 'duration' | 'number' | 'quality' | 'list' | 'map' | 'json';
+export type OptionShape = 'text' | 'lines' | 'flag' | 'duration' | 'number' | 'quality' | 'list' | 'map' | 'json';
 
 export type Options = Readonly<Record<string, Option<unknown>>>;
 export type ReadOptions<Schema extends Options> = {
@@ -110,6 +110,11 @@ export function text(initial = ''): Option<string> {
       return initial;
     },
   };
+}
+
+/** A text that may have several lines. */
+export function longText(): Option<string> {
+  return { ...text(), shape: 'lines' };
 }
 
 export function secret(): Option<string> {

@@ -1,4 +1,5 @@
 /** `post`: sends the event to a URL, either as JSON or as formatted by an endpoint's template. */
+import { parseJson } from '../../base/text-checks.ts';
 import { timerMs } from '../../base/duration.ts';
 import { map, ofTexts, text } from '../../base/config-fields.ts';
 import { repeating } from '../../base/config-section.ts';
@@ -24,6 +25,7 @@ const schema = {
   url: option.text(),
   endpoint: option.text(),
   headers: option.textMap(),
+  body: option.longText(),
   'capture-response': option.flag(),
   timeout: option.duration(),
   'skip-ssl-verification': option.flag(),
@@ -61,7 +63,8 @@ export const post: ServiceKind<'httppost', typeof section> = {
     const url = eventTemplate('url', endpoint?.url ?? options.value.url, zone);
     if (!url.ok) return url;
     const hasTemplate = endpoint !== undefined && endpoint.alertTemplate !== '';
-    const body = hasTemplate ? eventTemplate('body', endpoint.alertTemplate, zone) : ok(null);
+    const ofEndpoint = hasTemplate ? eventTemplate('body', endpoint.alertTemplate, zone) : ok(null);
+    const body = options.value.body === '' ? ofEndpoint : ownBody(options.value.body, zone);
     if (!body.ok) return body;
     const target: Target = { endpoint, url: url.value, body: body.value };
     return ok({
@@ -80,6 +83,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
       url: { label: 'URL', help: 'It may be a template.' },
       endpoint: { label: 'Endpoint', help: 'The name of an [[httppost]] section, in place of a URL.', isRare: true },
       headers: { label: 'Headers', isRare: true },
+      body: { label: 'Body', help: 'A template. Default: the event as JSON.', isRare: true },
       timeout: { label: 'Timeout', isRare: true },
       'capture-response': { label: 'Include the whole response in errors', isRare: true },
       'skip-ssl-verification': { label: 'Accept any certificate', isRare: true },
@@ -195,6 +199,16 @@ function eventTemplate(name: 'url' | 'body', source: string, zone: TimeZone): Re
   });
 }
 
+/** Unlike an endpoint's template, it has the names of a message's template, and levels are texts. */
+function ownBody(source: string, zone: TimeZone): Result<EventTemplate, string> {
+  const template = compileTemplate(source, { name: 'body', html: false, zone, functions: postFunctions });
+  if (!template.ok) return template;
+  return ok((event) => {
+    const rendered = renderTemplate(template.value, eventTemplateData(event, eventTextFields(event), 'text'));
+    return rendered.ok ? rendered : err(`failed to execute body template: ${rendered.error}`);
+  });
+}
+
 function render(
   event: AlertEvent,
   target: Target,
@@ -215,10 +229,13 @@ function render(
     timeoutMs: timeoutOf(options),
     tls: { ca: '', cert: '', key: '', isInsecure: options['skip-ssl-verification'] },
   };
-  const headers: Header[] =
-    endpoint === undefined ? [] : [...withLogin(request, endpoint).headers, ...Object.entries(endpoint.headers)];
+  const headers: Header[] = [];
+  if (options.body !== '')
+    headers.push(['Content-Type', parseJson(body.value).ok ? 'application/json' : 'text/plain; charset=utf-8']);
+  if (endpoint !== undefined)
+    headers.push(...withLogin(request, endpoint).headers, ...Object.entries(endpoint.headers));
   headers.push(...Object.entries(options.headers));
-  // As in Kapacitor 1.5.4, a body from a template has a Content-Type only if the user has set that header.
+  // As in Kapacitor 1.5.4, a body from an endpoint's template has a Content-Type only if the user has set that header.
   if (target.body === null) headers.push(['Content-Type', 'application/json']);
   if (memberId !== null) headers.push(['X-Kapacitor-Member', memberId]);
   return ok({ ...request, headers: withoutRepeats(headers) });
