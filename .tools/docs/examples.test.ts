@@ -1,9 +1,10 @@
 /** Saves the files that the guides show, and compares the results with the output that the guides print. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { consoleBlocks, readGuide, saveFiles } from '../../e2e/fixtures/guide-page.ts';
+import { runProjectTest } from '../../member/daemon/project-run/run-project-test.ts';
 import { checkFiles, filesBelow } from '../../member/shell/project/check-files.ts';
 import { hasPassed, runTestsIn } from '../../member/shell/script-tests/test-folder.ts';
 
@@ -30,6 +31,20 @@ test('the stream test and the batch test in script-tests.md pass as printed', as
     lines.push(`passed  ${name}, ${result.value.fired} alerts\n`);
   }
   expect(printed).toBe(`${lines.join('')}\n2 tests, all passed\n`);
+});
+
+test('the project in project-tests.md has no findings, passes, and fails as printed without until-ok', async () => {
+  const { folder, printed } = exampleOf('project-tests.md');
+  expect(checked(folder).flatMap(({ findings }) => findings)).toEqual([]);
+  const run = async () => (await runTestsIn(folder, expect.unreachable, { runProjectTest }).next()).value.result;
+  expect(await run()).toEqual({ ok: true, value: { fired: 4, missing: [], unexpected: [] } });
+  expect(printed).toContain('passed  tests/rack, 4 messages');
+  const pager = join(folder, 'handlers/pager.yaml');
+  writeFileSync(pager, readFileSync(pager, 'utf8').replace('until-ok: true', ''));
+  const [{ reason }] = (await run()).value.missing;
+  expect(readFileSync(join(import.meta.dirname, '../../resources/docs/guides/project-tests.md'), 'utf8')).toContain(
+    `  ${reason}\n`,
+  );
 });
 
 test('the script in check.md gets the warning that is printed', () => {

@@ -29,7 +29,7 @@ export interface UpCommand {
   readonly engine: Engine | undefined;
   readonly settings: readonly MemberSetting[] | undefined;
   /** The folder of scripts to follow. */
-  readonly project?: { readonly dir: string; readonly isTrusted: boolean };
+  readonly project?: { readonly dir: string; readonly isTrusted: boolean; readonly environment?: string | undefined };
   readonly ui: 'browser' | 'none';
   readonly isJson: boolean;
   readonly isDetached: boolean;
@@ -323,7 +323,8 @@ function upCommand(flags: Flags): Result<Command, string> {
   const ui = text('ui') ?? 'browser';
   if (ui !== 'browser' && ui !== 'none') return err(`--ui must be browser or none, not ${quoted(ui)}`);
   const [engine, project, isTrusted] = [text('engine'), text('project'), flags.values.has('trust')];
-  if (isTrusted && project === undefined) return err('--trust needs --project DIR');
+  const dependent = ['trust', 'env'].find((name) => flags.values.has(name));
+  if (dependent !== undefined && project === undefined) return err(`--${dependent} needs --project DIR`);
   return ok({
     kind: 'up',
     dir: text('dir') ?? null,
@@ -334,7 +335,7 @@ function upCommand(flags: Flags): Result<Command, string> {
     engine:
       engine === undefined ? undefined : engine === 'bundled' ? { kind: 'bundled' } : { kind: 'path', path: engine },
     settings: settings.length > 0 ? settings : undefined,
-    ...(project === undefined ? {} : { project: { dir: project, isTrusted } }),
+    ...(project === undefined ? {} : { project: { dir: project, isTrusted, environment: text('env') } }),
     ui,
     isJson: flags.values.has('json'),
     isDetached: flags.values.has('detach'),

@@ -1,12 +1,13 @@
 /** `kapacitor-lab backtest`: says how often a script would have paged somebody. It only reads. */
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, extname, resolve } from 'node:path';
-import type { BacktestJob, ScriptVersion } from '../../member/api/backtest.ts';
+import type { BacktestJob, HandlerFigures, ProjectJob, ScriptVersion } from '../../member/api/backtest.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import {
   emptyReport,
   incidentText,
   lengthText,
+  night,
   pageDifference,
   summarize,
   withNotice,
@@ -39,6 +40,8 @@ const listed = 10;
 /** Returns the exit code: 0 if the whole range was read. */
 export async function runBacktest(command: BacktestCommand, surroundings: Surroundings): Promise<number> {
   const { output } = surroundings;
+  if (statSync(command.script, { throwIfNoEntry: false })?.isDirectory() === true)
+    return runProject(command, surroundings);
   const job = await jobOf(command, surroundings);
   if (!job.ok) return refuse(job.error, output);
   const report = await follow(job.value, surroundings);
@@ -48,6 +51,54 @@ export async function runBacktest(command: BacktestCommand, surroundings: Surrou
     output.event({ event: 'backtest', ...facts, ...summary });
     output.text(reportText(report, summary, job.value.deployed !== null));
   }
+  return exitCode(report, output);
+}
+
+async function runProject(command: BacktestCommand, surroundings: Surroundings): Promise<number> {
+  const { output } = surroundings;
+  if (command.against !== null || command.dbrps.length > 0)
+    return refuse('--against and --dbrp are for one script. To compare two projects, run a backtest of each', output);
+  const job = { ...rangeOf(command), folder: resolve(command.script), environment: command.environment };
+  const sent = new Map<string, HandlerFigures>();
+  const report = await follow(job, surroundings, ({ handler, messages, paged }) => {
+    const before = sent.get(handler) ?? { handler, messages: 0, paged: [] };
+    sent.set(handler, { handler, messages: before.messages + messages, paged: before.paged.concat(paged) });
+    for (const { at, id } of paged) output.event({ event: 'page', handler, id, at: new Date(at).toISOString() });
+  });
+  if (report.reachedMs > report.fromMs) {
+    const handlers = [...sent.values()].map(handlerSummary);
+    const { changes: _changes, ...facts } = report;
+    output.event({ event: 'backtest', ...facts, handlers });
+    const rows = handlers.map(({ handler, pages, nightPages, messages, noisiest }) => [
+      handler,
+      ...[pages, nightPages, messages].map(String),
+      noisiest === null ? '' : `${noisiest.id} (${noisiest.pages})`,
+    ]);
+    const all = table([['Handler', 'pages', 'at night', 'all messages', 'noisiest ID'], ...rows]);
+    output.text(
+      [headline(report), rows.length === 0 ? 'The project has no handler that sends.' : all, ...remarks(report)].join(
+        '\n\n',
+      ),
+    );
+  }
+  return exitCode(report, output);
+}
+
+function handlerSummary({ handler, messages, paged }: HandlerFigures) {
+  const counts = new Map<string, number>();
+  for (const { id } of paged) counts.set(id, (counts.get(id) ?? 0) + 1);
+  const [noisiest = null] = Array.from(counts, ([id, pages]) => ({ id, pages })).sort((a, b) => b.pages - a.pages);
+  const hours = paged.map(({ at }) => new Date(at).getHours());
+  const nightPages = hours.filter((hour) => hour >= night.from || hour < night.to).length;
+  return { handler, pages: paged.length, nightPages, messages, noisiest };
+}
+
+function rangeOf({ influx, skipVerify, untilMs, lastMs }: BacktestCommand): Omit<ProjectJob, 'folder'> {
+  const toMs = untilMs ?? Math.floor(Date.now() / minuteMs) * minuteMs;
+  return { influx, skipVerify, fromMs: toMs - lastMs, toMs };
+}
+
+function exitCode(report: BacktestReport, output: Output): number {
   if (report.status === 'done') return 0;
   return refuse(
     `${report.error ?? 'cancelled'}${report.reachedMs > report.fromMs ? `. The figures end at ${timeText(report.reachedMs)}` : ''}`,
@@ -63,27 +114,21 @@ async function jobOf(command: BacktestCommand, surroundings: Surroundings): Prom
   if (!other.ok) return other;
   const deployed = other.value && { ...other.value, task: own.value.task };
   const draft = own.value.dbrps.length === 0 ? { ...own.value, dbrps: deployed?.dbrps ?? [] } : own.value;
-  const toMs = command.untilMs ?? Math.floor(Date.now() / minuteMs) * minuteMs;
-  return ok({
-    influx: command.influx,
-    skipVerify: command.skipVerify,
-    fromMs: toMs - command.lastMs,
-    toMs,
-    draft,
-    deployed,
-    project: resolve(command.script),
-  });
+  return ok({ ...rangeOf(command), draft, deployed, project: resolve(command.script) });
 }
 
 /** A task of a project may have its variables in a second file, or come from a template. */
 async function versionIn(
   file: string,
-  { dbrps }: BacktestCommand,
+  { dbrps, environment }: BacktestCommand,
   { programs }: Surroundings,
 ): Promise<Result<ScriptVersion, string>> {
   const [task, folder] = [basename(file, extname(file)), dirname(resolve(file))];
   const hasSettings = ['yaml', 'yml', 'json'].some((ending) => existsSync(resolve(folder, `${task}.${ending}`)));
-  const read = hasSettings ? await readProjectOnce(programs.scriptFiles, { file: resolve(file) }) : ok(null);
+  const read =
+    hasSettings || environment !== undefined
+      ? await readProjectOnce(programs.scriptFiles, { file: resolve(file), environment })
+      : ok(null);
   if (!read.ok) return read;
   const [found] = read.value?.files ?? [];
   if (found !== undefined) {
@@ -116,13 +161,18 @@ async function deployedVersion(
   return found.value === null ? err(`${api.ok ? api.value.shown : source} has no task ${task}`) : ok(found.value);
 }
 
-function follow(job: BacktestJob, { programs, output, interrupted }: Surroundings): Promise<BacktestReport> {
+function follow(
+  job: BacktestJob | ProjectJob,
+  { programs, output, interrupted }: Surroundings,
+  onSent: (figures: HandlerFigures) => void = () => undefined,
+): Promise<BacktestReport> {
   let report = emptyReport(job.fromMs);
   return new Promise<BacktestReport>((resolve) => {
     const cancel = followBacktest(programs.backtest, job, (notice) => {
       report = withNotice(report, notice);
       for (const change of notice.kind === 'progress' ? notice.changes : [])
         output.event({ event: 'alert', ...change, at: new Date(change.at).toISOString() });
+      for (const figures of notice.kind === 'progress' ? (notice.handlers ?? []) : []) onSent(figures);
       const percent = Math.floor((100 * (report.reachedMs - job.fromMs)) / (job.toMs - job.fromMs));
       showProgress(
         `${percent} %, at ${timeText(report.reachedMs)}, ${report.points.toLocaleString('en')} points. Ctrl C cancels.`,
@@ -152,12 +202,11 @@ function reportText(report: BacktestReport, summary: BacktestSummary, isCompared
   const rows = changed
     .slice(0, listed)
     .map((one) => [`  ${timeText(one.fromMs)}`, one.id, incidentText(one, isCompared)]);
-  const range = `${timeText(report.fromMs)} to ${timeText(report.reachedMs)}`;
   const title = isCompared
     ? `${lost} pages lost, ${gained} gained, ${missed} incidents missed`
     : `${incidents.length} incidents`;
   return [
-    `${range}: ${report.points.toLocaleString('en')} points from ${report.series} series. A page is a change to CRITICAL.`,
+    headline(report),
     section('In all', [
       figure('pages', ({ pages }) => pages),
       figure('pages at night, 22:00 to 07:00', ({ nightPages }) => nightPages),
@@ -177,7 +226,17 @@ function reportText(report: BacktestReport, summary: BacktestSummary, isCompared
           ),
         ]),
     `${title}${changed.length > listed ? `. The first ${listed}:` : ''}\n${table(rows)}`.trimEnd(),
-    ...report.gaps.slice(0, listed).map(({ fromMs, toMs }) => `No data from ${timeText(fromMs)} to ${timeText(toMs)}.`),
-    ...report.warnings,
+    ...remarks(report),
   ].join('\n\n');
+}
+
+function headline({ fromMs, reachedMs, points, series }: BacktestReport): string {
+  return `${timeText(fromMs)} to ${timeText(reachedMs)}: ${points.toLocaleString('en')} points from ${series} series. A page is a change to CRITICAL.`;
+}
+
+function remarks({ gaps, warnings }: BacktestReport): readonly string[] {
+  const silent = gaps
+    .slice(0, listed)
+    .map(({ fromMs, toMs }) => `No data from ${timeText(fromMs)} to ${timeText(toMs)}.`);
+  return [...silent, ...warnings];
 }

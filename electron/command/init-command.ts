@@ -24,6 +24,6 @@ export function runInit(dir: string, output: Output): number {
   }
   output.event({ event: 'initialized', dir, files: written });
   output.text(`Wrote these files to ${dir}:\n  ${written.join('\n  ')}`);
-  output.text(`\nRun their test with ${commandLine('kapacitor-lab', 'test', dir)}`);
+  output.text(`\nRun their tests with ${commandLine('kapacitor-lab', 'test', dir)}`);
   return 0;
 }

@@ -19,11 +19,11 @@ export const initFiles: Readonly<Record<string, string>> = {
 | \`tasks/\` | rules: a script, or a file that fills in a template. The file's name is the task's ID |
 | \`templates/\` | scripts that several tasks share |
 | \`handlers/\` | who is told |
-| \`tests/\` | data, and the alerts that it must raise |
+| \`tests/\` | data, and the alerts that it must raise or the messages that the handlers must send |
 | \`environments/\` | what differs between your clusters |
 
     kapacitor-lab check . --cluster
-    kapacitor-lab test .
+    kapacitor-lab test . --env prod --coverage
     export ALERT_URL=https://pager.example.com/hook
     kapacitor-lab plan . --env staging --to http://localhost:9092
     kapacitor-lab apply . --env staging --to http://localhost:9092
@@ -77,7 +77,10 @@ vars:
   'handlers/on_call.yaml': `topic: infra
 id: on_call
 kind: post
+match: level() == CRITICAL
 options:
+  # Once it has sent an alert, it also sends that alert's changes, until it recovers.
+  until-ok: true
   # plan and apply take this from the environment, and never print it.
   url: \${ALERT_URL}
 `,
@@ -92,6 +95,22 @@ alerts:
   'tests/cpu_high.lp': `cpu,cpu=cpu-total,host=web-01 usage_idle=60 1772445600000000000
 cpu,cpu=cpu-total,host=web-01 usage_idle=4 1772445660000000000
 cpu,cpu=cpu-total,host=web-01 usage_idle=55 1772445720000000000
+`,
+
+  'tests/on_call.test.yml': `# Runs all tasks and handlers, and lists everything that a handler must send.
+data: on_call.lp
+handlers:
+  infra/on_call:
+    - { time: 2026-03-02T10:01:00Z, level: CRITICAL, id: 'cpu:web-01', request: 'POST \${ALERT_URL}' }
+    - { time: 2026-03-02T10:02:00Z, level: OK, id: 'cpu:web-01' }
+    - { time: 2026-03-02T10:03:00Z, level: CRITICAL, id: 'mem:db-01' }
+    - { time: 2026-03-02T10:04:00Z, level: OK, id: 'mem:db-01' }
+`,
+
+  'tests/on_call.lp': `cpu,cpu=cpu-total,host=web-01 usage_idle=4 1772445660000000000
+cpu,cpu=cpu-total,host=web-01 usage_idle=55 1772445720000000000
+mem,host=db-01 used_percent=97 1772445780000000000
+mem,host=db-01 used_percent=60 1772445840000000000
 `,
 
   'environments/staging.yaml': `# For every task that has a var of this name.
@@ -153,7 +172,7 @@ ${install}
       - name: Check
         run: kapacitor-lab check . --cluster
       - name: Test
-        run: kapacitor-lab test .
+        run: kapacitor-lab test . --env staging && kapacitor-lab test . --env prod
 
   plan:
     needs: check

@@ -60,13 +60,13 @@ function plain<T>(answer: Answer<T>): Result<T, string> {
 }
 
 async function changed(
-  { folder, isTrusted, closes }: ProjectCommand,
+  { folder, isTrusted, closes, environment }: ProjectCommand,
   bridge: LabBridge,
 ): Promise<Result<ProjectState | null, string>> {
   if (closes) return plain(await bridge.request('project.close', null));
   const now = folder === null ? plain(await bridge.request('project.refresh', { isAll: false })) : ok(null);
-  const dir = folder ?? (now.ok && isTrusted ? now.value?.dir : undefined);
-  return dir === undefined ? now : plain(await bridge.request('project.open', { dir, isTrusted }));
+  const dir = folder ?? (now.ok && (isTrusted || environment !== undefined) ? now.value?.dir : undefined);
+  return dir === undefined ? now : plain(await bridge.request('project.open', { dir, isTrusted, environment }));
 }
 
 function fileFacts({

@@ -11,10 +11,14 @@ export function fileText({ kind, error, refusal, definedOn, keepsEarlier }: Proj
     : `on ${definedOn.length} ${definedOn.length === 1 ? 'member' : 'members'}`;
 }
 
-export function projectText({ dir, files, problem, isTrusted, ignored = [] }: ProjectState): string {
+export function projectText({ dir, files, problem, isTrusted, environment, ignored = [] }: ProjectState): string {
   const trust = isTrusted
     ? ''
     : '\nIts alerts go to the inbox, and it runs no programs, until you run kapacitor-lab project --trust.';
   const list = problem ?? table(files.map((file) => [`  ${file.path}`, fileText(file)]));
-  return [`The lab follows ${dir}.${trust}`, list, ...ignoredLines(ignored)].join('\n');
+  return [
+    `The lab follows ${dir}${environment === undefined ? '' : `, with the environment ${environment}`}.${trust}`,
+    list,
+    ...ignoredLines(ignored),
+  ].join('\n');
 }

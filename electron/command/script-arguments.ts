@@ -11,7 +11,9 @@ export interface HelperCommand {
 
 export interface BacktestCommand {
   readonly kind: 'backtest';
+  /** A script, or a project's folder. */
   readonly script: string;
+  readonly environment?: string | undefined;
   readonly influx: string;
   readonly lastMs: number;
   /** Null for now. */
@@ -29,6 +31,7 @@ export interface ProjectCommand {
   readonly dir: string | null;
   readonly folder: string | null;
   readonly isTrusted: boolean;
+  readonly environment?: string | undefined;
   readonly closes: boolean;
   /** For `export`: the connection to read instead of a lab. */
   readonly connection: string | null;
@@ -73,11 +76,12 @@ export function scriptCommand(name: Name, flags: Flags, environment: Environment
         ? `test takes only one folder; remove ${surplus}`
         : `${name} does not take ${surplus}; see kapacitor-lab help ${name}`,
     );
+  if (values.has('update') && values.has('watch')) return err('test takes either --update or --watch');
   if (name === 'init') return ok({ kind: name, folder: words[0] ?? '.', isJson: values.has('json') });
   if (name === 'backtest') return backtestCommand(flags, environment);
   if (name === 'project' || name === 'export') return projectCommand(name, flags, environment);
   const options = [...values].map(([option, given]) =>
-    ['for', 'junit'].includes(option) ? `--${option}=${given.at(-1)}` : `--${option}`,
+    ['for', 'junit', 'env'].includes(option) ? `--${option}=${given.at(-1)}` : `--${option}`,
   );
   const paths = ['--', ...(words.length === 0 ? ['.'] : words)];
   return ok(
@@ -98,11 +102,13 @@ function projectCommand(
     return err('export reads a server with --from, a connection or a lab; choose one');
   if (values.has('close') && (folder !== undefined || values.has('trust')))
     return err('project --close takes no folder and no --trust');
+  if (values.has('close') && values.has('env')) return err('project --close takes no --env');
   return ok({
     kind,
     dir: values.get('dir')?.at(-1) ?? null,
     folder: folder === undefined ? null : resolve(folder),
     isTrusted: values.has('trust'),
+    environment: values.get('env')?.at(-1),
     closes: values.has('close'),
     connection: values.get('connection')?.at(-1) ?? null,
     from: values.get('from')?.at(-1) ?? null,
@@ -139,6 +145,7 @@ function backtestCommand({ values, words: [script] }: Flags, environment: Enviro
   return ok({
     kind: 'backtest',
     script,
+    environment: text('env'),
     influx: influx.href,
     lastMs: Number(count) * (unitMs[unit] ?? 0),
     untilMs: until === undefined ? null : Date.parse(until),

@@ -124,7 +124,7 @@ async function supervise(command: UpCommand, folder: LabFolder, surroundings: Up
 /** Opens the folder, and from then on prints what becomes of each changed file. On failure, it stops the lab. */
 async function openProject({ project }: UpCommand, { lab }: OpenedHost, output: Output): Promise<boolean> {
   if (project === undefined) return true;
-  const opened = await lab.project.open(project.dir, project.isTrusted);
+  const opened = await lab.project.open(project.dir, project.isTrusted, project.environment);
   if (!opened.ok) {
     output.trouble(opened.error.message);
     await lab.stop();

@@ -59,6 +59,8 @@ export const options: Readonly<Record<string, Option>> = {
   close: option(null, 'stop following the folder, and remove its definitions from the members'),
   connection: option('NAME', 'read this saved connection instead of a lab'),
   watch: option(null, 'run the tests again whenever a file changes'),
+  coverage: option(null, 'list the rules and handlers that no test tries; the exit status is 1 if there are any'),
+  update: option(null, 'write the present results into the tests that fail'),
   junit: option('FILE', 'also write the results as JUnit XML'),
   cluster: option(null, 'several members will run the scripts'),
   check: option(null, 'change nothing; the exit status is 1 if a file is not formatted'),
@@ -141,6 +143,7 @@ export const commands = {
       'set',
       'project',
       'trust',
+      'env',
       'ui',
       'detach',
       'dry-run',
@@ -242,19 +245,19 @@ export const commands = {
   },
   init: {
     words: '[FOLDER]',
-    text: 'Write a small project: rules, a handler, a test, two environments and a GitHub workflow.',
+    text: 'Write a small project: rules, a handler, two tests, two environments and a GitHub workflow.',
     options: ['json'],
     more: ['It overwrites nothing.'],
   },
   test: {
     words: '[FOLDER]',
-    text: 'Run the tests saved beside scripts. The exit status is 0 if all alerts are as expected.',
-    options: ['watch', 'junit', 'json'],
+    text: 'Run the tests of scripts and of whole projects. The exit status is 0 if all alerts are as expected.',
+    options: ['env', 'coverage', 'update', 'watch', 'junit', 'json'],
     more: ['Without FOLDER, it runs the tests in the current folder and below. They need no lab.'],
   },
   check: {
     words: '[PATH …]',
-    text: 'Find errors and common traps in scripts. The exit status is 0 if there are none.',
+    text: 'Find errors and common traps in scripts and handlers. The exit status is 0 if there are none.',
     options: ['for', 'cluster', 'json'],
     meanings: forOriginal,
     more: ['A comment such as // check-ignore: alert-id turns off one warning for its file.'],
@@ -272,9 +275,9 @@ export const commands = {
     meanings: forOriginal,
   },
   backtest: {
-    words: 'SCRIPT --influx URL',
-    text: 'Show how often a script would have paged somebody. It only reads, and sends no alert.',
-    options: ['influx', 'last', 'until', 'against', 'dbrp', 'skipVerify', 'json'],
+    words: 'SCRIPT|FOLDER --influx URL',
+    text: 'Show how often a script, or each handler of a project, would have paged somebody. It only reads.',
+    options: ['influx', 'last', 'until', 'against', 'env', 'dbrp', 'skipVerify', 'json'],
     more: ['The login may also be in INFLUX_USERNAME and INFLUX_PASSWORD, or in INFLUX_TOKEN.'],
   },
   plan: {
@@ -298,8 +301,11 @@ export const commands = {
   project: {
     words: '[FOLDER]',
     text: 'Make the lab follow a folder of scripts, or show the state of its files.',
-    options: ['trust', 'close', 'lab', 'dir', 'json'],
-    more: ['Until you trust the folder, all alerts go to the inbox, and no program runs.'],
+    options: ['trust', 'env', 'close', 'lab', 'dir', 'json'],
+    more: [
+      'Until you trust the folder, all alerts go to the inbox, and no program runs.',
+      "The lab keeps its environment until you choose another one. --env '' chooses none.",
+    ],
   },
   export: {
     words: 'FOLDER',

@@ -28,7 +28,7 @@ export function withNotice(report: BacktestReport, notice: BacktestNotice): Back
   if (notice.kind === 'started') return { ...report, queries: notice.queries };
   if (notice.kind === 'done') return { ...report, status: 'done', warnings: notice.warnings };
   if (notice.kind === 'failed') return { ...report, status: 'failed', error: notice.message };
-  const { kind: _kind, changes, gaps, ...counts } = notice;
+  const { kind: _kind, changes, gaps, handlers: _handlers, ...counts } = notice;
   return { ...report, ...counts, changes: report.changes.concat(changes), gaps: report.gaps.concat(gaps) };
 }
 

@@ -17,6 +17,8 @@ export const projectState = z.object({
   name: z.string(),
   /** Until the user trusts the folder, every alert goes to the inbox and no program runs. */
   isTrusted: z.boolean(),
+  /** The file in `environments/` whose values the lab uses, without its ending. */
+  environment: z.string().optional(),
   /** If false, changes to the files are shown, but not sent to the members. */
   isFollowed: z.boolean(),
   /** True while files are being sent to the members. */

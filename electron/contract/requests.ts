@@ -63,7 +63,17 @@ const apiAnswer = z.object({ status: z.number().int(), body: z.string() });
 /** Line protocol as it was written to one database. */
 const recentWrite = z.object({ db: z.string(), rp: z.string(), lines: z.string() });
 
-const testAlert = z.object({ time: z.string(), level: z.string(), id: z.string(), message: z.string().nullable() });
+const testAlert = z.object({
+  time: z.string(),
+  level: z.string(),
+  id: z.string(),
+  message: z.string().nullable(),
+  /** Only in the results of a project's test (see `TestAlert`). */
+  handler: z.string().optional(),
+  index: z.number().optional(),
+  reason: z.string().optional(),
+  request: z.array(z.string()).optional(),
+});
 
 /** The calls that read all definitions from every member of a remote cluster. */
 const longComparison = z.enum(['rollout.compare', 'align.compare']);
@@ -407,7 +417,11 @@ export const requests = {
   /** Lists the subfolders of a folder on this computer. Null is the user's home folder. */
   'project.browse': call(z.object({ dir: folderPath.nullable() }), folderListing, false),
   /** Makes the lab follow this folder. To trust the open folder, open it again with `isTrusted`. */
-  'project.open': call(z.object({ dir: folderPath, isTrusted: z.boolean() }), projectState, true),
+  'project.open': call(
+    z.object({ dir: folderPath, isTrusted: z.boolean(), environment: z.string().max(200).optional() }),
+    projectState,
+    true,
+  ),
   'project.close': call(nothing, nothing, true),
   'project.follow': call(z.object({ isOn: z.boolean() }), nothing, true),
   /** Sends again what a member has refused, or with `isAll` whatever differs on a member. */

@@ -40,7 +40,7 @@ export async function readPlanSource(
 export async function preparePlan(
   source: PlanSource,
   reached: readonly ReachedMember[],
-  programs: Pick<Programs, 'checkScripts'>,
+  programs: Pick<Programs, 'checkScripts' | 'backtest'>,
   work: LongWork | undefined,
 ): Promise<Result<Plan, string>> {
   const compared = await comparePlan(source, reached, work);

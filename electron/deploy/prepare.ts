@@ -38,7 +38,7 @@ interface Prepared extends Omit<CheckedRollout, 'alerts'>, Pick<RolloutOptions, 
 
 interface Source {
   readonly lab: LabFolder;
-  readonly programs: Pick<Programs, 'resources' | 'checkScripts' | 'scriptFiles'>;
+  readonly programs: Pick<Programs, 'resources' | 'checkScripts' | 'backtest' | 'scriptFiles'>;
   readonly connection: string;
   /** Where the cluster's last rollout is kept. */
   readonly lastFile: string;

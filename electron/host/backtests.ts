@@ -8,6 +8,7 @@ import {
   historySample,
   type BacktestJob,
   type BacktestNotice,
+  type ProjectJob,
 } from '../../member/api/backtest.ts';
 import { parseJson } from '../../member/base/text-checks.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
@@ -18,7 +19,7 @@ import { HostFailure } from './host-failure.ts';
 /** The last notice is `done` or `failed`. Returns a function that cancels the backtest, after which no notice comes. */
 export function followBacktest(
   program: string,
-  job: BacktestJob,
+  job: BacktestJob | ProjectJob,
   listener: (notice: BacktestNotice) => void,
 ): () => void {
   const child = spawn(process.execPath, [program], { env: childEnvironment(), windowsHide: true });

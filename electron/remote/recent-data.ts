@@ -1,5 +1,5 @@
 /** The points that InfluxDB has recently sent to a remote cluster's members. Database access is read-only. */
-import { err, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import type { RecentWrite } from '../contract/requests.ts';
 import { recentInInflux } from '../lab/data/influx-recent.ts';
 import { readSections } from '../deploy/server/overrides.ts';
@@ -10,6 +10,12 @@ import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
  * member's API reveals InfluxDB's address but not the credentials.
  */
 export async function recentElsewhere(api: KapacitorApi, seconds: number): Promise<Result<RecentWrite[], string>> {
+  const influx = await influxOf(api);
+  return influx.ok ? recentInInflux(influx.value, seconds) : influx;
+}
+
+/** The address of the InfluxDB that a remote member uses, if it needs no login. */
+export async function influxOf(api: KapacitorApi): Promise<Result<string, string>> {
   const answer = await api.call('GET', '/config');
   if (!answer.ok) return answer;
   const { body } = answer.value;
@@ -26,5 +32,5 @@ export async function recentElsewhere(api: KapacitorApi, seconds: number): Promi
   const url = new URL(first);
   // In the member's configuration, `localhost` means the member's machine, not ours, so use the member's host name.
   if (/^(localhost|127\.[\d.]+|\[::1\])$/.test(url.hostname)) url.hostname = new URL(api.shown).hostname;
-  return recentInInflux(url.href, seconds);
+  return ok(url.href);
 }

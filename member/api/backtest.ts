@@ -26,6 +26,18 @@ export const backtestJob = z.object({
 /** Asks for the data itself instead of the alerts. Only series with these tags are read. */
 export const sampleJob = backtestJob.extend({ tags: z.record(z.string(), z.string()) });
 
+/** Asks what each handler of a project would have sent. */
+export const projectJob = backtestJob
+  .pick({ influx: true, skipVerify: true, fromMs: true, toMs: true })
+  .extend({ folder: z.string(), environment: z.string().optional() });
+
+/** `paged` has the messages that are a change to CRITICAL. */
+const handlerFigures = z.object({
+  handler: z.string(),
+  messages: z.number(),
+  paged: z.array(z.object({ at: z.number(), id: z.string() })),
+});
+
 export const historySample = z.object({
   writes: z.array(z.object({ db: z.string(), rp: z.string(), lines: z.string() })),
   /** For a batch script: the answers to each query, one batch per line. */
@@ -62,6 +74,8 @@ const progress = z.object({
   /** The changes and the gaps in the data since the previous report. */
   changes: z.array(levelChange),
   gaps: z.array(z.object({ fromMs: z.number(), toMs: z.number() })),
+  /** For a project: what each handler has sent since the previous report. */
+  handlers: z.array(handlerFigures).optional(),
 });
 
 export const backtestNotice = z.discriminatedUnion('kind', [
@@ -74,6 +88,8 @@ export const backtestNotice = z.discriminatedUnion('kind', [
 export type ScriptVersion = z.infer<typeof scriptVersion>;
 export type BacktestJob = z.infer<typeof backtestJob>;
 export type BacktestEstimate = z.infer<typeof backtestEstimate>;
+export type ProjectJob = z.infer<typeof projectJob>;
+export type HandlerFigures = z.infer<typeof handlerFigures>;
 export type SampleJob = z.infer<typeof sampleJob>;
 export type HistorySample = z.infer<typeof historySample>;
 export type LevelChange = z.infer<typeof levelChange>;

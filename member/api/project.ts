@@ -20,6 +20,8 @@ export const projectFile = z.object({
   error: z.string().nullable(),
   /** For a test: the paths of its script and data, relative to the project's folder. */
   uses: z.array(z.string()),
+  /** True for a test of the whole project. It uses no script, only data. */
+  testsProject: z.boolean().optional(),
   /** For a test: changes whenever its data or the project's `sideload` files do. */
   stamp: z.string().optional(),
   /** For a task that is on only some members: patterns for their names or addresses. */

@@ -2,11 +2,14 @@
 /**
  * Runs a backtest for `kapacitor-lab` and the window, which don't include the task engine. It reads the job from
  * standard input, so that no password appears in the list of processes, and prints one notice per line. A job with
- * `tags` asks for a sample of the data instead, and `--estimate` for its size.
+ * `tags` asks for a sample of the data instead, and `--estimate` for its size. One with `folder` runs a whole project.
+ * `--trial` tries a batch task's queries for a plan.
  */
 import { text } from 'node:stream/consumers';
-import type { BacktestJob, SampleJob } from '../api/backtest.ts';
+import type { BacktestJob, ProjectJob, SampleJob } from '../api/backtest.ts';
 import { errorText } from '../base/error-text.ts';
+import { backtestProject } from '../daemon/project-run/backtest-project.ts';
+import { tryQueries } from '../shell/backtest/query-trial.ts';
 import { backtest, estimate, historySample } from '../shell/backtest/backtest.ts';
 import { InfluxHistory } from '../shell/backtest/influx-history.ts';
 import { systemAuthorities } from '../shell/outgoing/authorities.ts';
@@ -16,12 +19,14 @@ function print(value: unknown): void {
 }
 
 async function main(): Promise<void> {
-  const job = JSON.parse(await text(process.stdin)) as BacktestJob | SampleJob;
+  const job = JSON.parse(await text(process.stdin)) as BacktestJob | SampleJob | ProjectJob;
   const influx = new InfluxHistory(job.influx, () =>
     systemAuthorities.addedTo({ rejectUnauthorized: !job.skipVerify }),
   );
   try {
-    if ('tags' in job) print(await historySample(job, influx));
+    if ('folder' in job) for await (const notice of backtestProject(job, influx)) print(notice);
+    else if (process.argv.includes('--trial')) print(await tryQueries(job, influx));
+    else if ('tags' in job) print(await historySample(job, influx));
     else if (process.argv.includes('--estimate')) print(await estimate(job, influx));
     else for await (const notice of backtest(job, influx)) print(notice);
   } finally {

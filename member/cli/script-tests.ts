@@ -1,25 +1,35 @@
 #!/usr/bin/env node
 /**
- * Runs the tests in a folder: `script-tests.js FOLDER [--json] [--watch] [--junit FILE] [--current]`. With `--current`,
+ * Runs the tests in a folder: `script-tests.js FOLDER [--json] [--watch] [--junit FILE] [--env NAME]
+ * [--coverage] [--update] [--current]`. With `--current`,
  * standard input has the `CurrentScripts` as JSON. `kapacitor-lab test` runs this as a separate program, because the
  * lab's own program does not include the task engine. The exit status is 0 if all tests passed, otherwise 1.
  * `script-tests.js TEST --data` prints one test's data instead, for *Try*.
  */
-import { writeFile } from 'node:fs/promises';
+import fs from 'node:fs';
+import { rename, writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { errorText } from '../base/error-text.ts';
+import { readTextFile } from '../base/text-file.ts';
+import { untested } from '../daemon/project-run/coverage.ts';
+import { runProjectTest } from '../daemon/project-run/run-project-test.ts';
+import { runnableProject } from '../shell/project/runnable-project.ts';
 import { junitReport } from '../shell/script-tests/junit-report.ts';
 import {
   folderStamp,
   hasPassed,
+  projectAround,
   readTest,
   runTestsIn,
   type CurrentScripts,
   type FinishedTest,
+  type TestOptions,
 } from '../shell/script-tests/test-folder.ts';
-import type { TestAlert } from '../tasks/script-tests/script-test.ts';
+import { withSentMessages } from '../tasks/script-tests/project-test.ts';
+import { withExpectedAlerts, type TestAlert } from '../tasks/script-tests/script-test.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -29,6 +39,9 @@ const { values, positionals } = parseArgs({
     junit: { type: 'string' },
     current: { type: 'boolean' },
     data: { type: 'boolean' },
+    env: { type: 'string' },
+    coverage: { type: 'boolean' },
+    update: { type: 'boolean' },
   },
 });
 const [folder = '.'] = positionals;
@@ -49,8 +62,12 @@ async function main(): Promise<number> {
 
 async function runAll(current: CurrentScripts): Promise<number> {
   const tests: FinishedTest[] = [];
-  for await (const test of runTestsIn(folder, warnSkipped, current)) {
+  const options = { ...current, environment: values.env, runProjectTest };
+  let updated = 0;
+  for await (const ran of runTestsIn(folder, warnSkipped, options)) {
+    const test = values.update === true ? await update(ran, options) : ran;
     tests.push(test);
+    if (test !== ran) updated++;
     process.stdout.write(values.json === true ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test) + warningsOf(test));
   }
   if (tests.length === 0 && values.current !== true)
@@ -58,8 +75,42 @@ async function runAll(current: CurrentScripts): Promise<number> {
   const failed = tests.filter(({ result }) => !hasPassed(result)).length;
   if (values.junit !== undefined) await writeFile(values.junit, junitReport(tests, textOf));
   if (values.json !== true)
-    process.stdout.write(`\n${amount(tests.length, 'test')}, ${failed === 0 ? 'all passed' : `${failed} failed`}\n`);
-  return failed === 0 ? 0 : 1;
+    process.stdout.write(
+      `\n${amount(tests.length, 'test')}, ${updated === 0 ? '' : `${updated} updated, `}${failed === 0 ? 'all passed' : `${failed} failed`}\n`,
+    );
+  const isCovered = values.coverage !== true || printCoverage(tests);
+  return failed === 0 && isCovered ? 0 : 1;
+}
+
+/** Prints what has changed, makes the test expect the present results, and runs it again. */
+async function update(test: FinishedTest, options: TestOptions): Promise<FinishedTest> {
+  const { name, file, result, isOfProject } = test;
+  if (!result.ok || hasPassed(result)) return test;
+  const before = readTextFile(fs, file, { syntax: 'yaml' }).text;
+  const after = (isOfProject ? withSentMessages : withExpectedAlerts)(before, result.value);
+  await writeFile(`${file}.part`, after, { mode: fs.statSync(file).mode });
+  await rename(`${file}.part`, file);
+  const told = JSON.stringify({ ...jsonOf(test), event: 'updated' });
+  process.stdout.write(values.json === true ? `${told}\n` : textOf(test).replace(/^.*/, () => `updated ${name}`));
+  for await (const again of runTestsIn(folder, () => undefined, { ...options, only: [resolve(file)] })) return again;
+  return test;
+}
+
+/** Returns true if the tests leave nothing out. */
+function printCoverage(tests: readonly FinishedTest[]): boolean {
+  const project = runnableProject(projectAround(folder, folder), { environment: values.env });
+  if (!project.ok) throw new Error(project.error);
+  const passed = tests.flatMap(({ result, exercised }) => (hasPassed(result) && exercised ? [exercised] : []));
+  const { neverFire, neverRecover, handlers } = untested(project.value, passed);
+  const lines = [
+    ...neverFire.map((task) => `No passing test makes the rule ${task} fire.`),
+    ...neverRecover.map((task) => `No passing test makes the rule ${task} recover.`),
+    ...handlers.map((handler) => `No passing test expects a message from the handler ${handler}.`),
+  ];
+  const event = { event: 'coverage', time: new Date().toISOString(), neverFire, neverRecover, handlers };
+  const words = lines.join('\n') || 'Every rule fires and recovers in a test, and every handler sends in one.';
+  process.stdout.write(`${values.json === true ? JSON.stringify(event) : words}\n`);
+  return lines.length === 0;
 }
 
 /** The data is sent to the window in one message. */
@@ -91,25 +142,31 @@ function warningsOf({ name, result, warnings }: FinishedTest): string {
   return warnings.map((warning) => (hasPassed(result) ? `warning: ${name}: ${warning}\n` : `  ${warning}\n`)).join('');
 }
 
-function jsonOf(test: FinishedTest): unknown {
+function jsonOf(test: FinishedTest): object {
   const { name, result, warnings } = test;
   const found = result.ok ? { error: null, ...result.value } : { error: result.error };
   return { event: 'test', time: new Date().toISOString(), name, passed: hasPassed(result), ...found, warnings };
 }
 
-function textOf({ name, result }: FinishedTest): string {
+function textOf({ name, result, isOfProject }: FinishedTest): string {
   if (!result.ok) return `FAILED  ${name}: ${result.error}\n`;
   const { fired, missing, unexpected } = result.value;
-  if (missing.length + unexpected.length === 0) return `passed  ${name}, ${amount(fired, 'alert')}\n`;
+  if (missing.length + unexpected.length === 0)
+    return `passed  ${name}, ${amount(fired, isOfProject ? 'message' : 'alert')}\n`;
+  const [lacks, adds] = isOfProject
+    ? ['- expected, not sent', '+ sent, not expected']
+    : ['- expected, did not fire', '+ fired, not expected   '];
   const rows = [
-    ...missing.map((alert) => ({ alert, sign: '- expected, did not fire' })),
-    ...unexpected.map((alert) => ({ alert, sign: '+ fired, not expected   ' })),
+    ...missing.map((alert) => ({ alert, sign: lacks })),
+    ...unexpected.map((alert) => ({ alert, sign: adds })),
   ].toSorted((a, b) => (a.alert.time < b.alert.time ? -1 : a.alert.time > b.alert.time ? 1 : 0));
   return `FAILED  ${name}\n${rows.map(({ alert, sign }) => `  ${sign}  ${lineOf(alert)}\n`).join('')}`;
 }
 
-function lineOf({ time, level, id, message }: TestAlert): string {
-  return `${time}  ${level.padEnd(8)}  ${id}${message === null ? '' : `  "${message}"`}`;
+function lineOf({ time, level, id, message, handler, reason }: TestAlert): string {
+  const parts = [handler ?? '', time, level.padEnd(8), id, message === null ? '' : `"${message}"`];
+  const line = parts.filter((part) => part !== '').join('  ');
+  return reason === undefined ? line : `${line.trimEnd()}\n${reason.replace(/^/gm, '      ')}`;
 }
 
 function amount(count: number, noun: string): string {

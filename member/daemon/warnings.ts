@@ -1,4 +1,5 @@
 /** A member's warnings and health problems, for operators and monitoring tools. */
+import type { AlertHandlers } from '../shell/handlers/alert-handlers.ts';
 import type { MemberConfig } from '../config/config.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { isLoopback, parseListenAddress } from '../shell/network/listen-address.ts';
@@ -24,6 +25,7 @@ interface WarningParts {
   readonly memory: MemoryLimiter;
   readonly member: Member;
   readonly tasks: Pick<TaskApi, 'catalog' | 'view'>;
+  readonly handlers: Pick<AlertHandlers, 'obstacle'>;
   readonly live: LiveConfig;
   readonly keepers: InfluxKeepers;
   readonly load: LoadService | null;
@@ -59,6 +61,7 @@ function ownWarnings(parts: WarningParts): readonly Warning[] {
   const texts = [
     ...healthProblems(parts),
     ...member.warnings(),
+    ...handlerWarnings(parts),
     ...mistakes,
     ...(tasks.catalog().tasks.size === 0 ? leftBehind(options.store.boltPath) : []),
     ...parts.intake.unread.warnings(),
@@ -71,6 +74,14 @@ function ownWarnings(parts: WarningParts): readonly Warning[] {
     ...texts.map((text) => ({ text, subjects: [subjectOf(text)] })),
     ...taskWarnings(tasks.catalog().tasks.values(), tasks.view.runner),
   ];
+}
+
+/** Otherwise the first sign would be a lost page. */
+function handlerWarnings({ member, handlers }: WarningParts): readonly string[] {
+  return member.handlers.all().flatMap((spec) => {
+    const reason = handlers.obstacle(spec);
+    return reason === null ? [] : [`the handler ${spec.id} of topic ${spec.topic} can't send, because ${reason}`];
+  });
 }
 
 /** A member that has replaced an original looks healthy, although it runs none of the original's tasks. */

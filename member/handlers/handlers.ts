@@ -247,7 +247,7 @@ function shown(problem: string, secrets: readonly string[]): string {
 }
 
 /** Caches the prepared handlers for one environment, so that each definition is prepared only once. */
-class Preparation {
+export class Preparation {
   readonly environment: HandlerEnvironment;
   readonly #prepared = new WeakMap<HandlerSpec, Result<RunnableHandler, string>>();
 

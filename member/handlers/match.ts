@@ -83,7 +83,12 @@ function compile(text: string, runtime: MatchRuntime): Result<Matcher, string> {
   const lambda = parseLambda(text);
   if (!lambda.ok) return err(`invalid match expression: ${lambda.error.message}`);
   if (lambda.value.expression === undefined) return err('invalid match expression: it is empty');
-  const program = LambdaProgram.compile(withLevels(lambda.value.expression), {
+  return compileExpression(lambda.value.expression, runtime);
+}
+
+/** For a whole `match` or a part of one. Unlike `compileMatch`, it has no limit on its work. */
+export function compileExpression(expression: Node, runtime: MatchRuntime): Result<Matcher, string> {
+  const program = LambdaProgram.compile(withLevels(expression), {
     rowFunctions: new Set(Object.keys(rowFunctions)),
     zone: runtime.zone.offset,
     backEnd: runtime.backEnd,

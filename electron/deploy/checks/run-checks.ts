@@ -4,7 +4,8 @@ import { loadedList, type LoadedDefinition } from '../../../member/api/loaded.ts
 import { loadedPath } from '../../../member/api/paths.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
-import { recentElsewhere } from '../../remote/recent-data.ts';
+import { sendingChecks } from './sending-checks.ts';
+import { influxOf, recentElsewhere } from '../../remote/recent-data.ts';
 import { runChecker } from './checker.ts';
 import { OpenAlerts } from './open-alerts.ts';
 import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
@@ -47,9 +48,9 @@ export async function readMembers(
 export async function checkedRollout(
   changes: readonly Change[],
   read: readonly ReadMember[],
-  programs: Pick<Programs, 'checkScripts'>,
+  programs: Pick<Programs, 'checkScripts' | 'backtest'>,
 ): Promise<Result<CheckedRollout, string>> {
-  const checked = await checkChanges(await withReplacements(changes, read), read, programs.checkScripts);
+  const checked = await checkChanges(await withReplacements(changes, read), read, programs);
   if (!checked.ok) return checked;
   const steps = checked.value.flatMap((change) => change.steps);
   const alerts = new OpenAlerts(read, programs.checkScripts);
@@ -77,13 +78,13 @@ async function withReplacements(changes: readonly Change[], members: readonly Re
 }
 
 /**
- * Adds the check results to each change. `program` is the path of a helper that compiles the scripts in a child
- * process, because this process does not include the TICKscript engine.
+ * Adds the check results to each change. Helpers compile and try the scripts in child
+ * processes, because this process does not include the TICKscript engine.
  */
 async function checkChanges(
   changes: readonly Change[],
   members: readonly ReadMember[],
-  program: string,
+  { checkScripts: program, backtest }: Pick<Programs, 'checkScripts' | 'backtest'>,
 ): Promise<Result<readonly Change[], string>> {
   // The same change can result in a different script or different variables on each member. Compile each distinct
   // version once.
@@ -109,6 +110,7 @@ async function checkChanges(
       );
   const tried = await tryOnRecentData(changes, members, program);
   if (!tried.ok) return tried;
+  const [queried, sending] = [await tryQueries(changes, members, backtest), await sendingChecks(changes, members)];
   const loaded = new Map(
     await Promise.all(members.map(async (member) => [member.name, await loadedBy(member)] as const)),
   );
@@ -116,6 +118,8 @@ async function checkChanges(
     withChecks(change, [
       ...(found.get(change) ?? []),
       ...(tried.value.get(change) ?? []),
+      ...(queried.get(change) ?? []),
+      ...(sending.get(change) ?? []),
       ...loadChecks(change, loaded),
     ]),
   );
@@ -152,6 +156,35 @@ async function releaseOf({ api }: ReadMember): Promise<'1.5' | '1.8' | null> {
   return /^v?1\.([6-9]|\d\d)/.test(data?.version ?? '') ? '1.8' : '1.5';
 }
 
+function changedTasks(changes: readonly Change[], type: 'stream' | 'batch') {
+  return changes.flatMap((change) => {
+    const [step] = change.steps;
+    const { had, wanted } = step ?? { had: null, wanted: null };
+    if (step === undefined || !isTask(wanted) || wanted.type !== type || riskOf(step) === 'disables') return [];
+    return [{ change, before: isTask(had) ? cleaned(had) : null, after: cleaned(wanted) }];
+  });
+}
+
+/** Runs the queries of each changed batch task on the cluster's InfluxDB, if that can be read. */
+async function tryQueries(
+  changes: readonly Change[],
+  [first]: readonly ReadMember[],
+  program: string,
+): Promise<ReadonlyMap<Change, readonly RolloutCheck[]>> {
+  const tasks = changedTasks(changes, 'batch');
+  const checks = new Map<Change, readonly RolloutCheck[]>();
+  if (first === undefined || tasks.length === 0) return checks;
+  const [influx, toMs] = [await influxOf(first.api), Date.now()];
+  for (const { change, before, after } of tasks) {
+    const [draft, deployed] = [after, before].map((one) => one && { ...one, task: change.id });
+    const job = { influx: influx.ok && influx.value, skipVerify: false, fromMs: toMs, toMs, draft, deployed };
+    const tried = influx.ok ? await runChecker(answerSchema.element, [program, '--trial'], job) : influx;
+    const text = `It was not tried on the cluster's data, because ${tried.ok ? '' : tried.error}.`;
+    checks.set(change, [{ of: 'data', ...(tried.ok ? tried.value : { result: 'unknown', text }) }]);
+  }
+  return checks;
+}
+
 const recentSeconds = 120;
 
 /** Tries each changed stream task on the points in the cluster's InfluxDB, if those can be read. */
@@ -160,12 +193,7 @@ async function tryOnRecentData(
   [first]: readonly ReadMember[],
   program: string,
 ): Promise<Result<ReadonlyMap<Change, readonly RolloutCheck[]>, string>> {
-  const tasks = changes.flatMap((change) => {
-    const [step] = change.steps;
-    const { had, wanted } = step ?? { had: null, wanted: null };
-    if (step === undefined || !isTask(wanted) || wanted.type !== 'stream' || riskOf(step) === 'disables') return [];
-    return [{ change, before: isTask(had) ? cleaned(had) : null, after: cleaned(wanted) }];
-  });
+  const tasks = changedTasks(changes, 'stream');
   if (first === undefined || tasks.length === 0) return ok(new Map());
   const recent = await recentElsewhere(first.api, recentSeconds);
   if (!recent.ok) {

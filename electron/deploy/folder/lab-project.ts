@@ -56,7 +56,7 @@ export class LabProject {
   }
 
   get state(): ProjectState | null {
-    const { dir, isTrusted, isFollowed } = this.record;
+    const { dir, isTrusted, isFollowed, environment } = this.record;
     if (dir === null) return null;
     const { isBusy, problem, ignored } = this;
     return {
@@ -64,6 +64,7 @@ export class LabProject {
       name: basename(dir),
       isTrusted,
       isFollowed,
+      ...(environment === undefined ? {} : { environment }),
       isBusy,
       problem,
       ignored,
@@ -78,19 +79,25 @@ export class LabProject {
     return () => this.listeners.delete(listener);
   }
 
-  /** Opening the same folder again keeps the trust that it has. */
-  open(wanted: string, trusts: boolean): Promise<Done> {
+  /** Opening the same folder again keeps its trust, and its environment unless one is given. An empty name means none. */
+  open(wanted: string, trusts: boolean, given?: string): Promise<Done> {
     const dir = fullPath(wanted);
-    return this.change(['project', dir, ...(trusts ? ['--trust'] : [])], async (running) => {
+    const flags = [...(trusts ? ['--trust'] : []), ...(given === undefined ? [] : ['--env', given])];
+    return this.change(['project', dir, ...flags], async (running) => {
       const stamp = folderStamp(dir);
       if (!stamp.ok) return failure('not-found', stamp.error);
       const isSame = this.record.dir === dir;
       const isTrusted = trusts || (isSame && this.record.isTrusted);
+      const environment = (given ?? (isSame ? this.record.environment : '')) || undefined;
+      const read =
+        given === undefined || environment === undefined ? null : await this.reader.read({ dir, environment });
+      if (read?.ok === false) return failure('not-found', read.error);
       const refusal = this.awayRefusal(isSame, isTrusted);
       if (refusal !== null) return refusal;
       const removed = isSame ? ok(undefined) : await this.removeAll();
       const guarded = removed.ok ? await this.guard(running, isTrusted) : removed;
-      if (guarded.ok) await this.keep({ dir, isTrusted, isFollowed: true });
+      if (environment !== this.record.environment) this.seen = nothingSeen;
+      if (guarded.ok) await this.keep({ dir, isTrusted, isFollowed: true, environment });
       return guarded;
     });
   }
@@ -204,7 +211,7 @@ export class LabProject {
     if (isChanged) {
       await pause(settleMs);
       if (!isDeepStrictEqual(folderStamp(dir), stamp)) return this.look();
-      const read = stamp.ok ? await this.reader.read({ dir }) : stamp;
+      const read = stamp.ok ? await this.reader.read({ dir, environment: this.record.environment }) : stamp;
       this.problem = read.ok ? null : read.error;
       if (read.ok) [this.files, this.ignored] = [read.value.files, read.value.ignored];
     }

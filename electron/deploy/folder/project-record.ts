@@ -14,6 +14,7 @@ const recordSchema = z.object({
   dir: z.string().nullable(),
   isTrusted: z.boolean(),
   isFollowed: z.boolean(),
+  environment: z.string().optional(),
   /** The last version of each file that a member has accepted, by path. */
   good: z.record(z.string(), definition),
   /** Definitions whose files are gone, and that some member may still have. */
@@ -22,7 +23,14 @@ const recordSchema = z.object({
 
 export type ProjectRecord = z.infer<typeof recordSchema>;
 
-export const noProject: ProjectRecord = { dir: null, isTrusted: false, isFollowed: true, good: {}, gone: [] };
+export const noProject: ProjectRecord = {
+  dir: null,
+  isTrusted: false,
+  isFollowed: true,
+  environment: undefined,
+  good: {},
+  gone: [],
+};
 
 const fileIn = (labDir: string): string => join(labDir, 'project.json');
 

@@ -23,8 +23,8 @@ export function projectCalls(lab: Lab): CallGroup<'project'> {
   };
   return {
     'project.browse': browse,
-    'project.open': async ({ dir, isTrusted }) => {
-      valueOf(await project.open(dir, isTrusted));
+    'project.open': async ({ dir, isTrusted, environment }) => {
+      valueOf(await project.open(dir, isTrusted, environment));
       return opened();
     },
     'project.close': async () => valueOf(await project.close()) ?? null,

@@ -46,7 +46,9 @@ export function testCalls(lab: Lab): CallGroup<'tests'> {
     },
     'tests.run': async (current) => {
       const folder = lab.project.state?.dir ?? lab.plan.dir;
-      const printed = await outputOf([lab.programs.scriptTests, folder, '--json', '--current'], current ?? {});
+      const environment = lab.project.state?.environment;
+      const flags = ['--json', '--current', ...(environment === undefined ? [] : [`--env=${environment}`])];
+      const printed = await outputOf([lab.programs.scriptTests, folder, ...flags], current ?? {});
       if (!printed.ok) throw new HostFailure('refused', printed.error);
       const lines = printed.value.split('\n').filter((line) => line !== '');
       return { tests: lines.map((line) => testResult.parse(JSON.parse(line))) };

@@ -31,6 +31,7 @@ export function handlersApi(cluster: ClusterLink, alerts: AlertsLink): HandlersA
       });
     });
   return {
+    all: () => cluster.core.handlers(),
     list: (topic) => cluster.core.handlers().filter((handler) => handler.topic === topic),
     get: (topic, id) => cluster.core.handlers().find((handler) => handler.topic === topic && handler.id === id),
     create: async (spec) => withSpec(spec, await change(spec.topic, { kind: 'create', definition: spec })),

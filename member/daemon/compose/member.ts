@@ -122,6 +122,7 @@ export interface TopicsApi {
  * message is the complete text for the HTTP response.
  */
 export interface HandlersApi {
+  all(): readonly HandlerSpec[];
   /** Sorted by ID. Empty for an unknown topic. */
   list(topic: string): readonly HandlerSpec[];
   get(topic: string, id: string): HandlerSpec | undefined;

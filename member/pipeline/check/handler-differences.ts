@@ -1,4 +1,5 @@
 /** Finds what a release of the original Kapacitor would refuse in a handler, or send differently (conformance.md). */
+import { newerOption } from '../../handlers/newer-options.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { recordOf, textOf, type JsonObject } from '../../handlers/json-parts.ts';
@@ -52,6 +53,8 @@ export function handlerDifferences(
   const given = recordOf(options);
   const isUnknown = kind === 'group' || (original === '1.5' && laterKinds.includes(kind));
   if (isUnknown) return [refused(original, span, `the handler ${kind}`)];
+  const newer = newerOption({ kind, options: given });
+  if (newer !== null) return [refused(original, span, newer)];
   const unknown = original === '1.5' ? (ownOf(laterOptions, kind) ?? []) : kind === 'opsgenie2' ? ['details'] : [];
   const option = unknown.find((name) => Object.hasOwn(given, name));
   if (option !== undefined) return [refused(original, span, `the option ${option}`)];

@@ -14,7 +14,7 @@ const noFiles: SideloadFiles = new Map();
 /** `later` queues a simulated response, so that the node receives it only after the current step has finished. */
 export function effectPorts(
   node: string,
-  watcher: Watcher,
+  watcher: Pick<Watcher, 'sent' | 'log'>,
   later: (answer: () => void) => void,
   folders: SideloadFolders | undefined,
 ): EffectPorts {

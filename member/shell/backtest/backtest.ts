@@ -101,7 +101,10 @@ export async function* backtest(job: BacktestJob, influx: InfluxHistory): AsyncG
   yield { kind: 'done', warnings: [...empty, ...unread, ...troubles] };
 }
 
-function* hours({ fromMs, toMs }: TimeRange): Generator<{ readonly toMs: number; readonly blocks: readonly Block[] }> {
+export function* hours({
+  fromMs,
+  toMs,
+}: TimeRange): Generator<{ readonly toMs: number; readonly blocks: readonly Block[] }> {
   for (let at = fromMs; at < toMs; at += hourMs) yield { toMs: Math.min(toMs, at + hourMs), blocks: [] };
 }
 
@@ -125,7 +128,7 @@ function changesOf({
 }
 
 /** Finds the times without any point. It looks at one point a minute. */
-class Gaps {
+export class Gaps {
   private lastMs: number;
 
   constructor(fromMs: number) {

@@ -30,10 +30,11 @@ const during = ({ fromMs, toMs }: TimeRange): string =>
 
 export async function streamSources(
   influx: InfluxHistory,
-  runs: readonly HistoryRun[],
+  runs: readonly Pick<HistoryRun, 'definition' | 'dbrps'>[],
   only?: Readonly<Record<string, string>>,
+  otherTexts = '',
 ): Promise<readonly StreamSource[]> {
-  const readers = runs.map(({ definition, dbrps }) => ({ nodes: definition.nodes, dbrps }));
+  const readers = runs.map(({ definition, dbrps }) => ({ nodes: definition.nodes, dbrps, otherTexts }));
   const places = new Map(readers.flatMap(({ dbrps }) => dbrps).map((place) => [`${place.db}\n${place.rp}`, place]));
   const sources: StreamSource[] = [];
   for (const place of places.values()) {
@@ -134,7 +135,11 @@ export class BatchQueries {
   private perRequest = 1;
 
   /** @throws if the script's queries are not valid. */
-  constructor(influx: InfluxHistory, { definition, dbrps }: HistoryRun, { fromMs, toMs }: TimeRange) {
+  constructor(
+    influx: InfluxHistory,
+    { definition, dbrps }: Pick<HistoryRun, 'definition' | 'dbrps'>,
+    { fromMs, toMs }: TimeRange,
+  ) {
     const plans = definition.planQueries({
       dbrps,
       startNs: nsOf(fromMs),

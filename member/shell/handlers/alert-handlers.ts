@@ -6,6 +6,9 @@ import type { MemberConfig } from '../../config/config.ts';
 import type { HandlerEnvironment } from '../../handlers/environment.ts';
 import type { AlertService, TestOptions } from '../../handlers/handler-kind.ts';
 import { HandlerRunner, prepareForCore } from '../../handlers/handlers.ts';
+import { configurationObstacle, optionObstacle } from '../../handlers/check/cannot-send.ts';
+import { matchFailure } from '../../handlers/check/handler-traps.ts';
+import { MatchOutcome } from '../../handlers/check/match-outcome.ts';
 import { compileMatch } from '../../handlers/match.ts';
 import type { Logger } from '../log/log.ts';
 import { createHandlerPorts } from '../outgoing/handler-ports.ts';
@@ -32,6 +35,8 @@ export interface AlertHandlers {
   readonly test: (service: AlertService, options: TestOptions) => Promise<string | null>;
   /** Makes one attempt with a test event. Returns null on success, otherwise the error message. */
   readonly testHandler: (spec: HandlerSpec, event: AlertEvent) => Promise<string | null>;
+  /** Why the handler would lose every alert on this member, or null. It continues "It can't send, because". */
+  readonly obstacle: (spec: HandlerSpec) => string | null;
   /** Call this after the configuration has changed. */
   readonly reload: () => void;
   /** Waits up to `limitMs` for delivery attempts in progress, then closes all connections. */
@@ -45,6 +50,7 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
   const ports = createHandlerPorts(options.sender);
   const runner = new HandlerRunner(ports, environment());
   const logger = options.logger.with(['service', 'alert']);
+  let obstacles = new WeakMap<HandlerSpec, string | null>();
   const open = new Set<Promise<void>>();
   /**
    * HTTP posts contain the member's ID, which is not known here until the member has been created. After a restart,
@@ -91,12 +97,30 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
       runner.setEnvironment(environment());
       return (await runner.run(spec, event, testLimitMs))?.message ?? null;
     },
-    reload: () => runner.setEnvironment(environment()),
+    obstacle(spec) {
+      const known = obstacles.get(spec);
+      if (known !== undefined) return known;
+      const found = obstacleOf(spec, environment());
+      obstacles.set(spec, found);
+      return found;
+    },
+    reload() {
+      obstacles = new WeakMap();
+      runner.setEnvironment(environment());
+    },
     async close(limitMs) {
       await Promise.race([Promise.all(open), sleep(limitMs, undefined, { ref: false })]);
       ports.close();
     },
   };
+}
+
+/** A lab's inbox takes what a service that is not set up would have got. */
+function obstacleOf(spec: HandlerSpec, environment: HandlerEnvironment): string | null {
+  if (environment.inbox !== null) return null;
+  const obstacle = configurationObstacle(spec, environment) ?? optionObstacle(spec, environment);
+  const failure = matchFailure(new MatchOutcome(spec.match));
+  return obstacle?.reason ?? (failure === undefined ? null : `its match fails for every alert. ${failure}`);
 }
 
 function environmentOf(options: AlertHandlersOptions): HandlerEnvironment {

@@ -88,7 +88,7 @@ export function checkFiles(
       if (found !== undefined)
         return { file, text: found.text, findings: [...found.findings, ...untestedNames(dir, found, tests)] };
       const text = drafts.get(file) ?? readTextFile(fs, file).text;
-      return { file, text, findings: findProblems(text, target) };
+      return { file, text, findings: /\.(ya?ml|json)$/i.test(path) ? [] : findProblems(text, target) };
     });
   });
 }
@@ -110,16 +110,21 @@ function untestedNames(
   });
 }
 
-/** The names and types in the data of a script's tests. CSV has no types. */
-export function testedNames(dir: string, script: string, tests: readonly ProjectFile[]): DataNames {
+/** The names and types in the data of a script's tests. CSV has no types. Null stands for all tests. */
+export function testedNames(dir: string, script: string | null, tests: readonly ProjectFile[]): DataNames {
   return namesIn(testedLines(dir, script, tests, /\.lp$/).map((lines) => ({ db: 'telegraf', rp: 'autogen', lines })));
 }
 
 /** The start of a data file shows its names and types. */
 const sampledBytes = 65_536;
 
-function testedLines(dir: string, script: string, tests: readonly ProjectFile[], ending: RegExp): readonly string[] {
-  const files = tests.flatMap(({ uses: [tested, ...data] }) => (tested === script ? data : []));
+function testedLines(
+  dir: string,
+  script: string | null,
+  tests: readonly ProjectFile[],
+  ending: RegExp,
+): readonly string[] {
+  const files = tests.flatMap(({ uses }) => (script === null ? uses : uses[0] === script ? uses.slice(1) : []));
   return files.flatMap((path) => {
     if (!ending.test(path) || fs.statSync(join(dir, path), { throwIfNoEntry: false })?.isFile() !== true) return [];
     const descriptor = fs.openSync(join(dir, path), 'r');

@@ -69,6 +69,24 @@ function variablesIn(value: WireValue): readonly string[] {
 /** If a variable's value is unknown, the handler only has to be valid with one of these. */
 const examples = ['/a', '1s', '1', 'http://localhost', 'crc32'];
 
+/** Gives an example value to each variable whose `${NAME}` a member would refuse, as in a duration. */
+export function withExampleValues(spec: HandlerSpec): HandlerSpec {
+  if (handlerRefusal(spec) === undefined) return spec;
+  const fill = (example: string, kept: readonly string[]): HandlerSpec => {
+    const entries = Object.entries(spec.options ?? {}).map(([key, value]) => [
+      key,
+      kept.includes(key) ? value : filled(value as WireValue, () => example),
+    ]);
+    return { ...spec, options: Object.fromEntries(entries) as HandlerSpec['options'] };
+  };
+  const example = examples.find((one) => handlerRefusal(fill(one, [])) === undefined) ?? '';
+  const keys = Object.keys(spec.options ?? {});
+  return fill(
+    example,
+    keys.filter((key) => handlerRefusal(fill(example, [key])) === undefined),
+  );
+}
+
 export function readHandler(
   source: Source,
   environment: Environment,

@@ -84,6 +84,7 @@ it("checks a script with the project's handlers and the types in its tests", () 
     'handlers/h.yaml': 'topic: other\nid: h\nkind: slack',
   });
   expect(checkFiles(filesBelow(dir).found, {}).flatMap(({ findings }) => findings.map(({ rule }) => rule))).toEqual([
+    'unfed-topic',
     'mixed-types',
     'unhandled-topic',
   ]);

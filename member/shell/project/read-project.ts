@@ -7,11 +7,13 @@ import { posix } from 'node:path';
 import type { IgnoredFile, Project, ProjectFile, ProjectRequest } from '../../api/project.ts';
 import { conflictIn } from '../../base/text-checks.ts';
 import type { CheckOptions } from '../../pipeline/check/finding.ts';
+import { isProjectTest, readProjectTest } from '../../tasks/script-tests/project-test.ts';
 import { readScriptTest } from '../../tasks/script-tests/script-test.ts';
 import { noEnvironment, readEnvironment, type Environment } from './project-settings.ts';
 import { projectSources, type ListOptions } from './project-sources.ts';
 import { readHandler, withUnhandledTargets } from './read-handler.ts';
-import { declaredBy, environmentVars, readTask, readTemplate, Scripts, unknownVar } from './read-task.ts';
+import { RouteTraps } from './route-traps.ts';
+import { alertsOf, declaredBy, environmentVars, readTask, readTemplate, Scripts, unknownVar } from './read-task.ts';
 import {
   broken,
   fileOf,
@@ -20,6 +22,7 @@ import {
   isScript,
   skippedParts,
   stemOf,
+  withFindings,
   type CheckedFile,
   type FileFinding,
   type Source,
@@ -27,8 +30,8 @@ import {
 import { valueTraps, varTraps, type Trap } from './value-traps.ts';
 
 export interface ReadOptions extends Pick<CheckOptions, 'isCluster' | 'original'>, ProjectRequest, ListOptions {
-  /** The names and types in the data of a script's tests. */
-  readonly namesOf?: (script: string, tests: readonly ProjectFile[]) => CheckOptions['names'];
+  /** The names and types in the data of a script's tests. Null stands for all tests. */
+  readonly namesOf?: (script: string | null, tests: readonly ProjectFile[]) => CheckOptions['names'];
   /** Tasks, templates and environments for which this is false are left out. With it, two files may have one ID. */
   readonly isWanted?: (path: string) => boolean;
 }
@@ -60,14 +63,32 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
   };
   const isWanted = ({ path }: Source): boolean => options.isWanted?.(path) ?? true;
   const scripts = new Scripts(sources);
+  const routesWith = (overlay: Environment, read: readonly CheckedFile[]): RouteTraps =>
+    new RouteTraps({
+      alerts: () => alertsOf(scripts, overlay),
+      handlers: read,
+      scripts: [...scripts.templates, ...scripts.tasks].map(({ text }) => text),
+      tested: () => options.namesOf?.(null, tests),
+    });
+  const routes = routesWith(environment, handlers);
+  const isOverlaid = ({ definition }: CheckedFile): boolean =>
+    chosen.length === 0 &&
+    environments.some(({ text }) => text.includes(`${definition?.name.topic}/${definition?.name.id}`));
+  const checkHandler = (file: CheckedFile): CheckedFile =>
+    routes.withHandlerTraps(withUnhandledTargets(file, handled.handledTopics), isOverlaid(file));
   const files = [
     ...scripts.templates.filter(isWanted).map((source) => readTemplate(source, checkOf(source))),
-    ...scripts.tasks.filter(isWanted).map((source) => readTask(source, scripts, environment, checkOf(source))),
-    ...handlers.map((file) => withUnhandledTargets(file, handled.handledTopics)),
+    ...scripts.tasks
+      .filter(isWanted)
+      .map((source) => routes.withTaskTraps(readTask(source, scripts, environment, checkOf(source)))),
+    ...handlers.map((file) => (isWanted(file) ? checkHandler(file) : file)),
     ...tests,
     ...(chosen.length > 0 ? chosen : environments)
       .filter(isWanted)
-      .map((source) => checkEnvironment(source, scripts, handlers, version)),
+      .map((source) => checkEnvironment(source, scripts, handlers, version))
+      .map((file) =>
+        chosen.length > 0 ? file : withFindings(file, addedTraps(file, handlers, checkHandler, routesWith, version)),
+      ),
     ...others,
   ];
   const isLive = ({ defines }: IgnoredFile): boolean =>
@@ -91,10 +112,18 @@ function stampOf(dir: string, paths: readonly string[]): string {
 function readTest(source: Source, stamp: (uses: readonly string[]) => string): CheckedFile {
   const conflict = conflictIn(source.text);
   if (conflict !== undefined) return broken(source, `line ${conflict.line}: ${conflict.message}`);
-  const test = readScriptTest(source.text);
+  const test = isProjectTest(source.text) ? readProjectTest(source.text) : readScriptTest(source.text);
   if (!test.ok) return broken(source, test.error);
-  const uses = [test.value.script, ...test.value.data].map((name) => posix.join(posix.dirname(source.path), name));
-  return { ...fileOf(source, null, []), uses, stamp: stamp(uses) };
+  const { value } = test;
+  const names =
+    'script' in value ? [value.script, ...value.data] : [...value.data, ...Object.values(value.answers).flat()];
+  const uses = names.map((name) => posix.join(posix.dirname(source.path), name));
+  return {
+    ...fileOf(source, null, []),
+    uses,
+    stamp: stamp(uses),
+    ...('script' in value ? {} : { testsProject: true }),
+  };
 }
 
 /** Finds the names in an environment that fit nothing, and the values that break a task or a handler. */
@@ -121,6 +150,29 @@ function checkEnvironment(
     ...valueTraps(source, environmentTraps(environment.value, scripts)),
   ];
   return fileOf(source, null, [...new Map(all.map((finding) => [finding.message, finding])).values()]);
+}
+
+/** The warnings that the handlers get only with this environment. */
+function addedTraps(
+  source: Source,
+  handlers: readonly CheckedFile[],
+  check: (file: CheckedFile) => CheckedFile,
+  routesWith: (overlay: Environment, read: readonly CheckedFile[]) => RouteTraps,
+  version: Project['version'],
+): readonly FileFinding[] {
+  const environment = readEnvironment(source);
+  if (!environment.ok) return [];
+  const read = handlers.map((file) => readHandler(file, environment.value, { version }));
+  const routes = routesWith(environment.value, read);
+  return read.flatMap((file, at) => {
+    const name = `${file.definition?.name.topic}/${file.definition?.name.id}`;
+    const usual = check(handlers[at] ?? file).findings.map(({ message }) => message);
+    return routes
+      .withHandlerTraps(file)
+      .findings.slice(file.findings.length)
+      .filter(({ severity, message }) => severity === 'warning' && !usual.includes(message))
+      .map(({ rule, message }) => findingIn(source, `"${name}": ${message}`, 'warning', rule));
+  });
 }
 
 /** A text is an error, and anything else a warning. */

@@ -3,6 +3,7 @@ import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isWireObject, plainJson, type WireObject, type WireValue } from '../../base/wire-value.ts';
 import { nearest } from '../../config/nearest.ts';
+import { alertSources, type ScriptAlert } from '../../pipeline/check/alert-sources.ts';
 import { findProblems } from '../../pipeline/check/check-script.ts';
 import type { CheckOptions } from '../../pipeline/check/finding.ts';
 import { offsetOf } from '../../pipeline/check/script-text.ts';
@@ -142,6 +143,28 @@ export function environmentVars(id: string, script: string, { vars, tasks }: Env
   return Object.fromEntries(given.map(([name, value]) => [name, typed(declared?.get(name)?.type ?? '', value)]));
 }
 
+/** The alerts of all tasks, without checking the scripts. Undefined if a task can't be read. */
+export function alertsOf(scripts: Scripts, environment: Environment): readonly ScriptAlert[] | undefined {
+  const alerts: ScriptAlert[] = [];
+  for (const [id, source] of new Map(scripts.tasks.map((one) => [idOf(one.path), one]))) {
+    const parts = scripts.partsOf(source);
+    if (!parts.ok) return undefined;
+    const { vars } = varsOf(id, parts.value, environment);
+    const defined = vars.ok ? definePipeline(parts.value.script.text, { vars: vars.value }) : vars;
+    if (!defined.ok) return undefined;
+    alerts.push(...alertSources(id, defined.value));
+  }
+  return alerts;
+}
+
+function varsOf(id: string, { script, settings }: TaskParts, environment: Environment) {
+  const own = isWireObject(settings['vars']) ? settings['vars'] : {};
+  const read = readVars({ ...own, ...environmentVars(id, script.text, environment) });
+  // This is the form in which members show them.
+  const json = read.ok ? wireVars(read.value) : {};
+  return { own, json, vars: read.ok ? jsonVars(json) : read };
+}
+
 export function readTask(
   source: Source,
   scripts: Scripts,
@@ -154,11 +177,7 @@ export function readTask(
   if (script.text.trim() === '')
     return broken(source, script === source ? 'the file is empty' : `${script.path} is empty`);
   const id = idOf(source.path);
-  const own = isWireObject(settings['vars']) ? settings['vars'] : {};
-  const read = readVars({ ...own, ...environmentVars(id, script.text, environment) });
-  // This is the form in which members show them.
-  const json = read.ok ? wireVars(read.value) : {};
-  const vars = read.ok ? jsonVars(json) : read;
+  const { own, json, vars } = varsOf(id, parts.value, environment);
   if (!vars.ok) return broken(source, vars.error);
   const defined = definePipeline(script.text, { vars: vars.value });
   const given = (settings['dbrps'] ?? []) as unknown as readonly Dbrp[];

@@ -45,6 +45,19 @@ export function fileOf(
   };
 }
 
+/** The rules that a comment such as `# check-ignore: no-recovery` turns off. */
+export function ignoredRules({ text }: Pick<Source, 'text'>): readonly string[] {
+  return [...text.matchAll(/(?:#|\/\/)\s*check-ignore:(.*)/g)].flatMap(([, rules = '']) => rules.split(/[\s,]+/));
+}
+
+/** Adds the warnings and notes that the file doesn't turn off. */
+export function withFindings(file: CheckedFile, more: readonly FileFinding[]): CheckedFile {
+  const added = more.filter(({ rule }) => !ignoredRules(file).includes(rule));
+  if (added.length === 0) return file;
+  const { findings, warnings = [] } = fileOf(file, file.definition, [...file.findings, ...added]);
+  return { ...file, findings, warnings };
+}
+
 export function broken(source: Source, message: string): CheckedFile {
   return fileOf(source, null, [findingIn(source, message)]);
 }

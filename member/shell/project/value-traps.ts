@@ -2,7 +2,8 @@
 import { isPair, isScalar, parseDocument, visit } from 'yaml';
 import { secretNames } from '../../base/hide-passwords.ts';
 import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/wire-value.ts';
-import { documentOf, findingIn, isScript, type FileFinding, type Source } from './source-file.ts';
+import { commentedValues } from '../../base/yaml-comments.ts';
+import { documentOf, findingIn, ignoredRules, isScript, type FileFinding, type Source } from './source-file.ts';
 
 export interface Trap {
   readonly rule: 'misread-value' | 'unfilled-variable';
@@ -15,9 +16,7 @@ const misread = (message: string): Trap => ({ rule: 'misread-value', message });
 export function valueTraps(source: Source, more: readonly Trap[] = []): readonly FileFinding[] {
   const document = isScript(source) ? null : documentOf(source);
   const traps = document?.ok === true ? [...yamlTraps(source), ...trapsIn(document.value, [])] : [];
-  const ignored = [...source.text.matchAll(/(?:#|\/\/)\s*check-ignore:(.*)/g)].flatMap(([, rules = '']) =>
-    rules.split(/[\s,]+/),
-  );
+  const ignored = ignoredRules(source);
   return [...(document === null ? scriptTraps(source.text) : traps), ...more]
     .filter(({ rule }) => !ignored.includes(rule))
     .map(({ rule, message }) => findingIn(source, message, 'warning', rule));
@@ -97,7 +96,7 @@ function scriptTraps(script: string): readonly Trap[] {
 /** What YAML 1.1 makes of a word without quotes. */
 function yamlTraps({ path, text }: Source): readonly Trap[] {
   if (path.endsWith('.json')) return [];
-  const traps: Trap[] = [];
+  const traps = commentedValues(text).map(misread);
   visit(parseDocument(text, { version: '1.1', logLevel: 'silent' }), {
     Scalar(place, { type, value, source = '', range }, parents) {
       if (place === 'key' || type !== 'PLAIN' || (typeof value !== 'number' && typeof value !== 'boolean')) return;

@@ -19,7 +19,8 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 async function run(at: string, skipped: string[] = []): Promise<FinishedTest[]> {
   const tests: FinishedTest[] = [];
-  for await (const finished of runTestsIn(at, (file) => skipped.push(file))) tests.push(finished);
+  for await (const { name, result, warnings } of runTestsIn(at, (file) => skipped.push(file)))
+    tests.push({ name, result, warnings });
   return tests;
 }
 

@@ -6,7 +6,8 @@ import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { sizeLimits } from '../../base/size-limits.ts';
 import { readTextFile, type TextOptions } from '../../base/text-file.ts';
-import { runScriptTest, type TestContent, type TestResult } from '../../tasks/script-tests/run-test.ts';
+import { isProjectTest, readProjectTest, type ProjectTest } from '../../tasks/script-tests/project-test.ts';
+import { runScriptTest, type Exercised, type TestContent, type TestResult } from '../../tasks/script-tests/run-test.ts';
 import { ignoredAlertKeys, readScriptTest, type ScriptTest } from '../../tasks/script-tests/script-test.ts';
 import { dataMistakes, readTestData } from '../../tasks/script-tests/test-data.ts';
 import { readRecording } from '../recordings/feed.ts';
@@ -20,8 +21,10 @@ import { foldersNearFile } from '../project/check-files.ts';
 import { projectOf } from '../project/project-root.ts';
 import { projectSideload } from '../project/project-sideload.ts';
 import { onIgnoreList, projectSources } from '../project/project-sources.ts';
+import { idOf } from '../project/source-file.ts';
 import { declaredBy, unknownVar } from '../project/read-task.ts';
 import { readProject } from '../project/read-project.ts';
+import { runnableProject, type RunnableProject } from '../project/runnable-project.ts';
 
 /** Names that were probably meant to be tests, such as `cpu.test.yml.txt` and `cpu_test.yml`. */
 const nearMiss = /[._-]tests?\.ya?ml(?:\.txt)?$/i;
@@ -33,7 +36,30 @@ export interface FinishedTest {
   readonly result: Result<TestResult, string>;
   /** What the user should check in the test's files. */
   readonly warnings: readonly string[];
+  readonly file: string;
+  readonly isOfProject: boolean;
+  /** Missing if the test could not run. */
+  readonly exercised?: Exercised | undefined;
 }
+
+/** The content of the files of a project's test. */
+export interface ProjectTestContent {
+  readonly project: RunnableProject;
+  readonly writes: TestContent['writes'];
+  /** For each batch task, the recorded batches of each query. */
+  readonly answers: Readonly<Record<string, readonly string[]>>;
+}
+
+/** It needs a whole member, which this layer doesn't know. */
+export type RunProjectTest = (test: ProjectTest, content: ProjectTestContent) => Promise<Result<TestResult, string>>;
+
+export interface TestOptions extends CurrentScripts {
+  /** The name of a file in the project's `environments/`. */
+  readonly environment?: string | undefined;
+  readonly runProjectTest?: RunProjectTest;
+}
+
+type Ran = Pick<FinishedTest, 'result' | 'exercised'>;
 
 type TaskParts = Pick<ScriptTest, 'script' | 'vars'>;
 
@@ -51,20 +77,22 @@ export interface CurrentScripts {
 export async function* runTestsIn(
   folder: string,
   onSkipped: (file: string, reason: string) => void,
-  { drafts = {}, tasks = {}, only }: CurrentScripts = {},
+  options: TestOptions = {},
 ): AsyncGenerator<FinishedTest> {
+  const { drafts = {}, only, environment } = options;
   const unsaved = new Map(Object.entries(drafts).map(([path, text]) => [resolve(folder, path), text]));
   const ignored = ignoredIn(folder);
   for (const file of await filesIn(folder)) {
     if (only?.some((path) => resolve(folder, path) === resolve(file)) === false) continue;
     if (testEnding.test(file) && ignored.has(resolve(file))) onSkipped(relative(folder, file), onIgnoreList);
     else if (testEnding.test(file)) {
-      const files = new TestFiles(unsaved, folder);
-      const result = await runTest(file, files, new Map(Object.entries(tasks))).catch((error: unknown) =>
-        err(errorText(error)),
-      );
-      const warnings = hasPassed(result) ? files.warnings : [...files.warnings, ...files.mistakes];
-      yield { name: relative(folder, file).replace(testEnding, ''), result, warnings };
+      const files = new TestFiles(unsaved, folder, environment);
+      const ran = await runTest(file, files, options).catch((error: unknown): Ran => ({
+        result: err(errorText(error)),
+      }));
+      const warnings = [...new Set(hasPassed(ran.result) ? files.warnings : [...files.warnings, ...files.mistakes])];
+      const name = relative(folder, file).replace(testEnding, '');
+      yield { name, ...ran, warnings, file, isOfProject: files.isOfProject };
     } else if (nearMiss.test(file)) onSkipped(relative(folder, file), 'its name does not end with .test.yml');
   }
 }
@@ -104,13 +132,26 @@ async function filesIn(folder: string): Promise<readonly string[]> {
   return found;
 }
 
-async function runTest(
-  file: string,
-  files: TestFiles,
-  tasks: ReadonlyMap<string, TaskParts>,
-): Promise<Result<TestResult, string>> {
-  const read = await readTest(file, files, tasks);
-  return read.ok ? runScriptTest(read.value.test, read.value.content, () => performance.now()) : read;
+async function runTest(file: string, files: TestFiles, { tasks = {}, runProjectTest }: TestOptions): Promise<Ran> {
+  const text = files.text(file, { syntax: 'yaml' });
+  files.isOfProject = isProjectTest(text);
+  if (files.isOfProject) {
+    const test = readProjectTest(text);
+    if (!test.ok) return { result: test };
+    const content = await files.ofProject(file, test.value);
+    if (!content.ok) return { result: content };
+    const result = (await runProjectTest?.(test.value, content.value)) ?? err('only kapacitor-lab test runs this test');
+    if (!result.ok) return { result };
+    const { exercised, ...value } = result.value;
+    return { result: ok(value), exercised };
+  }
+  const read = await readTest(file, files, new Map(Object.entries(tasks)));
+  if (!read.ok) return { result: read };
+  const { test, content } = read.value;
+  const ifAny = (isOk: boolean): readonly string[] =>
+    test.alerts.some(({ level }) => (level === 'OK') === isOk) ? [idOf(test.script)] : [];
+  const exercised = { fired: ifAny(false), recovered: ifAny(true), handlers: [] };
+  return { result: runScriptTest(test, content, () => performance.now()), exercised };
 }
 
 /** Reads a test with its script and data. Throws if one of the files can't be read. */
@@ -146,26 +187,59 @@ class TestFiles {
 
   /** The folder that the user has named. */
   readonly folder: string | undefined;
+  isOfProject = false;
   private readonly drafts: ReadonlyMap<string, string>;
+  private readonly environment: string | undefined;
 
-  constructor(drafts: ReadonlyMap<string, string>, folder: string | undefined) {
+  constructor(drafts: ReadonlyMap<string, string>, folder: string | undefined, environment?: string) {
     this.folder = folder;
     this.drafts = drafts;
+    this.environment = environment;
+  }
+
+  /** Reads the project that a test belongs to, and the test's data. */
+  async ofProject(file: string, test: ProjectTest): Promise<Result<ProjectTestContent, string>> {
+    const dir = projectAround(file, this.folder);
+    const project = runnableProject(dir, {
+      environment: test.environment ?? this.environment,
+      drafts: this.draftsIn(dir),
+    });
+    if (!project.ok) return project;
+    this.warnings.push(...project.value.warnings);
+    const read = (names: readonly string[]) =>
+      Promise.all(names.map((name) => this.data(join(dirname(file), name), '')));
+    const data = await read(test.data);
+    if (data.some(({ queries }) => queries.length > 0))
+      return err('data has answers to queries. Put those under answers, with the ID of their task');
+    const answers: Record<string, readonly string[]> = {};
+    for (const [task, names] of Object.entries(test.answers)) {
+      const own = await read(names);
+      if (own.some(({ writes }) => writes.length > 0))
+        return err(`the batch task ${task} needs the answers to its queries as .json or .brpl, not points`);
+      answers[task] = own.flatMap(({ queries }) => queries);
+    }
+    return ok({ project: project.value, writes: data.flatMap(({ writes }) => writes), answers });
+  }
+
+  private draftsIn(dir: string): Readonly<Record<string, string>> {
+    return Object.fromEntries([...this.drafts].map(([name, text]) => [projectOf(name, dir).path, text]));
   }
 
   /** A task of a project may have its variables in a file of its own, or come from a template. The test's own values win. */
   tested(file: string, test: ScriptTest): TaskParts & Partial<ScriptTest> {
     const { dir, path } = projectOf(file, this.folder);
     const hasSettings = ['yaml', 'yml', 'json'].some((ending) => fs.existsSync(file.replace(/[^.]*$/, ending)));
-    const drafts = Object.fromEntries([...this.drafts].map(([name, text]) => [projectOf(name, dir).path, text]));
+    const { environment } = this;
     const options = {
-      drafts,
+      drafts: this.draftsIn(dir),
+      environment,
       isWanted: (other: string) => other === path,
       ...(this.folder === undefined ? { mostFolders: foldersNearFile } : {}),
     };
-    const found = hasSettings
-      ? readProject(dir, options).files.find((one) => one.path === path && one.kind === 'task')
-      : undefined;
+    const found =
+      hasSettings || environment !== undefined
+        ? readProject(dir, options).files.find((one) => one.path === path && one.kind === 'task')
+        : undefined;
     if (found === undefined && /\.(ya?ml|json)$/.test(file))
       throw new Error(`${path} is not a task that the project loads`);
     if (found === undefined) return { script: this.text(file, { syntax: 'tick' }), vars: test.vars };
@@ -218,6 +292,12 @@ class TestFiles {
     this.mistakes.push(...about(file, dataMistakes(text)));
     return { writes: readTestData(text), queries: [] };
   }
+}
+
+/** Without settings that mark its top, a project begins above the test's folder `tests/`, as it does above `tasks/`. */
+export function projectAround(file: string, given: string | undefined): string {
+  const { dir } = projectOf(file, given);
+  return basename(dir) === 'tests' && !fs.existsSync(join(dir, settingsFile)) ? dirname(dir) : dir;
 }
 
 function about(file: string, warnings: readonly string[]): readonly string[] {

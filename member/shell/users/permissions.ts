@@ -2,6 +2,7 @@
  * What a user may do (rule D27). These are the InfluxDB Enterprise permissions that are relevant to Kapacitor. They
  * apply to all databases (scope "") or to a single one; the distinction matters only for writing points.
  */
+import { handlerChecksPath } from '../../api/handler-check.ts';
 import { acknowledgementsPath, basePath, loginPath, silencesPath, wholeTasksPath } from '../../api/paths.ts';
 import { writePaths } from '../network/write-target.ts';
 
@@ -88,8 +89,8 @@ const readablePaths = [
 const silencingPaths = [silencesPath, acknowledgementsPath].flatMap((path) => [path, `${path}/`]);
 
 function isWithinLimits(user: User, method: string, path: string): boolean {
-  // A plan asks this route whether a task can be replaced without deleting it.
-  const paths = seesDigests(user) ? [...readablePaths, `${wholeTasksPath}/`] : readablePaths;
+  // A plan asks one route whether a task can be replaced without deleting it, and the other whether a handler can send.
+  const paths = seesDigests(user) ? [...readablePaths, `${wholeTasksPath}/`, handlerChecksPath] : readablePaths;
   if (method === 'GET') return isLimited(user) && isAmong(path, paths);
   return has(user, 'KapacitorSilence', '') && isAmong(path, silencingPaths);
 }

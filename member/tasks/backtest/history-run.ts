@@ -5,7 +5,7 @@
 import { err, ok, type Result } from '../../base/result.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
 import type { WireValue } from '../../base/wire-value.ts';
-import { timeNs, type Block } from '../../influx/block.ts';
+import { timeNs, type Block, type WriteBody } from '../../influx/block.ts';
 import { parseSelect } from '../../influx/influxql/parse.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
 import { plainError } from '../../pipeline/check/plain-error.ts';
@@ -77,9 +77,8 @@ export class HistoryRun {
         `${defined.error.line === 0 ? '' : `line ${defined.error.line}: `}${plainError(defined.error.message)}`,
       );
     const definition = defined.value;
-    if (definition.nodes.some(writesInto)) return err('a backtest only reads, so its queries must not have INTO');
-    if (definition.nodes.some(({ kind }) => kind === 'queryFlux'))
-      return err('a backtest only reads, and a Flux script may write; record the task and replay it instead');
+    const refusal = backtestRefusal(definition);
+    if (refusal !== undefined) return err(refusal);
     const dbrps = [definition.dbrps, given, queriedPlaces(definition.nodes)].find(({ length }) => length > 0);
     if (dbrps === undefined)
       return err('the script does not say which database it reads; add a line such as dbrp "telegraf"."autogen"');
@@ -108,20 +107,10 @@ export class HistoryRun {
 
   /** Plays one piece of history. Each block is sorted by time. */
   write(blocks: readonly Block[]): void {
-    const cursors = blocks.filter(({ length }) => length > 0).map((block) => ({ block, row: 0 }));
-    const isStepped = this.isTimed || cursors.length > 1;
-    const timeOf = ({ block, row }: (typeof cursors)[number]): bigint =>
-      timeNs(block.seconds[row] ?? 0, block.nanos[row] ?? 0);
-    for (let [next] = cursors; next !== undefined; [next] = cursors) {
-      for (const cursor of cursors) if (cursor !== next && timeOf(cursor) < timeOf(next)) next = cursor;
-      const { block, row } = next;
-      const limit = Math.min(block.length, row + sliceRows);
-      this.advanceTo(timeOf(next));
-      next.row = isStepped ? sameTimeEnd(block, row, limit) : limit;
-      const rowCount = next.row - row;
-      this.run.write({ blocks: [part(block, row, next.row)], runs: [0, rowCount], rowCount });
+    for (const { atNs, body } of inTimeOrder(blocks, this.isTimed)) {
+      this.advanceTo(atNs);
+      this.run.write(body);
       this.settle();
-      if (next.row === block.length) cursors.splice(cursors.indexOf(next), 1);
     }
   }
 
@@ -165,6 +154,34 @@ export class HistoryRun {
         this.changes.push({ ...event, timeNs: atNs ?? event.timeNs });
     }
   }
+}
+
+/** Merges blocks that are each sorted by time. With `isTimed` or several blocks, each write has only one time. */
+export function* inTimeOrder(
+  blocks: readonly Block[],
+  isTimed: boolean,
+): Generator<{ readonly atNs: bigint; readonly body: WriteBody }> {
+  const cursors = blocks.filter(({ length }) => length > 0).map((block) => ({ block, row: 0 }));
+  const isStepped = isTimed || cursors.length > 1;
+  const timeOf = ({ block, row }: (typeof cursors)[number]): bigint =>
+    timeNs(block.seconds[row] ?? 0, block.nanos[row] ?? 0);
+  for (let [next] = cursors; next !== undefined; [next] = cursors) {
+    for (const cursor of cursors) if (cursor !== next && timeOf(cursor) < timeOf(next)) next = cursor;
+    const { block, row } = next;
+    const [atNs, limit] = [timeOf(next), Math.min(block.length, row + sliceRows)];
+    next.row = isStepped ? sameTimeEnd(block, row, limit) : limit;
+    const rowCount = next.row - row;
+    yield { atNs, body: { blocks: [part(block, row, next.row)], runs: [0, rowCount], rowCount } };
+    if (next.row === block.length) cursors.splice(cursors.indexOf(next), 1);
+  }
+}
+
+/** Why a backtest can't run this script, or undefined. */
+export function backtestRefusal({ nodes }: PipelineDefinition): string | undefined {
+  if (nodes.some(writesInto)) return 'a backtest only reads, so its queries must not have INTO';
+  return nodes.some(({ kind }) => kind === 'queryFlux')
+    ? 'a backtest only reads, and a Flux script may write; record the task and replay it instead'
+    : undefined;
 }
 
 function prepareAlert(node: AlertNode): void {

@@ -19,6 +19,8 @@ export interface StoredMeasurement extends Dbrp {
 export interface Reader {
   readonly nodes: readonly PipelineNode[];
   readonly dbrps: readonly Dbrp[];
+  /** What else may name fields, such as the handlers. */
+  readonly otherTexts?: string;
 }
 
 export const quoted = (name: string): string => `"${name.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`;
@@ -46,7 +48,9 @@ export function historyQuery(
     .filter(({ measurement }) => [stored.name, ''].includes(measurement));
   if (sources.length === 0) return null;
   const all = [...stored.fields.keys()];
-  const named = all.filter((field) => readers.some(({ nodes }) => usesField(nodes, field)));
+  const named = all.filter((field) =>
+    readers.some(({ nodes, otherTexts = '' }) => usesField(nodes, field) || otherTexts.includes(field)),
+  );
   const fields = (named.length === 0 ? all : named).map((field) => `${quoted(field)}::field`);
   const filters = sources.map((source) => seriesFilter(source, stored));
   const conditions = [

@@ -30,7 +30,12 @@ export interface TestResult {
   readonly fired: number;
   readonly missing: readonly TestAlert[];
   readonly unexpected: readonly TestAlert[];
+  /** Only a project's test says this itself. */
+  readonly exercised?: Exercised;
 }
+
+/** The tasks that have raised an alert and that have ended one, and the handlers whose messages a test has checked. */
+export type Exercised = Readonly<Record<'fired' | 'recovered' | 'handlers', readonly string[]>>;
 
 /** The limits for tests. They are much higher than the defaults, which are meant for interactive use. */
 export const testLimits: PreviewLimits = {

@@ -35,6 +35,13 @@ export interface TestAlert {
   readonly id: string;
   /** Null if any message is accepted. */
   readonly message: string | null;
+  /** In a project's test: the handler, and the position among the messages that it must send, or has sent. */
+  readonly handler?: string | undefined;
+  readonly index?: number | undefined;
+  /** In a project's test: why an expected message was not sent. */
+  readonly reason?: string | undefined;
+  /** In a project's test: what an updated test can go on expecting of the request. */
+  readonly request?: readonly string[] | undefined;
 }
 
 const optional =
@@ -52,17 +59,30 @@ const object: Check = (value, at) => (isObject(value) ? null : `${at}: expected 
 const files: Check = (value, at) =>
   typeof value === 'string' || list(text)(value, at) === null ? null : `${at}: expected a file name, or a list of them`;
 
+const version = optional((value, at) => (value === formatVersions.scriptTest ? null : `${at}: expected 1`));
+const level = words('OK', 'INFO', 'WARNING', 'CRITICAL');
+
+/** The checks that both kinds of test use. */
+export const testChecks = { optional, version, instant, duration, place, object, files, level };
+
+/** Like `shape`, but refuses other keys, because a misspelt one would make the test expect less. */
+export function withOnly(checks: Readonly<Record<string, Check>>): Check {
+  return (value, at) => {
+    const other = isObject(value) ? Object.keys(value).find((key) => !Object.hasOwn(checks, key)) : undefined;
+    if (other === undefined) return shape(checks)(value, at);
+    return `${at}: there is no setting ${other}, only ${Object.keys(checks).join(', ')}`;
+  };
+}
+
 const keys: Readonly<Record<string, Check>> = {
-  version: optional((value, at) => (value === formatVersions.scriptTest ? null : `${at}: expected 1`)),
+  version,
   script: text,
   data: files,
   task: optional(text),
   dbrps: optional(list(place)),
   vars: optional(object),
   rest: optional(duration),
-  alerts: list(
-    shape({ time: instant, level: words('OK', 'INFO', 'WARNING', 'CRITICAL'), id: text, message: optional(text) }),
-  ),
+  alerts: list(shape({ time: instant, level, id: text, message: optional(text) })),
 };
 
 interface Written {
@@ -106,7 +126,7 @@ export function ignoredAlertKeys({ alerts }: ScriptTest): readonly string[] {
   return [...unknown].map((key) => `the key ${JSON.stringify(key)} is ignored: an alert has only ${known.join(', ')}`);
 }
 
-function readPlace(value: string): Dbrp {
+export function readPlace(value: string): Dbrp {
   const dot = value.indexOf('.');
   return { db: value.slice(0, dot), rp: value.slice(dot + 1) };
 }
@@ -137,12 +157,13 @@ type Differences = Readonly<
 export function withExpectedAlerts(content: string, { missing, unexpected }: Differences): string {
   const test = readScriptTest(content);
   if (!test.ok) return content;
-  const isMissing = ({ time, level, id }: TestAlert): boolean =>
-    missing.some((one) => one.time === time && one.level === level && one.id === id);
+  const isMissing = (alert: TestAlert): boolean =>
+    missing.some(({ time, id, ...one }) => alert.time === time && alert.level === one.level && alert.id === id);
   const alerts = [...test.value.alerts.filter((alert) => !isMissing(alert)), ...unexpected]
     .toSorted((a, b) => Number((parseRfc3339(a.time) ?? 0n) - (parseRfc3339(b.time) ?? 0n)))
     .map(({ message, ...alert }) => (message === null ? alert : { ...alert, message }));
   const document = parseDocument(content);
   document.set('alerts', alerts);
-  return document.toString({ lineWidth: 0 });
+  const written = document.toString({ lineWidth: 0 });
+  return content.includes('\r\n') ? written.replace(/\r?\n/g, '\r\n') : written;
 }

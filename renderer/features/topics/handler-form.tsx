@@ -2,11 +2,13 @@
 import { Check, CircleX } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
-import { formatGoDuration, parseGoDuration } from '../../../member/base/duration.ts';
+import { formatGoDuration } from '../../../member/base/duration.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
 import type { FormField } from '../../../member/handlers/form.ts';
 import { listOf, recordOf, textOf } from '../../../member/handlers/json-parts.ts';
 import { handlerKind, handlerKinds } from '../../../member/handlers/registry.ts';
+import { parseOptionDuration } from '../../../member/handlers/options.ts';
+import { isUntilOk, untilOk } from '../../../member/handlers/until-ok.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, LongTextField, SelectField, TextField } from '../../ui/fields.tsx';
@@ -64,12 +66,19 @@ export function HandlerForm({ handler, isNew, events, onSet, onKind }: HandlerFo
         </Button>
       )}
       <MatchField match={handler.match} events={events} onChange={(match) => onSet(['match'], match || null)} />
+      {((handler.match !== '' && kind !== 'group') || isUntilOk(handler)) && (
+        <CheckField
+          label="Then send each change, until the alert recovers"
+          isOn={isUntilOk(handler)}
+          onChange={(isOn) => onSet(['options', untilOk], isOn || null)}
+        />
+      )}
     </div>
   );
 }
 
 function isWide({ shape }: FormField): boolean {
-  return shape === 'list' || shape === 'map' || shape === 'json' || shape === 'flag';
+  return shape === 'lines' || shape === 'list' || shape === 'map' || shape === 'json' || shape === 'flag';
 }
 
 interface OptionFieldProps {
@@ -129,7 +138,11 @@ function TypedField({
   };
   const error = valueOf(shape, text) === undefined ? mistakes[shape] : null;
   const shared = { label, className, hint, error, value: text, onChange: change };
-  return shape === 'json' || shape === 'map' ? <LongTextField {...shared} /> : <TextField {...shared} />;
+  return shape === 'json' || shape === 'map' || shape === 'lines' ? (
+    <LongTextField {...shared} />
+  ) : (
+    <TextField {...shared} />
+  );
 }
 
 const mistakes: Readonly<Partial<Record<FormField['shape'], string>>> = {
@@ -162,7 +175,7 @@ function valueOf(shape: FormField['shape'], text: string): JsonValue | undefined
   if (text.trim() === '') return null;
   switch (shape) {
     case 'duration': {
-      const read = parseGoDuration(text.trim());
+      const read = parseOptionDuration(text.trim());
       return read === undefined ? undefined : Number(read);
     }
     case 'number':

@@ -19,6 +19,7 @@ import { handlerWarnings, defineCommand, withKind, withValue } from './handler-t
 import { RefusalPanel } from './refusal-panel.tsx';
 import { TestAlert } from './test-alert.tsx';
 import type { Editing } from './use-editing.ts';
+import { untilOk } from '../../../member/handlers/until-ok.ts';
 import { noteOn, type EventColumn } from './who-gets-it.ts';
 
 const chosenRow = '[role="rowheader"] [aria-current]';
@@ -26,11 +27,13 @@ const chosenRow = '[role="rowheader"] [aria-current]';
 interface HandlerPaneProps {
   readonly editing: Editing;
   /** The other handlers on the same topic. */
+  /** The handlers of every topic. */
+  readonly all: readonly HandlerSpec[];
   readonly others: readonly HandlerSpec[];
   readonly events: readonly EventColumn[];
 }
 
-export function HandlerPane({ editing, others, events }: HandlerPaneProps): ReactElement | null {
+export function HandlerPane({ editing, others, all, events }: HandlerPaneProps): ReactElement | null {
   const { isNarrow } = useFrame();
   const canChange = useCanChange();
   const { choice, saved, text, savedText, read, refusal } = editing;
@@ -97,7 +100,9 @@ export function HandlerPane({ editing, others, events }: HandlerPaneProps): Reac
             <Warnings text={text} />
           </div>
         </div>
-        {read.ok && canChange && <Note handler={read.value} others={others} events={events} editing={editing} />}
+        {read.ok && canChange && (
+          <Note handler={read.value} others={others} all={all} events={events} editing={editing} />
+        )}
         {saved !== null && read.ok && refusal === null && canChange && (
           <TestAlert handler={read.value} save={editing.isEdited ? editing.save : null} />
         )}
@@ -182,10 +187,11 @@ function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
 function Note({
   handler,
   others,
+  all,
   events,
   editing,
 }: HandlerPaneProps & { readonly handler: HandlerSpec }): ReactElement | null {
-  const note = noteOn(handler, others, events);
+  const note = noteOn(handler, others, events, all);
   if (note === null) return null;
   return (
     <div className="mt-3.5 mr-3.5 ml-5 flex items-center gap-2.5 rounded-md bg-grey-soft px-3 py-2.5 text-xs">
@@ -197,6 +203,7 @@ function Note({
             over.
           </>
         )}
+        {note.kind === 'mistake' && note.text}
         {note.kind === 'nothing' && (
           <>
             <b className="font-[550] text-ink-1">None of the recent events would match</b>, at any level.
@@ -210,8 +217,8 @@ function Note({
         )}
       </span>
       {note.kind === 'no-ok' && (
-        <Button onClick={() => editing.setText(withValue(editing.text, ['match'], note.match))}>
-          Include OK events
+        <Button onClick={() => editing.setText(withValue(editing.text, ['options', untilOk], true))}>
+          Send recoveries
         </Button>
       )}
     </div>

@@ -8,6 +8,7 @@ import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
 import { lookAlikeWarnings, nestingProblem, parseYamlWith } from '../../../member/base/text-checks.ts';
+import { commentedValues } from '../../../member/base/yaml-comments.ts';
 import { recordOf, textOf, type JsonObject } from '../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { handlerKeys, ignoredKeys } from '../../../member/tasks/load/definition.ts';
@@ -105,7 +106,11 @@ export function readHandler(text: string, saved: HandlerSpec | null): Result<Han
 /** What the user should check in pasted text: look-alike characters, and keys that have lost their indentation. */
 export function handlerWarnings(text: string): readonly string[] {
   const read = parseYamlWith(parse, text);
-  return [...lookAlikeWarnings(text, 'yaml'), ...(read.ok ? ignoredKeys(read.value, text, handlerKeys) : [])];
+  return [
+    ...lookAlikeWarnings(text, 'yaml'),
+    ...commentedValues(text),
+    ...(read.ok ? ignoredKeys(read.value, text, handlerKeys) : []),
+  ];
 }
 
 /** Sets the key at `path` in a handler's YAML text. A null value removes the key. */

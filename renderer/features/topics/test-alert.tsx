@@ -22,7 +22,7 @@ import { wallNow } from '../../ui/clock.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { feeds } from './who-gets-it.ts';
+import { fedTopics } from '../../../member/handlers/check/routes.ts';
 
 const answer = z.object({ error: z.string().nullable(), 'duration-ms': z.number() });
 
@@ -45,7 +45,7 @@ interface TestAlertProps {
 export function TestAlert({ handler, save }: TestAlertProps): ReactElement {
   const [level, setLevel] = useState<LevelName>('CRITICAL');
   const { outcome, send } = useTest(handler);
-  const fed = feeds(handler);
+  const fed = fedTopics(handler);
   if (fed.length > 0) {
     return (
       <p className="px-5 py-3.5 text-xs text-ink-2">

@@ -116,7 +116,7 @@ test('given a read-only connection, then handlers can be read, and nothing offer
   await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
   expect(screen.getByRole('textbox', { name: 'YAML of slack-ops' }).getAttribute('aria-readonly')).toBe('true');
   expect(screen.getByRole('textbox', { name: 'Channel' })).toHaveProperty('value', '#ops');
-  for (const name of ['New handler', 'Save handler', 'Delete slack-ops', 'Send test alert', 'Include OK events'])
+  for (const name of ['New handler', 'Save handler', 'Delete slack-ops', 'Send test alert', 'Send recoveries'])
     expect(screen.queryByRole('button', { name })).toBeNull();
 });
 

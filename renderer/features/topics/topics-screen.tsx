@@ -23,7 +23,8 @@ import { HandlerPane } from './handler-pane.tsx';
 import { TopicTable } from './topic-table.tsx';
 import { useEditing, type Editing } from './use-editing.ts';
 import { filterTopics, useTopicData, type TopicData, type TopicRow } from './use-topic-data.ts';
-import { feeds, handlerRows, lastEvents } from './who-gets-it.ts';
+import { fedTopics } from '../../../member/handlers/check/routes.ts';
+import { handlerRows, lastEvents } from './who-gets-it.ts';
 import { WhoTable } from './who-table.tsx';
 
 export default function TopicsScreen(): ReactElement {
@@ -72,7 +73,7 @@ function TopicFacts({ data }: { readonly data: TopicData }): ReactElement | null
   const { isNarrow } = useFrame();
   const areOriginals = useLacks('members');
   const count = data.rows.reduce((sum, { state, handlers }) => sum + (state.handlers?.length ?? handlers), 0);
-  const publishing = [...data.handlers.values()].flat().filter((handler) => feeds(handler).length > 0).length;
+  const publishing = [...data.handlers.values()].flat().filter((handler) => fedTopics(handler).length > 0).length;
   if (isNarrow || data.rows.length === 0) return null;
   return (
     <>
@@ -185,7 +186,7 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
             Create a handler to deliver events from {topic.topic}.
           </EmptyPanel>
         ) : (
-          <HandlerPane editing={editing} others={others} events={own} />
+          <HandlerPane editing={editing} others={others} all={[...data.handlers.values()].flat()} events={own} />
         )}
       </div>
     </div>

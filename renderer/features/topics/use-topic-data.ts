@@ -9,7 +9,7 @@ import { topicList, topicsPath, useHandlers, type TopicHandlers } from '../../sh
 import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { factsOf } from '../../shared/tasks/task-facts.ts';
-import { feeds } from './who-gets-it.ts';
+import { fedTopics } from '../../../member/handlers/check/routes.ts';
 
 /** Where a topic's events come from: a task, or another topic whose handler forwards them. */
 export interface Source {
@@ -89,7 +89,7 @@ function sourcesOf(
   handlers: ReadonlyMap<string, readonly HandlerSpec[]>,
 ): readonly Source[] {
   const through = [...handlers].filter(
-    ([from, all]) => from !== topic && all.some((handler) => feeds(handler).includes(topic)),
+    ([from, all]) => from !== topic && all.some((handler) => fedTopics(handler).includes(topic)),
   );
   // If another topic forwards to this one, don't infer sources from events. A forwarded event still names its original
   // task, which would wrongly appear to publish here directly.

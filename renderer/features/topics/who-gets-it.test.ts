@@ -91,7 +91,10 @@ describe('who gets which event', () => {
 
   test('notices a match that never tells the end, lets nothing pass, or repeats another handler', () => {
     const noEnd = noteOn(handler('a', 'level() > INFO'), [], events);
-    expect(noEnd).toEqual({ kind: 'no-ok', match: '(level() > INFO) OR level() == OK' });
+    expect(noEnd).toEqual({ kind: 'no-ok' });
+    const following = { ...handler('a', 'level() > INFO'), options: { 'until-ok': true } };
+    expect(noteOn(following, [], events)).toBeNull();
+    expect(noteOn(handler('a', "level() == 'OK'"), [], [])).toMatchObject({ kind: 'mistake' });
     expect(noteOn(handler('a', '(level() > INFO) OR level() == OK'), [], events)).toBeNull();
     expect(noteOn(handler('a', '"host" == \'db\''), [], events)).toEqual({ kind: 'nothing' });
     const twin = handler('b', '', { options: { channel: '#a' } });

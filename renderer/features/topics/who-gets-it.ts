@@ -5,12 +5,16 @@
 import type { AlertRecord } from '../../../electron/contract/state.ts';
 import type { HandlerSpec, MatchContext } from '../../../member/alerts/event.ts';
 import { levels } from '../../../member/alerts/publication.ts';
-import { listOf, textOf } from '../../../member/handlers/json-parts.ts';
+import { handlerTraps } from '../../../member/handlers/check/handler-traps.ts';
+import { fedTopics } from '../../../member/handlers/check/routes.ts';
+import { topicSources } from '../../../member/handlers/check/topic-sources.ts';
+import { isUntilOk } from '../../../member/handlers/until-ok.ts';
 import { contextOf, matcherOf } from '../../shared/alerts/handler-match.ts';
 import { shortEvent } from '../../state/selectors/topics.ts';
 
 export interface EventColumn {
   readonly key: string;
+  readonly id: string;
   /** The part of the event's ID that distinguishes it from others, such as `web-03`. */
   readonly name: string;
   readonly level: AlertRecord['level'];
@@ -29,7 +33,7 @@ export function lastEvents(alerts: readonly AlertRecord[], topic: string, count:
       // If an event is new to the topic, its previous level defaults to OK, as it does on members.
       const before = own.slice(index + 1).find((other) => other.event === event)?.level ?? 'OK';
       const context = contextOf(alert, level !== before);
-      return { key, name: shortEvent(event), level, at, context };
+      return { key, id: event, name: shortEvent(event), level, at, context };
     })
     .reverse();
 }
@@ -50,12 +54,6 @@ export function isUnknown(match: string, context: MatchContext | null): boolean 
   const matcher = matcherOf(match);
   const result = matcher.ok && context !== null ? matcher.value(context) : undefined;
   return result?.ok === false && result.error.includes('missing');
-}
-
-/** The topics that a handler forwards events to. */
-export function feeds({ kind, options }: Pick<HandlerSpec, 'kind' | 'options'>): readonly string[] {
-  if (kind === 'publish') return listOf(options?.['topics']).map(textOf);
-  return kind === 'aggregate' || kind === 'group' ? [textOf(options?.['topic'])] : [];
 }
 
 export interface HandlerRow {
@@ -84,16 +82,16 @@ export function handlerRows(
   events: readonly EventColumn[],
 ): readonly HandlerRow[] {
   return (handlers.get(topic) ?? []).flatMap((handler): HandlerRow[] => {
-    const receives = events.map(({ context }) => doesMatch(handler.match, context));
-    const below = handler.kind === 'publish' ? feeds(handler).filter((fed) => fed !== topic) : [];
+    const receives = receivedBy(handler, events);
+    const below = handler.kind === 'publish' ? fedTopics(handler).filter((fed) => fed !== topic) : [];
     const fed = below.flatMap((next) => handlers.get(next) ?? []);
     return [
-      { handler, through: null, receives, goesOn: fed.length === 0 ? feeds(handler) : [] },
+      { handler, through: null, receives, goesOn: fed.length === 0 ? fedTopics(handler) : [] },
       ...fed.map((inner) => ({
         handler: inner,
         through: handler,
-        receives: events.map(({ context }, index) => receives[index] === true && doesMatch(inner.match, context)),
-        goesOn: feeds(inner),
+        receives: receivedBy(inner, events, receives),
+        goesOn: fedTopics(inner),
       })),
     ];
   });
@@ -108,13 +106,13 @@ export function publishLoop(handler: HandlerSpec, handlers: HandlersByTopic): re
     if (topic === handler.topic) return [...way, topic];
     if (way.includes(topic)) return null;
     for (const next of handlers.get(topic) ?? [])
-      for (const fed of feeds(next)) {
+      for (const fed of fedTopics(next)) {
         const loop = follow(fed, [...way, topic]);
         if (loop !== null) return loop;
       }
     return null;
   };
-  for (const fed of feeds(handler)) {
+  for (const fed of fedTopics(handler)) {
     const loop = follow(fed, [handler.topic]);
     if (loop !== null) return loop;
   }
@@ -122,26 +120,43 @@ export function publishLoop(handler: HandlerSpec, handlers: HandlersByTopic): re
 }
 
 export type MatchNote =
-  | { readonly kind: 'no-ok'; readonly match: string }
+  | { readonly kind: 'no-ok' }
+  | { readonly kind: 'mistake'; readonly text: string }
   | { readonly kind: 'nothing' }
   | { readonly kind: 'twice'; readonly other: string };
 
 /**
- * Points out surprising effects of a handler's `match`: it matches no event, it matches alerts but not the OK event
- * that resolves them, or another handler sends the same events to the same destination.
+ * Points out what `check` would, and what the recent events show: the `match` selects none of them, or another handler
+ * sends the same events to the same destination. `all` has the handlers of every topic.
  */
 export function noteOn(
   handler: HandlerSpec,
   others: readonly HandlerSpec[],
   events: readonly EventColumn[],
+  all: readonly HandlerSpec[] = [],
+): MatchNote | null {
+  if (!matcherOf(handler.match).ok) return null;
+  const traps = handlerTraps(handler, topicSources(all, () => [])(handler.topic));
+  // A handler that has no address yet is not finished.
+  const mistake = traps.find(({ rule, key }) => rule !== 'no-recovery' && key !== 'kind');
+  if (mistake !== undefined) return { kind: 'mistake', text: mistake.message };
+  const endless = traps.find(({ rule }) => rule === 'no-recovery');
+  const isOwnFault = endless?.message.endsWith('in the options.') === true;
+  const ending =
+    endless && (isOwnFault ? ({ kind: 'no-ok' } as const) : ({ kind: 'mistake', text: endless.message } as const));
+  return eventsNote(handler, others, events) ?? ending ?? null;
+}
+
+function eventsNote(
+  handler: HandlerSpec,
+  others: readonly HandlerSpec[],
+  events: readonly EventColumn[],
 ): MatchNote | null {
   const contexts = events.flatMap(({ context }) => (context === null ? [] : [context]));
-  if (contexts.length === 0 || !matcherOf(handler.match).ok) return null;
-  if (contexts.some((context) => isUnknown(handler.match, context))) return null;
-  const passes = (match: string, level: number): boolean =>
-    contexts.some((context) => doesMatch(match, { ...context, level, changed: true }));
-  const passing = levels.filter((_, level) => passes(handler.match, level));
-  if (passing.length === 0) return { kind: 'nothing' };
+  if (contexts.length === 0 || contexts.some((context) => isUnknown(handler.match, context))) return null;
+  const passes = (level: number): boolean =>
+    contexts.some((context) => doesMatch(handler.match, { ...context, level, changed: true }));
+  if (!levels.some((_, level) => passes(level))) return { kind: 'nothing' };
   const target = JSON.stringify([handler.kind, handler.options]);
   const twin = others.find(
     (other) =>
@@ -149,10 +164,23 @@ export function noteOn(
       JSON.stringify([other.kind, other.options]) === target &&
       contexts.some((context) => doesMatch(handler.match, context) && doesMatch(other.match, context)),
   );
-  if (twin !== undefined) return { kind: 'twice', other: twin.id };
-  if (passing.includes('OK') || feeds(handler).length > 0) return null;
-  const match = `(${handler.match.trim()}) OR level() == OK`;
-  return passes(match, 0) ? { kind: 'no-ok', match } : null;
+  return twin === undefined ? null : { kind: 'twice', other: twin.id };
+}
+
+/** For each event, oldest first, whether the handler gets it. It can't get those for which `isOffered` is false. */
+function receivedBy(
+  handler: HandlerSpec,
+  events: readonly EventColumn[],
+  isOffered?: readonly boolean[],
+): readonly boolean[] {
+  const followed = new Set<string>();
+  return events.map(({ id, level, context }, index) => {
+    if (isOffered?.[index] === false) return false;
+    const gets = doesMatch(handler.match, context) || (followed.has(id) && context?.changed === true);
+    if (level === 'OK') followed.delete(id);
+    else if (gets && isUntilOk(handler)) followed.add(id);
+    return gets;
+  });
 }
 
 /** Kapacitor makes such a topic for the handlers in a script, and doesn't list them. */

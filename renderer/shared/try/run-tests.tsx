@@ -11,6 +11,7 @@ import { Button } from '../../ui/button.tsx';
 import { CopyCommand } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { SeverityGlyph, type SeverityShape } from '../../ui/glyphs.tsx';
+import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { ErrorPanel } from '../../ui/panels.tsx';
 import { useFrame } from '../app/frame-context.tsx';
@@ -189,16 +190,27 @@ function Alerts({
   if (alerts.length === 0) return null;
   return (
     <ul className="num mt-1 ml-[22px] grid gap-1 text-xs">
-      {alerts.map(({ time, level, id, message }) => (
-        <li key={`${time} ${level} ${id}`} className="flex items-center gap-x-2 @max-[400px]:flex-wrap">
+      {alerts.map(({ time, level, id, message, handler, index, reason }) => (
+        <li
+          key={`${time} ${level} ${id} ${handler} ${index}`}
+          className={classes(
+            'flex items-center gap-x-2',
+            handler === undefined ? '@max-[400px]:flex-wrap' : 'flex-wrap',
+          )}
+        >
           <span className="w-2 text-ink-2">{sign}</span>
-          <span className="text-ink-2">{clock(Date.parse(time))}</span>
+          {time !== '' && <span className="text-ink-2">{clock(Date.parse(time))}</span>}
           <SeverityGlyph of={level as SeverityShape} />
           <span className="font-medium">{id}</span>
           <span className="min-w-0 overflow-hidden text-ellipsis whitespace-nowrap text-ink-2 @max-[400px]:hidden">
             {message}
           </span>
-          <span className="ml-auto text-ink-3 @max-[400px]:ml-4 @max-[400px]:w-full">{what}</span>
+          <span className="ml-auto text-ink-3 @max-[400px]:ml-4 @max-[400px]:w-full">
+            {handler === undefined ? what : `${handler}: ${sign === '+' ? 'sent, not expected' : 'expected, not sent'}`}
+          </span>
+          {reason !== undefined && (
+            <span className="ml-4 w-full break-words whitespace-pre-wrap text-ink-2">{reason}</span>
+          )}
         </li>
       ))}
     </ul>

@@ -4,7 +4,7 @@ export const testNameOf = (path: string): string => path.replaceAll('\\', '/').r
 
 /**
  * For each test by name, a text that changes whenever something changes that its result depends on: the test, its
- * data, and the files of the tested task. `drafts` has the unsaved texts by path.
+ * data, and the files of the tested task or project. `drafts` has the unsaved texts by path.
  */
 export function testBases(
   { files }: ProjectState,
@@ -14,7 +14,9 @@ export function testBases(
   const bases = files
     .filter(({ kind }) => kind === 'test')
     .map((test) => {
-      const own = files.filter(({ path }) => stemOf(path) === stemOf(test.uses[0] ?? ''));
+      const own = files.filter(({ kind, path }) =>
+        test.testsProject === true ? kind !== 'test' : stemOf(path) === stemOf(test.uses[0] ?? ''),
+      );
       const templates = own.map(({ definition }) => definition?.body['template-id']);
       const used = files.filter(
         ({ kind, path }) => kind === 'template' && templates.includes(stemOf(path).split('/').at(-1)),

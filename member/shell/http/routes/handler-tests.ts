@@ -1,4 +1,8 @@
-/** `/cluster/handler-tests`: sends a test alert through one handler (http-api.md#alert-topics). */
+/** `/cluster/handler-tests`: sends a test alert through one handler, and `/cluster/handler-checks` sends nothing (http-api.md#alert-topics). */
+import { choosingOptions, handlerChecksPath } from '../../../api/handler-check.ts';
+import { ownOf } from '../../../base/own-members.ts';
+import type { JsonObject } from '../../../handlers/json-parts.ts';
+import { handlerKind } from '../../../handlers/registry.ts';
 import { handlerTestId } from '../../../api/handler-test.ts';
 import { emptyEvent, type AlertEvent, type HandlerSpec, type PrepareHandler } from '../../../alerts/event.ts';
 import { levels, type Level } from '../../../alerts/publication.ts';
@@ -12,12 +16,26 @@ export interface HandlerTestApi {
   readonly handlers: { get(topic: string, id: string): HandlerSpec | undefined };
   readonly prepare: PrepareHandler;
   readonly testHandler: (spec: HandlerSpec, event: AlertEvent) => Promise<string | null>;
+  readonly obstacle: (spec: HandlerSpec) => string | null;
   readonly nowMs: () => number;
   readonly wallNs: () => bigint;
 }
 
 export function handlerTestRoutes(api: HandlerTestApi): readonly Route[] {
-  return [{ method: 'POST', pattern: `${basePath}/cluster/handler-tests`, handle: (exchange) => run(exchange, api) }];
+  return [
+    { method: 'POST', pattern: `${basePath}/cluster/handler-tests`, handle: (exchange) => run(exchange, api) },
+    { method: 'GET', pattern: basePath + handlerChecksPath, handle: (exchange) => check(exchange, api) },
+  ];
+}
+
+/** It takes no options that could be secret, so it stands in for those with valid ones. */
+function check({ query }: Exchange, api: HandlerTestApi): PlainReply {
+  const [kind, entry] = [query.get('kind'), query.get('entry')];
+  if (handlerKind(kind) === undefined) return failure(400, `unknown kind of handler: ${JSON.stringify(kind)}`);
+  const choosing = ownOf(choosingOptions, kind);
+  const valid = { post: { url: 'http://localhost' }, tcp: { address: 'localhost:1' }, publish: { topics: ['t'] } };
+  const options = { ...ownOf<JsonObject>(valid, kind), ...(choosing !== undefined && { [choosing]: entry }) };
+  return json({ problem: api.obstacle({ topic: 'check', id: 'check', kind, options, match: '' }) });
 }
 
 async function run(exchange: Exchange, api: HandlerTestApi): Promise<PlainReply> {

@@ -4,6 +4,7 @@ import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 import type { TestResult } from '../../../../electron/contract/requests.ts';
 import { commandLine } from '../../../../electron/contract/shell-word.ts';
+import { withSentMessages } from '../../../../member/tasks/script-tests/project-test.ts';
 import { withExpectedAlerts } from '../../../../member/tasks/script-tests/script-test.ts';
 import { changeDraft } from '../../../shared/app/drafts.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
@@ -32,6 +33,8 @@ interface TestsPaneProps {
 
 const pauseMs = 600;
 
+const isTestedBy = (file: ShownFile, test: ShownFile): boolean => test.testsProject === true && file.kind !== 'test';
+
 export function TestsPane({ head, project, files, file }: TestsPaneProps): ReactElement {
   const { isNarrow } = useFrame();
   // A template is also tested by the tests of its tasks.
@@ -39,7 +42,9 @@ export function TestsPane({ head, project, files, file }: TestsPaneProps): React
     ({ definition }) => file.kind === 'template' && definition?.body['template-id'] === idOfFile(file.path),
   );
   const tests = files.filter(
-    (one) => one.kind === 'test' && (one === file || [file, ...users].some(({ path }) => path === one.uses[0])),
+    (one) =>
+      one.kind === 'test' &&
+      (one === file || isTestedBy(file, one) || [file, ...users].some(({ path }) => path === one.uses[0])),
   );
   const { isRunning, error } = useRun(project, files, tests);
   const all = useTestResults();
@@ -48,7 +53,8 @@ export function TestsPane({ head, project, files, file }: TestsPaneProps): React
     return result === undefined ? [] : [{ test, result }];
   });
   const update = (test: ShownFile, result: TestResult): void => {
-    changeDraft(fileDraftName(project, test.path), test.text, (text) => withExpectedAlerts(text, result), true);
+    const withResults = test.testsProject === true ? withSentMessages : withExpectedAlerts;
+    changeDraft(fileDraftName(project, test.path), test.text, (text) => withResults(text, result), true);
     session.setState({ task: test.path });
   };
   return (

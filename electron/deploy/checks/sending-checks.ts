@@ -1,0 +1,78 @@
+/** Asks the members whether their configuration lets a changed handler send. Only GET requests are sent. */
+import { z } from 'zod';
+import { choosingOptions, handlerChecksPath, newerOptionIn } from '../../../member/api/handler-check.ts';
+import { ownOf } from '../../../member/base/own-members.ts';
+import type { RolloutCheck } from '../../contract/connections.ts';
+import { error, warning, type Change } from '../change.ts';
+import { isHandler } from '../definition.ts';
+import type { KapacitorApi } from '../server/kapacitor-api.ts';
+
+interface Asked {
+  readonly name: string;
+  readonly api: KapacitorApi;
+}
+
+interface Answer {
+  /** True for an original, or a member of 0.3.0 or earlier. */
+  readonly isOld: boolean;
+  readonly problem: string | null;
+}
+
+/** A cluster shares its handlers, so all members are asked, whichever of them gets the change. */
+export async function sendingChecks(
+  changes: readonly Change[],
+  members: readonly Asked[],
+): Promise<ReadonlyMap<Change, readonly RolloutCheck[]>> {
+  const answers = new Map<string, readonly Answer[]>();
+  const checks = new Map<Change, readonly RolloutCheck[]>();
+  for (const change of changes) {
+    const wanted = change.steps[0]?.wanted ?? null;
+    if (wanted === null || !isHandler(wanted)) continue;
+    const { kind, options } = wanted;
+    const choosing = ownOf(choosingOptions, kind);
+    const given = Object.entries(options ?? {}).find(([key]) => key.toLowerCase() === choosing)?.[1];
+    const entry = typeof given === 'string' ? given : '';
+    // The value of a variable is never shown, and never put into an address.
+    if (entry.includes('${') || wanted.secretOptions?.includes(choosing ?? '') === true) continue;
+    const key = `${kind} ${entry}`;
+    const own = answers.get(key) ?? (await Promise.all(members.map(({ api }) => ask(api, kind, entry))));
+    answers.set(key, own);
+    const namesOf = (isMeant: (answer: Answer) => boolean): string =>
+      members
+        .filter((_, at) => own[at] !== undefined && isMeant(own[at]))
+        .map(({ name }) => name)
+        .join(', ');
+    const [newer, old] = [newerOptionIn(kind, options), namesOf(({ isOld }) => isOld)];
+    const problems = new Set(own.flatMap(({ problem }) => problem ?? []));
+    checks.set(change, [
+      ...(newer === undefined || old === ''
+        ? []
+        : [error(`The option "${newer}" needs members of 0.4.0 or later, unlike ${old}.`)]),
+      ...[...problems].map((text) =>
+        warning(`It can't send on ${namesOf(({ problem }) => problem === text)}, because ${text}.`),
+      ),
+    ]);
+  }
+  return checks;
+}
+
+/** `problem` continues the sentence "It can't send, because". */
+const handlerCheck = z.object({ problem: z.string().nullable() });
+const section = z.object({ elements: z.array(z.object({ options: z.record(z.string(), z.unknown()) })) });
+
+async function ask(api: KapacitorApi, kind: string, entry: string): Promise<Answer> {
+  const answer = await api.call('GET', `${handlerChecksPath}?${new URLSearchParams({ kind, entry }).toString()}`);
+  if (!answer.ok) return { isOld: false, problem: null };
+  const { status, body } = answer.value;
+  if (status !== 404)
+    return { isOld: false, problem: handlerCheck.safeParse(body.ok && body.value).data?.problem ?? null };
+  if (/^(exec|log|tcp|publish|group|aggregate)$/.test(kind) || (kind === 'post' && entry === ''))
+    return { isOld: true, problem: null };
+  const name = kind === 'post' ? 'httppost' : kind;
+  const all = (await api.read(`/config/${encodeURIComponent(name)}`, section))?.elements.map(({ options }) => options);
+  const named = all?.filter((options) => entry === '' || Object.values(options).includes(entry));
+  if (named?.length === 0 && entry !== '')
+    return { isOld: true, problem: `the configuration has no ${name} called "${entry}"` };
+  const isOff = named?.every((options) => options['enabled'] === false) === true;
+  return { isOld: true, problem: isOff ? `${name} is not enabled in the configuration` : null };
+}

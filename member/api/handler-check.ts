@@ -1,0 +1,18 @@
+/** `GET /cluster/handler-checks`: whether a member's configuration lets a kind of handler send (http-api.md#alert-topics). */
+
+export const handlerChecksPath = '/cluster/handler-checks';
+
+/** For each kind of handler, the option with which it chooses an entry of its service's section. */
+export const choosingOptions: Readonly<Record<string, string>> = {
+  slack: 'workspace',
+  discord: 'workspace',
+  kafka: 'cluster',
+  mqtt: 'broker-name',
+  post: 'endpoint',
+};
+
+/** Names the first option that only members from 0.4.0 on know. */
+export function newerOptionIn(kind: string, options: object | null): string | undefined {
+  const names = Object.keys(options ?? {}).map((key) => key.toLowerCase());
+  return names.find((name) => name === 'until-ok' || (kind === 'post' && name === 'body'));
+}

@@ -1,0 +1,168 @@
+/**
+ * Runs all tasks and handlers of a project on a standalone member with a virtual clock. Handlers render their requests,
+ * and nothing is sent. A project's tests and its backtests use this.
+ */
+import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
+import type { AttemptFailure } from '../../alerts/handler-port.ts';
+import type { Publication } from '../../alerts/publication.ts';
+import { ok } from '../../base/result.ts';
+import { localZone } from '../../base/time-zone.ts';
+import { assumedEnvironment } from '../../handlers/assumed-services.ts';
+import type { HandlerEnvironment } from '../../handlers/environment.ts';
+import { prepareForCore, Preparation } from '../../handlers/handlers.ts';
+import type { Delivery } from '../../handlers/handler-kind.ts';
+import { compileMatch } from '../../handlers/match.ts';
+import type { WriteBody } from '../../influx/block.ts';
+import type { QueriedBatch } from '../../influx/queried-batch.ts';
+import type { Dbrp } from '../../pipeline/definition.ts';
+import { ScheduledQueryNode } from '../../pipeline/nodes/query/scheduled-query.ts';
+import { effectPorts, type EffectPorts } from '../../pipeline/preview/effects.ts';
+import type { RunnableProject, RunnableTask } from '../../shell/project/runnable-project.ts';
+import { createAlertPort } from '../compose/alert-port.ts';
+import { LoneMember } from '../compose/virtual/lone-member.ts';
+import { VirtualTasks } from '../compose/virtual/virtual-tasks.ts';
+
+export interface Sent {
+  /** See `nameOfHandler`. */
+  readonly handler: string;
+  readonly atMs: number;
+  readonly event: AlertEvent;
+  readonly delivery: Delivery;
+}
+
+export interface RunWitness {
+  readonly onSent: (sent: Sent) => void;
+  /** Called for each event of an alert node, unless it is inhibited. */
+  readonly onPublished?: (publication: Publication) => void;
+}
+
+/** `topic/id`, or `main:TASK/KIND` for a handler in a script, whose own name changes with every edit. */
+export function nameOfHandler({ topic, id, kind }: Pick<HandlerSpec, 'topic' | 'id' | 'kind'>): string {
+  const [, task] = /^(main:.+):alert\d+$/.exec(topic) ?? [];
+  return task !== undefined && id.startsWith(`${kind}-`) ? `${task}/${kind}` : `${topic}/${id}`;
+}
+
+export class ProjectRun {
+  readonly lone: LoneMember;
+  readonly #project: RunnableProject;
+  readonly #witness: RunWitness;
+  readonly #tasks: VirtualTasks;
+  readonly #zone = localZone();
+  readonly #preparations = new WeakMap<HandlerSpec, Preparation>();
+  /** The first failure of each task and handler. */
+  readonly #failures = new Map<string, string>();
+
+  private constructor(project: RunnableProject, startMs: number, witness: RunWitness) {
+    this.#project = project;
+    this.#witness = witness;
+    const prepare: PrepareHandler = (spec) => {
+      const runtime = { nowMs: () => process.wallMs(), wallNs: () => this.#tasks.wallNs(), zone: this.#zone };
+      return prepareForCore(
+        () => this.#environmentOf(spec),
+        (text) => compileMatch(text, runtime),
+      )(spec);
+    };
+    this.lone = new LoneMember(startMs, prepare, {
+      attempt: (spec, event, done) => {
+        const failure = this.#attempt(spec, event);
+        process.later(0, () => done({ failure, durationMs: 0 }));
+      },
+    });
+    const { member, process } = this.lone;
+    const port = createAlertPort(member, prepare, () => []);
+    this.#tasks = new VirtualTasks({
+      member,
+      process,
+      hostname: 'localhost',
+      zone: this.#zone,
+      alerts: {
+        ...port,
+        publish(publication) {
+          witness.onPublished?.(publication);
+          return port.publish(publication);
+        },
+      },
+      onFailure: ({ task, error }) => this.#fail(`the task ${task} stopped`, error),
+    });
+  }
+
+  /** @throws if a member would refuse a handler, or a task can't start. */
+  static async start(project: RunnableProject, startMs: number, witness: RunWitness): Promise<ProjectRun> {
+    const run = new ProjectRun(project, startMs, witness);
+    const { lone } = run;
+    await lone.finish(lone.member.settled);
+    for (const spec of project.handlers) {
+      const made = await lone.finish(lone.member.handlers.create(spec));
+      if (!made.ok) throw new Error(`the handler ${nameOfHandler(spec)}: ${made.error.message}`);
+    }
+    lone.at(startMs, () => {
+      for (const task of project.tasks) {
+        const started = run.#tasks.start(task, task.definition, run.#effectsOf(task));
+        if (!started.ok) throw new Error(`the task ${task.id} can't start: ${started.error}`);
+      }
+    });
+    return run;
+  }
+
+  /** The points arrive at this time. */
+  write(atMs: number, place: Dbrp, body: WriteBody): void {
+    this.lone.advanceTo(atMs);
+    this.#tasks.write(place, body);
+  }
+
+  /** Gives a batch task an answer at the time at which it would have asked for it. `stopMs` ends the queried period. */
+  answer({ id, definition }: RunnableTask, query: number, stopMs: number, batch: QueriedBatch): number {
+    const node = definition.nodes.filter((one) => one instanceof ScheduledQueryNode)[query];
+    const atMs = stopMs + Number((node?.offsetNs ?? 0n) / 1_000_000n);
+    this.lone.at(atMs, () => {
+      this.#tasks.runner.deliverBatch(id, query, batch);
+      this.#tasks.settle();
+    });
+    return atMs;
+  }
+
+  /** The tasks that have stopped or fail for every point, and the handlers that could not render a request. */
+  failures(): readonly string[] {
+    const { runner } = this.#tasks;
+    const failing = this.#project.tasks.flatMap(({ id }) => {
+      const node = runner.failingNode(id);
+      return node === undefined ? [] : [`in the task ${id}, ${node.name} failed for every point: ${node.error}`];
+    });
+    return [...Array.from(this.#failures, ([what, error]) => `${what}: ${error}`), ...failing];
+  }
+
+  #fail(what: string, error: string): void {
+    if (!this.#failures.has(what)) this.#failures.set(what, error);
+  }
+
+  #environmentOf(spec: HandlerSpec): HandlerEnvironment {
+    return assumedEnvironment(spec, this.#zone);
+  }
+
+  #attempt(spec: HandlerSpec, event: AlertEvent): AttemptFailure | null {
+    const preparation = this.#preparations.get(spec) ?? new Preparation(this.#environmentOf(spec));
+    this.#preparations.set(spec, preparation);
+    const delivery = preparation.deliveryOf(spec, event);
+    const handler = nameOfHandler(spec);
+    if (!delivery.ok) {
+      this.#fail(`the handler ${handler} can't send`, delivery.error);
+      return { kind: 'sender-refused', message: delivery.error };
+    }
+    if (delivery.value !== null)
+      this.#witness.onSent({ handler, atMs: this.lone.process.wallMs(), event, delivery: delivery.value });
+    return null;
+  }
+
+  /** Requests to other services succeed. Only `kapacitorLoopback` has an effect. */
+  #effectsOf({ id, sideload }: RunnableTask): EffectPorts {
+    const soon = (run: () => void): void => this.lone.process.later(0, run);
+    const unwatched = { sent: () => undefined, log: () => undefined };
+    const write: EffectPorts['loopback']['write'] = (body) => {
+      const { database: db = '', retentionPolicy: rp = '' } = body.blocks[0] ?? {};
+      soon(() => this.#tasks.write({ db, rp }, body));
+      return ok(undefined);
+    };
+    const effects = effectPorts('', unwatched, (answer) => soon(() => this.#tasks.act(id, answer)), sideload);
+    return { ...effects, loopback: { write } };
+  }
+}

@@ -1,0 +1,31 @@
+/** Stands in for a member's configuration where there is none: in `check`, the handler form, tests and backtests. */
+import type { HandlerSpec } from '../alerts/event.ts';
+import { choosingOptions } from '../api/handler-check.ts';
+import { ownOf } from '../base/own-members.ts';
+import type { TimeZone } from '../base/time-zone.ts';
+import { optionOf } from './check/routes.ts';
+import type { HandlerEnvironment } from './environment.ts';
+import { textOf } from './json-parts.ts';
+import { handlerKind } from './registry.ts';
+
+/** The endpoint, workspace, cluster or broker that a handler names. Empty for the default one. */
+export function chosenEntry(spec: Pick<HandlerSpec, 'kind' | 'options'>): string {
+  return textOf(optionOf(spec, ownOf(choosingOptions, spec.kind) ?? ''));
+}
+
+/** The handler's service is on, with example values, and has the entry that the handler names. */
+export function assumedEnvironment(spec: Pick<HandlerSpec, 'kind' | 'options'>, zone: TimeZone): HandlerEnvironment {
+  const apiUrl = 'http://localhost:9092/kapacitor/v1';
+  const plain = { config: {}, endpoints: [], apiUrl, memberId: null, zone, inbox: null };
+  const [service, chosen] = [handlerKind(spec.kind)?.service, chosenEntry(spec)];
+  if (service === undefined) return plain;
+  if (spec.kind === 'post') {
+    const url = `http://endpoint/${encodeURIComponent(chosen)}`;
+    const endpoint = { endpoint: chosen, url, headers: {}, username: '', password: '', alertTemplate: '' };
+    return { ...plain, endpoints: chosen === '' ? [] : [endpoint] };
+  }
+  const { name, section, example } = service;
+  const defaults = Object.entries(section.fields).map(([option, field]) => [option, field.default] as const);
+  const entry = { ...Object.fromEntries(defaults), ...example, enabled: true };
+  return { ...plain, config: { [name]: section.repeats ? [{ ...entry, [section.elementKey ?? '']: chosen }] : entry } };
+}

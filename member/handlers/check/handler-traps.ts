@@ -1,0 +1,189 @@
+/**
+ * The mistakes in a topic handler that need no test (check.md). `check`, `plan`, the language server and the handler form
+ * all use these rules. The handler must be one that a member accepts.
+ */
+import type { HandlerSpec } from '../../alerts/event.ts';
+import { levels } from '../../alerts/publication.ts';
+import { utc } from '../../base/time-zone.ts';
+import { assumedEnvironment } from '../assumed-services.ts';
+import { listOf, textOf } from '../json-parts.ts';
+import { handlerKind } from '../registry.ts';
+import { isUntilOk } from '../until-ok.ts';
+import { optionObstacle } from './cannot-send.ts';
+import { anyAlert, lacks, MatchOutcome, type AlertSource } from './match-outcome.ts';
+import { fedTopics, optionOf } from './routes.ts';
+
+export interface HandlerTrap {
+  readonly severity: 'warning' | 'note';
+  readonly rule: 'cannot-send' | 'never-matches' | 'missing-tag' | 'level-name' | 'no-recovery';
+  /** `match`, `kind`, or the name of an option. */
+  readonly key: string;
+  readonly message: string;
+}
+
+/** These services keep an incident open until they get an OK. */
+const keepsIncidents = new Set([
+  'pagerduty',
+  'pagerduty2',
+  'opsgenie',
+  'opsgenie2',
+  'victorops',
+  'alerta',
+  'bigpanda',
+  'sensu',
+  'servicenow',
+  'zenoss',
+]);
+
+const warning = (rule: HandlerTrap['rule'], key: string, message: string): HandlerTrap => ({
+  severity: 'warning',
+  rule,
+  key,
+  message,
+});
+
+/** `known` are the alerts that reach the handler's topic. Without any, they could be anything. */
+export function handlerTraps(spec: HandlerSpec, known: readonly AlertSource[] = []): readonly HandlerTrap[] {
+  const sources = known.length === 0 ? [anyAlert] : known;
+  const outcome = new MatchOutcome(spec.match);
+  const obstacle = optionObstacle(spec, assumedEnvironment(spec, utc), true);
+  const ofMatch = matchTraps(spec, outcome, sources);
+  return [
+    ...(obstacle === undefined
+      ? []
+      : [warning('cannot-send', obstacle.key, `This handler can't send, because ${obstacle.reason}.`)]),
+    ...levelNames(spec),
+    ...ofMatch,
+    ...groupTraps(spec, passing(spec, outcome, sources)),
+    ...(ofMatch.some(({ severity }) => severity === 'warning') ? [] : recoveryTraps(spec, outcome, sources)),
+  ];
+}
+
+/** Why the `match` fails for every event. Undefined if it need not. */
+export function matchFailure(outcome: MatchOutcome): string | undefined {
+  const error = outcome.certainError();
+  if (error === undefined) return undefined;
+  const isLevelText = outcome.conditions.some(
+    ({ calls, node }) =>
+      calls.includes('level') &&
+      node.kind === 'binary' &&
+      [node.left, node.right].some(({ kind }) => kind === 'string'),
+  );
+  return isLevelText
+    ? 'level() is not a text. Write the level without quotes, as in level() == CRITICAL'
+    : error.replace(/\.$/, '');
+}
+
+function matchTraps(spec: HandlerSpec, outcome: MatchOutcome, sources: readonly AlertSource[]): readonly HandlerTrap[] {
+  const never = (message: string): readonly HandlerTrap[] => [warning('never-matches', 'match', message)];
+  const failure = matchFailure(outcome);
+  if (failure !== undefined) return never(`The match fails for every alert: ${failure}.`);
+  const missing = missingNames(outcome, sources);
+  if (missing.some(({ severity }) => severity === 'warning')) return missing;
+  for (const condition of outcome.conditions) {
+    const { calls, references, node } = condition;
+    if (node.kind !== 'binary' || references.length > 0) continue;
+    if (calls.length === 0 && node.left.kind === 'string')
+      return never(`'${node.left.value}' is a text, so this does not depend on the alert. Tags take double quotes.`);
+    const call = calls.find((name) => name === 'taskName' || name === 'name');
+    const isNever = (source: AlertSource): boolean => outcome.valueOf(condition, source, 'CRITICAL') === false;
+    if (call === undefined || !/^=[=~]$/.test(node.operator) || !sources.every(isNever)) continue;
+    const values = [...new Set(sources.map(({ task, name }) => `'${(call === 'name' ? name : task) ?? ''}'`))];
+    return never(`The condition on ${call}() is never true. In this topic, it is ${named(values, 'or')}.`);
+  }
+  // A handler with `match: FALSE` is switched off on purpose.
+  const isOff = outcome.conditions.length === 1 && outcome.conditions[0]?.node.kind === 'bool';
+  if (isOff || passing(spec, outcome, sources).length > 0) return missing;
+  const reached = levels.filter((level) => sources.some((source) => source.levels.includes(level)));
+  const isOfLevels = levels.some((level) => outcome.maySelect(anyAlert, level));
+  return never(
+    `The match selects no alert.${isOfLevels ? ` The alerts of this topic can only be ${named(reached, 'or')}.` : ''}`,
+  );
+}
+
+/** A condition on a name that an alert lacks fails, and the alert is not sent. */
+function missingNames(outcome: MatchOutcome, sources: readonly AlertSource[]): readonly HandlerTrap[] {
+  const guarded = outcome.conditions.flatMap(({ calls, references }) =>
+    calls.includes('isPresent') ? references : [],
+  );
+  const wanted = sources.filter((source) => source.levels.some((level) => outcome.maySelect(source, level)));
+  return [...new Set(outcome.conditions.flatMap(({ references }) => references))].flatMap(
+    (name): readonly HandlerTrap[] => {
+      const lacking = wanted.filter((source) => lacks(source, name));
+      const [first] = lacking;
+      if (first === undefined || guarded.includes(name)) return [];
+      const advice = first.task === '' ? 'A group keeps only the tags in its "by"' : 'Add it to groupBy()';
+      const message = `The match fails for the alerts of ${named(
+        lacking.map(({ from }) => from),
+        'and',
+      )}, because they have no "${name}". ${advice}.`;
+      return [
+        {
+          ...warning('missing-tag', 'match', message),
+          severity: lacking.length === wanted.length ? 'warning' : 'note',
+        },
+      ];
+    },
+  );
+}
+
+function groupTraps(spec: HandlerSpec, sources: readonly AlertSource[]): readonly HandlerTrap[] {
+  return (spec.kind === 'group' ? listOf(optionOf(spec, 'by')).map(textOf) : []).flatMap((tag) => {
+    const lacking = sources.filter(({ tags }) => tags?.includes(tag) === false).map(({ from }) => from);
+    if (/,|^\.\.\.$/.test(tag))
+      return [
+        warning('missing-tag', 'by', `"${tag}" is the name of one tag. List each tag by itself, as in [dc, rack].`),
+      ];
+    const message = `The alerts of ${named(lacking, 'and')} have no tag "${tag}", so they all form one group. Add it to groupBy().`;
+    return lacking.length === 0 ? [] : [warning('missing-tag', 'by', message)];
+  });
+}
+
+function levelNames({ options }: HandlerSpec): readonly HandlerTrap[] {
+  return Object.entries(options ?? {}).flatMap(([key, value]) => {
+    const compared = JSON.stringify(value).matchAll(/\b(?:eq|ne) +\.(?:Previous)?Level(?:\.String)? +\\"(\w*)\\"/g);
+    const word = [...compared].map(([, one = '']) => one).find((one) => !levels.some((level) => level === one));
+    return word === undefined
+      ? []
+      : [warning('level-name', key, `The level is never "${word}". It is one of ${levels.join(', ')}.`)];
+  });
+}
+
+function recoveryTraps(
+  spec: HandlerSpec,
+  outcome: MatchOutcome,
+  sources: readonly AlertSource[],
+): readonly HandlerTrap[] {
+  if (fedTopics(spec).length > 0) return [];
+  const isIncident = keepsIncidents.has(spec.kind);
+  const endless = passing(spec, outcome, sources).find(
+    ({ levels: own, noRecovery = '' }) => !own.includes('OK') && (isIncident || !noRecovery.includes('noRecoveries')),
+  );
+  if (endless === undefined) return [];
+  const effect = isIncident
+    ? `${handlerKind(spec.kind)?.form.title ?? spec.kind} never gets an OK, so its incidents stay open`
+    : 'This handler never gets an OK, so nobody is told when the problem is over';
+  const trap = warning('no-recovery', spec.match === '' ? 'kind' : 'match', `${effect}. ${endless.noRecovery ?? ''}.`);
+  return [{ ...trap, severity: isIncident ? 'warning' : 'note' }];
+}
+
+/** The sources of which the handler may get something, with the levels that it may get. */
+export function passing(
+  spec: HandlerSpec,
+  outcome: MatchOutcome,
+  sources: readonly AlertSource[],
+): readonly AlertSource[] {
+  return sources.flatMap((source) => {
+    const selected = source.levels.filter((level) => outcome.maySelect(source, level));
+    if (selected.length === 0) return [];
+    if (isUntilOk(spec) && selected.some((level) => level !== 'OK')) return [source];
+    const noRecovery = `Set until-ok: true in the options${fedTopics(spec).length === 0 ? '' : ` of ${spec.topic}/${spec.id}`}`;
+    return [{ noRecovery, ...source, levels: selected }];
+  });
+}
+
+function named(all: readonly string[], word: 'and' | 'or'): string {
+  const distinct = [...new Set(all)];
+  const shown = distinct.length > 5 ? [...distinct.slice(0, 4), `${distinct.length - 4} more`] : distinct;
+  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} ${word} ${shown.at(-1) ?? ''}`;
+}

@@ -1,0 +1,166 @@
+/** The mistakes on the way from a project's rules to its receivers. Most show only if several files are read together. */
+import type { HandlerSpec } from '../../alerts/event.ts';
+import { nearest } from '../../config/nearest.ts';
+import { handlerTraps } from '../../handlers/check/handler-traps.ts';
+import { MatchOutcome } from '../../handlers/check/match-outcome.ts';
+import { fedTopics, optionOf } from '../../handlers/check/routes.ts';
+import { topicSources } from '../../handlers/check/topic-sources.ts';
+import { listOf, textOf } from '../../handlers/json-parts.ts';
+import type { ScriptAlert } from '../../pipeline/check/alert-sources.ts';
+import type { DataNames } from '../../pipeline/editing/data-names.ts';
+import { withExampleValues } from './read-handler.ts';
+import { idOf, ignoredRules, withFindings, type CheckedFile, type FileFinding } from './source-file.ts';
+
+type Trap = Pick<FileFinding, 'severity' | 'rule' | 'message'> & { readonly key: string };
+
+export interface RouteFacts {
+  /** The alerts of all tasks. Undefined if one of them can't be read. */
+  readonly alerts: () => readonly ScriptAlert[] | undefined;
+  readonly handlers: readonly CheckedFile[];
+  /** The texts of all scripts, and the names in the data of all tests. */
+  readonly scripts: readonly string[];
+  readonly tested: () => DataNames | undefined;
+}
+
+/** `readHandler` has checked the body. */
+const specOf = ({ definition }: CheckedFile): readonly HandlerSpec[] =>
+  definition === null ? [] : [withExampleValues(definition.body as unknown as HandlerSpec)];
+
+export class RouteTraps {
+  readonly #facts: RouteFacts;
+  readonly #specs: readonly HandlerSpec[];
+  #alerts: { readonly all: readonly ScriptAlert[] | undefined } | undefined;
+  #sourcesOf: ReturnType<typeof topicSources> | undefined;
+
+  constructor(facts: RouteFacts) {
+    this.#facts = facts;
+    this.#specs = facts.handlers.flatMap(specOf);
+  }
+
+  /** Undefined unless every task and handler can be read. */
+  get #known(): readonly ScriptAlert[] | undefined {
+    const { alerts, handlers } = this.#facts;
+    this.#alerts ??= { all: this.#specs.length === handlers.length ? alerts() : undefined };
+    return this.#alerts.all;
+  }
+
+  /** `isOverlaid` is true if an environment may complete the handler's options. */
+  withHandlerTraps(file: CheckedFile, isOverlaid = false): CheckedFile {
+    const [spec] = specOf(file);
+    if (spec === undefined) return file;
+    const alerts = this.#known;
+    this.#sourcesOf ??= topicSources(this.#specs, (topic) => alerts?.filter((one) => one.topic === topic) ?? []);
+    const sources = alerts === undefined ? [] : this.#sourcesOf(spec.topic);
+    const hasRule = (rule: string, word: string): boolean =>
+      ignoredRules(file).includes(rule) || file.findings.some((one) => one.rule === rule && one.message.includes(word));
+    // Another rule has named the cause.
+    const isSaid = ({ rule, key, message }: Trap): boolean =>
+      rule === 'cannot-send' &&
+      (hasRule('misread-value', `"${key}"`) ||
+        hasRule('unfilled-variable', `"${key}"`) ||
+        (isOverlaid && message.includes('neither')));
+    const traps = handlerTraps(spec, sources).filter((trap) => !isSaid(trap));
+    const untested = traps.some(({ rule }) => rule === 'missing-tag') ? [] : this.#untestedNames(spec);
+    return placed(
+      file,
+      [...traps, ...untested, ...this.#unfed(spec)],
+      (key) => new RegExp(`(?<=^[^#\n]*)\\b${key.replace(/\W/g, '.')}"?:`, 'im'),
+    );
+  }
+
+  withTaskTraps(file: CheckedFile): CheckedFile {
+    const script = file.definition?.body['script'];
+    if (typeof script !== 'string' || !/\.\s*(category|inhibit)\b/.test(script)) return file;
+    // A script and the file beside it are one task.
+    if (file.text !== script && file.definition?.body['template-id'] === '') return file;
+    const all = this.#known ?? [];
+    const rules = all.flatMap(({ inhibits }) => inhibits);
+    // A script that lies alone in a folder says nothing about the other tasks of its cluster.
+    if (this.#specs.length === 0 && (rules.length === 0 || all.every(({ category }) => category === ''))) return file;
+    const traps = all.filter(({ task }) => task === idOf(file.path)).flatMap((alert) => inhibitionTraps(alert, all));
+    return placed(file, traps, (key) => new RegExp(`\\.${key}\\(`));
+  }
+
+  /** Tasks from elsewhere may feed the topic, so only a name that resembles another one is a warning. */
+  #unfed({ topic }: HandlerSpec): readonly Trap[] {
+    const fed = [...(this.#known ?? []).map((one) => one.topic), ...this.#specs.flatMap(fedTopics)].filter(
+      (one) => one !== '',
+    );
+    if (this.#known === undefined || this.#known.length === 0 || fed.includes(topic) || topic.startsWith('main:'))
+      return [];
+    const meant = topic.length < 4 ? null : nearest(topic, fed);
+    const message = `No task or handler of this project publishes to the topic ${topic}.${meant === null ? '' : ` Did you mean ${meant}?`}`;
+    return [{ severity: meant === null ? 'note' : 'warning', rule: 'unfed-topic', key: 'topic', message }];
+  }
+
+  /** Test data need not be complete, so only a name or a value that resembles one in it is suspect. */
+  #untestedNames(spec: HandlerSpec): readonly Trap[] {
+    const { conditions } = new MatchOutcome(spec.match);
+    const used = [
+      ...conditions.flatMap(({ references }) => references).map((name) => ['match', name] as const),
+      ...(spec.kind === 'group' ? listOf(optionOf(spec, 'by')) : []).map((name) => ['by', textOf(name)] as const),
+    ];
+    const unknown = used.filter(
+      ([, name]) =>
+        name !== 'count' &&
+        !this.#facts.scripts.some((script) => script.includes(`'${name}'`) || script.includes(`"${name}"`)),
+    );
+    const measurements = unknown.length === 0 ? [] : (this.#facts.tested()?.measurements ?? []);
+    const names = measurements.flatMap(({ tags, fields }) => [...tags.map(({ name }) => name), ...fields]);
+    return unknown.flatMap(([key, name]): readonly Trap[] => {
+      if (names.length === 0 || names.includes(name)) return [];
+      const meant = nearest(name, names);
+      const message = `No script and no test data has "${name}".${meant === null ? '' : ` Did you mean "${meant}"?`}`;
+      return [{ severity: meant === null || name.length < 3 ? 'note' : 'warning', rule: 'missing-tag', key, message }];
+    });
+  }
+}
+
+function inhibitionTraps({ category, inhibits, tags }: ScriptAlert, all: readonly ScriptAlert[]): readonly Trap[] {
+  const trap = (key: string, message: string, name = '', known: readonly string[] = []): Trap => {
+    const meant = nearest(
+      name,
+      known.filter((one) => one !== ''),
+    );
+    return {
+      severity: 'warning',
+      rule: 'inhibition',
+      key,
+      message: `${message}${meant === null ? '' : ` Did you mean '${meant}'?`}`,
+    };
+  };
+  const inhibited = all.flatMap((one) => one.inhibits.map((rule) => rule.category));
+  const own =
+    category === '' || inhibited.includes(category)
+      ? []
+      : [trap('category', `No task of this project inhibits the category '${category}'.`, category, inhibited)];
+  return inhibits
+    .flatMap((rule) => {
+      const targets = all.filter((one) => one.category === rule.category);
+      if (targets.length === 0)
+        return [
+          trap(
+            'inhibit',
+            `No alert of this project has the category '${rule.category}'.`,
+            rule.category,
+            all.map((one) => one.category),
+          ),
+        ];
+      return rule.equalTags.flatMap((tag) => {
+        const lacking =
+          tags?.includes(tag) === false ? 'this task' : targets.find((one) => one.tags?.includes(tag) === false)?.from;
+        return lacking === undefined
+          ? []
+          : [trap('inhibit', `The alerts of ${lacking} have no tag "${tag}" to compare. Add it to groupBy().`)];
+      });
+    })
+    .concat(own);
+}
+
+function placed(file: CheckedFile, traps: readonly Trap[], patternOf: (key: string) => RegExp): CheckedFile {
+  const findings = traps.map(({ key, ...trap }): FileFinding => {
+    const found = patternOf(key).exec(file.text);
+    return { ...trap, from: found?.index ?? 0, to: found === null ? 0 : found.index + found[0].length };
+  });
+  return withFindings(file, findings);
+}

@@ -1,0 +1,66 @@
+/** Reads a project's tasks and handlers in order to run them, for a test or a backtest. */
+import type { HandlerSpec } from '../../alerts/event.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import { localZone } from '../../base/time-zone.ts';
+import type { WireValue } from '../../base/wire-value.ts';
+import { definePipeline } from '../../pipeline/define.ts';
+import type { Dbrp, PipelineDefinition } from '../../pipeline/definition.ts';
+import type { SideloadFolders } from '../../pipeline/preview/input.ts';
+import { jsonVars } from '../../tasks/json-vars.ts';
+import { projectSideload } from './project-sideload.ts';
+import { withExampleValues } from './read-handler.ts';
+import { readProject, type ReadOptions } from './read-project.ts';
+
+export interface RunnableTask {
+  readonly id: string;
+  readonly dbrps: readonly Dbrp[];
+  readonly definition: PipelineDefinition;
+  readonly sideload: SideloadFolders;
+}
+
+export interface RunnableProject {
+  /** Only those that are enabled. */
+  readonly tasks: readonly RunnableTask[];
+  /** `${NAME}` stays as it is written wherever a handler can have that. */
+  readonly handlers: readonly HandlerSpec[];
+  readonly warnings: readonly string[];
+}
+
+interface TaskBody {
+  readonly id: string;
+  readonly script: string;
+  readonly vars: object;
+  readonly dbrps: readonly Dbrp[];
+  readonly status: string;
+}
+
+/**
+ * Fails if any task, handler or setting has an error, because `apply` would then deploy nothing.
+ * @throws if the folder can't be read, or lacks the environment.
+ */
+export function runnableProject(
+  dir: string,
+  options: Pick<ReadOptions, 'environment' | 'drafts'>,
+): Result<RunnableProject, string> {
+  const files = readProject(dir, options).files.filter(({ kind }) => kind !== 'test');
+  const broken = files.find(({ error }) => error !== null);
+  if (broken !== undefined) return err(`${broken.path}: ${broken.error ?? ''}`);
+  // `readProject` has checked the bodies. A script and the file beside it give the same task.
+  const bodies = (kind: string): readonly unknown[] =>
+    files.flatMap(({ definition }) => (definition?.name.kind === kind ? [definition.body] : []));
+  const enabled = (bodies('task') as readonly TaskBody[]).filter(({ status }) => status === 'enabled');
+  const warnings: string[] = [];
+  const tasks = [...new Map(enabled.map((body) => [body.id, body])).values()].flatMap(({ id, script, vars, dbrps }) => {
+    const values = jsonVars(vars as WireValue);
+    const defined = values.ok ? definePipeline(script, { vars: values.value, zone: localZone() }) : values;
+    if (!defined.ok) {
+      warnings.push(`the task ${id} is left out, because only a member can run its user-defined function`);
+      return [];
+    }
+    const sideload = projectSideload(dir, script, vars);
+    warnings.push(...sideload.warnings);
+    return [{ id, dbrps, definition: defined.value, sideload: sideload.folders }];
+  });
+  const handlers = (bodies('handler') as readonly HandlerSpec[]).map(withExampleValues);
+  return ok({ tasks, handlers, warnings: [...new Set(warnings)] });
+}

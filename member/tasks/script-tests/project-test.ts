@@ -1,0 +1,187 @@
+/** A test of a whole project, as read from its `NAME.test.yml` file (project-tests.md). */
+import { isMap, isSeq, parse, parseDocument, YAMLMap, YAMLSeq } from 'yaml';
+import { newerFile } from '../../base/format-version.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import { parseRfc3339 } from '../../base/rfc3339.ts';
+import { isObject, list, record, text, type Check } from '../../base/shape.ts';
+import { parseYamlWith } from '../../base/text-checks.ts';
+import { parseDuration } from '../../influx/influxql/duration.ts';
+import type { Dbrp } from '../../pipeline/definition.ts';
+import { readPlace, testChecks, withOnly, type TestAlert } from './script-test.ts';
+
+export interface ProjectTest {
+  /** Files with points. All paths are relative to the test's own folder. */
+  readonly data: readonly string[];
+  /** For each batch task, the files with the answers to its queries. */
+  readonly answers: Readonly<Record<string, readonly string[]>>;
+  /** Where the points go that don't name a database. */
+  readonly dbrp: Dbrp | null;
+  readonly environment: string | null;
+  /** How long the clock continues to run after the last point. */
+  readonly restNs: bigint;
+  /** As the API takes them. */
+  readonly silences: readonly Readonly<Record<string, unknown>>[];
+  /** Everything that each of these handlers must send. */
+  readonly handlers: Readonly<Record<string, readonly ExpectedMessage[]>>;
+}
+
+export interface ExpectedMessage {
+  readonly level: TestAlert['level'];
+  /** Null accepts any. `time` is when the handler sends, and counts to the second. */
+  readonly time: string | null;
+  readonly id: string | null;
+  readonly message: string | null;
+  /** Texts that the request must contain. */
+  readonly request: readonly string[];
+}
+
+/** What a handler has sent. */
+export interface SentMessage extends TestAlert {
+  readonly handler: string;
+  readonly hasPart: (part: string) => boolean;
+}
+
+const { optional, version, instant, duration, place, object, files, level } = testChecks;
+const parts: Check = (value, at) =>
+  [value].flat().every((one) => typeof one === 'string' && one !== '')
+    ? null
+    : `${at}: expected a text, or a list of them. Put it in quotes`;
+
+const expected = withOnly({
+  time: optional(instant),
+  level,
+  id: optional(text),
+  message: optional(text),
+  // YAML reads `request: #ops` as nothing.
+  request: (value, at) => (value === undefined ? null : parts(value, at)),
+});
+
+const messages: Check = (value, at) =>
+  value === null ? `${at}: expected a list; write [] if it must send nothing` : list(expected)(value, at);
+
+const check = withOnly({
+  version,
+  data: optional(files),
+  answers: optional(record(files)),
+  dbrp: optional(place),
+  env: optional(text),
+  rest: optional(duration),
+  silences: optional(list(object)),
+  handlers: optional(record(messages)),
+});
+
+type OneOrMore = string | readonly string[];
+
+interface Written {
+  readonly data?: OneOrMore | null;
+  readonly answers?: Readonly<Record<string, OneOrMore>> | null;
+  readonly dbrp?: string | null;
+  readonly env?: string | null;
+  readonly rest?: string | null;
+  readonly silences?: ProjectTest['silences'] | null;
+  readonly handlers: Readonly<Record<string, readonly WrittenMessage[]>> | null;
+}
+
+type WrittenMessage = Partial<Omit<ExpectedMessage, 'request'>> &
+  Pick<ExpectedMessage, 'level'> & { readonly request?: OneOrMore };
+
+/** A test of a project expects something of `handlers`, and names no script. */
+export function isProjectTest(content: string): boolean {
+  const read = parseYamlWith(parse, content);
+  return read.ok && isObject(read.value) && 'handlers' in read.value && !('script' in read.value);
+}
+
+export function readProjectTest(content: string): Result<ProjectTest, string> {
+  const read = parseYamlWith(parse, content);
+  if (!read.ok) return err(`invalid YAML: ${read.error}`);
+  const problem = newerFile('scriptTest', read.value) ?? check(read.value, 'test');
+  if (problem !== null) return err(problem);
+  // The check above guarantees this type.
+  const { data, answers, dbrp, env, rest, silences, handlers } = read.value as Written;
+  const mapped = <A, B>(all: Readonly<Record<string, A>>, convert: (one: A) => B): Record<string, B> =>
+    Object.fromEntries(Object.entries(all).map(([name, one]) => [name, convert(one)]));
+  const complete = ({ time = null, id = null, message = null, request = [], ...one }: WrittenMessage) => ({
+    ...one,
+    time,
+    id,
+    message,
+    request: [request].flat(),
+  });
+  return ok({
+    data: [data ?? []].flat(),
+    answers: mapped(answers ?? {}, (one) => [one].flat()),
+    dbrp: typeof dbrp === 'string' ? readPlace(dbrp) : null,
+    environment: env ?? null,
+    restNs: parseDuration(rest ?? '0s') ?? 0n,
+    silences: silences ?? [],
+    handlers: mapped(handlers ?? {}, (all) => all.map(complete)),
+  });
+}
+
+export function isSameSecond(a: string, b: string): boolean {
+  return (parseRfc3339(a) ?? 0n) / 1_000_000_000n === (parseRfc3339(b) ?? 0n) / 1_000_000_000n;
+}
+
+function fits({ time, level: wanted, id, message, request }: ExpectedMessage, sent: SentMessage): boolean {
+  return (
+    sent.level === wanted &&
+    (id === null || id === sent.id) &&
+    (time === null || isSameSecond(time, sent.time)) &&
+    (message === null || message === sent.message) &&
+    request.every(sent.hasPart)
+  );
+}
+
+/**
+ * For each expected message, the index of the sent one that it stands for, or -1. Messages without a time must come in
+ * the order in which they are listed for their ID.
+ */
+export function pairUp(wanted: readonly ExpectedMessage[], sent: readonly SentMessage[]): readonly number[] {
+  const pairs = wanted.map(() => -1);
+  const taken = new Set<number>();
+  // One that accepts any ID must not take the message that another one names.
+  for (const hasId of [true, false]) {
+    const last = new Map<string | null, number>();
+    for (const [at, one] of wanted.entries()) {
+      if ((one.id !== null) !== hasId) continue;
+      const after = one.time === null ? (last.get(one.id) ?? -1) : -1;
+      const found = sent.findIndex((other, index) => index > after && !taken.has(index) && fits(one, other));
+      if (found < 0) continue;
+      pairs[at] = found;
+      taken.add(found);
+      last.set(one.id, found);
+    }
+  }
+  return pairs;
+}
+
+type Differing = Pick<TestAlert, 'time' | 'id' | 'message' | 'handler' | 'index' | 'request'> & {
+  readonly level: string;
+};
+
+/** Changes a test, so that it expects what the handlers have sent. The messages that were right stay as they are written. */
+export function withSentMessages(
+  content: string,
+  { missing, unexpected }: Readonly<Record<'missing' | 'unexpected', readonly Differing[]>>,
+): string {
+  const document = parseDocument(content);
+  const given: unknown = document.get('handlers');
+  const handlers = isMap(given) && given.items.length > 0 ? given : new YAMLMap();
+  if (handlers !== given) document.set('handlers', handlers);
+  for (const name of new Set([...missing, ...unexpected].map(({ handler }) => handler))) {
+    const before: unknown = handlers.get(name);
+    const items = isSeq(before) ? before : new YAMLSeq();
+    items.items = items.items.filter((_, at) => !missing.some((one) => one.handler === name && one.index === at));
+    for (const { time, level: sent, id, message, request = [], index } of unexpected.filter(
+      (one) => one.handler === name,
+    )) {
+      const asked = request.length === 0 ? {} : { request: request.length === 1 ? request[0] : request };
+      const item = document.createNode({ time, level: sent, id, message, ...asked }, { flow: true });
+      items.items.splice(index ?? items.items.length, 0, item);
+    }
+    items.flow = items.items.length === 0;
+    if (items !== before) handlers.set(name, items);
+  }
+  const written = document.toString({ lineWidth: 0 });
+  return content.includes('\r\n') ? written.replace(/\r?\n/g, '\r\n') : written;
+}
