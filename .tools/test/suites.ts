@@ -71,6 +71,7 @@ export const system: readonly Suite[] = [
     about: 'the whole window in jsdom, with a fake host',
     run: unit(['--project=screens', '--maxWorkers=1']),
   },
+  { name: 'as-macos', about: 'the failover of npm test, as if on macOS', needsBuild: true, run: asMacOs },
   {
     name: 'programs',
     about: 'tests with real members, InfluxDB, memberlist, SSH and alert receivers',
@@ -155,11 +156,12 @@ function recordings(part: 'quick' | 'system'): Suite['run'] {
     reported(shell, (file) => shell.run(script('conformance.mjs', '--part', part, '--report', file)), fromRecordings);
 }
 
-function endToEnd(project: string): Suite['run'] {
+function endToEnd(project: string, variables: Readonly<Record<string, string>> = {}): Suite['run'] {
   return (shell) => {
     const command = playwright(`--project=${project}`, `--output=.cache/e2e-${shell.name}`, '--reporter=list,json');
     const electron = findElectron();
     const environment = {
+      ...variables,
       CHROMIUM: findChromium() ?? '',
       ...(electron === undefined ? {} : { ELECTRON_OVERRIDE_DIST_PATH: electron }),
     };
@@ -169,6 +171,11 @@ function endToEnd(project: string): Suite['run'] {
       fromPlaywright,
     );
   };
+}
+
+function asMacOs(shell: Shell): Promise<readonly Result[]> {
+  const preload = JSON.stringify(join(root, 'e2e/fixtures/as-macos.cjs'));
+  return endToEnd('quick', { NODE_OPTIONS: `--require=${preload}` })(shell);
 }
 
 async function inChromium(shell: Shell): Promise<readonly Result[]> {

@@ -1,6 +1,7 @@
 /** Follows the first steps, to which the README leads, with the exact names and commands printed there. */
 import { until } from '../../member/shell/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
+import { labFetch } from '../fixtures/lab-fetch.ts';
 import { readmeSection } from '../fixtures/readme.ts';
 import { inboxOf, runningMembers } from '../fixtures/running-lab.ts';
 import { FirstStart } from '../pages/first-start.ts';
@@ -18,7 +19,7 @@ test('the first steps lead to a first alert and a failover', async ({ fresh }) =
   const senderOf = (level: string): Promise<string> =>
     until(
       async () => {
-        const response = await fetch(`${inbox}/deliveries`);
+        const response = await labFetch(`${inbox}/deliveries`);
         const { deliveries }: { deliveries: { id: string; level: string; by: { member: string }[] }[] } =
           await response.json();
         const found = deliveries.find((delivery) => delivery.id === 'cpu_high:web-03' && delivery.level === level);
