@@ -22,6 +22,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
+/** Quoting doubles the backslashes in a path of Windows. */
+const quoted = (path = ''): string => JSON.stringify(join(folder, path));
+
 const opened = (sources: ReturnType<typeof createSideloadSources>, url = `file://${folder}`) => {
   const source = sources.open(url);
   if (!source.ok) throw new Error(source.error);
@@ -52,9 +55,9 @@ test('a failed reload says why and keeps the previous values', async () => {
   const source = opened(sources);
   const before = source.files();
   writeFileSync(join(folder, 'host/a.yml'), '- 1');
-  const problem = `failed to unmarshal yaml values "${folder}/host/a.yml": error unmarshaling JSON: json: cannot unmarshal array into Go value of type map[string]interface {}`;
+  const problem = `failed to unmarshal yaml values ${quoted('host/a.yml')}: error unmarshaling JSON: json: cannot unmarshal array into Go value of type map[string]interface {}`;
   expect(await sources.reload()).toEqual(
-    err(`failed to update source "${folder}": failed to update sideload cache for source "${folder}": ${problem}`),
+    err(`failed to update source ${quoted()}: failed to update sideload cache for source ${quoted()}: ${problem}`),
   );
   expect(source.files()).toBe(before);
 });
@@ -76,12 +79,12 @@ test('refuses the task if the folder is missing or contains a hidden file', () =
   const sources = createSideloadSources(logger, {});
   expect(sources.open(`file://${folder}/nowhere`)).toEqual(
     err(
-      `failed to update sideload cache for source "${folder}/nowhere": lstat ${folder}/nowhere: no such file or directory`,
+      `failed to update sideload cache for source ${quoted('nowhere')}: lstat ${join(folder, 'nowhere')}: no such file or directory`,
     ),
   );
   writeFileSync(join(folder, '.hidden'), '');
   expect(sources.open(`file://${folder}`)).toEqual(
-    err(`failed to update sideload cache for source "${folder}": invalid relative path`),
+    err(`failed to update sideload cache for source ${quoted()}: invalid relative path`),
   );
 });
 
