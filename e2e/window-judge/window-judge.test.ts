@@ -22,6 +22,10 @@ test(`the window says nothing false in ${seeds.length} seeds`, { timeout: seeds.
   );
 });
 
+test('a request is counted twice if its sender has restarted with no other owner to ask', async () => {
+  expect((await judge(29)).untrue).toEqual([]);
+});
+
 test('the judge notices a headline that is calm while alerts are waiting', async () => {
   const found: string[] = [];
   for (const seed of seeds) {

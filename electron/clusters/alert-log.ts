@@ -396,10 +396,12 @@ function isDuplicate({ deliveries, steps }: AlertRecord, results: readonly Handl
     const onPath = deliveries.filter((other) => other.path === path);
     const own = onPath.filter((other) => other.member === member).length;
     const reported = results.filter(({ acceptedBy }) => member !== null && acceptedBy.includes(member)).length;
-    // A sender repeats a request after a failure, or after it has restarted and asked the others.
+    // A sender repeats a request after a failure or a restart. Once it has handled the event, no report is still to come.
     const firstAt = onPath.find((other) => other.member === member)?.at ?? 0;
     const mayRepeat = steps.some(
-      (step) => step.member === member && (step.did === 'failed' || (step.did === 'asking' && step.at > firstAt)),
+      (step) =>
+        step.member === member &&
+        (step.did === 'failed' || ((step.did === 'asking' || step.did === 'handled') && step.at > firstAt)),
     );
     return (reported === 0 && own < onPath.length) || ((member === null || mayRepeat) && own > Math.max(1, reported));
   });
