@@ -26,6 +26,8 @@ export function joinKey(parts: readonly string[]): string {
 export function twinKey(publication: Publication, ordinal: string): string {
   const { topic, event, timeNs, level, name, group, replay } = publication;
   const parts = [topic, event, timeNs.toString(), level, name, group, ordinal];
+  // The two sides of a split may sum up different events, with the same level and time.
+  if (publication.kind === 'summary') parts.push(textHash(publication.details));
   return joinKey(replay === null ? parts : [...parts, replay]);
 }
 

@@ -26,6 +26,7 @@ test.for([
   [667, 'a member that lags publishes silenced points after the recovery has been collected for a summary'],
   [689, 'a member from a backup dates a change a minute later than the others'],
   [763, 'a member that lags judges an inhibited alert while its inhibitor waits for an opinion'],
+  [618, 'both sides of a split publish a summary with the same time'],
 ] as const)('in seed %i of a fleet, %s', async ([seed]) => {
   expect((await runOracle(seed)).violations).toEqual([]);
 });
