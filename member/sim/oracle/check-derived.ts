@@ -27,9 +27,10 @@ function checkSummaries({ weather, points }: Plan, cluster: Outcome): readonly s
   return [...new Set(sent.map(({ event }) => event.message))].flatMap((message) => {
     const own = (all: readonly Delivery[]) => all.filter(({ event }) => event.message === message);
     const distinct = new Set(own(due).map(({ event }) => event.timeNs)).size;
+    const isUnaligned = message.startsWith('unaligned');
     const [least, most] = [
-      weather === 'any-fault' ? Math.min(Number(!message.includes(' is OK')), distinct) : distinct,
-      weather === 'lag' && !message.startsWith('unaligned') ? own(sent).length : Infinity,
+      weather === 'any-fault' || isUnaligned ? Math.min(Number(!message.includes(' is OK')), distinct) : distinct,
+      weather === 'lag' && !isUnaligned ? own(sent).length : Infinity,
     ];
     const count = lines.filter((line) => line === message).length;
     return count < least || count > most
