@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { ok } from '../../base/result.ts';
+import { err, ok } from '../../base/result.ts';
 import { createLog } from '../log/log.ts';
 import type { InfluxClient, InfluxSeries } from './influx-client.ts';
 import { startSubscriptionKeeper } from './subscription-keeper.ts';
@@ -39,3 +39,38 @@ test('a call during a check causes another check, which sees what has changed si
   await synced;
   expect(statements).toContainEqual(expect.stringContaining('CREATE SUBSCRIPTION "kapacitor-joined"'));
 });
+
+test.for(['not implemented: SHOW SUBSCRIPTIONS', 'error in InfluxQL statement: parsing error: invalid SHOW statement'])(
+  'says once what to do if InfluxDB answers "%s", until it has subscriptions',
+  async (refusal) => {
+    const lines: string[] = [];
+    let answer = err(refusal);
+    const keeper = startSubscriptionKeeper({
+      client: {
+        query: (statement) => Promise.resolve(statement === 'SHOW SUBSCRIPTIONS' ? answer : ok([])),
+      } as InfluxClient,
+      logger: createLog({
+        sink: { write: (line) => lines.push(line), close: () => Promise.resolve() },
+        level: 'error',
+        now: () => 0,
+      }),
+      wanted: () => ({
+        name: 'k',
+        destination: () => 'http://127.0.0.1:9092',
+        ownsAddress: true,
+        included: {},
+        excluded: {},
+      }),
+      syncIntervalMs: 60_000,
+      startupTimeoutMs: 0,
+      now: () => 0,
+    });
+    onTestFinished(() => keeper.close());
+    await keeper.sync();
+    const advice = [expect.stringMatching(/Telegraf.*disable-subscriptions = true/)];
+    expect([keeper.warnings(), lines]).toEqual([advice, advice]);
+    answer = ok([]);
+    await keeper.sync();
+    expect(keeper.warnings()).toEqual([]);
+  },
+);

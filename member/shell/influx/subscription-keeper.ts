@@ -15,7 +15,7 @@ export interface SubscriptionKeeper {
   sync(): Promise<Result<void, string>>;
   /** Number of this member's subscriptions at the last check. */
   count(): number;
-  /** Warnings from the last check about problems that make this member receive the same points more than once. */
+  /** Warnings from the last check about problems that make this member receive no points, or the same ones twice. */
   warnings(): readonly string[];
   close(): void;
 }
@@ -39,6 +39,12 @@ export interface KeeperOptions {
   readonly prepare?: (state: InfluxState) => Promise<void>;
 }
 
+/** InfluxDB 2 knows the statement and doesn't implement it. InfluxDB 3 can't parse it. */
+const lacksSubscriptions = /^SHOW SUBSCRIPTIONS: .*(not implemented|invalid SHOW statement|pars(ing|e) error)/is;
+const noSubscriptions =
+  'InfluxDB has no subscriptions from version 2 on, so it sends this member no points: let Telegraf write to every ' +
+  'member, and set disable-subscriptions = true in [[influxdb]]';
+
 const firstPauseMs = 250;
 const longestPauseMs = 5_000;
 
@@ -52,6 +58,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
   let timer: NodeJS.Timeout | undefined;
   let isClosed = false;
   let hasLinked = false;
+  let isUnsupported = false;
 
   const look = async (): Promise<Result<void, string>> => {
     const state = await readState(client);
@@ -71,6 +78,12 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
     return ok(undefined);
   };
   const settle = (result: Result<void, string>): void => {
+    const wasUnsupported = isUnsupported;
+    isUnsupported = !result.ok && lacksSubscriptions.test(result.error);
+    if (isUnsupported) {
+      if (!wasUnsupported) logger.error(noSubscriptions);
+      return schedule(options.syncIntervalMs);
+    }
     if (result.ok) {
       if (!hasLinked) logger.info('linked subscriptions', ['count', count]);
       hasLinked = true;
@@ -103,7 +116,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
   return {
     sync,
     count: () => count,
-    warnings: () => foreign.map(describeForeign),
+    warnings: () => (isUnsupported ? [noSubscriptions] : foreign.map(describeForeign)),
     close() {
       isClosed = true;
       clearTimeout(timer);
@@ -160,7 +173,7 @@ async function readState(client: InfluxClient): Promise<Result<InfluxState, stri
       if (typeof rp === 'string') databases.push({ db, rp });
   }
   const subscriptions = await client.query('SHOW SUBSCRIPTIONS');
-  if (!subscriptions.ok) return subscriptions;
+  if (!subscriptions.ok) return err(`SHOW SUBSCRIPTIONS: ${subscriptions.error}`);
   const existing = subscriptions.value.flatMap((series) =>
     series.values.map((row): Subscription => {
       const column = (name: string): unknown => row[series.columns.indexOf(name)];
