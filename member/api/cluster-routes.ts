@@ -28,6 +28,8 @@ export type ClusterComparison = {
   readonly result: 'same' | 'different' | 'unknown';
   /** These are among the member's `warnings` too. */
   readonly differences: readonly string[];
+  /** Names the tasks that have handlers in their scripts. Missing if there are none. They don't affect `result`. */
+  readonly inline?: readonly string[];
   /** The members that could not be compared. */
   readonly unknown: readonly { readonly id: string; readonly api: string; readonly reason: string }[];
 };

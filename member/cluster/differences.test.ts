@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findDifferences } from './differences.ts';
+import { findDifferences, findInlineTasks } from './differences.ts';
 
 const task = (id, digest = 'x', members = []) => ({ id, digest, members });
 const member = (id, tasks, options = []) => ({ id, api: `${id}.example.com:9092`, setup: tasks && { tasks, options } });
@@ -94,4 +94,18 @@ describe('services', () => {
     expect(subjects([members[0], member('k2', null)], 2, use())).toEqual([]);
     expect(subjects([members[0], member('k2', [])], 2, use())).toEqual(['[pagerduty2] enabled']);
   });
+});
+
+test('names the tasks with handlers in their scripts, on one member and on several', () => {
+  const members = [['a', 'b'], ['b'], []].map((inline, at) => ({
+    id: `${at}`,
+    api: `k${at}:1`,
+    setup: { tasks: [], options: [], inline },
+  }));
+  const copied = expect.stringContaining('each of several members sends every alert: b (on k0:1 and k1:1)');
+  expect(findInlineTasks(members, true)).toEqual([
+    expect.stringContaining('nobody is told while one member is down: a (only on k0:1)'),
+    copied,
+  ]);
+  expect(findInlineTasks(members, false)).toEqual([copied]);
 });

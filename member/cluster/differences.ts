@@ -65,6 +65,37 @@ export function findDifferences({ members, redundancy, uses }: Comparison): read
   ];
 }
 
+/**
+ * Names the tasks that have handlers in their scripts, such as Chronograf's rules (rule D13). `areAllKnown` is false if
+ * some member has not said which it has.
+ */
+export function findInlineTasks(members: readonly ComparedMember[], areAllKnown: boolean): readonly string[] {
+  const copies = members.flatMap(({ api, setup }) => setup?.inline?.map((id) => ({ id, api })) ?? []);
+  const tasks = [...grouped(copies, ({ id }) => id)];
+  const find = (isMeant: (count: number) => boolean): readonly Finding[] =>
+    tasks.filter(([, own]) => isMeant(own.length)).map(([name, own]) => ({ name, where: addresses(own) }));
+  const advice = 'publish to a topic, and move the handlers there';
+  const alone = aboutTasks(
+    find((count) => count === 1 && areAllKnown),
+    'alone',
+    ['has', 'have'],
+    (names, where) => [
+      `handlers in the script, and nobody is told while one member is down: ${names} (only on ${where})`,
+      advice,
+    ],
+  );
+  const copied = aboutTasks(
+    find((count) => count > 1),
+    'copied',
+    ['has', 'have'],
+    (names, where) => [
+      `handlers in the script, so each of several members sends every alert: ${names} (on ${where})`,
+      advice,
+    ],
+  );
+  return [...alone, ...copied].map(({ text }) => text);
+}
+
 /** Many tasks have the same patterns, and compiling them is the slow part. */
 function rememberingBelongs(): Belongs {
   const known = new Map<string, boolean>();

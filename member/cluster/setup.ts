@@ -1,5 +1,5 @@
 /** A member's setup: the tasks and the settings that it should have in common with the other members (rule D41). */
-import { list, message, messages, text } from '../base/shape.ts';
+import { list, message, messages, text, written } from '../base/shape.ts';
 
 /** A running task that feeds a shared topic. */
 export type SetupTask = {
@@ -19,7 +19,12 @@ export type SetupOption = {
   readonly digest: string;
 };
 
-export type Setup = { readonly tasks: readonly SetupTask[]; readonly options: readonly SetupOption[] };
+export type Setup = {
+  readonly tasks: readonly SetupTask[];
+  readonly options: readonly SetupOption[];
+  /** The running tasks that have handlers in their scripts, and no list of members. Members of 0.3.0 report none. */
+  readonly inline?: readonly string[];
+};
 
 export type SetupRequest = {
   readonly kind: 'setup';
@@ -42,5 +47,6 @@ export const setupAnswer = messages<SetupAnswer>({
       3,
       list(message<SetupOption>({ section: [1, text], element: [2, text], option: [3, text], digest: [4, text] })),
     ],
+    inline: [4, written({ list: 'text' }, (value, at) => (value === undefined ? null : list(text)(value, at)))],
   },
 }).setup;

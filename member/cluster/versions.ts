@@ -26,6 +26,8 @@ export const placesVersion = 4;
 
 /** The RPC version from which members report their setup. */
 export const setupsVersion = 4;
+/** The RPC version from which a setup names the tasks that have handlers in their scripts. */
+export const inlineTasksVersion = 5;
 /** The RPC version from which members share the events that they hold back. */
 export const heldVersion = 5;
 /** The RPC version from which members know the handlers' options in `handlers/newer-options.ts`. */

@@ -111,3 +111,32 @@ test('warnings.tick tells its receiver of a second difference, although the firs
     'warnings OK',
   ]);
 });
+
+test('names a task with a handler in its script, wherever it runs', async () => {
+  const { one, two } = await pair();
+  const task = { id: 'rule', script: `stream|from()|alert().crit(lambda: TRUE).post('http://127.0.0.1:9/')` };
+  await one.define(task);
+  await two.shows('/cluster', /nobody is told while one member is down: rule /);
+  await two.define(task);
+  await one.shows('/cluster', /each of several members sends every alert: rule /);
+});
+
+test('warns of a handler that cannot send, until its service is on', async () => {
+  const { api } = await members.startNew();
+  const warnings = async () => (await api.get('/cluster')).warnings.filter((text) => text.includes("can't send"));
+  await api.post('/alerts/topics/t/handlers', { id: 'duty', kind: 'pagerduty2' });
+  await api.post('/alerts/topics/t/handlers', { id: 'hook', kind: 'post', options: { url: 'no-url/s3cr3t' } });
+  const off = '[pagerduty2] is not enabled in the configuration';
+  const noUrl =
+    "the handler hook of topic t can't send, because its url is not an address such as https://example.com/hook";
+  expect(await warnings()).toEqual([`the handler duty of topic t can't send, because ${off}`, noUrl]);
+  expect(await api.get('/cluster/handler-checks?kind=pagerduty2')).toEqual({ problem: off });
+  expect((await api.get('/cluster/handler-checks?kind=post&entry=mine')).problem).toContain('the endpoint "mine"');
+  await api.post('/config/pagerduty2/', { set: { enabled: true, 'routing-key': 'k', url: 'http://127.0.0.1:9/' } });
+  expect(await warnings()).toEqual([noUrl]);
+  const template = '{{ if eq .Level "OK" }}fine{{ end }}';
+  await api.post('/config/httppost', {
+    add: { endpoint: 'mine', url: 'http://127.0.0.1:9/', 'alert-template': template },
+  });
+  expect((await api.get('/cluster/handler-checks?kind=post&entry=mine')).problem).toContain('eq .Level.String "OK"');
+});

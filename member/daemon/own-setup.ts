@@ -22,7 +22,10 @@ const ignoredOptions = ['global', 'state-changes-only', 'default', 'client-id', 
 const entryOptions: Readonly<Record<string, string>> = { mqtt: 'broker-name', kafka: 'cluster' };
 
 /** The digests are not keyed yet, so they must not leave this process as they are. */
-export function setupSource(tasks: Pick<TaskService, 'catalog' | 'feeding'>, config: () => MemberConfig): SetupSource {
+export function setupSource(
+  tasks: Pick<TaskService, 'catalog' | 'feeding' | 'sendingInline'>,
+  config: () => MemberConfig,
+): SetupSource {
   const digests = new WeakMap<Task, string>();
   const setupOf = (run: Task): SetupTask => {
     const digest = digests.get(run) ?? taskDigest(run);
@@ -37,9 +40,10 @@ export function setupSource(tasks: Pick<TaskService, 'catalog' | 'feeding'>, con
     serviceOf,
     own() {
       const runs = tasks.feeding();
-      const inputs = [config(), tasks.catalog(), runs.length, ...runs];
+      const inline = tasks.sendingInline().filter((id) => (tasks.catalog().tasks.get(id)?.members ?? []).length === 0);
+      const inputs = [config(), tasks.catalog(), inline.join(), runs.length, ...runs];
       if (last?.inputs.every((input, index) => input === inputs[index]) === true) return last.setup;
-      const setup = { tasks: runs.map(setupOf), options: optionsOf(config()) };
+      const setup = { tasks: runs.map(setupOf), options: optionsOf(config()), inline };
       last = { inputs, setup: last !== undefined && textOf(last.setup) === textOf(setup) ? last.setup : setup };
       return last.setup;
     },

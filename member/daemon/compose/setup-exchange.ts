@@ -101,12 +101,13 @@ export class SetupExchange {
     return peer;
   }
 
-  #keyed({ tasks, options }: Setup, key: string): Setup {
+  #keyed({ tasks, options, inline = [] }: Setup, key: string): Setup {
     const mac = (name: string, digest: string): string =>
       digest === '' ? '' : this.#options.mac(key, `${name}\n${digest}`).slice(0, digestLength);
     return {
       tasks: tasks.map((task) => ({ ...task, digest: mac(task.id, task.digest) })),
       options: options.map((one) => ({ ...one, digest: mac(`${one.section}.${one.option}`, one.digest) })),
+      inline,
     };
   }
 }

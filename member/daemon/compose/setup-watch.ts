@@ -7,13 +7,14 @@ import type { Observation } from '../../base/observation.ts';
 import type { Cluster, SeenMember } from '../../cluster/cluster.ts';
 import {
   findDifferences,
+  findInlineTasks,
   mayDiffer,
   type ComparedMember,
   type Difference,
   type ServiceUse,
 } from '../../cluster/differences.ts';
 import type { Setup, SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
-import { setupsVersion } from '../../cluster/versions.ts';
+import { inlineTasksVersion, setupsVersion } from '../../cluster/versions.ts';
 import type { ClockPort, Timer } from './ports.ts';
 import { SetupExchange, type SetupExchangeOptions } from './setup-exchange.ts';
 
@@ -105,7 +106,11 @@ export class SetupWatch {
     });
     const differences = this.#differences.map(({ text }) => text);
     const result = differences.length > 0 ? 'different' : unknown.length > 0 ? 'unknown' : 'same';
-    return { result, differences, unknown };
+    const areAllKnown =
+      others.every(({ record }) => record.versions.rpc.max >= inlineTasksVersion) &&
+      this.#members.every(({ setup }) => setup !== null);
+    const inline = findInlineTasks(this.#members, areAllKnown);
+    return { result, differences, unknown, ...(inline.length > 0 && { inline }) };
   }
 
   #whyUnknown({ record, seen }: SeenMember): string | null {

@@ -5,6 +5,7 @@
  */
 import type { CarryOrder, CarryResult } from '../../api/carried-alerts.ts';
 import type { TaskObservation } from '../../base/observation.ts';
+import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { errorStack } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue } from '../../base/store.ts';
@@ -65,6 +66,7 @@ export class TaskService implements TaskApi {
   private readonly carried: CarriedAlerts;
   /** The tasks that feed a shared topic, as they were when they started. */
   private readonly feeders = new Map<string, Task>();
+  private readonly inline = new Set<string>();
   private current: Catalog;
   private queue: Promise<unknown> = Promise.resolve();
 
@@ -88,6 +90,11 @@ export class TaskService implements TaskApi {
   /** The running tasks that feed a shared topic. A task that was redefined without a reload is listed as it runs. */
   feeding(): readonly Task[] {
     return [...this.feeders.values()].filter(({ id }) => this.view.runner.isExecuting(id));
+  }
+
+  /** The IDs of the running tasks that have handlers in their scripts. */
+  sendingInline(): readonly string[] {
+    return [...this.inline].filter((id) => this.view.runner.isExecuting(id));
   }
 
   createTask(body: WireValue): Promise<Result<string, ApiError>> {
@@ -285,6 +292,8 @@ export class TaskService implements TaskApi {
     if (started.ok && runner.isExecuting(id)) {
       if (definition.value.nodes.some(feedsSharedTopic)) this.feeders.set(id, task);
       else this.feeders.delete(id);
+      if (definition.value.nodes.some((node) => node instanceof AlertNode && node.handlers.length > 0))
+        this.inline.add(id);
       this.options.logger.info('started task', ['task', id]);
       this.options.observe({ kind: 'task-started', task: id });
     }
@@ -293,6 +302,7 @@ export class TaskService implements TaskApi {
 
   private stop(id: string): void {
     this.feeders.delete(id);
+    this.inline.delete(id);
     if (!this.view.runner.stop(id)) return;
     this.options.logger.info('stopped task', ['task', id]);
     this.options.observe({ kind: 'task-stopped', task: id });

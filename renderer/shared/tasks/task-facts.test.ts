@@ -6,6 +6,7 @@ test('finds a topic that a variable names', () => {
   const vars = { team: { type: 'string', value: 'shop', description: '' } };
   expect(factsOf({ id: 'cpu', script, vars })).toEqual({
     name: 'cpu',
+    hasHandlers: false,
     topics: ['shop-alerts'],
     measurements: ['cpu'],
     everyMs: null,

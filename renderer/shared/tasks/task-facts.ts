@@ -1,4 +1,5 @@
 /** What a task's script says about it, with its variables filled in. */
+import { handlerKinds } from '../../../member/handlers/registry.ts';
 import type { CallNode, Node } from '../../../member/tick/syntax/node.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { parseDuration } from '../../../member/tick/text/duration.ts';
@@ -9,6 +10,8 @@ export interface TaskFacts {
   readonly name: string;
   readonly topics: readonly string[];
   readonly measurements: readonly string[];
+  /** True if the script has a handler of its own, such as `.slack()`. */
+  readonly hasHandlers: boolean;
   /** The longest interval in the script. For a batch task, that is how often it queries. */
   readonly everyMs: number | null;
 }
@@ -16,6 +19,8 @@ export interface TaskFacts {
 type Task = Pick<ListedTask, 'id' | 'script' | 'vars'>;
 
 export const isFromChronograf = (id: string): boolean => id.startsWith('chronograf-v1-');
+
+const handlerNames = new Set(handlerKinds.flatMap(({ script }) => script?.name ?? []));
 
 const known = new WeakMap<Task, TaskFacts>();
 
@@ -29,6 +34,7 @@ function readFacts({ id, script, vars }: Task): TaskFacts {
   const program = parseScript(script);
   const declared = new Map<string, string | number | undefined>();
   const calls: CallNode[] = [];
+  let hasHandlers = false;
   /** A string, or a duration in milliseconds. */
   const valueOf = (node: Node | undefined): string | number | undefined => {
     if (node?.kind === 'string') return node.value;
@@ -47,8 +53,11 @@ function readFacts({ id, script, vars }: Task): TaskFacts {
       let link = statement.kind === 'declaration' ? statement.value : statement;
       link.kind === 'chain';
       link = link.left
-    )
-      if (link.right.kind === 'call') calls.push(link.right);
+    ) {
+      if (link.right.kind !== 'call') continue;
+      calls.push(link.right);
+      hasHandlers ||= link.operator === '.' && handlerNames.has(link.right.name);
+    }
   }
   const values = (property: string) =>
     calls.flatMap(({ name, args }) => (name === property ? (valueOf(args[0]) ?? []) : []));
@@ -58,6 +67,7 @@ function readFacts({ id, script, vars }: Task): TaskFacts {
     name: String((isFromChronograf(id) ? declared.get('name') : undefined) ?? id),
     topics: texts('topic'),
     measurements: texts('measurement'),
+    hasHandlers,
     everyMs: intervals.length === 0 ? null : Math.max(...intervals),
   };
 }

@@ -67,3 +67,11 @@ test('lists all problems, worst first', () => {
   const kinds = said([well], { modified: new Date(2 * hour).toISOString() }, more).map((line) => line.split(':')[0]);
   expect(kinds).toEqual(['stopped', 'untold', 'outdated', 'loaded']);
 });
+
+test('a task with handlers in its script pages several times, or depends on one member', () => {
+  const facts = { name: 'cpu', topics: [], measurements: ['cpu'], everyMs: null, hasHandlers: true };
+  const row = { id: 'cpu', model: aTask('cpu'), holders: ['a'], differing: [], enabledOn: ['a'] };
+  expect(said([well, well], {}, { facts })).toEqual([expect.stringContaining('inline: each alert is sent 2 times')]);
+  expect(said([well], {}, { facts, row })).toEqual(['inline: nobody is told while a is down. Use a topic.']);
+  expect(said([well], {}, { facts, row, members: ['a'] })).toEqual(['well: No problem found.']);
+});

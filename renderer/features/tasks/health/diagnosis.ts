@@ -12,6 +12,7 @@ export const problems = {
   undelivered: 'Handler failing',
   untold: 'Nobody is told',
   differs: 'Differs between members',
+  inline: 'Handlers in the script',
   outdated: 'May run an older script',
   loaded: 'From the [load] folder',
   filtered: 'All points filtered out',
@@ -122,7 +123,17 @@ function isQuiet({ input, at, quietSince }: TaskFigures, { row: { model }, facts
   return at - (input === 0 ? Math.min(enabledAt, quietSince) : quietSince) >= limitMs;
 }
 
-function* ofDelivery({ failingHandler, deafTopics }: Evidence): Iterable<Diagnosis> {
+function* ofDelivery({ failingHandler, deafTopics, facts, members, row }: Evidence): Iterable<Diagnosis> {
+  const { enabledOn, model } = row;
+  // A list of members says that somebody has chosen where it runs.
+  if (facts.hasHandlers && members.length > 1 && (model.members ?? []).length === 0)
+    yield {
+      kind: 'inline',
+      text:
+        enabledOn.length === 1
+          ? `nobody is told while ${listed(enabledOn)} is down. Use a topic.`
+          : `each alert is sent ${enabledOn.length} times, once by each member that runs it. Use a topic.`,
+    };
   if (failingHandler !== null)
     yield { kind: 'undelivered', text: `${failingHandler.handler}: ${failingHandler.error}` };
   if (deafTopics.length > 0)
@@ -134,6 +145,7 @@ function* ofDelivery({ failingHandler, deafTopics }: Evidence): Iterable<Diagnos
 
 function* ofDefinition({
   row: { model, holders, differing: unlike },
+  facts,
   members,
   isEditedSinceLoad,
   now,
@@ -142,7 +154,8 @@ function* ofDefinition({
   const missing = members.filter((member) => !holders.includes(member));
   if (differing.length > 0)
     yield { kind: 'differs', text: `${listed(differing)} ${differing.length === 1 ? 'has' : 'have'} another version.` };
-  if (missing.length > 0)
+  // Another copy of such a task would send every alert again.
+  if (missing.length > 0 && !(facts.hasHandlers && model.status === 'enabled' && (model.members ?? []).length === 0))
     yield {
       kind: 'differs',
       text: `it is missing on ${missing.length > 3 ? counted(missing.length, 'member') : listed(missing)}.`,

@@ -12,6 +12,7 @@ const clusterReport = z.object({
   comparison: z
     .object({
       differences: z.array(z.string()),
+      inline: z.array(z.string()).default([]),
       unknown: z.array(z.object({ api: z.string(), reason: z.string() })),
     })
     .optional(),
@@ -29,11 +30,11 @@ export function MemberDifferences({ members }: { readonly members: readonly stri
   };
   const sentence = (text: string): string =>
     `${text.charAt(0).toUpperCase()}${text.slice(1).replace(/[^\s(]+:\d+/g, nameOf)}.`;
-  const { differences, unknown } = report.comparison;
+  const { differences, inline, unknown } = report.comparison;
   // The screen says elsewhere which members don't answer, and the other reasons pass within seconds.
   const old = unknown.filter(({ reason }) => reason.includes('older release')).map(({ api }) => nameOf(api));
   const lines = [
-    ...differences.map(sentence),
+    ...[...differences, ...inline].map(sentence),
     ...(old.length === 0
       ? []
       : [`An older release runs on ${listed(old)}, so it is unknown whether the members’ alert services differ.`]),
