@@ -1,0 +1,80 @@
+/** A project's backtest, and a plan's trial of a query, on a real InfluxDB. */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { InfluxHistory } from '../../shell/backtest/influx-history.ts';
+import { tryQueries } from '../../shell/backtest/query-trial.ts';
+import { projectFolder } from '../../shell/testing/project-folder.ts';
+import { hasInfluxd, startInfluxd } from '../testing/influxd-process.ts';
+import { backtestProject } from './backtest-project.ts';
+
+const fromMs = Date.parse('2026-03-02T00:00:00Z');
+const [minuteMs, toMs] = [60_000, fromMs + 86_400_000];
+const batch = (select: string, by = 'host', lambda = '"v" > 50.0'): string =>
+  `dbrp "d"."autogen"\nbatch|query('${select}').period(5m).every(5m).align().groupBy('${by}')|alert().crit(lambda: ${lambda}).stateChangesOnly().topic('slow')`;
+const select = 'SELECT max("loss") AS "v" FROM "d"."autogen"."ping"';
+
+describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twice', () => {
+  let influxd;
+  let influx: InfluxHistory;
+
+  beforeAll(async () => {
+    influxd = await startInfluxd();
+    await influxd.query('CREATE DATABASE d');
+    const lines = Array.from({ length: 1_440 }, (_, at) =>
+      ['a', 'b', 'c'].map((host) => {
+        const loss = (at >= 60 && at < 70) || (at >= 600 && at < 620) ? 100 : 0;
+        return `ping,host=${host},rack=r1 loss=${loss},weight=${host === 'a' ? 2 : 1} ${fromMs + at * minuteMs}000000`;
+      }),
+    );
+    await influxd.write('d', lines.flat().join('\n'));
+    influx = new InfluxHistory(influxd.url, () => ({}));
+  }, 120_000);
+
+  afterAll(async () => {
+    influx.close();
+    await influxd.dispose();
+  });
+
+  test.for([
+    [undefined, { 'hosts/each': [12, 6], 'hosts/heavy': [4, 2], 'racks/pager': [4, 2], 'slow/late': [12, 6] }],
+    ['calm', { 'hosts/each': [0, 0], 'hosts/heavy': [0, 0], 'racks/pager': [0, 0], 'slow/late': [12, 6] }],
+  ] as const)("counts each handler's messages and pages in the environment %s", async ([environment, wanted]) => {
+    const handler = (topic: string, id: string, more = {}) => ({
+      [`handlers/${id}.yaml`]: stringify({ topic, id, kind: 'slack', ...more }),
+    });
+    const folder = projectFolder({
+      'tasks/ping.tick': `dbrp "d"."autogen"\nvar limit = 50.0\nstream|from().measurement('ping').groupBy(*)|alert().crit(lambda: "loss" > limit).stateChangesOnly().topic('hosts')`,
+      'tasks/slow.tick': batch(select),
+      'environments/calm.yaml': 'vars: { limit: 100 }',
+      ...handler('hosts', 'each'),
+      ...handler('hosts', 'heavy', { match: '"weight" > 1.0' }),
+      ...handler('hosts', 'group', { kind: 'group', options: { by: ['rack'], topic: 'racks' } }),
+      ...handler('racks', 'pager'),
+      ...handler('slow', 'late'),
+    });
+    const counts: Record<string, number[]> = {};
+    for await (const notice of backtestProject(
+      { influx: '', skipVerify: false, fromMs, toMs, folder, environment },
+      influx,
+    )) {
+      if (notice.kind === 'done') expect(notice.warnings).toEqual([]);
+      for (const { handler: name, messages, paged } of notice.handlers ?? [])
+        counts[name] = [(counts[name]?.[0] ?? 0) + messages, (counts[name]?.[1] ?? 0) + paged.length];
+    }
+    expect(counts).toEqual(wanted);
+  });
+
+  test.for([
+    [batch(select), 'Its query was tried', false],
+    [batch(select.replace('loss', 'los')), 'has no field or tag "los". Did you mean "loss"?', true],
+    [batch(select, 'hots'), 'has no field or tag "hots"', true],
+    [batch(select.replace('ping', 'pong')), 'InfluxDB has no measurement "pong"', true],
+    [batch(`${select} WHERE "weight" > 5`), "Its query gives no points. The old version's gives", true],
+    [batch(select, 'host', '"w" > 1.0'), 'On the answers to its last queries', true],
+    [batch(select.replace('FROM', 'INTO "x" FROM')), 'Its query was not tried', false],
+  ] as const)('a plan says of %s: %s', async ([script, text, isWarning]) => {
+    const [draft, deployed] = [script, batch(select)].map((one) => ({ task: 't', script: one, dbrps: [], vars: {} }));
+    const check = await tryQueries({ influx: '', skipVerify: false, fromMs: toMs, toMs, draft, deployed }, influx);
+    expect([check.text, check.isWarning === true]).toEqual([expect.stringContaining(text), isWarning]);
+  });
+});

@@ -1,0 +1,59 @@
+import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
+import { pathToFileURL } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import {
+  createConnection,
+  createMessageConnection,
+  StreamMessageReader,
+  StreamMessageWriter,
+} from 'vscode-languageserver/node';
+import { projectFolder } from '../testing/project-folder.ts';
+import { serveLanguage } from './language-server.ts';
+
+async function editor() {
+  const [up, down] = [new PassThrough(), new PassThrough()];
+  serveLanguage(createConnection(new StreamMessageReader(up), new StreamMessageWriter(down)), {});
+  const client = createMessageConnection(new StreamMessageReader(down), new StreamMessageWriter(up));
+  onTestFinished(() => client.dispose());
+  const registered = new Promise((resolve) => client.onRequest('client/registerCapability', (asked) => resolve(asked)));
+  client.listen();
+  const capabilities = { workspace: { didChangeWatchedFiles: { dynamicRegistration: true } } };
+  await client.sendRequest('initialize', { processId: null, rootUri: null, capabilities });
+  await client.sendNotification('initialized', {});
+  const rulesIn = (uri: string, text: string) =>
+    new Promise((resolve) => {
+      client.onNotification('textDocument/publishDiagnostics', ({ diagnostics }) =>
+        resolve(diagnostics.map(({ code }) => code ?? 'error')),
+      );
+      void client.sendNotification('textDocument/didOpen', {
+        textDocument: { uri, languageId: 'tickscript', version: 1, text },
+      });
+    });
+  return { registered, rulesIn };
+}
+
+test("asks the editor to watch the project's files", async () => {
+  expect(await (await editor()).registered).toMatchObject({
+    registrations: [{ method: 'workspace/didChangeWatchedFiles' }],
+  });
+});
+
+test("checks a handler's unsaved text with the rules of check", async () => {
+  const saved = 'topic: t\nid: h\nkind: slack\n';
+  const uri = pathToFileURL(join(projectFolder({ 'handlers/h.yaml': saved }), 'handlers/h.yaml')).href;
+  expect(await (await editor()).rulesIn(uri, `${saved}match: level() == 'OK'\n`)).toEqual(['never-matches']);
+});
+
+test.skipIf(process.platform === 'win32')(
+  'checks a file whose address has a host, in its project if that is under WSL',
+  async () => {
+    const script = 'dbrp "d"."r"\nstream|from()|alert().crit(lambda: TRUE).topic(\'other\')';
+    const dir = projectFolder({ 'handlers/h.yaml': 'topic: t\nid: h\nkind: slack\n', 'tasks/a.tick': script });
+    const { rulesIn } = await editor();
+    expect(await rulesIn(`file://wsl.localhost/Ubuntu${pathToFileURL(dir).pathname}/tasks/a.tick`, script)).toEqual([
+      'unhandled-topic',
+    ]);
+    expect(await rulesIn('file://server/share/a.tick', 'stream|frum()')).toEqual(['error']);
+  },
+);
