@@ -101,7 +101,7 @@ async function fromGitToProduction(to: string, copies: number): Promise<void> {
     KAPACITOR_CA_CERT: authority.ca,
     ALERT_URL: `${pager.url}/first-secret`,
   };
-  await firstDeployment();
+  await firstDeployment(copies > 1);
   let idle = 4;
   traffic = setInterval(() => {
     const time = `${Date.now()}000000`;
@@ -125,9 +125,13 @@ async function fromGitToProduction(to: string, copies: number): Promise<void> {
   expect(printed + log).not.toMatch(/first-secret|second-secret|nobody else/);
 }
 
-async function firstDeployment(): Promise<void> {
+async function firstDeployment(isOriginal: boolean): Promise<void> {
   await ends(0, 'kapacitor-lab init');
   await ends(1, 'kapacitor-lab init');
+  if (isOriginal) {
+    expect(await ends(1, plan)).toContain('until-ok');
+    for (const line of ['until-ok: true', 'match: level() == CRITICAL']) edit('handlers/on_call.yaml', line, '');
+  }
   await ends(0, step('Check'));
   await ends(0, step('Test'));
   await ends(1, `${plan} --prnue`);

@@ -80,6 +80,7 @@ kind: post
 match: level() == CRITICAL
 options:
   # Once it has sent an alert, it also sends that alert's changes, until it recovers.
+  # The original Kapacitor has no such option. For one, remove it and the match.
   until-ok: true
   # plan and apply take this from the environment, and never print it.
   url: \${ALERT_URL}
