@@ -78,6 +78,16 @@ test('the guides about a lab print what they show', async ({ shell }) => {
   await shell.play('profiles.md');
 });
 
+test('the guide about integration tests prints what it shows', async ({ shell }) => {
+  await shell.prepare('kapacitor-lab init alert-rules');
+  for (const [line] of readGuide('integration-tests.md').matchAll(/(?<=^ {4})kapacitor-lab .*/gm))
+    await shell.prepare(line);
+  shell.variables['KAPACITOR_URL'] = (await membersOf(shell.home, 'ci'))[0]?.api ?? '';
+  await shell.play('integration-tests.md');
+  await shell.prepare(`curl -sf "$KAPACITOR_URL/kapacitor/v1/alerts/topics/infra/handlers" | grep X-Environment`);
+  await shell.prepare('kapacitor-lab inbox wait level=OK --timeout 0s --lab ci; test $? = 1');
+});
+
 test('the guides about changing a cluster print what they show', async ({ shell }) => {
   const [first = '', second = ''] = await startLab(shell, 'prod');
   const connection = aConnection({ name: 'prod-eu', urls: [first], isReadOnly: false, isProduction: false });

@@ -13,7 +13,7 @@ import { parseMemberSetting, type MemberSetting } from '../lab/plan/member-setti
 import type { DataChoice, Engine } from '../lab/plan/plan.ts';
 import { dataCalls } from './data-command.ts';
 import { faultCalls } from './fault-command.ts';
-import { inboxCall } from './inbox-command.ts';
+import { inboxCall, inboxSearch, readsInbox } from './inbox-command.ts';
 import { markCall } from './mark-command.ts';
 import { pauseOf, planCommand, type PlanCommand } from './plan-arguments.ts';
 import { commands, isCommand, options, type CommandName } from './usage.ts';
@@ -66,6 +66,8 @@ export interface ClientCommand {
   readonly only: readonly string[];
   /** For `measure`: whether to keep the new settings afterwards. */
   readonly isKept: boolean;
+  /** For `inbox wait`. */
+  readonly timeout?: string | undefined;
 }
 
 export interface ImportCommand {
@@ -372,6 +374,7 @@ function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Comman
     like: flags.values.get('like')?.at(-1) ?? null,
     only: flags.values.get('only') ?? [],
     isKept: flags.values.has('keep'),
+    timeout: flags.values.get('timeout')?.at(-1),
   };
   if (kind === 'scenario' && words.length !== 1)
     return err('scenario needs one name or file, as in kapacitor-lab scenario failover');
@@ -405,7 +408,7 @@ function callsOf(command: ClientCommand): Result<unknown, string> {
     case 'data':
       return dataCalls(command);
     case 'inbox':
-      return inboxCall(command.words);
+      return readsInbox(command.words) ? inboxSearch(command.words, command.timeout) : inboxCall(command.words);
     case 'mark':
       return markCall(command.words, 0);
     default:

@@ -16,7 +16,7 @@ import { beliefs, labFacts } from './event-lines.ts';
 import { dataCalls } from './data-command.ts';
 import { faultCalls, outcomeText } from './fault-command.ts';
 import { readGivenFile } from './given-file.ts';
-import { inboxCall } from './inbox-command.ts';
+import { inboxCall, inboxSearch, readInbox, readsInbox } from './inbox-command.ts';
 import { markCall } from './mark-command.ts';
 import { membersTable } from './human.ts';
 import { refuse, type Output } from './output.ts';
@@ -85,7 +85,13 @@ function act(client: ControlClient, command: ClientCommand, surroundings: Client
       return measure(client, command, surroundings.output);
     case 'save':
       return runSave(client, command.words[0] ?? '', surroundings.output);
-    case 'inbox':
+    case 'inbox': {
+      if (!readsInbox(command.words)) return singleCall(client, command, surroundings.output);
+      const search = inboxSearch(command.words, command.timeout);
+      return search.ok
+        ? readInbox(client.bridge, search.value, surroundings)
+        : Promise.resolve(refuse(search.error, surroundings.output));
+    }
     case 'mark':
       return singleCall(client, command, surroundings.output);
     case 'scenario':
