@@ -162,7 +162,11 @@ async function bundle(entries, extension = '.js', locatesFiles = true) {
     minifyWhitespace: true,
     minifySyntax: true,
     logLevel: 'warning',
-    define: { 'import.meta.url': '__entryUrl', BUILD_COMMIT: JSON.stringify(commit) },
+    define: {
+      'import.meta.url': '__entryUrl',
+      BUILD_COMMIT: JSON.stringify(commit),
+      BUILD_DOWNLOADS: JSON.stringify(process.env.RELEASE_DOWNLOADS ?? ''),
+    },
     // CommonJS has no import.meta. Modules that look for files beside the program read this variable instead.
     banner: locatesFiles ? { js: "const __entryUrl = require('node:url').pathToFileURL(__filename).href;" } : {},
   });

@@ -1,10 +1,17 @@
+import { version } from '../../member/base/version.ts';
 import { newSettings } from '../deploy/folder/export-project.ts';
+
+const packedFile = `kapacitor-lab-${version.product}.tgz`;
+/** A build from a clone doesn't know where its release is, so the user must set the variable. */
+const orThisRelease = version.downloads === '' ? '' : ` || '${version.downloads}/${packedFile}'`;
 
 const install = `      - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - run: npm install --global "\${KAPACITOR_LAB:?set this variable in the settings}"`;
+      # The packed file is already built, and these commands need no Electron.
+      - name: Install
+        run: npm install --global --omit=peer --allow-remote=root "\${KAPACITOR_LAB:?set this variable in the settings}"`;
 
 const login = `          KAPACITOR_URL: \${{ vars.KAPACITOR_URL }}
           KAPACITOR_USERNAME: \${{ vars.KAPACITOR_USERNAME }}
@@ -133,8 +140,9 @@ handlers:
 
   '.github/workflows/alerts.yml': `# Checks, tests and plans each pull request, and applies main. It never deletes: --prune is left to a person.
 #
-# In the repository's settings, set the variable KAPACITOR_LAB to what npm installs: a git URL, or the URL of a packed file.
-# Then create four environments. Each needs the variables KAPACITOR_URL and KAPACITOR_USERNAME, and the secret KAPACITOR_PASSWORD.
+# The jobs install a release's ${packedFile}. Unless the line KAPACITOR_LAB below has its URL, set that variable
+# in the repository's settings.
+# Create four environments. Each needs the variables KAPACITOR_URL and KAPACITOR_USERNAME, and the secret KAPACITOR_PASSWORD.
 #
 # - staging and prod: limit them to the branch main. Their logins need the permission KapacitorAPI. Add the secret ALERT_URL.
 # - staging-plan and prod-plan: every branch can use these, so give their logins only the permission KapacitorPlan.
@@ -163,7 +171,7 @@ concurrency:
   cancel-in-progress: false
 
 env:
-  KAPACITOR_LAB: \${{ vars.KAPACITOR_LAB }}
+  KAPACITOR_LAB: \${{ vars.KAPACITOR_LAB${orThisRelease} }}
 
 jobs:
   check:
