@@ -193,8 +193,8 @@ export class AlertEvents {
     const known = state.named;
     const isSame = known?.tags === tags && known.subject.name === name && known.clusterId === clusterId;
     const named = isSame ? known : this.newName(state.group, name, tags, clusterId);
-    // Many groups are never heard of again after their recovery.
-    state.named = state.level === 0 && tags === state.group.tags ? undefined : named;
+    // Many groups are never heard of again after their recovery. With a category, other members ask about the tags.
+    state.named = state.level === 0 && this.options.node.category === '' ? undefined : named;
     state.name = name;
     if (!state.keepsId) state.id = named.id;
     return named;
