@@ -72,6 +72,12 @@ const savedAlert = shape({
 
 export const isSavedAlert = (value: unknown): value is SavedAlert => savedAlert(value, 'row') === null;
 
+/** A ring of levels. `index` is the place of the newest. */
+interface LevelHistory {
+  readonly levels: LevelRank[];
+  index: number;
+}
+
 const noInhibitors: readonly Inhibitor[] = [];
 
 /** What an alert node stores about a group. */
@@ -81,12 +87,10 @@ export class AlertState {
   name: string;
   id: string;
   private readonly node: AlertNode;
-  /**
-   * The most recent levels. This is a plain array because a typed array would use three times as much memory for every
-   * group.
-   */
-  private readonly history: LevelRank[];
-  private index = 0;
+  level: LevelRank = 0;
+  private previous: LevelRank = 0;
+  /** The most recent levels, if the node detects flapping. A typed array would use three times as much memory. */
+  private readonly history: LevelHistory | undefined;
   isFlapping = false;
   /** Whether the last event's level differed from the previous one. */
   hasChanged = false;
@@ -151,14 +155,9 @@ export class AlertState {
     this.name = name;
     this.id = id;
     this.watched = node.watchedName;
-    // Without flapping detection, only the last two levels are needed.
     const length = node.usesFlapping ? Math.max(2, Number(node.history)) : 2;
     spend(levelWork * length);
-    this.history = new Array<LevelRank>(length).fill(0);
-  }
-
-  get level(): LevelRank {
-    return this.history[this.index] ?? 0;
+    this.history = node.usesFlapping ? { levels: new Array<LevelRank>(length).fill(0), index: 0 } : undefined;
   }
 
   /** The level that the next evaluation starts from. */
@@ -224,7 +223,8 @@ export class AlertState {
   }
 
   resume(saved: SavedAlert, nowMs: Millis): void {
-    this.history.fill(saved.level);
+    this.level = this.previous = saved.level;
+    this.history?.levels.fill(saved.level);
     this.trigger(BigInt(saved.last));
     this.firstTriggeredNs = BigInt(saved.first);
     this.sent = saved.sent;
@@ -261,9 +261,9 @@ export class AlertState {
 
   addEvent(level: LevelRank): void {
     this.hasChanged = this.level !== level;
-    this.index = this.index + 1 === this.history.length ? 0 : this.index + 1;
-    this.history[this.index] = level;
-    if (this.node.usesFlapping) this.updateFlapping();
+    this.previous = this.level;
+    this.level = level;
+    if (this.history !== undefined) this.updateFlapping(this.history);
     this.isExpired = false;
   }
 
@@ -280,32 +280,33 @@ export class AlertState {
   trigger(timeNs: bigint, placeNs = this.placeNs): void {
     if (placeNs > this.placeNs) this.placeNs = placeNs;
     this.lastTriggeredNs = timeNs;
-    const previous = this.index === 0 ? this.history.length - 1 : this.index - 1;
-    if (this.history[previous] === 0 && this.level !== 0) this.firstTriggeredNs = timeNs;
+    if (this.previous === 0 && this.level !== 0) this.firstTriggeredNs = timeNs;
     this.isInhibiting = this.level !== 0;
   }
 
-  private updateFlapping(): void {
-    const change = this.changeRate();
+  private updateFlapping(history: LevelHistory): void {
+    history.index = (history.index + 1) % history.levels.length;
+    history.levels[history.index] = this.level;
+    const change = changeRate(history);
     if (this.isFlapping && change < this.node.flapLow) this.isFlapping = false;
     else if (!this.isFlapping && change > this.node.flapHigh) this.isFlapping = true;
   }
+}
 
-  /** The proportion of history entries that are level changes. Newer changes carry more weight. */
-  private changeRate(): number {
-    const length = this.history.length;
-    spend(levelWork * length);
-    let weight = largestWeight / weightDifference;
-    const step = (largestWeight - weight) / (length - 1);
-    let changes = 0;
-    for (let i = 0; i < length - 1; i++) {
-      const at = (i + this.index) % length;
-      const before = at === 0 ? length - 1 : at - 1;
-      if (this.history[at] !== this.history[before]) changes += weight;
-      weight += step;
-    }
-    return changes / (length - 1);
+/** The proportion of history entries that are level changes. Newer changes carry more weight. */
+function changeRate({ levels, index }: LevelHistory): number {
+  const { length } = levels;
+  spend(levelWork * length);
+  let weight = largestWeight / weightDifference;
+  const step = (largestWeight - weight) / (length - 1);
+  let changes = 0;
+  for (let i = 0; i < length - 1; i++) {
+    const at = (i + index) % length;
+    const before = at === 0 ? length - 1 : at - 1;
+    if (levels[at] !== levels[before]) changes += weight;
+    weight += step;
   }
+  return changes / (length - 1);
 }
 
 function elapsed(toNs: bigint, fromNs: bigint): bigint {
