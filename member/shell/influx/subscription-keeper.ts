@@ -91,12 +91,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
       schedule(options.syncIntervalMs);
       return;
     }
-    const isLate = hasLinked || now() - startedAt >= options.startupTimeoutMs;
-    const message = 'cannot link subscriptions, trying again';
-    // Mask credentials in the error, because the subscription's address contains this member's token.
-    const reason = hidePasswords(result.error);
-    if (isLate) logger.error(message, ['err', reason]);
-    else logger.info(message, ['err', reason]);
+    logFailure(logger, result.error, hasLinked || now() - startedAt >= options.startupTimeoutMs);
     schedule(pauseMs);
     pauseMs = Math.min(pauseMs * 2, longestPauseMs);
   };
@@ -122,6 +117,11 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
       clearTimeout(timer);
     },
   };
+}
+
+function logFailure(logger: Logger, error: string, isLate: boolean): void {
+  // Mask credentials in the error, because the subscription's address contains this member's token.
+  logger[isLate ? 'error' : 'info']('cannot link subscriptions, trying again', ['err', hidePasswords(error)]);
 }
 
 /**
