@@ -30,11 +30,22 @@ export function checkNothingLost(ledger: Ledger, handlersOf: (topic: string) => 
     const keepers = [...event.durableAt].filter((member) => !gone.has(member));
     if (keepers.length === 0 || [...event.owners].every((owner) => gone.has(owner))) continue;
     for (const handler of handlersOf(event.topic)) {
-      if (deliveriesBy(event, handler) > 0 || event.droppedBy.has(handler)) continue;
+      if (deliveriesBy(event, handler) > 0 || event.droppedBy.has(handler) || isNeedlessOk(ledger, event, handler))
+        continue;
       const where = `was on disk at ${keepers.join(', ')} and never delivered by ${handler}`;
       ledger.violate(2, `${nameOf(event)} ${where}: ${storyOf(event)}`);
     }
   }
+}
+
+/** A member that has just joined holds events back. That can make the next OK a quiet one, if it only repeats an OK. */
+function isNeedlessOk({ events }: Ledger, { quietId, timeNs }: LoggedEvent, handler: string): boolean {
+  if (quietId === undefined) return false;
+  const before = [...events.values()]
+    .filter((event) => event.timeNs < timeNs)
+    .flatMap(({ deliveries }) => deliveries)
+    .findLast((one) => one.handler === handler && one.event.id === quietId);
+  return (before?.event.level ?? 'OK') === 'OK';
 }
 
 /**

@@ -35,6 +35,8 @@ export interface LoggedEvent {
   hasTimedOut: boolean;
   /** The handlers that have reported that they gave up on the event, or merged it with a repeat. */
   readonly droppedBy: Set<string>;
+  /** The alert's ID, if a member has published this OK only to update the topic. */
+  quietId?: string;
 }
 
 /** How many times the handler has delivered the event. */
@@ -135,9 +137,12 @@ export class Ledger implements Witness {
       case 'cluster-state':
         if (observation.cause === 'start') this.starts.push({ member: member.name, atMs });
         return;
-      case 'published':
-        for (const owner of observation.owners) this.#eventOf(observation.eventTime)?.owners.add(owner);
+      case 'published': {
+        const event = this.#eventOf(observation.eventTime);
+        for (const owner of observation.owners) event?.owners.add(owner);
+        if (event !== undefined && observation.isStateOnly === true) event.quietId = observation.event;
         return;
+      }
       case 'handled':
         this.#eventOf(observation.eventTime)?.handled.push({
           member: member.name,
