@@ -47,7 +47,7 @@ export async function sendingChecks(
     checks.set(change, [
       ...(newer === undefined || old === ''
         ? []
-        : [error(`The option "${newer}" needs members of 0.4.0 or later, unlike ${old}.`)]),
+        : [error(`The option "${newer}" needs members of 0.4.0 or later, unlike ${old}. Upgrade, or leave it out.`)]),
       ...[...problems].map((text) =>
         warning(`It can't send on ${namesOf(({ problem }) => problem === text)}, because ${text}.`),
       ),
@@ -61,7 +61,7 @@ const handlerCheck = z.object({ problem: z.string().nullable() });
 const section = z.object({ elements: z.array(z.object({ options: z.record(z.string(), z.unknown()) })) });
 
 async function ask(api: KapacitorApi, kind: string, entry: string): Promise<Answer> {
-  const answer = await api.call('GET', `${handlerChecksPath}?${new URLSearchParams({ kind, entry }).toString()}`);
+  const answer = await api.call('GET', handlerChecksPath, { query: { kind, entry } });
   if (!answer.ok) return { isOld: false, problem: null };
   const { status, body } = answer.value;
   if (status !== 404)
