@@ -10,9 +10,9 @@ files:
   - package.json
   - LICENSE
   - '!**/*.map'
-  # Electron loads only the Node-API build of LMDB, and runs only with glibc.
-  - '!node_modules/@lmdb/*/*.{abi*,musl}.node'
-  - '!node_modules/@lmdb/*/*.abi*.*.node'
+  # Electron loads only the Node-API builds of LMDB and its decoder, and runs only with glibc.
+  - '!node_modules/@{lmdb,msgpackr-extract}/*/*.{abi*,musl}.node'
+  - '!node_modules/@{lmdb,msgpackr-extract}/*/*.abi*.*.node'
   - '!node_modules/lmdb/{dependencies,src}/**'
 # The app speaks only English. macOS has its own name for it.
 electronLanguages: [en-US, en]
@@ -30,27 +30,22 @@ asarUnpack:
 npmRebuild: false
 icon: resources/icons/icon.png
 extraMetadata:
-  # A deb must name a page. This is what its tools write if a project has none.
-  homepage: https://example.com/no-uri-given
   # Desktops find the name and the icon of a running window by this.
   desktopName: kapacitor-lab.desktop
 linux:
-  target: [AppImage, deb]
-  maintainer: The Kapacitor Lab maintainers
+  # .tools/package/debs.ts makes the .deb, because electron-builder would install it into a folder with a space.
+  target: AppImage
   syncDesktopName: true
   category: Development
   synopsis: Runs a Kapacitor cluster on your computer and shows what happens in it
   extraFiles:
     - from: .tools/package/linux/kapacitor-lab
       to: bin/kapacitor-lab
-deb:
-  # The usual scripts would put the window on the PATH instead of the command line.
-  afterInstall: .tools/package/linux/after-install
-  afterRemove: .tools/package/linux/after-remove
 toolsets:
   # This runtime is linked statically. The default one needs libfuse2, which current distributions don't install.
   appimage: 1.0.3
 appImage:
+  artifactName: kapacitor-lab-${version}-${arch}.${ext}
   # By default, the desktop entry passes --no-sandbox.
   executableArgs: []
 mac:
@@ -61,6 +56,8 @@ mac:
     NSLocalNetworkUsageDescription: Kapacitor Lab connects to the Kapacitor and InfluxDB servers that you name.
 win:
   target: nsis
+  # GitHub would change the spaces of the default name, which would then differ from the one in the checksums.
+  artifactName: kapacitor-lab-${version}-${arch}-setup.${ext}
 protocols:
   name: Kapacitor Lab
   schemes: [kapacitor-lab]

@@ -38,6 +38,10 @@ export default defineConfig<object, HostOptions>({
     ...(process.env['PICTURES'] === undefined
       ? []
       : [{ name: 'pictures', testMatch: '**/window/{film,pictures}.ts', use: moving }]),
+    // Not part of the suite: installs the Debian packages in a container, which takes minutes and needs root.
+    ...(process.env['PACKAGES'] === undefined
+      ? []
+      : [{ name: 'packages', testMatch: '**/e2e/packages/{desktop,server}.ts', timeout: 1_800_000 }]),
     // Not part of the suite: measures the UI's performance under load.
     ...(process.env['MEASUREMENTS'] === undefined
       ? []

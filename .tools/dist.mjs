@@ -1,15 +1,17 @@
 // Builds the installers and the server archive in release/:
 //
-//   npm run dist              installers for this system, the archive for servers, and the VS Code extension
-//   npm run dist -- server    only the archive with kapacitord, kapacitor and kapacitorctl
-//   npm run dist -- vscode    only the extension
-//   npm run dist -- app       only the app
-//   npm run dist -- files DIR only copies the files that the app consists of, without Electron
+//   npm run dist               installers for this system, the archive and the .deb for servers, and the VS Code extension
+//   npm run dist -- server     only the archive with kapacitord, kapacitor and kapacitorctl
+//   npm run dist -- server-deb only the .deb with those, Node and the systemd unit
+//   npm run dist -- vscode     only the extension
+//   npm run dist -- app        only the app's installers
+//   npm run dist -- app-deb    only the app's .deb
+//   npm run dist -- files DIR  only copies the files that the app consists of, without Electron
 //
 // Building installers downloads files. To avoid this, set ELECTRON_OVERRIDE_DIST_PATH to the folder of an Electron
-// distribution on this machine. The app is then packed into a folder instead.
+// distribution on this machine. `app` then packs the app into a folder instead. A .deb needs Linux and dpkg-deb.
 //
-// The installers are signed if CSC_LINK (macOS) or WIN_CSC_LINK (Windows) names a certificate; see
+// The installers are signed if CSC_LINK (macOS), or AZURE_SIGNING or WIN_CSC_LINK (Windows) is set; see
 // CONTRIBUTING.md#installers.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
@@ -20,7 +22,14 @@ import { parse } from 'yaml';
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const release = join(root, 'release');
 const wanted = process.argv.slice(2);
-const makes = (part) => wanted.length === 0 || wanted.includes(part);
+const distribution = process.env.ELECTRON_OVERRIDE_DIST_PATH;
+const hasDpkg = process.platform === 'linux' && spawnSync('dpkg-deb', ['--version']).status === 0;
+const makes = (part) => wanted.includes(part) || (wanted.length === 0 && (hasDpkg || !part.endsWith('-deb')));
+
+function fail(message) {
+  console.error(`dist: ${message}`);
+  process.exit(2);
+}
 
 /** On Windows, npm is a batch file. It needs a shell, so its arguments need quotes. */
 function spawn(command, args, options) {
@@ -56,7 +65,11 @@ function copyAppFiles(folder) {
   copyParts([...parts, ...packages()], folder);
 }
 
-function makeServerArchive() {
+function runTypeScript(script, ...args) {
+  run(process.execPath, ['--import', 'tsx', join(root, '.tools/package', script), ...args]);
+}
+
+function makeServer() {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const name = `kapacitor-${version}-${process.platform}-${process.arch}`;
   const folder = join(release, name);
@@ -65,10 +78,13 @@ function makeServerArchive() {
   const needed = packages().filter((path) => !/node-pty|[\\/]ws$/.test(path));
   const parts = ['LICENSE', 'dist/package.json', 'dist/member', 'resources/server', 'resources/monitoring', ...needed];
   copyParts(parts, folder, (file) => !file.endsWith('.map'));
-  // The paths are relative, because GNU tar takes the C: of a Windows path for a host name.
-  run('tar', ['-czf', `${name}.tar.gz`, name], { cwd: release });
+  if (makes('server')) {
+    // The paths are relative, because GNU tar takes the C: of a Windows path for a host name.
+    run('tar', ['-czf', `${name}.tar.gz`, name], { cwd: release });
+    console.log(`release/${name}.tar.gz: kapacitord, kapacitor and kapacitorctl for servers`);
+  }
+  if (makes('server-deb')) runTypeScript('debs.ts', 'server', folder, release);
   rmSync(folder, { recursive: true });
-  console.log(`release/${name}.tar.gz: kapacitord, kapacitor and kapacitorctl for servers`);
 }
 
 function makeApp() {
@@ -79,12 +95,11 @@ function makeApp() {
   // Apple Silicon only runs signed apps. Without a certificate, the app gets an ad hoc signature.
   if (process.platform === 'darwin' && !process.env.CSC_LINK && !process.env.CSC_NAME)
     builder.push('-c.mac.identity=-', '-c.mac.hardenedRuntime=false');
-  const distribution = process.env.ELECTRON_OVERRIDE_DIST_PATH;
-  if (!distribution) return run(process.execPath, [...builder, '--publish', 'never']);
-  if (!existsSync(distribution)) {
-    console.error(`dist: ELECTRON_OVERRIDE_DIST_PATH: there is no folder ${distribution}`);
-    process.exit(2);
-  }
+  const azure = process.platform === 'win32' ? JSON.parse(process.env.AZURE_SIGNING || '{}') : {};
+  for (const [name, value] of Object.entries(azure)) builder.push(`-c.win.azureSignOptions.${name}=${value}`);
+  if (!distribution)
+    return run(process.execPath, [...builder, ...(makes('app') ? [] : ['--dir']), '--publish', 'never']);
+  if (!existsSync(distribution)) fail(`ELECTRON_OVERRIDE_DIST_PATH: there is no folder ${distribution}`);
   const versionFile = join(distribution, 'version');
   const version = existsSync(versionFile) ? readFileSync(versionFile, 'utf8').trim().replace(/^v/, '') : '45.4.1';
   return run(process.execPath, [
@@ -95,12 +110,19 @@ function makeApp() {
   ]);
 }
 
+const known = ['server', 'server-deb', 'vscode', 'app', 'app-deb'];
+const unknown = wanted[0] === 'files' ? undefined : wanted.find((word) => !known.includes(word));
+if (unknown !== undefined) fail(`there is no part ${unknown}; choose from ${known.join(', ')} and files`);
+if (!hasDpkg && (makes('server-deb') || makes('app-deb'))) fail('a .deb needs Linux and dpkg-deb');
 run(process.execPath, [join(root, '.tools/build.mjs'), '--stale']);
 if (wanted[0] === 'files') {
   copyAppFiles(resolve(wanted[1] ?? join(release, 'app-files')));
   process.exit(0);
 }
-if (makes('server')) makeServerArchive();
-if (makes('vscode'))
-  run(process.execPath, ['--import', 'tsx', join(root, '.tools/package/vscode-extension.ts'), release]);
-if (makes('app')) makeApp();
+if (makes('server') || makes('server-deb')) makeServer();
+if (makes('vscode')) runTypeScript('vscode-extension.ts', release);
+if (makes('app') || makes('app-deb')) makeApp();
+if (makes('app-deb') || (makes('app') && hasDpkg && !distribution)) {
+  const packed = process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`;
+  runTypeScript('debs.ts', 'desktop', join(release, packed), release);
+}
