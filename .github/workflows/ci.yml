@@ -84,15 +84,8 @@ jobs:
       - name: Install the servers, then run npm test and npm run test:system
         run: .ci/run
 
-  installers:
-    if: github.ref_type == 'tag'
-    needs: [test, failover-in-electron, system]
-    strategy:
-      fail-fast: false
-      matrix:
-        # Each runner builds for its own processor, because npm installs only the native modules that fit it.
-        os: [ubuntu-latest, macos-latest, macos-15-intel, windows-latest]
-    runs-on: ${{ matrix.os }}
+  packages:
+    runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
@@ -101,25 +94,63 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
+          cache: npm
+      - run: npm ci
+      - name: Install, run, upgrade and remove both Debian packages in a container
+        run: sudo env "PATH=$PATH" bash .ci/packages
+
+  # This waits for no tests, so that a fault in an installer shows beside theirs.
+  installers:
+    if: github.event_name == 'push'
+    strategy:
+      fail-fast: false
+      matrix:
+        # Each runner builds for its own processor, because npm installs only the native modules that fit it.
+        os: [ubuntu-latest, macos-latest, macos-15-intel, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    env:
+      # `kapacitor-lab init` writes this address into its workflow.
+      RELEASE_DOWNLOADS: ${{ github.ref_type == 'tag' && format('{0}/{1}/releases/download/{2}', github.server_url, github.repository, github.ref_name) || '' }}
+      SIGNS_MAC: ${{ github.ref_type == 'tag' && startsWith(matrix.os, 'macos') || '' }}
+      SIGNS_WINDOWS: ${{ github.ref_type == 'tag' && startsWith(matrix.os, 'windows') || '' }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
       - name: Check that the tag names this version
+        if: github.ref_type == 'tag'
         run: test "$GITHUB_REF_NAME" = "v$(node -p "require('./package.json').version")"
       - run: npm ci
-      - name: Build the installers, and sign them if the secrets are set
+      - name: Build the installers. Those of a release are signed if the secrets are set
         run: npm run dist
         env:
-          CSC_LINK: ${{ runner.os == 'macOS' && secrets.MAC_CERTIFICATE || '' }}
-          CSC_KEY_PASSWORD: ${{ runner.os == 'macOS' && secrets.MAC_CERTIFICATE_PASSWORD || '' }}
-          APPLE_ID: ${{ runner.os == 'macOS' && secrets.APPLE_ID || '' }}
-          APPLE_APP_SPECIFIC_PASSWORD: ${{ runner.os == 'macOS' && secrets.APPLE_APP_SPECIFIC_PASSWORD || '' }}
-          APPLE_TEAM_ID: ${{ runner.os == 'macOS' && secrets.APPLE_TEAM_ID || '' }}
-          WIN_CSC_LINK: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE || '' }}
-          WIN_CSC_KEY_PASSWORD: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE_PASSWORD || '' }}
-      - if: runner.os == 'Linux'
+          DEBEMAIL: ${{ vars.MAINTAINER_EMAIL }}
+          CSC_LINK: ${{ env.SIGNS_MAC && secrets.MAC_CERTIFICATE }}
+          CSC_KEY_PASSWORD: ${{ env.SIGNS_MAC && secrets.MAC_CERTIFICATE_PASSWORD }}
+          APPLE_ID: ${{ env.SIGNS_MAC && secrets.APPLE_ID }}
+          APPLE_APP_SPECIFIC_PASSWORD: ${{ env.SIGNS_MAC && secrets.APPLE_APP_SPECIFIC_PASSWORD }}
+          APPLE_TEAM_ID: ${{ env.SIGNS_MAC && secrets.APPLE_TEAM_ID }}
+          WIN_CSC_LINK: ${{ env.SIGNS_WINDOWS && secrets.WINDOWS_CERTIFICATE }}
+          WIN_CSC_KEY_PASSWORD: ${{ env.SIGNS_WINDOWS && secrets.WINDOWS_CERTIFICATE_PASSWORD }}
+          AZURE_SIGNING: ${{ env.SIGNS_WINDOWS && vars.AZURE_SIGNING }}
+          AZURE_TENANT_ID: ${{ env.SIGNS_WINDOWS && secrets.AZURE_TENANT_ID }}
+          AZURE_CLIENT_ID: ${{ env.SIGNS_WINDOWS && secrets.AZURE_CLIENT_ID }}
+          AZURE_CLIENT_SECRET: ${{ env.SIGNS_WINDOWS && secrets.AZURE_CLIENT_SECRET }}
+      - name: Pack the npm file
+        if: matrix.os == 'ubuntu-latest'
         run: npm pack --pack-destination release
+      - name: Keep only one copy of the VS Code extension, which is the same on every system
+        if: matrix.os != 'ubuntu-latest'
+        run: rm release/*.vsix
       - uses: actions/upload-artifact@v5
         with:
           name: installers-${{ matrix.os }}
           if-no-files-found: error
+          retention-days: 7
           path: |
             release/*.AppImage
             release/*.deb
@@ -128,3 +159,25 @@ jobs:
             release/*.tar.gz
             release/*.tgz
             release/*.vsix
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: [test, failover-in-electron, system, packages, installers]
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v6
+        with:
+          pattern: installers-*
+          merge-multiple: true
+          path: release
+      - name: Write the checksums
+        working-directory: release
+        run: sha256sum -- * >../SHA256SUMS
+      - name: Publish
+        run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes release/* SHA256SUMS
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
