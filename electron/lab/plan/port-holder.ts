@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process';
 import { readFile, readdir, readlink } from 'node:fs/promises';
 
-export const unknownHolder = 'unknown process';
+const unknownHolder = 'unknown process';
 
 /** Describes the process that is using the port, for example `kafka (pid 2114)` or `unknown process`. */
 export async function portHolder(port: number, udp: boolean): Promise<string> {
@@ -92,8 +92,13 @@ export function netstatPid(output: string, port: number, udp: boolean): string |
   return rows.find(isBound)?.at(-1);
 }
 
+/** Windows' list of sockets. */
+export function netstat(): Promise<string> {
+  return run('netstat', ['-ano']);
+}
+
 async function fromNetstat(port: number, udp: boolean): Promise<Holder | null> {
-  const pid = netstatPid(await run('netstat', ['-ano']), port, udp);
+  const pid = netstatPid(await netstat(), port, udp);
   if (pid === undefined) return null;
   const tasks = await run('tasklist', ['/FI', `PID eq ${pid}`, '/FO', 'CSV', '/NH']);
   return { pid: Number(pid), name: /^"([^"]+)"/.exec(tasks.trim())?.[1] ?? 'process' };

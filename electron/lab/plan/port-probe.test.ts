@@ -2,15 +2,14 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { expect, test } from 'vitest';
 import { freePorts } from '../../../member/shell/testing/free-ports.ts';
-import { unknownHolder } from './port-holder.ts';
 import { isPortFree } from './port-probe.ts';
 
 /** A system on which binding 127.0.0.1 succeeds, as it does beside a program that has bound all addresses. */
-const lenient = (platform: NodeJS.Platform, holder = unknownHolder) => ({
+const lenient = (platform: NodeJS.Platform, sockets = '') => ({
   platform,
   canListen: () => Promise.resolve(true),
   canBind: () => Promise.resolve(true),
-  portHolder: () => Promise.resolve(holder),
+  sockets: () => Promise.resolve(sockets),
 });
 
 test.each(['darwin', 'win32'] as const)('on %s, a port that answers is in use although it can be bound', async (os) => {
@@ -24,5 +23,5 @@ test.each(['darwin', 'win32'] as const)('on %s, a port that answers is in use al
 
 test('on Windows, a UDP port that the system lists is in use although it can be bound', async () => {
   const [port = 0] = await freePorts(1);
-  expect(await isPortFree(port, true, lenient('win32', 'statsd.exe (pid 7)'))).toBe(false);
+  expect(await isPortFree(port, true, lenient('win32', `  UDP    0.0.0.0:${port}    *:*    7`))).toBe(false);
 });

@@ -4,22 +4,26 @@ import { createSocket } from 'node:dgram';
 import { type Result } from '../../../member/base/result.ts';
 import { addMember, makePlan, portsOf, type Plan, type PlannedMember, type PlanOptions } from './plan.ts';
 import { reservedPorts } from './port-book.ts';
-import { portHolder, unknownHolder } from './port-holder.ts';
+import { netstat, netstatPid, portHolder } from './port-holder.ts';
 import { portOffset } from './port-offset.ts';
 import { freshSecret } from '../access/secret.ts';
 
 /** Whether this port is free on 127.0.0.1. A port that is bound on all addresses counts as in use. */
-export async function isPortFree(port: number, udp: boolean, system = thisSystem): Promise<boolean> {
+export async function isPortFree(port: number, udp: boolean, system = thisSystem()): Promise<boolean> {
   if (!(await system.canListen(port)) || (udp && !(await system.canBind(port)))) return false;
   if (system.platform === 'linux') return true;
   // Other systems let us bind 127.0.0.1 beside a program that listens on all addresses, and we would take its traffic.
   // Binding all addresses would find it, but the firewall would then ask the user for permission.
   if (await answers(port)) return false;
   // Only Windows allows the same for UDP.
-  return !udp || system.platform !== 'win32' || (await system.portHolder(port, true)) === unknownHolder;
+  return !udp || system.platform !== 'win32' || netstatPid(await system.sockets(), port, true) === undefined;
 }
 
-const thisSystem = { platform: process.platform, canListen, canBind, portHolder };
+/** Listing the sockets starts a program, so the ports of one plan share one list. */
+function thisSystem() {
+  let listed: Promise<string> | undefined;
+  return { platform: process.platform, canListen, canBind, sockets: () => (listed ??= netstat()) };
+}
 
 /** A listener on this computer accepts at once, but Windows can take two seconds to refuse a connection. */
 const answerLimitMs = 250;
@@ -91,12 +95,13 @@ async function settle<T>(
 ): Promise<Result<T, string>> {
   const taken = new Map(reservedPorts(dir));
   const known = new Set(taken.keys());
+  const system = thisSystem();
   const look = async (ports: Wanted): Promise<boolean> => {
     let isAllFree = true;
     for (const { port, udp } of ports) {
       if (known.has(port)) continue;
       known.add(port);
-      if (await isPortFree(port, udp)) continue;
+      if (await isPortFree(port, udp, system)) continue;
       isAllFree = false;
       taken.set(port, await portHolder(port, udp));
     }
