@@ -1,7 +1,7 @@
 /** Finds the tests in a folder and runs each one with the files it references (script-tests.md). */
 import fs from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
-import { basename, dirname, extname, join, relative, resolve } from 'node:path';
+import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { sizeLimits } from '../../base/size-limits.ts';
@@ -30,7 +30,7 @@ import { runnableProject, type RunnableProject } from '../project/runnable-proje
 const nearMiss = /[._-]tests?\.ya?ml(?:\.txt)?$/i;
 
 export interface FinishedTest {
-  /** The test file's path, relative to the folder being searched and without `.test.yml`. */
+  /** The test file's path, relative to the folder being searched and without `.test.yml`. It has `/` on every system. */
   readonly name: string;
   /** The test's result, or an error explaining why the test could not run. */
   readonly result: Result<TestResult, string>;
@@ -91,7 +91,7 @@ export async function* runTestsIn(
         result: err(errorText(error)),
       }));
       const warnings = [...new Set(hasPassed(ran.result) ? files.warnings : [...files.warnings, ...files.mistakes])];
-      const name = relative(folder, file).replace(testEnding, '');
+      const name = relative(folder, file).replace(testEnding, '').replaceAll(sep, '/');
       yield { name, ...ran, warnings, file, isOfProject: files.isOfProject };
     } else if (nearMiss.test(file)) onSkipped(relative(folder, file), 'its name does not end with .test.yml');
   }
