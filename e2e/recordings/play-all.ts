@@ -106,6 +106,8 @@ async function playOne(
 ): Promise<Pick<Result, 'outcome' | 'why'>> {
   const missing = player.needs(recording).filter((need) => servers[need] === null);
   if (missing.length > 0) return { outcome: 'skipped', why: missing.join(', ') };
+  if (process.platform === 'win32' && player.needsUnix?.(recording) === true)
+    return { outcome: 'skipped', why: 'Unix' };
   try {
     const why = await player.check(recording, servers);
     return why === null ? { outcome: 'passed', why: '' } : { outcome: 'failed', why };

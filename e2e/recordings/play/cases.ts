@@ -1,10 +1,10 @@
 /** Runs a TICKscript on a server and compares all of its output with the recorded output. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isObject } from '../../../member/base/shape.ts';
+import { tempFolder } from '../../fixtures/temp-folder.ts';
 import { Arrivals } from './arrivals.ts';
 import type { CaseRecording, CaseStep, Dbrp, Outcome, Refusal, TaskOutcome } from './case-recording.ts';
 import { comesTrue } from './comes-true.ts';
@@ -23,6 +23,7 @@ const replayLimitMs = 20_000;
 const resultLimitMs = 90_000;
 
 export const casePlayer: Player<CaseRecording> = {
+  needsUnix: (recording) => /\/bin\/sh|"mode":true/.test(JSON.stringify(recording)),
   needs: ({ replay, influx }) => (replay === undefined && influx === undefined ? [] : ['influx']),
   isRealTime: ({ wallClock = false }) => wallClock,
 
@@ -96,7 +97,7 @@ async function play(
   isEnough = (_outcome: Outcome) => true,
 ): Promise<Outcome> {
   const id = newId();
-  const root = mkdtempSync(join(tmpdir(), 'recorded-case-'));
+  const root = tempFolder('recorded-case-');
   const posts = new Arrivals<Post>();
   const streams = new Arrivals<string>();
   let mark = '';
@@ -123,8 +124,8 @@ async function play(
     ['@OUT@', `http://${inbox.address}`],
     ['@OUT@', encodeURIComponent(`http://${inbox.address}`)],
     ['@TCP@', tcp.address],
-    ['@DIR@', join(root, 'out')],
-    ['@CASEDIR@', join(root, 'case')],
+    ['@DIR@', `${root}/out`],
+    ['@CASEDIR@', `${root}/case`],
     ['@CASE@', id],
   ];
   const { expected, ...given } = unfilled;

@@ -1,9 +1,9 @@
 /** Replays recorded `kapacitor` CLI sessions, and compares exit codes and output. */
-import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isObject } from '../../../member/base/shape.ts';
+import { tempFolder } from '../../fixtures/temp-folder.ts';
 import { patienceMs } from './arrivals.ts';
 import { comesTrue } from './comes-true.ts';
 import { anyUuid, difference, missingInOrder, shown } from './difference.ts';
@@ -114,7 +114,7 @@ interface Stage {
 
 async function* play(recording: CliRecording, servers: Servers): AsyncGenerator<Played> {
   const id = newId();
-  const folder = mkdtempSync(join(tmpdir(), 'recorded-session-'));
+  const folder = tempFolder('recorded-session-');
   const names: Names = [
     ['@ID@', id],
     ['@DIR@', folder],

@@ -3,11 +3,11 @@
  * values it loads.
  */
 import { parse } from '@iarna/toml';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isObject } from '../../../member/base/shape.ts';
 import { freePorts } from '../../../member/shell/testing/free-ports.ts';
+import { tempFolder } from '../../fixtures/temp-folder.ts';
 import { comesTrue } from './comes-true.ts';
 import { difference } from './difference.ts';
 import { exchange } from './exchange.ts';
@@ -112,7 +112,7 @@ function complete(toml: string): string {
 }
 
 async function play({ toml, env = {}, expect }: ConfigRecording, servers: Servers): Promise<Seen> {
-  const folder = mkdtempSync(join(tmpdir(), 'recorded-config-'));
+  const folder = tempFolder('recorded-config-');
   const ports = await freePorts(9);
   const influx = await openInbox(({ path }) =>
     path.startsWith('/ping')

@@ -22,6 +22,8 @@ export type Need = 'influx' | 'auth';
 /** Plays one kind of recording. */
 export interface Player<Recording> {
   needs(recording: Recording): readonly Need[];
+  /** Whether it runs a shell or reads the modes of files. */
+  needsUnix?(recording: Recording): boolean;
   /** Whether the result depends on timers in the member, which must fire in time. */
   isRealTime?(recording: Recording): boolean;
   /** Returns the first difference from the recording, or null. */

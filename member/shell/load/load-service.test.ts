@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { HandlerSpec } from '../../alerts/event.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -19,6 +19,13 @@ const tick = (measurement: string): string =>
   `dbrp "telegraf"."autogen"\nstream|from().measurement('${measurement}')|log()\n`;
 const template = `var m string\nstream|from().measurement(m)|log()\n`;
 const templated = `template-id: t\ndbrps:\n  - {db: telegraf, rp: autogen}\nvars:\n  m: {type: string, value: disk}\n`;
+/** On Windows, the paths in a message have backslashes, and those in quotes have two. */
+const withoutDir = (text: string, dir: string): string =>
+  text
+    .replaceAll('\\\\', '\\')
+    .replaceAll(dir, 'DIR')
+    .replace(/DIR[^\s":]*/g, (path) => path.replaceAll(sep, '/'));
+
 const handler = (id: string, path = '/tmp/a'): string =>
   `topic: system\nid: ${id}\nkind: log\noptions: {path: ${path}}\n`;
 
@@ -133,7 +140,7 @@ describe('[load]', () => {
   };
   const load = async (): Promise<readonly string[] | string> => {
     const loaded = await service.load();
-    return loaded.ok ? member.calls.splice(0) : loaded.error.replaceAll(dir, 'DIR');
+    return loaded.ok ? member.calls.splice(0) : withoutDir(loaded.error, dir);
   };
 
   beforeEach(() => {
