@@ -16,7 +16,7 @@ import { fromWireRegister, registerOf } from '../topics/register.ts';
 import { withdrawAnnounced } from '../topics/seen.ts';
 import { deletedWallMs, ensureTopic, originOf, sourceForPeers } from '../topics/topics.ts';
 import { rememberCompletion } from './completed-events.ts';
-import { checkOwnSend, mergeComplete, ownSendOf, renewCorrection } from './corrections.ts';
+import { checkOwnSend, mergeComplete, ownSendOf, passOnSends, renewCorrection } from './corrections.ts';
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
 import { removePending } from './pending.ts';
@@ -46,6 +46,7 @@ export function complete(context: StepContext, pending: Pending): void {
   const register = becomesState(pending, outcome) ? registerFor(state, pending, own) : null;
   countEvent(state);
   noteHeadway(state, self, topic, key, isSteady(state, topic));
+  passOnSends(state, pending);
   removePending(state, out, pending);
   remember(context, {
     key,
@@ -162,6 +163,7 @@ export function finishStraggler(context: StepContext, pending: Pending): void {
 
 function adopt(context: StepContext, pending: Pending, completion: Completion): void {
   const { state, out } = context;
+  passOnSends(state, pending);
   removePending(state, out, pending);
   const hasAll = [...pending.union].every((id) => completion.owners.includes(id));
   remember(

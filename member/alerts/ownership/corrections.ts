@@ -10,7 +10,7 @@ import { restatement } from '../publishing/restatement.ts';
 import { endHeld } from '../silences/held.ts';
 import type { AlertsState, Pending, Register } from '../state.ts';
 import { compareRegisters, findHead, mergeRegister, rewriteRegister } from '../topics/topics.ts';
-import { isDropped, laneOf } from './pending.ts';
+import { isDropped, laneOf, laterThan, pendingBefore } from './pending.ts';
 import { coversSends, hasSendAfter, hasSent, joinSends, noSends, sendOf } from './sends.ts';
 
 /** Stores the state of a complete event, unless a newer one is known. Returns true if it was stored. */
@@ -54,6 +54,22 @@ function isUnknownTo({ sends }: Register, own: OwnSend): boolean {
 
 function joinOwnSends(newer: OwnSend | null, older: OwnSend | null): OwnSend | null {
   return newer === null || older === null ? (newer ?? older) : { ...newer, sends: joinSends(older.sends, newer.sends) };
+}
+
+/**
+ * A merged repeat is complete before its turn, and never becomes the alert's state. The repeat that has replaced it
+ * lists its sends instead. Otherwise, their sender would take them for overtaken.
+ */
+export function passOnSends(state: AlertsState, pending: Pending): void {
+  const hasSameSource = (other: Pending): boolean => other.source === pending.source;
+  if (pendingBefore(state, pending, hasSameSource) === undefined) return;
+  const next = laterThan(state, pending).find(hasSameSource);
+  if (next?.publication.level !== pending.publication.level) return;
+  for (const { line, sends } of pending.deliveries) {
+    const heir = next.deliveries.find((delivery) => delivery.line.queue === line.queue);
+    if (heir !== undefined) heir.sends = joinSends(heir.sends, sends);
+  }
+  state.changedPending.add(next);
 }
 
 /** Null if no attempt of this member can have reached a receiver. */

@@ -131,6 +131,11 @@ export function pendingBefore(
   return undefined;
 }
 
+export function laterThan(state: AlertsState, pending: Pending): readonly Pending[] {
+  const lane = laneOf(state, pending.publication);
+  return lane.slice(lane.lastIndexOf(pending) + 1);
+}
+
 /** Sets the event's timeout: `pendingDue` (in owning.ts) will be called at `atMs`. */
 export function wakePending(state: AlertsState, { key }: Pending, atMs: Millis): void {
   state.timers.set(key, atMs, { kind: 'pending', key });

@@ -13,7 +13,7 @@ import type { Sends } from '../peers/messages.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { complete, finishStraggler, noteSend } from './completing.ts';
 import { isOwedChange } from './followers.ts';
-import { laneOf, pendingBefore, wakePending } from './pending.ts';
+import { laterThan, pendingBefore, wakePending } from './pending.ts';
 import { announce, takeProgress, tellOwners } from './progress.ts';
 import { joinSends, noSends, sendOf, sendsTo } from './sends.ts';
 import { leavesToOthers } from './stopping.ts';
@@ -148,11 +148,6 @@ function placedIn({ deliveries }: Pending, { line: { queue } }: Delivery): Deliv
   return deliveries.find(
     ({ line, outcome, isCollected }) => line.queue === queue && (isCollected || holdsPlace(outcome)),
   );
-}
-
-function laterThan(state: AlertsState, pending: Pending): readonly Pending[] {
-  const lane = laneOf(state, pending.publication);
-  return lane.slice(lane.lastIndexOf(pending) + 1);
 }
 
 /** Queues a new pending event for its topic's handlers. */
