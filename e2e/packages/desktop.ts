@@ -43,11 +43,11 @@ async function withWindow(
   const page = await until(() => browser.contexts()[0]?.pages()[0], 60_000);
   await expect(page.getByRole('main').first()).toBeVisible();
 
-  const statusOf = (commandLine: string): string =>
-    debian.run(`grep -las '${commandLine}' /proc/[0-9]*/cmdline | sed s/cmdline/status/ | xargs -r cat`);
-  // A sandboxed page has its own namespace for process IDs. The brackets keep grep from finding itself.
-  expect(statusOf('[-]-type=renderer')).toMatch(/^NSpid:\t\d+\t\d+[^]*^Seccomp:\t2/m);
-  await work(page, statusOf('/[c]hrome-sandbox') !== '');
+  const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
+  const renderer = processInfo.find(({ type }) => type === 'renderer');
+  // A sandboxed page has its own namespace for process IDs, and a filter for system calls.
+  expect(debian.run(`cat /proc/${renderer?.id}/status`)).toMatch(/^NSpid:\t\d+\t\d+[^]*^Seccomp:\t2/m);
+  await work(page, debian.run('cat /proc/[0-9]*/comm || true').includes('chrome-sandbox'));
   debian.run('kill "$(cat app.pid)"', 'alice');
   await ended;
 }
