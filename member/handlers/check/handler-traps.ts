@@ -7,6 +7,7 @@ import { levels } from '../../alerts/publication.ts';
 import { utc } from '../../base/time-zone.ts';
 import { assumedEnvironment } from '../assumed-services.ts';
 import { listOf, textOf } from '../json-parts.ts';
+import { parseOptionDuration } from '../options.ts';
 import { handlerKind } from '../registry.ts';
 import { isUntilOk } from '../until-ok.ts';
 import { optionObstacle } from './cannot-send.ts';
@@ -52,6 +53,7 @@ export function handlerTraps(spec: HandlerSpec, known: readonly AlertSource[] = 
     ...(obstacle === undefined
       ? []
       : [warning('cannot-send', obstacle.key, `This handler can't send, because ${obstacle.reason}.`)]),
+    ...(obstacle === undefined ? shortTimeout(spec) : []),
     ...levelNames(spec),
     ...ofMatch,
     ...groupTraps(spec, passing(spec, outcome, sources)),
@@ -137,6 +139,14 @@ function groupTraps(spec: HandlerSpec, sources: readonly AlertSource[]): readonl
     const message = `The alerts of ${named(lacking, 'and')} have no tag "${tag}", so they all form one group. Add it to groupBy().`;
     return lacking.length === 0 ? [] : [warning('missing-tag', 'by', message)];
   });
+}
+
+/** Only a receiver on the same computer answers that fast, so a member doesn't warn of it. */
+function shortTimeout(spec: HandlerSpec): readonly HandlerTrap[] {
+  const given = spec.kind === 'post' ? optionOf(spec, 'timeout') : undefined;
+  const ms = Number(typeof given === 'string' ? (parseOptionDuration(given) ?? 0) : (given ?? 0)) / 1e6;
+  const message = `Hardly any receiver answers within ${ms} ms. Give the timeout in seconds, as in 10s.`;
+  return ms > 0 && ms < 100 ? [warning('cannot-send', 'timeout', message)] : [];
 }
 
 function levelNames({ options }: HandlerSpec): readonly HandlerTrap[] {

@@ -12,7 +12,7 @@ import { readScriptTest } from '../../tasks/script-tests/script-test.ts';
 import { noEnvironment, readEnvironment, type Environment } from './project-settings.ts';
 import { projectSources, type ListOptions } from './project-sources.ts';
 import { readHandler, withUnhandledTargets } from './read-handler.ts';
-import { RouteTraps } from './route-traps.ts';
+import { RouteTraps, withForeignSecrets } from './route-traps.ts';
 import { alertsOf, declaredBy, environmentVars, readTask, readTemplate, Scripts, unknownVar } from './read-task.ts';
 import {
   broken,
@@ -40,13 +40,8 @@ export interface ReadOptions extends Pick<CheckOptions, 'isCluster' | 'original'
 export function readProject(dir: string, options: ReadOptions = {}): Project<CheckedFile> {
   const { sources, environments, settings, others, ignored, data } = projectSources(dir, options);
   const { prune, version } = settings;
-  const chosen = environments.filter(({ path }) => idOf(path) === options.environment);
-  if (options.environment !== undefined && chosen.length !== 1) {
-    const known = environments.map(({ path }) => posix.basename(path)).join(', ') || 'none';
-    throw new Error(
-      `there must be exactly one file environments/${options.environment}.yaml; the project has ${known}`,
-    );
-  }
+  const names = environments.map(({ path }) => idOf(path));
+  const chosen = chosenOf(environments, options.environment);
   const overlay = chosen[0] && readEnvironment(chosen[0]);
   const environment = overlay?.ok === true ? overlay.value : noEnvironment;
   const of = (kind: ProjectFile['kind']): readonly Source[] => sources.filter((source) => source.kind === kind);
@@ -58,8 +53,8 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     ? { handledTopics: handlers.map(({ definition }) => definition?.name.topic ?? '') }
     : {};
   const checkOf = ({ path }: Source): CheckOptions => {
-    const names = options.namesOf?.(path, tests);
-    return { ...options, ...handled, ...(names === undefined ? {} : { names }) };
+    const tested = options.namesOf?.(path, tests);
+    return { ...options, ...handled, ...(tested === undefined ? {} : { names: tested }) };
   };
   const isWanted = ({ path }: Source): boolean => options.isWanted?.(path) ?? true;
   const scripts = new Scripts(sources);
@@ -85,7 +80,7 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     ...tests,
     ...(chosen.length > 0 ? chosen : environments)
       .filter(isWanted)
-      .map((source) => checkEnvironment(source, scripts, handlers, version))
+      .map((source) => withForeignSecrets(checkEnvironment(source, scripts, handlers, version), names))
       .map((file) =>
         chosen.length > 0 ? file : withFindings(file, addedTraps(file, handlers, checkHandler, routesWith, version)),
       ),
@@ -100,8 +95,17 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     ignored: ignored.map((one) => (one.isDisabled === true && isLive(one) ? { ...one, isDisabled: false } : one)),
     prune,
     version,
-    environments: environments.map(({ path }) => idOf(path)),
+    environments: names,
   };
+}
+
+function chosenOf(environments: readonly Source[], name: string | undefined): readonly Source[] {
+  const chosen = environments.filter(({ path }) => idOf(path) === name);
+  if (name !== undefined && chosen.length !== 1) {
+    const known = environments.map(({ path }) => posix.basename(path)).join(', ') || 'none';
+    throw new Error(`there must be exactly one file environments/${name}.yaml; the project has ${known}`);
+  }
+  return chosen;
 }
 
 function stampOf(dir: string, paths: readonly string[]): string {

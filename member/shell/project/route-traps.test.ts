@@ -57,6 +57,16 @@ test.for([
     handler({ options: { url: 'example.com/hook' } }),
     "warning cannot-send: This handler can't send, because its url is not",
   ],
+  [handler({ options: { url, timeout: '10ms' } }), 'Hardly any receiver answers within 10 ms'],
+  [{ ...forward(''), ...handler({ topic: 'racks' }), ...handler({}, 'copy') }, 'copy.yaml warning sent-twice'],
+  [
+    {
+      ...handler({}),
+      'environments/prod.yaml': '',
+      'environments/staging.yaml': 'handlers:\n  hosts/pager:\n    options:\n      url: ${URL_PROD}\n',
+    },
+    'staging.yaml warning foreign-secret',
+  ],
   [handler({ options: {} }), 'neither a url nor an endpoint'],
   [handler({ options: { url, timeout: 10 } }), 'warning misread-value'],
   [handler({ options: { url: `${url}/{{ if eq .Level "OK" }}a{{ end }}` } }), 'Write eq .Level.String "OK"'],

@@ -1,8 +1,9 @@
 /** The mistakes on the way from a project's rules to its receivers. Most show only if several files are read together. */
+import { isDeepStrictEqual } from 'node:util';
 import type { HandlerSpec } from '../../alerts/event.ts';
 import { nearest } from '../../config/nearest.ts';
 import { handlerTraps } from '../../handlers/check/handler-traps.ts';
-import { MatchOutcome } from '../../handlers/check/match-outcome.ts';
+import { anyAlert, MatchOutcome } from '../../handlers/check/match-outcome.ts';
 import { fedTopics, optionOf } from '../../handlers/check/routes.ts';
 import { topicSources } from '../../handlers/check/topic-sources.ts';
 import { listOf, textOf } from '../../handlers/json-parts.ts';
@@ -63,7 +64,7 @@ export class RouteTraps {
     const untested = traps.some(({ rule }) => rule === 'missing-tag') ? [] : this.#untestedNames(spec);
     return placed(
       file,
-      [...traps, ...untested, ...this.#unfed(spec)],
+      [...traps, ...untested, ...this.#unfed(spec), ...this.#twice(spec)],
       (key) => new RegExp(`(?<=^[^#\n]*)\\b${key.replace(/\W/g, '.')}"?:`, 'im'),
     );
   }
@@ -79,6 +80,31 @@ export class RouteTraps {
     if (this.#specs.length === 0 && (rules.length === 0 || all.every(({ category }) => category === ''))) return file;
     const traps = all.filter(({ task }) => task === idOf(file.path)).flatMap((alert) => inhibitionTraps(alert, all));
     return placed(file, traps, (key) => new RegExp(`\\.${key}\\(`));
+  }
+
+  /** A copy of a handler behind a `publish` or a `group` gets the same alerts again. */
+  #twice(spec: HandlerSpec): readonly Trap[] {
+    const getsAllCritical = ({ match }: HandlerSpec): boolean => {
+      const outcome = new MatchOutcome(match);
+      const isOfLevels = outcome.conditions.every((one) => outcome.valueOf(one, anyAlert, 'CRITICAL') !== undefined);
+      return isOfLevels && outcome.maySelect(anyAlert, 'CRITICAL');
+    };
+    if (fedTopics(spec).length > 0 || !getsAllCritical(spec)) return [];
+    const later = new Set([spec.topic]);
+    for (const topic of later)
+      for (const one of this.#specs)
+        if (one.topic === topic && new MatchOutcome(one.match).maySelect(anyAlert, 'CRITICAL'))
+          for (const fed of fedTopics(one)) later.add(fed);
+    const twin = this.#specs.find(
+      (one) =>
+        one.topic !== spec.topic &&
+        later.has(one.topic) &&
+        isDeepStrictEqual([one.kind, one.options], [spec.kind, spec.options]) &&
+        getsAllCritical(one),
+    );
+    if (twin === undefined) return [];
+    const message = `Alerts of this topic also reach ${twin.topic}/${twin.id}, which sends to the same place. They arrive twice.`;
+    return [{ severity: 'warning', rule: 'sent-twice', key: 'topic', message }];
   }
 
   /** Tasks from elsewhere may feed the topic, so only a name that resembles another one is a warning. */
@@ -114,6 +140,21 @@ export class RouteTraps {
       return [{ severity: meant === null || name.length < 3 ? 'note' : 'warning', rule: 'missing-tag', key, message }];
     });
   }
+}
+
+/** Warns if an environment's file uses a secret that is named after another one, as after copying a block. */
+export function withForeignSecrets(file: CheckedFile, environments: readonly string[]): CheckedFile {
+  const own = idOf(file.path).toUpperCase();
+  const findings = [...file.text.matchAll(/(?<=^[^#\n]*)\$\{(\w+)\}/gm)].flatMap(
+    ({ 0: whole, 1: name = '', index }) => {
+      const words = name.toUpperCase().split('_');
+      const other = environments.find((one) => words.includes(one.toUpperCase()) && !own.includes(one.toUpperCase()));
+      if (other === undefined || words.includes(own) || words.includes('NON')) return [];
+      const message = `${whole} is named after the environment ${other}, so alerts from here may reach its receivers.`;
+      return [{ severity: 'warning', rule: 'foreign-secret', from: index, to: index + whole.length, message } as const];
+    },
+  );
+  return withFindings(file, findings);
 }
 
 function inhibitionTraps({ category, inhibits, tags }: ScriptAlert, all: readonly ScriptAlert[]): readonly Trap[] {
