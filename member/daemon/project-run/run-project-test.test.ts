@@ -78,6 +78,14 @@ describe('what a handler sends', () => {
     ).toEqual([]);
   });
 
+  test('shows a secret header only if it comes from a variable', async () => {
+    const files = handler('pager', {
+      options: { url: '${URL}', headers: { Authorization: 'Bearer ${T}', 'X-Key': 'k' } },
+    });
+    const request = ['Authorization: Bearer ${T}', 'X-Key: ••••••••'];
+    expect(await problems({ handlers: { 't/pager': [{ ...both[0], request }, both[1]] } }, files)).toEqual([]);
+  });
+
   test('includes the handlers in scripts', async () => {
     const files = { 'tasks/m.tick': rule(".slack().workspace('w').channel('#a')") };
     expect(await problems({ handlers: { 'main:m/slack': [{ ...both[0], request: '#a' }, both[1]] } }, files)).toEqual(

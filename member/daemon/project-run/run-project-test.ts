@@ -173,7 +173,11 @@ function messageOf({ handler, atMs, event: { level, id, message }, delivery }: S
     const { line, url, headers, body } = describeRequest(delivery.request, secrets);
     const first = url === null ? line : `${line.split(' ', 1).join('')} ${url}`;
     const own = headers.filter(([name]) => !/^(Host|User-Agent|Content-Length)$/.test(name));
-    return [first, ...own.map(([name, value]) => `${name}: ${value}`), body.trimEnd()].join('\n');
+    // A header that takes its secret from a variable has nothing to hide here.
+    const written = new Map(
+      delivery.request.port === 'http' ? delivery.request.headers.filter(([, value]) => value.includes('${')) : [],
+    );
+    return [first, ...own.map(([name, value]) => `${name}: ${written.get(name) ?? value}`), body.trimEnd()].join('\n');
   };
   const time = formatRfc3339(BigInt(Math.floor(atMs / 1_000)) * 1_000_000_000n);
   return {

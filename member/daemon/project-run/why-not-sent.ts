@@ -22,10 +22,18 @@ export function whyNotSent(
   const named = ofLevel.filter((change) => id === null || change.id === id);
   const near = nearest(named.some(isOnWay) ? named.filter(isOnWay) : named, time);
   const collector = handlers.find(
-    (one) => /^(group|aggregate)$/.test(one.kind) && fedTopics(one).some((fed) => way.has(fed)),
+    (one) =>
+      fedTopics(one).some((fed) => way.has(fed)) &&
+      (one.kind === 'aggregate' || (one.kind === 'group' && (id ?? `${one.topic}:`).startsWith(`${one.topic}:`))),
   );
-  // The alerts that a group collects have other IDs than its own.
-  const steps = near.length > 0 || collector === undefined ? near : nearest(ofLevel.filter(isOnWay), time);
+  // The alerts that a group collects have other IDs than its own, which ends in their tags.
+  const wanted = [
+    ...(id?.slice(`${collector?.topic}:${collector?.id}`.length) ?? '').matchAll(/[:,]([^=,]+)=([^,]+)/g),
+  ];
+  const collected = ofLevel.filter(
+    (change) => change.topic === collector?.topic && wanted.every(([, tag = '', value]) => change.tags[tag] === value),
+  );
+  const steps = near.length > 0 ? near : nearest(collected, time);
   if (steps.length === 0) {
     const others = [...new Set(ofLevel.map((change) => change.id))];
     const more = others.length > mostNamed ? ', …' : '';
