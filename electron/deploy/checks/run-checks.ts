@@ -4,6 +4,7 @@ import { loadedList, type LoadedDefinition } from '../../../member/api/loaded.ts
 import { loadedPath } from '../../../member/api/paths.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
+import { matchChecks } from './match-checks.ts';
 import { sendingChecks } from './sending-checks.ts';
 import { influxOf, recentElsewhere } from '../../remote/recent-data.ts';
 import { runChecker } from './checker.ts';
@@ -111,6 +112,7 @@ async function checkChanges(
   const tried = await tryOnRecentData(changes, members, program);
   if (!tried.ok) return tried;
   const [queried, sending] = [await tryQueries(changes, members, backtest), await sendingChecks(changes, members)];
+  const matched = await matchChecks(changes, members[0]?.api, program);
   const loaded = new Map(
     await Promise.all(members.map(async (member) => [member.name, await loadedBy(member)] as const)),
   );
@@ -120,6 +122,7 @@ async function checkChanges(
       ...(tried.value.get(change) ?? []),
       ...(queried.get(change) ?? []),
       ...(sending.get(change) ?? []),
+      ...(matched.get(change) ?? []),
       ...loadChecks(change, loaded),
     ]),
   );

@@ -67,6 +67,7 @@ describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twi
   test.for([
     [batch(select), 'Its query was tried', false],
     [batch(select.replace('loss', 'los')), 'has no field or tag "los". Did you mean "loss"?', true],
+    [batch(`${select} WHERE "weight" > 1`), 'no longer gives 2 series, such as host=b and host=c', true],
     [batch(select, 'hots'), 'has no field or tag "hots"', true],
     [batch(select.replace('ping', 'pong')), 'InfluxDB has no measurement "pong"', true],
     [batch(`${select} WHERE "weight" > 5`), "Its query gives no points. The old version's gives", true],

@@ -21,9 +21,16 @@ export async function tryQueries({ draft, deployed, toMs }: BacktestJob, influx:
     if (unknown !== undefined) return doubt(unknown);
     const [trouble] = fresh.run.troubles();
     if (trouble !== undefined) return doubt(`On the answers to its last queries, ${trouble}`);
+    // An old version that can't run says nothing about the new one.
+    const before = deployed === null ? null : await tried(deployed, toMs, influx).catch(() => null);
+    const lost = lostSeries(before?.series, fresh.series);
+    if (lost.length > 0 && !/check-ignore:.*\bfewer-series\b/.test(draft.script))
+      return doubt(
+        `Its query no longer gives ${lost.length} series, such as ${lost.slice(0, 3).join(' and ')}. If you mean that, add // check-ignore: fewer-series.`,
+      );
     if (fresh.points > 0)
       return { result: 'good', text: `Its query was tried, and gave ${fresh.points} points without errors.` };
-    const old = deployed === null ? 0 : (await tried(deployed, toMs, influx)).points;
+    const old = before?.points ?? 0;
     return old > 0
       ? doubt(`Its query gives no points. The old version's gives ${old}.`)
       : { result: 'unknown', text: 'Its query gives no points now, so the rest could not be tried.' };
@@ -40,14 +47,28 @@ async function tried(version: ScriptVersion, toMs: number, influx: InfluxHistory
   // A cron schedule has no interval, so its query is left to the check of its names.
   const everyMs = Math.max(0, ...nodes.map(({ everyNs, offsetNs }) => Number((2n * everyNs + offsetNs) / 1_000_000n)));
   let [points, answered] = [0, 0];
+  const series = new Set<string>();
   for await (const { query, stopNs, batches } of new BatchQueries(influx, run, { fromMs: toMs - everyMs, toMs }).until(
     toMs,
   )) {
     for (const batch of batches) run.collect(query, batch, stopNs);
+    for (const { tags } of batches)
+      series.add(
+        Object.entries(tags)
+          .map((pair) => pair.join('='))
+          .sort()
+          .join(),
+      );
     points += batches.reduce((sum, { timesNs }) => sum + timesNs.length, 0);
     if (++answered >= mostQueries) break;
   }
-  return { run, points };
+  return { run, points, series };
+}
+
+/** If the two have none in common, the grouping has changed, or the query gives nothing at all. */
+function lostSeries(before: ReadonlySet<string> | undefined, after: ReadonlySet<string>): readonly string[] {
+  const lost = [...(before ?? [])].filter((one) => !after.has(one));
+  return lost.length === before?.size ? [] : lost;
 }
 
 const mostQueries = 20;
