@@ -181,7 +181,7 @@ ${install}
       - name: Check
         run: kapacitor-lab check . --cluster
       - name: Test
-        run: kapacitor-lab test . --env staging && kapacitor-lab test . --env prod
+        run: kapacitor-lab test . --env staging && kapacitor-lab test . --env prod --coverage
 
   plan:
     needs: check
