@@ -11,7 +11,7 @@ const install = `      - uses: actions/checkout@v5
           node-version: 22
       # The packed file is already built, and these commands need no Electron.
       - name: Install
-        run: npm install --global --omit=peer --allow-remote=root "\${KAPACITOR_LAB:?set this variable in the settings}"`;
+        run: npm install --global --legacy-peer-deps --allow-remote=root "\${KAPACITOR_LAB:?set this variable in the settings}"`;
 
 const login = `          KAPACITOR_URL: \${{ vars.KAPACITOR_URL }}
           KAPACITOR_USERNAME: \${{ vars.KAPACITOR_USERNAME }}
