@@ -22,7 +22,7 @@ type MemberParts = Pick<
 export function memberOptions(
   config: MemberConfig,
   parts: MemberParts,
-  storePageBytes: number,
+  store: { readonly pageBytes: number },
 ): Result<MemberOptions, string> {
   const { alert, cluster, rpc } = config;
   const key = gossipKey(cluster['gossip-key']);
@@ -42,7 +42,7 @@ export function memberOptions(
       outboxBytesLimit: bytesLimit,
       queueBytesLimit: bytesLimit,
       historyBytes: alert['history-size-mb'] * 1e6,
-      storePageBytes,
+      storePageBytes: store.pageBytes,
       // As in Kapacitor 1.8, a small value means the default.
       queueLimit: alert['topic-buffer-length'] < 1_000 ? 5_000 : alert['topic-buffer-length'],
     },

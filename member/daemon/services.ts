@@ -198,8 +198,7 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
     logger: log,
   });
   const belongings = (): string | null => belongingsOf(store, config);
-  const parts = { ...options, belongings, prepareHandler: handlers.prepare };
-  const composed = memberOptions(live.current(), parts, store.pageBytes);
+  const composed = memberOptions(live.current(), { ...options, belongings, prepareHandler: handlers.prepare }, store);
   if (!composed.ok) return composed;
   const udfs = await openUdfs(config, log);
   if (!udfs.ok) return udfs;

@@ -19,6 +19,7 @@ export function causeOf(
   platform = process.platform,
 ): string {
   const { host, port } = place;
+  const advice = platform === 'darwin' ? localNetworkAdvice : '';
   switch (step) {
     case 'tunnel':
       return 'The tunnel is closed. Check the SSH host and the login there.';
@@ -27,7 +28,7 @@ export function causeOf(
         ? `The hostname ${host} could not be resolved. Check the spelling. Internal names may need a VPN.`
         : 'The DNS server is not responding. Check your network connection.';
     case 'route':
-      return `${host} can't be reached from this computer. It may be down, behind a firewall, or only reachable over a VPN.${platform === 'darwin' ? localNetworkAdvice : ''}`;
+      return `${host} can't be reached from this computer. It may be down, behind a firewall, or only reachable over a VPN.${advice}`;
     case 'port':
       return `The host is up but nothing is listening on ${port}. Kapacitor may have stopped, or a firewall may be blocking this computer.`;
     case 'tls':
