@@ -14,14 +14,12 @@ const cache = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), '
 const environment = { PATH: '/usr/local/bin:/usr/sbin:/usr/bin', DEBIAN_FRONTEND: 'noninteractive' };
 
 export interface Debian {
-  /** Its root folder. */
-  readonly folder: string;
   /** Runs a script before the boot, with this computer's network. */
   prepare(script: string): void;
   /** With `own`, it has nothing but its own loopback. With `shared`, it has this computer's network and X screens. */
   boot(network: 'own' | 'shared'): Promise<void>;
   /** Runs a script, and returns what it has printed. Throws if one of its commands fails. */
-  run(script: string, user?: string): string;
+  readonly run: (script: string, user?: string) => string;
   start(script: string, user: string): ChildProcess;
 }
 
@@ -88,7 +86,6 @@ export const test = base.extend<{ readonly debian: Debian }>({
     };
     const run: Debian['run'] = (script, user) => succeed('nsenter', inside(script, user));
     await use({
-      folder,
       run,
       start: (script, user) => spawn('nsenter', inside(script, user), { env: environment, stdio: 'ignore' }),
       prepare: (script) =>
