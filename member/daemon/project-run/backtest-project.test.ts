@@ -53,15 +53,17 @@ describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twi
       ...handler('slow', 'late'),
     });
     const counts: Record<string, number[]> = {};
+    const warnings: unknown[] = [];
     for await (const notice of backtestProject(
       { influx: '', skipVerify: false, fromMs, toMs, folder, environment },
       influx,
     )) {
-      if (notice.kind === 'done') expect(notice.warnings).toEqual([]);
+      if (notice.kind === 'done') warnings.push(notice.warnings);
       for (const { handler: name, messages, paged } of notice.handlers ?? [])
         counts[name] = [(counts[name]?.[0] ?? 0) + messages, (counts[name]?.[1] ?? 0) + paged.length];
     }
     expect(counts).toEqual(wanted);
+    expect(warnings).toEqual([[]]);
   });
 
   test.for([

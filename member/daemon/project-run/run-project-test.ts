@@ -200,20 +200,26 @@ function readings(request: string): readonly string[] {
 
 const shownLength = 1_000;
 
+interface Missing {
+  readonly wanted: ExpectedMessage;
+  readonly index: number;
+  readonly reason: string | undefined;
+}
+
 function compare(name: string, expected: readonly ExpectedMessage[], all: readonly Message[]) {
   const sent = all.filter(({ handler }) => handler === name);
   const pairs = pairUp(expected, sent);
   const paired = new Set(pairs);
   const left = sent.flatMap((one, index) => (paired.has(index) ? [] : [{ one, index, request: [] as string[] }]));
   const unclaimed = new Set(left);
-  const missing = expected.flatMap((wanted, index) => {
+  const missing = expected.flatMap((wanted, index): Missing[] => {
     if (pairs[index] !== -1) return [];
     const alike = [...unclaimed].filter(({ one }) => one.level === wanted.level && (wanted.id ?? one.id) === one.id);
     const other = alike.find(({ one }) => wanted.time !== null && isSameSecond(one.time, wanted.time)) ?? alike[0];
     if (other === undefined) return [{ wanted, index, reason: undefined }];
     unclaimed.delete(other);
     other.request.push(...wanted.request.filter(other.one.hasPart));
-    return [{ wanted, index, reason: difference(wanted, other.one) as string | undefined }];
+    return [{ wanted, index, reason: difference(wanted, other.one) }];
   });
   const unexpected = left.map(({ one: { time, level, id, message }, index, request }): TestAlert => {
     return { time, level, id, message, handler: name, index, ...(request.length > 0 && { request }) };

@@ -84,7 +84,7 @@ export class MatchOutcome {
         }),
       );
       const [first] = results;
-      const isPlain = calls.every((name) => knownCalls.has(name) || /uration$/.test(name));
+      const isPlain = calls.every((name) => knownCalls.has(name) || name.endsWith('uration'));
       if (
         first?.ok === false &&
         results.every(({ ok }) => !ok) &&

@@ -47,15 +47,15 @@ export class LoneMember {
 
   /** Lets time pass until one of the member's operations has ended. */
   async finish<Value>(operation: Promise<Value>): Promise<Value> {
-    let isOver = false;
-    const ended = operation.finally(() => (isOver = true));
+    const progress = { isOver: false };
+    const ended = operation.finally(() => (progress.isOver = true));
     const limitMs = this.#scheduler.nowMs + setUpMs;
-    while (!isOver && this.#scheduler.nowMs < limitMs) {
-      for (let hop = 0; hop < 40 && !isOver; hop++) await Promise.resolve();
+    while (!progress.isOver && this.#scheduler.nowMs < limitMs) {
+      for (let hop = 0; hop < 40 && !progress.isOver; hop++) await Promise.resolve();
       const untilMs = this.#scheduler.nowMs + 1;
-      while (!isOver && this.#scheduler.step(untilMs));
+      while (!progress.isOver && this.#scheduler.step(untilMs));
     }
-    assert(isOver, 'an operation of a standalone member ends');
+    assert(progress.isOver, 'an operation of a standalone member ends');
     return ended;
   }
 
