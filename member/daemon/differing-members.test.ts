@@ -119,6 +119,7 @@ test('names a task with a handler in its script, wherever it runs', async () => 
   await two.shows('/cluster', /nobody is told while one member is down: rule /);
   await two.define(task);
   await one.shows('/cluster', /each of several members sends every alert: rule /);
+  expect((await one.get('/cluster')).comparison.differences).toEqual([]);
 });
 
 test('warns of a handler that cannot send, until its service is on', async () => {
