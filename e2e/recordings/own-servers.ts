@@ -10,6 +10,8 @@ import type { Servers } from './play/servers.ts';
 const secret = 'conformance-secret';
 const origins = 'allowed-origins = ["*"]';
 const logging = '[logging]\nlevel = "ERROR"';
+/** On a busy machine, a handler would otherwise catch up with several IDs at once, and change their order. */
+const inTurn = '[alert]\nhandler-concurrency = { post = 1 }';
 const withoutInflux = `${logging}\n[[influxdb]]\nname = "default"\nenabled = false`;
 
 export class OwnServers {
@@ -31,7 +33,7 @@ export class OwnServers {
     );
     const influx = `[[influxdb]]\nname = "default"\ndefault = true\nurls = ["${this.#influx}"]\ndisable-subscriptions = true`;
     const member = await this.#startMember(
-      usesInflux && this.#influx !== null ? `${logging}\n${influx}` : withoutInflux,
+      `${inTurn}\n${usesInflux && this.#influx !== null ? `${logging}\n${influx}` : withoutInflux}`,
     );
     return {
       url: member.api,
