@@ -206,7 +206,11 @@ test('a project is rolled out as apply would, with an environment and pruning', 
     await page.getByRole('button', { name: 'Open prod-eu' }).click();
     await page.getByRole('link', { name: 'Tasks' }).click();
     await page.getByRole('tab', { name: 'Roll out' }).click();
-    await page.getByRole('combobox', { name: 'Lab to roll out from' }).selectOption('dev');
+    const from = page.getByRole('combobox', { name: 'Lab to roll out from' });
+    await expect(from).toBeVisible();
+    // The connection begins anew with its changed settings, and takes no requests until then.
+    await expect(page.getByText('prod-eu is read-only')).toHaveCount(0);
+    await from.selectOption('dev');
     await expect(page.getByRole('list', { name: 'About the project' })).toContainText(
       'no file in environments/ is used',
     );
