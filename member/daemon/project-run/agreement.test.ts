@@ -16,6 +16,7 @@ import { playProject } from './run-project-test.ts';
 
 const members = useMembers();
 const samples = join(import.meta.dirname, '../../../resources/samples');
+const labInbox = 'http://127.0.0.1:19080';
 const sample = (path: string): string => readFileSync(join(samples, path), 'utf8');
 const handler = (topic: string, id: string, more: object = {}, options: object = {}) => ({
   [`handlers/${topic}-${id}.yaml`]: stringify({
@@ -58,7 +59,8 @@ async function agrees(
   for (const { name, body } of defined)
     if (name.kind === 'handler') await api.post(`/alerts/topics/${name.topic}/handlers`, body);
   for (const { name, body } of defined)
-    if (name.kind === 'task') await api.post('/tasks', { id: name.id, script: body.script, status: 'enabled' });
+    if (name.kind === 'task')
+      await api.post('/tasks', { id: name.id, script: body.script.replace(labInbox, receiver.url), status: 'enabled' });
   for (const silence of settings.silences ?? [])
     await api.post('/alerts/silences', { ...silence, reason: 'r', author: 'a' });
   for (const points of groupedByTime(lines)) await api.write(points.join('\n'), { db: 'telegraf', rp: 'autogen' });
@@ -91,6 +93,12 @@ test.for([
     ...handler(/\.topic\('(.*)'\)/.exec(script)[1], 'all'),
   };
   expect(await agrees(files, sample(data))).toBeGreaterThan(1);
+});
+
+test('on the sample with a handler in its script', async () => {
+  const script = sample('cpu_inline.tick').replace('/t/cpu-inline', '/main:sample/post');
+  const files = { 'tasks/sample.tick': `dbrp "telegraf"."autogen"\n${script}` };
+  expect(await agrees(files, sample('web-03-runs-hot.lp'))).toBeGreaterThan(1);
 });
 
 test('on the sample of a dead rack, with a shorter wait', async () => {
