@@ -114,7 +114,10 @@ const users: Readonly<Record<string, { readonly permissions: string; readonly op
   writer: { permissions: 'WriteData:telegraf', opens: ['ping', 'write'] },
   stranger: { permissions: 'WriteData:other', opens: ['ping'] },
   reader: { permissions: 'KapacitorRead', opens: ['ping', ...reading] },
-  planner: { permissions: 'KapacitorPlan', opens: ['ping', ...reading, 'GET /kapacitor/v1/cluster/tasks/'] },
+  planner: {
+    permissions: 'KapacitorPlan',
+    opens: ['ping', ...reading, 'GET /kapacitor/v1/cluster/tasks/', 'GET /kapacitor/v1/cluster/handler-checks'],
+  },
   silencer: { permissions: 'KapacitorSilence', opens: ['ping', ...reading, ...silencing] },
 };
 
