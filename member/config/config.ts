@@ -4,6 +4,7 @@
  * that the output of `printConfig` loads as the same configuration. It does not access files or processes.
  */
 export { loadConfig, type ConfigSources, type LoadedConfig } from './load.ts';
+export { hasRealLogins, pageObstacle, pageUrlOf } from './page-settings.ts';
 export { printConfig, tomlValue } from './print.ts';
 export {
   elementsOf,

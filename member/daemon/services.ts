@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { timerMs } from '../base/duration.ts';
 import type { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import { err, ok, type Result } from '../base/result.ts';
-import { isSectionName, type MemberConfig } from '../config/config.ts';
+import { isSectionName, pageUrlOf, type MemberConfig } from '../config/config.ts';
 import { alertServices } from '../handlers/registry.ts';
 import type { ServerInfo } from '../pipeline/environment.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
@@ -262,6 +262,7 @@ function serverInfo({ member, options }: Base): ServerInfo {
   return {
     hostname: options.config.hostname,
     serverId: member.memberId,
+    pageUrl: pageUrlOf(options.config),
     get clusterId() {
       return member.clusterId();
     },

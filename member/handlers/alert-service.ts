@@ -12,6 +12,7 @@ import { failureOf } from './failure.ts';
 import { handlerForm, type FormText } from './form.ts';
 import { textOf } from './json-parts.ts';
 import { sending, type AlertService, type ServiceKind, type TestOptions, type Verdict } from './handler-kind.ts';
+import type { LinkedEvent } from './linked-event.ts';
 import { readOptions, secretOptions, type Options, type ReadOptions } from './options.ts';
 import type { Answer, OutgoingRequest } from './ports.ts';
 import type { ScriptHandler, ScriptOptions } from './script.ts';
@@ -68,7 +69,7 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
  * called only while the service is enabled.
  */
 type RequestOf<S extends Section<Fields>> = (
-  event: AlertEvent,
+  event: LinkedEvent,
   service: Service<S>,
   environment: HandlerEnvironment,
 ) => Result<OutgoingRequest, string>;
@@ -86,7 +87,7 @@ export function alertService<const Name extends string, S extends Section<Fields
     if (!options.ok) return options;
     const requestOf = definition.prepare(options.value, current, serviceOf(current.config));
     if (!requestOf.ok) return requestOf;
-    const render = (event: AlertEvent, environment: HandlerEnvironment): Result<OutgoingRequest, string> => {
+    const render = (event: LinkedEvent, environment: HandlerEnvironment): Result<OutgoingRequest, string> => {
       const service = serviceOf(environment.config);
       return isOff(service) ? err(definition.notEnabled ?? notEnabled) : requestOf.value(event, service, environment);
     };

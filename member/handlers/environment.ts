@@ -7,6 +7,8 @@ export interface HandlerEnvironment {
   readonly endpoints: readonly HttpPostEndpoint[];
   /** The address of this member's API, for links in messages. */
   readonly apiUrl: string;
+  /** The address of the on-call page. Empty or missing while the page is off. */
+  readonly pageUrl?: string;
   /**
    * Sent in the `X-Kapacitor-Member` header of POST requests, so that receivers can tell which member handled an event.
    * If null, the header is omitted.

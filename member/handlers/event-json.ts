@@ -1,4 +1,4 @@
-/** The JSON that handlers send for an event. It is identical to the alert data that Kapacitor 1.5.4 sends. */
+/** The JSON that handlers send for an event. Except for `link`, it is identical to what Kapacitor 1.5.4 sends. */
 import { byteOrder } from '../base/byte-order.ts';
 import { jsonFloat, jsonText } from '../base/json-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -16,18 +16,20 @@ import {
   type GoStruct,
   type TemplateValue,
 } from '../template/value.ts';
+import type { LinkedEvent } from './linked-event.ts';
 
 /**
  * Returns a single JSON object without a newline. Fails only if a float can't be represented in JSON, in which case the
  * error message matches Go's.
  */
-export function eventJson(event: AlertEvent): Result<string, string> {
+export function eventJson(event: LinkedEvent): Result<string, string> {
   const data = seriesJson(event.series);
   if (!data.ok) return data;
   const { id, message, details, timeNs, durationNs, level, previousLevel, recoverable } = event;
   const head = `{"id":${jsonText(id)},"message":${jsonText(message)},"details":${jsonText(details)},"time":"${formatRfc3339(timeNs)}"`;
-  const tail = `"data":${data.value},"previousLevel":"${previousLevel}","recoverable":${recoverable}}`;
-  return ok(`${head},"duration":${durationNs},"level":"${level}",${tail}`);
+  const tail = `"data":${data.value},"previousLevel":"${previousLevel}","recoverable":${recoverable}`;
+  const link = event.link === undefined ? '' : `,"link":${jsonText(event.link)}`;
+  return ok(`${head},"duration":${durationNs},"level":"${level}",${tail}${link}}`);
 }
 
 /** `{"series":[…]}`, as in query results and `httpOut`. If there are no series, the result is `{"series":null}`. */
@@ -79,7 +81,7 @@ function level(name: AlertEvent['level']): GoEnum {
 
 /** The same data as in `eventJson`, for the templates of httppost. `more` adds fields that `json` doesn't print. */
 export function eventTemplateData(
-  event: AlertEvent,
+  event: LinkedEvent,
   more: Readonly<Record<string, TemplateValue>> = {},
   levels: 'enum' | 'text' = 'enum',
 ): GoStruct {
@@ -99,7 +101,7 @@ export function eventTemplateData(
   // In JSON, `ID` becomes `id` and `PreviousLevel` becomes `previousLevel`.
   const jsonName = (field: string): string => field.replace(/^[A-Z]+/, (capitals) => capitals.toLowerCase());
   const json = Object.keys(fields).map((field) => ({ field, name: jsonName(field), omitEmpty: false }));
-  return goStruct('alert.Data', { ...more, ...fields }, json);
+  return goStruct('alert.Data', { ...more, ...fields }, json).withExtra('Link', event.link ?? '');
 }
 
 function rowValue({ name, tags, columns, values }: DataSeries): GoStruct {

@@ -3,12 +3,13 @@ import type { Section } from '../base/config-section.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { JsonValue } from '../base/store.ts';
 import { eventJson } from './event-json.ts';
-import type { AlertEvent, HandlerEffect, HandlerSpec } from '../alerts/event.ts';
+import type { HandlerEffect, HandlerSpec } from '../alerts/event.ts';
 import type { AttemptFailure } from '../alerts/handler-port.ts';
 import type { HandlerEnvironment } from './environment.ts';
 import { attemptTimeoutMs, type Answer, type OutgoingRequest } from './ports.ts';
 import type { HandlerForm } from './form.ts';
 import type { JsonObject } from './json-parts.ts';
+import type { LinkedEvent } from './linked-event.ts';
 import type { ScriptHandler } from './script.ts';
 
 /**
@@ -81,7 +82,7 @@ export interface RunnableHandler extends Verdict {
    * Creates the request for an event, without side effects. Returns null if the receiver does not accept this kind of
    * event. Called only if the effect is `send`.
    */
-  readonly render: (event: AlertEvent, environment: HandlerEnvironment) => Result<OutgoingRequest | null, string>;
+  readonly render: (event: LinkedEvent, environment: HandlerEnvironment) => Result<OutgoingRequest | null, string>;
 }
 
 /** `concurrency` is the most requests that a handler of this kind sends at once, unless the configuration sets another. */
@@ -90,7 +91,7 @@ export function sending(concurrency: number, timeoutMs = attemptTimeoutMs): Hand
 }
 
 /** The event as one line of JSON, as `post`, `log`, `tcp` and `exec` send it. */
-export function eventLine(event: AlertEvent): Result<string, string> {
+export function eventLine(event: LinkedEvent): Result<string, string> {
   const json = eventJson(event);
   return json.ok ? ok(`${json.value}\n`) : err(`failed to marshal alert data json: ${json.error}`);
 }

@@ -24,6 +24,7 @@ import {
 import { isTooLarge } from './failure.ts';
 import { hideSecrets } from '../base/hide-secrets.ts';
 import { testToInbox, toInbox, wayOf, withExamples } from './inbox.ts';
+import { withLink } from './linked-event.ts';
 import type { Answer, HandlerPorts, OutgoingRequest } from './ports.ts';
 import { handlerKind } from './registry.ts';
 import { smallEvent } from './shorten.ts';
@@ -165,11 +166,11 @@ export class HandlerRunner {
    * effect partway through an attempt.
    */
   #deliveries(spec: HandlerSpec, event: AlertEvent): Result<readonly Delivery[], string> {
-    const { inbox, memberId } = this.#usual.environment;
+    const { inbox, memberId, pageUrl } = this.#usual.environment;
     const usual = this.#usual.deliveryOf(spec, event);
     if (inbox === null) return usual.ok ? ok(usual.value === null ? [] : [usual.value]) : usual;
     const caught = (delivery: Delivery | null, isExample: boolean): Delivery =>
-      toInbox(spec, event, delivery, { inbox: inbox.url, memberId, isExample });
+      toInbox(spec, withLink(event, pageUrl), delivery, { inbox: inbox.url, memberId, isExample });
     if (usual.ok) {
       const delivery = usual.value;
       if (delivery === null) return ok([]);
@@ -260,9 +261,11 @@ export class Preparation {
     const runnable = this.#prepared.get(spec) ?? prepareHandler(spec, this.environment);
     this.#prepared.set(spec, runnable);
     if (!runnable.ok) return runnable;
-    const request = contained(() => runnable.value.render(event, this.environment));
+    const render = (one: AlertEvent) =>
+      contained(() => runnable.value.render(withLink(one, this.environment.pageUrl), this.environment));
+    const request = render(event);
     if (!request.ok) return request;
-    const smaller = () => contained(() => runnable.value.render(smallEvent(event), this.environment));
+    const smaller = () => render(smallEvent(event));
     return ok(request.value === null ? null : { ...runnable.value, request: request.value, smaller });
   }
 }

@@ -2,7 +2,6 @@
 import { err, ok, type Result } from '../base/result.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { TimeZone } from '../base/time-zone.ts';
-import type { AlertEvent } from '../alerts/event.ts';
 import { compileTemplate, renderTemplate, type TemplateOptions } from '../template/template.ts';
 import {
   anyMap,
@@ -14,6 +13,7 @@ import {
   type TemplateValue,
 } from '../template/value.ts';
 import type { JsonObject } from './json-parts.ts';
+import type { LinkedEvent } from './linked-event.ts';
 import type { OutgoingRequest } from './ports.ts';
 
 /**
@@ -37,8 +37,8 @@ type Render = (data: GoStruct) => Result<JsonValue, string>;
 export function withTemplates<const T extends Texts, Rest extends unknown[]>(
   texts: T,
   zone: TimeZone,
-  build: (rendered: Rendered<T>, event: AlertEvent, ...rest: Rest) => Result<OutgoingRequest, string>,
-): Result<(event: AlertEvent, ...rest: Rest) => Result<OutgoingRequest, string>, string> {
+  build: (rendered: Rendered<T>, event: LinkedEvent, ...rest: Rest) => Result<OutgoingRequest, string>,
+): Result<(event: LinkedEvent, ...rest: Rest) => Result<OutgoingRequest, string>, string> {
   const compiled = new Map<string, Render>();
   for (const [name, text] of Object.entries(texts)) {
     const render = compileOption(text, { name, html: false, zone });
@@ -46,7 +46,7 @@ export function withTemplates<const T extends Texts, Rest extends unknown[]>(
     compiled.set(name, render.value);
   }
   return ok((event, ...rest) => {
-    const data = goStruct('alert.TemplateData', eventTextFields(event));
+    const data = goStruct('alert.TemplateData', eventTextFields(event)).withExtra('Link', event.link ?? '');
     const rendered: Record<string, JsonValue> = {};
     for (const [name, render] of compiled) {
       const value = render(data);
@@ -86,7 +86,7 @@ function mapAll<A, B>(items: readonly A[], convert: (item: A) => Result<B, strin
   return ok(values);
 }
 
-export function eventTextFields(event: AlertEvent): Record<string, TemplateValue> {
+export function eventTextFields(event: LinkedEvent): Record<string, TemplateValue> {
   return {
     ID: event.id,
     Message: event.message,

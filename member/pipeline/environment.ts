@@ -71,6 +71,8 @@ export interface ServerInfo {
   /** The cluster ID. It can change while tasks are running if this member joins or leaves a cluster. */
   readonly clusterId: string;
   readonly serverId: string;
+  /** The address of the on-call page, for `{{ .Link }}`. Empty or missing while the page is off. */
+  readonly pageUrl?: string;
 }
 
 export interface Clock {

@@ -91,16 +91,24 @@ export class GoStruct {
   readonly fields: ReadonlyMap<string, TemplateValue>;
   /** The fields to write as JSON, in order. By default, all fields are written under their own names. */
   readonly json: readonly JsonField[] | undefined;
+  #extra: readonly [string, TemplateValue] | undefined;
   constructor(typeName: string, fields: ReadonlyMap<string, TemplateValue>, json?: readonly JsonField[]) {
     this.typeName = typeName;
     this.fields = fields;
     this.json = json;
   }
 
+  /** Adds a value that templates can name, but that is not printed with the whole struct, like a method in Go. */
+  withExtra(name: string, value: TemplateValue): this {
+    this.#extra = [name, value];
+    return this;
+  }
+
   /** Returns a field by name. As in Go, it also finds the fields of embedded structs (see `isEmbedded`). */
   field(name: string): TemplateValue | undefined {
     const own = this.fields.get(name);
     if (own !== undefined) return own;
+    if (this.#extra?.[0] === name) return this.#extra[1];
     for (const [key, value] of this.fields) {
       if (!(value instanceof GoStruct) || !isEmbedded(key, value)) continue;
       const found = value.field(name);

@@ -31,6 +31,14 @@ import { handlerKind } from '../../handlers/registry.ts';
 const tlsVersion: Check<string> = (version) =>
   version === '' || /^(?:(?:TLS)?1\.[0-3]|SSL3\.0)$/i.test(version) ? null : 'one of "1.0", "1.1", "1.2", "1.3"';
 
+/** The address goes into links in HTML and Markdown, so it has none of their special characters. */
+const pageAddress: Check<string> = (url) => {
+  const match = /^https?:\/\/(?:\[[\da-f:]+\]|[a-z\d][a-z\d.-]*)(?::(\d{1,5}))?(?:\/[\w-][\w.-]*)*\/?$/.exec(url);
+  return url === '' || (match !== null && Number(match[1] ?? 0) <= 65_535 && url.length <= 150)
+    ? null
+    : 'an address such as "https://alerts.example.com", with a host in lower case and without a login or a query';
+};
+
 /** A limit from the environment is a string. */
 const concurrencyLimits: Check<MapValue> = (limits) =>
   Object.entries(limits).every(
@@ -86,6 +94,17 @@ export const http = {
   'allowed-origins': list('Web pages that may call the API, by their origin. `*` allows all of them.'),
   // Our own option. If set, the API is restricted to the user who runs this member and to callers who send this secret.
   'owner-secret': secret('If set, only the user who runs this member, or who knows this secret, may use the API.'),
+  // Our own options (rule D44).
+  'page-url': text(
+    'Where people reach the members, such as `https://alerts.example.com`. Alerts then link to the on-call page, which needs `auth-enabled`.',
+    '',
+    { ...hiddenUntilSet, check: pageAddress },
+  ),
+  'page-login-lifetime': duration('How long people stay logged in to the on-call page.', '168h', {
+    ...hiddenUntilSet,
+    check: (value) => (value >= 60_000_000_000n ? null : 'at least 1m'),
+    tradeOff: { gain: 'Nobody has to type a password at night.', price: 'A lost phone stays logged in for longer.' },
+  }),
 } as const;
 
 export const tls = {

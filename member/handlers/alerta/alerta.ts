@@ -4,6 +4,7 @@ import { err, ok } from '../../base/result.ts';
 import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withHeader, withPath } from '../http-request.ts';
+import { htmlLink } from '../linked-event.ts';
 import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
@@ -99,6 +100,7 @@ export const alerta = alertService({
         return err('Resource and Event are required to send an alert');
       const services = service.length === 0 ? [event.name] : message.service;
       const related = correlate.length === 0 ? [event.name].filter((one) => one !== '') : message.correlate;
+      const all = { ...(event.link !== undefined && { moreInfo: htmlLink(event.link) }), ...message.attributes };
       const body = JSON.stringify({
         ...message,
         severity: severities.get(event.level) ?? event.level,
@@ -108,7 +110,7 @@ export const alerta = alertService({
         origin: options.origin || configured.origin,
         service: services,
         correlate: related.length === 0 ? undefined : related,
-        attributes: Object.keys(attributes).length === 0 ? undefined : message.attributes,
+        attributes: Object.keys(all).length === 0 ? undefined : all,
         timeout: Number(options.timeout / secondNs),
       });
       const post = jsonPost(withPath(configured.url, ['alert']), `{"rawData":${data.value},${body.slice(1)}`);

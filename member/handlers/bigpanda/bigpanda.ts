@@ -75,6 +75,7 @@ export const bigpanda = alertService({
           ...filled({
             check: event.id,
             description: event.message,
+            link: event.link ?? '',
             // The default details are the whole event as JSON, which helps nobody in BigPanda.
             details: details.startsWith('{') ? '' : details,
             primary_property: options['primary-property'],

@@ -5,6 +5,7 @@ import { err, ok } from '../../base/result.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
 import { jsonPost, tlsOf } from '../http-request.ts';
+import { markdownLink, shortTextWith } from '../linked-event.ts';
 import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
@@ -75,11 +76,13 @@ export const discord = alertService({
       const workspace = workspaceOf(workspaces, options.workspace);
       if (workspace === undefined) return err('workspace id not found');
       if (!workspace.enabled) return err(notEnabled);
-      const { message, level, timeNs } = event;
+      const { message, level, timeNs, link } = event;
+      // Discord refuses the whole message if it dislikes the host in the embed's `url`.
+      const ending = link === undefined ? '' : `\n${markdownLink(link)}`;
       const embed = {
         // If one of the handler's options is empty, the value from the workspace's configuration is used.
         title: shortText(rendered.embedTitle || workspace['embed-title'], longest.title),
-        description: shortText(message, longest.description),
+        description: shortTextWith(message, ending, longest.description),
         color: level === 'CRITICAL' ? 0xf9_5f_53 : level === 'WARNING' ? 0xf4_8d_38 : 0x7a_65_f2,
         timestamp: workspace.timestamp ? formatRfc3339(timeNs) : undefined,
       };

@@ -4,9 +4,9 @@ import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withPath } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
+import { htmlLink, shortTextWith } from '../linked-event.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { shortText } from '../shorten.ts';
 import { globalWithState, serviceSection, urlWhenEnabled } from '../section-fields.ts';
 import { errorIn } from '../web-answer.ts';
 
@@ -40,11 +40,12 @@ export const hipchat = alertService({
     properties: { room: script.text('room'), token: script.text('token') },
   },
   prepare: (options) =>
-    ok(({ message, level }, service) => {
+    ok(({ message, level, link }, service) => {
       const color = level === 'CRITICAL' ? 'red' : level === 'WARNING' ? 'yellow' : 'green';
       const query = `auth_token=${encodeURIComponent(options.token || service.token)}`;
       const url = withPath(service.url, [options.room || service.room, 'notification'], query);
-      const body = { from: 'kapacitor', color, message: shortText(message, longestMessage), notify: true };
+      const shown = shortTextWith(message, link === undefined ? '' : `<br>${htmlLink(link)}`, longestMessage);
+      const body = { from: 'kapacitor', color, message: shown, notify: true };
       return ok(jsonPost(url, JSON.stringify(body)));
     }),
   testOptions: ({ room }) => ({ room, message: 'test hipchat message', level: 'CRITICAL' }),

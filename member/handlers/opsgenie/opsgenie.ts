@@ -3,7 +3,7 @@ import { list, needed, secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
-import { listed } from '../json-parts.ts';
+import { filled, listed } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { seriesJsonWithin, shortId, shortText } from '../shorten.ts';
@@ -40,7 +40,7 @@ export const opsgenie = alertService({
     properties: { teams: script.list('teams-list'), recipients: script.list('recipients-list') },
   },
   prepare: (options) =>
-    ok(({ level, message, id, series }, service) => {
+    ok(({ level, message, id, series, link = '' }, service) => {
       const description = seriesJsonWithin(series, longest.description);
       if (!description.ok) return description;
       const isRecovery = level === 'OK';
@@ -53,7 +53,7 @@ export const opsgenie = alertService({
         message: shortText(message, longest.message),
         note: isRecovery ? shortText(message, longest.note) : '',
         monitoring_tool: 'kapacitor',
-        details: { Level: isRecovery ? 'RECOVERY' : level, 'Monitoring Tool': 'Kapacitor' },
+        details: { Level: isRecovery ? 'RECOVERY' : level, 'Monitoring Tool': 'Kapacitor', ...filled({ Link: link }) },
         description: description.value,
         ...(teams.length === 0 ? {} : { teams }),
         ...(recipients.length === 0 ? {} : { recipients }),

@@ -7,7 +7,7 @@ import { bool, hiddenUntilSet, list, needed, secret, text } from '../../base/con
 import { ok } from '../../base/result.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
 import { jsonPost, withHeader, withPath } from '../http-request.ts';
-import { listed } from '../json-parts.ts';
+import { filled, listed } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { seriesJsonWithin, shortId, shortText } from '../shorten.ts';
@@ -64,7 +64,7 @@ export const opsgenie2 = alertService({
     },
   },
   prepare: (options) =>
-    ok(({ level, message, id, series, details: longText }, service) => {
+    ok(({ level, message, id, series, details: longText, link }, service) => {
       const description =
         (options.details || service.details) && longText !== ''
           ? ok(shortText(longText, longest.description))
@@ -96,7 +96,12 @@ export const opsgenie2 = alertService({
         note: '',
         priority: priorities.get(level),
         description: description.value,
-        details: fittingDetails({ 'Monitoring Tool': 'Kapacitor', Level: level, ...details }),
+        details: fittingDetails({
+          'Monitoring Tool': 'Kapacitor',
+          Level: level,
+          ...filled({ Link: link ?? '' }),
+          ...details,
+        }),
         ...(responders.length === 0 ? {} : { responders }),
       });
     }),

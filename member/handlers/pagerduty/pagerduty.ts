@@ -3,6 +3,7 @@ import { secret, text } from '../../base/config-fields.ts';
 import { err, ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
+import { linkTitle } from '../linked-event.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { shortId, shortText, textWithin } from '../shorten.ts';
@@ -43,7 +44,7 @@ export const pagerduty = alertService({
   },
   ignoresInfo: true,
   prepare: ({ 'service-key': serviceKey }) =>
-    ok(({ id, message, details, level }, service, { apiUrl }) => {
+    ok(({ id, message, details, level, link }, service, { apiUrl }) => {
       if (level === 'INFO') return err("AlertLevel 'info' is currently ignored by the PagerDuty service");
       const body = {
         service_key: serviceKey || service['service-key'],
@@ -51,7 +52,8 @@ export const pagerduty = alertService({
         description: shortText(message, longest.description),
         incident_key: shortId(id, longest.key),
         client: 'kapacitor',
-        client_url: apiUrl,
+        client_url: link ?? apiUrl,
+        ...(link !== undefined && { contexts: [{ type: 'link', href: link, text: linkTitle }] }),
         details: textWithin(details, longest.detailsBytes),
       };
       return ok(jsonPost(service.url, JSON.stringify(body)));

@@ -6,6 +6,7 @@ import { utf8Length } from '../../base/utf8.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withHeader } from '../http-request.ts';
 import { listOf, recordOf, textOf } from '../json-parts.ts';
+import { linkTitle } from '../linked-event.ts';
 import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
@@ -73,14 +74,18 @@ export const pagerduty2 = alertService({
         component: '',
         group: '',
       });
+      const allLinks = [
+        // A link with no text shows its URL instead.
+        ...addresses.map((href, index) => ({ href, text: labels[index] || href })),
+        ...(event.link === undefined || addresses.includes(event.link) ? [] : [{ href: event.link, text: linkTitle }]),
+      ];
       const rest = JSON.stringify({
         ...head,
         event_action: isOver ? 'resolve' : 'trigger',
         images: null,
-        // A link with no text shows its URL instead.
-        links: links.length === 0 ? null : addresses.map((href, index) => ({ href, text: labels[index] || href })),
+        links: allLinks.length === 0 ? null : allLinks,
         client: 'kapacitor',
-        client_url: apiUrl,
+        client_url: event.link ?? apiUrl,
       });
       const result = seriesJsonWithin(event.series, longest.bodyBytes - utf8Length(payload + rest));
       if (!result.ok) return result;

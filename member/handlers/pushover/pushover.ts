@@ -4,6 +4,7 @@ import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { formPost } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
+import { linkTitle } from '../linked-event.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { shortText } from '../shorten.ts';
@@ -68,8 +69,9 @@ export const pushover = alertService({
       sound: script.text('sound'),
     },
   },
-  prepare: ({ 'user-key': user, device, title, url, 'url-title': urlTitle, sound }) =>
-    ok(({ message, level }, service) => {
+  prepare: ({ 'user-key': user, device, title, url: ownUrl, 'url-title': ownTitle, sound }) =>
+    ok(({ message, level, link }, service) => {
+      const [url, urlTitle] = ownUrl === '' && link !== undefined ? [link, ownTitle || linkTitle] : [ownUrl, ownTitle];
       const priority = priorities.get(level) ?? '0';
       const form = {
         token: service.token,

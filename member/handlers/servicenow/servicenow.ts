@@ -80,8 +80,8 @@ export const servicenow = alertService({
     },
   },
   prepare: ({ url, source, ...templates }, { zone }) =>
-    withTemplates(templates, zone, (own, { id, message, level }, service) => {
-      const info = own.additional_info;
+    withTemplates(templates, zone, (own, { id, message, level, link = '' }, service) => {
+      const info = { ...filled({ link }), ...own.additional_info };
       const record = {
         source: shortText(source || service.source, longest.name),
         ...filled({

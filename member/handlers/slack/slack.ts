@@ -6,6 +6,7 @@ import { err, ok } from '../../base/result.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
 import { jsonPost, tlsOf, withHeader } from '../http-request.ts';
 import { textOf, withTarget } from '../json-parts.ts';
+import { linkTitle } from '../linked-event.ts';
 import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
@@ -98,14 +99,15 @@ export const slack = alertService({
     return { workspace, channel, message: 'test slack message', level: 'CRITICAL', username: '', 'icon-emoji': '' };
   },
   prepare: (options, { zone }) =>
-    withTemplates({ channel: options.channel }, zone, ({ channel }, { message, level }, workspaces) => {
+    withTemplates({ channel: options.channel }, zone, ({ channel }, { message, level, link }, workspaces) => {
       const workspace = workspaceOf(workspaces, options.workspace);
       if (workspace === undefined) return err('workspace id not found');
       if (!workspace.enabled) return err(notEnabled);
       const color = level === 'CRITICAL' ? 'danger' : level === 'WARNING' ? 'warning' : 'good';
       const shown = shortText(message, longestMessage);
+      const title = link === undefined ? {} : { title: linkTitle, title_link: link };
       const body = {
-        attachments: [{ fallback: shown, color, text: shown, mrkdwn_in: ['text'] }],
+        attachments: [{ fallback: shown, color, text: shown, mrkdwn_in: ['text'], ...title }],
         // If an option is empty, the configured value is used. A channel is also empty if its tag is missing.
         channel: /^[#@]?$/.test(channel) ? workspace.channel : channel,
         icon_emoji: options['icon-emoji'] || workspace['icon-emoji'],

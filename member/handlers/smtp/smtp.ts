@@ -14,6 +14,7 @@ import {
 import { err, ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { listed, listOf, textOf } from '../json-parts.ts';
+import { htmlLink } from '../linked-event.ts';
 import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
@@ -76,7 +77,7 @@ export const smtp = alertService({
     withTemplates(
       { 'to-field': options['to-field'] },
       zone,
-      (rendered, { message: subject, details: html }, service) => {
+      (rendered, { message: subject, details, link }, service) => {
         // A template prints `<no value>` for a missing field.
         const own = [...options.to, ...rendered['to-field'].filter((one) => one !== '' && one !== '<no value>')];
         const to = own.length === 0 ? service.to : own;
@@ -87,10 +88,23 @@ export const smtp = alertService({
         return ok({
           port: 'mail',
           server,
-          message: { subject: shortText(subject, longestSubject), html, from: service.from, to },
+          message: {
+            subject: shortText(subject, longestSubject),
+            html: mailBody(details, link),
+            from: service.from,
+            to,
+          },
         });
       },
     ),
   testOptions: ({ to }) => ({ to: listed(to), subject: 'test subject', body: 'test body' }),
   testNames: { subject: 'message', body: 'details' },
 });
+
+/** The link comes first, because the default details are a screenful of JSON. Details may have placed it themselves. */
+function mailBody(details: string, link: string | undefined): string {
+  if (link === undefined || details.includes(link.replaceAll('&', '&amp;'))) return details;
+  const opening = /<body\b[^<>]*>/i.exec(details);
+  const at = opening === null ? 0 : opening.index + opening[0].length;
+  return `${details.slice(0, at)}<p>${htmlLink(link)}</p>\n${details.slice(at)}`;
+}

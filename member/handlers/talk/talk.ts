@@ -26,8 +26,8 @@ export const talk = alertService({
     properties: {},
   },
   prepare: (_options) =>
-    ok(({ id: title, message: text }, { url, author_name: authorName }) =>
-      ok(jsonPost(url, JSON.stringify({ authorName, title, text }))),
+    ok(({ id: title, message: text, link }, { url, author_name: authorName }) =>
+      ok(jsonPost(url, JSON.stringify({ authorName, title, text, redirectUrl: link }))),
     ),
   testOptions: () => ({ title: 'testTitle', text: 'test talk text' }),
   testNames: { title: 'id', text: 'message' },

@@ -8,6 +8,7 @@ import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { kindOfStatus } from '../failure.ts';
 import { jsonPost } from '../http-request.ts';
+import { linkTitle } from '../linked-event.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { textWithin } from '../shorten.ts';
@@ -42,7 +43,7 @@ export const teams = alertService({
     properties: { channelURL: script.text('channel-url') },
   },
   prepare: ({ 'channel-url': url }) =>
-    ok(({ topic, id, message: text, level }, service) => {
+    ok(({ topic, id, message: text, level, link }, service) => {
       const name = textWithin(id || topic, mostBytes.name);
       const title = name === '' ? level : `${level}: [${name}]`;
       const content = {
@@ -53,6 +54,7 @@ export const teams = alertService({
           { type: 'TextBlock', text: title, weight: 'Bolder', size: 'Medium', color: colors.get(level), wrap: true },
           { type: 'TextBlock', text: textWithin(text, mostBytes.text), wrap: true },
         ],
+        ...(link !== undefined && { actions: [{ type: 'Action.OpenUrl', title: linkTitle, url: link }] }),
       };
       const attachments = [{ contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content }];
       return ok(jsonPost(url || service['channel-url'], JSON.stringify({ type: 'message', attachments })));

@@ -4,9 +4,9 @@ import { err, ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
 import { recordOf, withTarget } from '../json-parts.ts';
+import { htmlLink, markdownLink, shortTextWith } from '../linked-event.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { shortText } from '../shorten.ts';
 import { globalWithState, serviceSection, urlWhenEnabled } from '../section-fields.ts';
 import { verdictIn, waitOf } from '../web-answer.ts';
 
@@ -69,22 +69,26 @@ export const telegram = alertService({
     'disable-notification': service['disable-notification'],
   }),
   prepare: (options) =>
-    ok(({ message: text }, service) => {
+    ok(({ message, link }, service) => {
       const parseMode = options['parse-mode'] || service['parse-mode'];
       if (!['', 'markdown', 'markdownv2', 'html'].includes(parseMode.toLowerCase()))
         return err(`parseMode ${parseMode} is not valid, please use 'Markdown', 'MarkdownV2' or 'HTML'`);
       const isSet = (name: 'disable-web-page-preview' | 'disable-notification'): boolean =>
         options[name] || service[name];
+      // A button would be neater, but Telegram refuses the whole message if it dislikes the button's host.
+      const textWith = (form: (url: string) => string): string =>
+        shortTextWith(message, link === undefined ? '' : `\n${form(link)}`, longestMessage);
       const body = {
         chat_id: options['chat-id'] || service['chat-id'],
-        text: shortText(text, longestMessage),
+        text: textWith((url) => url),
         ...(isSet('disable-web-page-preview') ? { disable_web_page_preview: true } : {}),
         ...(isSet('disable-notification') ? { disable_notification: true } : {}),
       };
       const plain = jsonPost(`${service.url}${service.token}/sendMessage`, JSON.stringify(body));
       if (parseMode === '') return ok(plain);
       const withoutMarkup = { body: plain.body, refusal: /can't parse entities/i };
-      return ok({ ...plain, body: JSON.stringify({ ...body, parse_mode: parseMode }), withoutMarkup });
+      const text = textWith(parseMode.toLowerCase() === 'html' ? htmlLink : markdownLink);
+      return ok({ ...plain, body: JSON.stringify({ ...body, text, parse_mode: parseMode }), withoutMarkup });
     }),
   refusalIn: verdictIn('ok', true),
   retry: (json, answer) => waitOf(recordOf(json['parameters'])['retry_after'], answer),

@@ -6,6 +6,7 @@ import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withPath } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
+import { linkTitle } from '../linked-event.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { shortText } from '../shorten.ts';
@@ -45,7 +46,7 @@ export const victorops = alertService({
     properties: { routingKey: script.text('routing-key') },
   },
   prepare: ({ 'routing-key': routingKey }) =>
-    ok(({ id, level, message, timeNs, series }, service) => {
+    ok(({ id, level, message, timeNs, series, link }, service) => {
       const data = seriesJson(series);
       if (!data.ok) return data;
       const rest = JSON.stringify({
@@ -54,6 +55,7 @@ export const victorops = alertService({
         monitoring_tool: 'kapacitor',
         state_message: shortText(message, longestMessage),
         timestamp: Number(timeNs / 1_000_000_000n),
+        [`vo_annotate.u.${linkTitle}`]: link,
       });
       const shown = service['json-data'] ? data.value : jsonText(data.value);
       const url = withPath(service.url, [service['api-key'], routingKey || service['routing-key']]);

@@ -5,7 +5,7 @@ import { warning, type Checked, type Finding, type Fix } from './finding.ts';
 import { hasKnownGroups } from './shapes.ts';
 
 const idNames = ['Name', 'TaskName', 'Group', 'Tags', 'ServerInfo'];
-const messageNames = [...idNames, 'ID', 'Fields', 'Level', 'Time', 'Duration'];
+const messageNames = [...idNames, 'ID', 'Fields', 'Level', 'Time', 'Duration', 'Link'];
 
 /** The names that a template looks up in `.Tags` or `.Fields`. */
 export function mentions(template: string, map: 'Tags' | 'Fields'): readonly string[] {

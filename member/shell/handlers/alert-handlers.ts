@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
 import type { AttemptFailure, HandlerPort } from '../../alerts/handler-port.ts';
-import type { MemberConfig } from '../../config/config.ts';
+import { pageUrlOf, type MemberConfig } from '../../config/config.ts';
 import type { HandlerEnvironment } from '../../handlers/environment.ts';
 import type { AlertService, TestOptions } from '../../handlers/handler-kind.ts';
 import { HandlerRunner, prepareForCore } from '../../handlers/handlers.ts';
@@ -129,6 +129,7 @@ function environmentOf(options: AlertHandlersOptions): HandlerEnvironment {
   return {
     config,
     apiUrl: options.apiUrl,
+    pageUrl: pageUrlOf(config),
     disabledKinds: options.disabledKinds,
     endpoints: config.httppost.map((element) => {
       const { username, password } = element['basic-auth'];

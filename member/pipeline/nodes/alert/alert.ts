@@ -9,7 +9,7 @@ import { adding, chainMethod, nodeDefinition } from '../../graph/chain-node.ts';
 import { PipelineNode } from '../../graph/node.ts';
 import { durationField, intField, lambdaField, textField } from '../../graph/own-field.ts';
 import { floatValue } from '../../graph/script-values.ts';
-import { AlertMachine } from './alert-machine.ts';
+import { AlertMachine, inlineTopicOf } from './alert-machine.ts';
 import { delegated } from './delegate.ts';
 import { handlerHelp, handlerMethods } from './inline-handlers.ts';
 import type { InlineHandler } from './inline-handlers.ts';
@@ -219,7 +219,8 @@ export class AlertNode extends PipelineNode {
   }
 
   override createMachine(context: MachineContext): Result<Machine, string> {
-    const templates = AlertTemplates.parse(this, context.environment);
+    const linkedTopic = this.topic || inlineTopicOf(context.environment, context.name);
+    const templates = AlertTemplates.parse(this, context.environment, linkedTopic);
     if (!templates.ok) return templates;
     const levels = Levels.compile(this, context.environment);
     if (!levels.ok) return levels;

@@ -1,3 +1,4 @@
+import { alertLink } from '../../../base/page-link.ts';
 import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import type { Level } from '../../../alerts/publication.ts';
@@ -34,6 +35,7 @@ export class AlertTemplates {
   private readonly message: Template;
   private readonly details: Template;
   private readonly taskId: string;
+  private readonly topic: string;
   private readonly server: ServerInfo;
   private readonly emptyTags: GoMap;
   private serverInfo: GoStruct | undefined;
@@ -42,14 +44,17 @@ export class AlertTemplates {
     templates: readonly [Template, Template, Template],
     node: AlertNode,
     environment: PipelineEnvironment,
+    topic: string,
   ) {
     [this.id, this.message, this.details] = templates;
     this.emptyTags = hasNilTags(node) ? nilMap : stringMap({});
+    this.topic = topic;
     this.taskId = environment.taskId;
     this.server = environment.server;
   }
 
-  static parse(node: AlertNode, environment: PipelineEnvironment): Result<AlertTemplates, string> {
+  /** `topic` is the one that `.Link` names. */
+  static parse(node: AlertNode, environment: PipelineEnvironment, topic: string): Result<AlertTemplates, string> {
     const { zone } = environment.clock;
     const id = compileTemplate(node.messageId, { name: 'id', html: false, zone });
     if (!id.ok) return id;
@@ -62,7 +67,7 @@ export class AlertTemplates {
       functions: detailsFunctions,
     });
     if (!details.ok) return details;
-    return ok(new AlertTemplates([id.value, message.value, details.value], node, environment));
+    return ok(new AlertTemplates([id.value, message.value, details.value], node, environment, topic));
   }
 
   renderId(subject: EventSubject, report: Report): string {
@@ -84,7 +89,7 @@ export class AlertTemplates {
       Level: occurrence.level,
       Time: new GoTime(occurrence.timeNs),
       Duration: new GoDuration(occurrence.durationNs),
-    });
+    }).withExtra('Link', alertLink(this.server.pageUrl ?? '', this.topic, occurrence.id));
     const rendered = renderTemplate(this.message, messageInfo);
     if (!rendered.ok) report('failed to render the alert message', rendered.error);
     const message = rendered.ok ? rendered.value : `${occurrence.id} is ${occurrence.level}`;
