@@ -7,6 +7,7 @@
  *
  * A test whose prerequisite is missing counts as skipped, never as passed. Nothing is installed, and nothing is retried.
  */
+import { stripVTControlCharacters } from 'node:util';
 import { run } from './programs.ts';
 import type { Result } from './reports.ts';
 import { build, quick, system, type Shell, type Suite } from './suites.ts';
@@ -88,7 +89,8 @@ function printSummary(finished: readonly Finished[]): void {
     for (const { suite, results } of finished)
       for (const { name, why = '' } of having(outcome, results)) {
         console.log(`${outcome} in ${suite.name}: ${name}`);
-        for (const line of why.split('\n').filter(Boolean).slice(0, 6)) console.log(`    ${line.slice(0, 300)}`);
+        const lines = stripVTControlCharacters(why).split('\n').filter(Boolean);
+        for (const line of lines.slice(0, 16)) console.log(`    ${line.slice(0, 300)}`);
       }
   for (const { suite, seconds, results } of finished)
     console.log(`  ${suite.name.padEnd(18)} ${seconds.toFixed(0).padStart(4)} s  ${totals(results)}`);

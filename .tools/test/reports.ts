@@ -45,7 +45,7 @@ interface PlaywrightSpec {
     readonly projectName: string;
     readonly status: string;
     readonly annotations: readonly { type: string; description?: string }[];
-    readonly results: readonly { error?: { message?: string } }[];
+    readonly results: readonly { error?: { message?: string; stack?: string } }[];
   }[];
 }
 
@@ -59,11 +59,17 @@ export function fromPlaywright(report: PlaywrightReport): readonly Result[] {
       const name = `e2e/${file} › ${title}`;
       if (status === 'expected') return { name, outcome: 'passed' };
       // This includes a test that passed only when it was retried.
-      if (status !== 'skipped') return { name, outcome: 'failed', why: results[0]?.error?.message };
+      if (status !== 'skipped') return { name, outcome: 'failed', why: placedError(results[0]?.error) };
       const why = annotations.find(({ type }) => type === 'skip')?.description ?? 'another test of its file failed';
       return { name, outcome: 'skipped', why };
     }),
   );
+}
+
+/** Begins with the line of the test, because the error of a page object fits each of its callers. */
+function placedError({ message = '', stack = '' }: { message?: string; stack?: string } = {}): string {
+  const lines = stack.match(/[\w-]+\.spec\.ts:\d+/g) ?? [];
+  return lines.length === 0 ? message : `at ${[...new Set(lines)].join(', ')}\n${message}`;
 }
 
 export type RecordingsReport = readonly (Result & { readonly group: string })[];
