@@ -66,11 +66,18 @@ export async function comparePlan(
 
 const warningList = z.object({ warnings: z.array(z.string()) });
 
+/**
+ * The members compare their tasks only every few seconds, so just after `apply` they still see a difference. A plan has
+ * read each member's tasks itself.
+ */
+const aboutUnlikeTasks = /^\d+ tasks? (runs? on fewer members|differs? between members)/;
+
 /** What the members warn of by themselves. Originals have no warnings. */
-async function warningsOf(reached: readonly ReachedMember[]): Promise<readonly string[]> {
+export async function warningsOf(reached: readonly Pick<ReachedMember, 'name' | 'api'>[]): Promise<readonly string[]> {
   const namesOf = new Map<string, string[]>();
   for (const { name, api } of reached)
     for (const warning of (await api.read('/cluster', warningList))?.warnings ?? []) {
+      if (aboutUnlikeTasks.test(warning)) continue;
       // A handler's error may quote its URL, or a receiver that echoes it.
       const text = cleanText(/\bhandler/.test(warning) ? warning.replace(/: .*/s, '') : warning);
       namesOf.set(text, [...(namesOf.get(text) ?? []), name]);
