@@ -1,5 +1,6 @@
 /** Lets a rollout treat templates, tasks and handlers alike. Null represents a definition that does not exist. */
 import { isDeepStrictEqual } from 'node:util';
+import { isObject } from '../../member/base/shape.ts';
 import { isSameName, type DefinitionName } from '../contract/connections.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition, TemplateDefinition } from './server/definitions.ts';
 import { withoutSecrets } from './secrets.ts';
@@ -100,13 +101,18 @@ export function taskFacts(task: TaskDefinition): readonly string[] {
   ];
 }
 
+/** A member and a file may have the same options in different orders. */
+function withSortedKeys(_key: string, value: unknown): unknown {
+  return isObject(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1))) : value;
+}
+
 /** The text that the user reviews. It has no secrets. */
 export function textOf(definition: Definition | null): string {
   if (definition === null) return '';
   const one = cleaned(definition);
   if (isHandler(one)) {
     const match = one.match === '' ? [] : [`match: ${one.match}`];
-    return [`kind: ${one.kind}`, ...match, JSON.stringify(one.options ?? {}, null, 2)].join('\n');
+    return [`kind: ${one.kind}`, ...match, JSON.stringify(one.options ?? {}, withSortedKeys, 2)].join('\n');
   }
   return [...(isTask(one) ? taskFacts(one) : []), one.script].join('\n');
 }
