@@ -32,7 +32,7 @@ import { valueTraps, varTraps, type Trap } from './value-traps.ts';
 export interface ReadOptions extends Pick<CheckOptions, 'isCluster' | 'original'>, ProjectRequest, ListOptions {
   /** The names and types in the data of a script's tests. Null stands for all tests. */
   readonly namesOf?: (script: string | null, tests: readonly ProjectFile[]) => CheckOptions['names'];
-  /** Tasks, templates and environments for which this is false are left out. With it, two files may have one ID. */
+  /** Tasks, templates and environments for which this is false are left out. With it, two scripts may have one ID. */
   readonly isWanted?: (path: string) => boolean;
 }
 
@@ -91,7 +91,7 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
       ? handlers.some(({ definition }) => definition?.name.id === defines.id)
       : scripts.tasks.some(({ path }) => idOf(path) === defines?.id);
   return {
-    files: options.isWanted === undefined ? withoutDuplicates(files) : files,
+    files: withoutDuplicates(files, options.isWanted === undefined),
     ignored: ignored.map((one) => (one.isDisabled === true && isLive(one) ? { ...one, isDisabled: false } : one)),
     prune,
     version,
@@ -231,13 +231,13 @@ function* handlerProblems(
 }
 
 /** A script and the document beside it describe one task together. Any other file that repeats a name is refused. */
-function withoutDuplicates(files: readonly CheckedFile[]): readonly CheckedFile[] {
+function withoutDuplicates(files: readonly CheckedFile[], includesScripts: boolean): readonly CheckedFile[] {
   const taken = new Map<string, CheckedFile[]>();
   return files.map((file) => {
     const { kind, path, definition } = file;
     // A broken script keeps its ID, so that a typo doesn't let an old copy take its place.
     const name = kind === 'task' || kind === 'template' ? { topic: null, id: idOf(path) } : definition?.name;
-    if (name === undefined) return file;
+    if (name === undefined || (kind !== 'handler' && !includesScripts)) return file;
     const key = JSON.stringify([kind, name.topic, name.id]);
     const earlier = taken.get(key) ?? [];
     taken.set(key, [...earlier, file]);

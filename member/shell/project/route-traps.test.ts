@@ -139,3 +139,10 @@ test.for([
 ])('nothing is wrong with %j', (files) => {
   expect(found(files)).toEqual([]);
 });
+
+test('two files with one handler are an error', () => {
+  const copy = { 'handlers/storage.yaml': Object.values(handler({}))[0] };
+  expect(found({ ...handler({}), ...copy })).toEqual([
+    expect.stringMatching(/^handlers\/storage.yaml error .*pager.yaml already defines the handler pager/),
+  ]);
+});
