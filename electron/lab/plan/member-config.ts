@@ -188,7 +188,7 @@ export function influxUrl(plan: Plan): string | null {
 
 /**
  * Sets one key. Returns an error message if the key's path is invalid, or null otherwise. A number in the path is an
- * index into a list of sections.
+ * index into a list of sections, and the next free one adds a section.
  */
 function apply(config: Table, setting: MemberSetting): string | null {
   const path = setting.key.split('.');
@@ -196,9 +196,9 @@ function apply(config: Table, setting: MemberSetting): string | null {
   if (last === undefined || last === '') return 'the key is missing';
   let table: Table = config;
   let found: SettingValue | Table | (Table | string)[] | undefined = config;
-  for (const word of path) {
-    if (Array.isArray(found)) found = found[Number(word)];
-    else found = table[word] ??= {};
+  for (const [at, word] of path.entries()) {
+    if (Array.isArray(found)) found = Number(word) === found.length ? (found[found.length] = {}) : found[Number(word)];
+    else found = table[word] ??= /^\d+$/.test(path[at + 1] ?? '') ? [] : {};
     if (Array.isArray(found)) continue;
     if (!isTable(found)) return `${path.join('.')} is not a section`;
     table = found;

@@ -176,6 +176,17 @@ describe("a member's configuration", () => {
     expect(parseMemberSetting('redundancy=3')).toMatchObject({ ok: false });
   });
 
+  test('a number adds a section to a list, if it is the next free one', () => {
+    const settings = set('slack.0.workspace=a', 'slack.0.default=true', 'slack.1.workspace=b');
+    expect(parsed(plan({ settings }), 0)).toMatchObject({
+      slack: [{ workspace: 'a', default: true }, { workspace: 'b' }],
+    });
+    expect(config(plan({ settings: set('slack.1.workspace=b') }))).toMatchObject({
+      ok: false,
+      error: expect.stringContaining('slack.1 is not a section'),
+    });
+  });
+
   test("refuses a wrong value with the member's own message, before any file is written", () => {
     expect(config(plan({ settings: set('all.cluster.roles=["cook"]') }))).toMatchObject({
       ok: false,
