@@ -26,9 +26,9 @@ const chosenRow = '[role="rowheader"] [aria-current]';
 
 interface HandlerPaneProps {
   readonly editing: Editing;
-  /** The other handlers on the same topic. */
   /** The handlers of every topic. */
   readonly all: readonly HandlerSpec[];
+  /** The other handlers on the same topic. */
   readonly others: readonly HandlerSpec[];
   readonly events: readonly EventColumn[];
 }
