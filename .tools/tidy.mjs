@@ -28,6 +28,12 @@ const banned = [
     /^(member\/(?!cli|sim)|electron\/(?!cli|watchdog|start|browser)|renderer)\//,
     'return an observation, or use the logger of the shell',
   ],
+  // The exceptions print no alert's text: a flush, typed keys, the line of progress, and a script on its way to a file.
+  [
+    /\bstd(out|err)\.write\((?!''|chunk|`\\r|formatted)/,
+    /^electron\/(cli\.ts|command\/)|^member\/cli\/(client\/|kapacitor-|key-|member-|replay-|script-)/,
+    'print() from base/terminal-text.ts, which escapes control characters',
+  ],
   [/\b(TODO|FIXME|XXX|HACK)\b/, /./, 'do it, or write an issue'],
   [/\bas any\b|: any\b|<any>/, /./, 'a real type, or unknown and a check'],
   [/@ts-(ignore|nocheck|expect-error)|(eslint|oxlint)-disable/, /./, 'fix the cause'],

@@ -6,6 +6,7 @@
 import { fileURLToPath } from 'node:url';
 import { errorStack } from '../member/base/error-text.ts';
 import { standardAnswer } from '../member/base/standard-answer.ts';
+import { print } from '../member/base/terminal-text.ts';
 import { parseCommand } from './command/arguments.ts';
 import { runClient } from './command/clients.ts';
 import { runCopy, runRollout } from './command/connection-commands.ts';
@@ -44,16 +45,16 @@ async function main(): Promise<number> {
   const args = process.argv.slice(2);
   const answer = standardAnswer(labHelp, args, process.env);
   if (answer?.ok === true) {
-    process.stdout.write(answer.value);
+    print(process.stdout, answer.value);
     return 0;
   }
   const command = answer ?? parseCommand(args, process.env);
   if (!command.ok) {
-    process.stderr.write(`kapacitor-lab: ${command.error}\n`);
+    print(process.stderr, `kapacitor-lab: ${command.error}\n`);
     return /^(plan|apply)$/.test(args.find(isCommand) ?? '') ? 1 : 2;
   }
   if (command.value.kind === 'help') {
-    process.stdout.write(helpText(command.value.command));
+    print(process.stdout, helpText(command.value.command));
     return 0;
   }
   if (command.value.kind === 'window') return openWindow(fileURLToPath(import.meta.url), command.value.words);
@@ -98,7 +99,7 @@ process.stdout.on('error', () => undefined);
 main().then(
   (code) => process.exit(code),
   (error: unknown) => {
-    process.stderr.write(`kapacitor-lab: ${errorStack(error)}\n`);
+    print(process.stderr, `kapacitor-lab: ${errorStack(error)}\n`);
     process.exit(1);
   },
 );

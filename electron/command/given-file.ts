@@ -4,11 +4,12 @@ import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Syntax } from '../../member/base/text-checks.ts';
 import { readTextFile } from '../../member/base/text-file.ts';
+import { print } from '../../member/base/terminal-text.ts';
 
 export function readGivenFile(file: string, syntax: Syntax): Result<string, string> {
   try {
     const { text, warnings } = readTextFile(fs, file, { syntax });
-    for (const warning of warnings) process.stderr.write(`warning: ${file}: ${warning}\n`);
+    for (const warning of warnings) print(process.stderr, `warning: ${file}: ${warning}\n`);
     return ok(text);
   } catch (error) {
     return err(errorText(error));

@@ -1,5 +1,6 @@
 /** Prints a command's output: JSON lines or text on standard output, and errors on standard error. */
 import type { EventLine } from './event-lines.ts';
+import { print, printable } from '../../member/base/terminal-text.ts';
 
 export interface Output {
   /** Prints one JSON line. Prints nothing in text mode. */
@@ -13,13 +14,13 @@ export function outputTo(stdout: NodeJS.WritableStream, stderr: NodeJS.WritableS
   return {
     event(line) {
       const { event, ...rest } = line;
-      if (isJson) stdout.write(`${JSON.stringify({ event, time: new Date().toISOString(), ...rest })}\n`);
+      if (isJson) print(stdout, `${JSON.stringify({ event, time: new Date().toISOString(), ...rest })}\n`);
     },
     text(text) {
-      if (!isJson) stdout.write(`${text}\n`);
+      if (!isJson) print(stdout, `${text}\n`);
     },
     trouble(text) {
-      stderr.write(`kapacitor-lab: ${text}\n`);
+      print(stderr, `kapacitor-lab: ${text}\n`);
     },
   };
 }
@@ -33,5 +34,5 @@ export function refuse(message: string, output: Output): number {
 
 /** Replaces the line of progress in a terminal. An empty text removes it. */
 export function showProgress(text: string): void {
-  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
+  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${printable(text)}`);
 }

@@ -1,6 +1,7 @@
 /** Prompts the user in the terminal. In scripts, answers are read line by line from standard input. */
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
+import { print } from '../../member/base/terminal-text.ts';
 
 const echo = new Writable({
   write(chunk: Buffer, _encoding, done) {
@@ -24,9 +25,9 @@ export async function ask(question: string, hidden = false): Promise<string> {
     });
     lines = reader[Symbol.asyncIterator]();
   }
-  stderr.write(question);
+  print(stderr, question);
   isHidden = hidden;
   const { value, done } = await lines.next();
-  if (hidden) stderr.write('\n');
+  if (hidden) print(stderr, '\n');
   return done === true ? '' : value;
 }

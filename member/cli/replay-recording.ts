@@ -8,6 +8,7 @@ import { text } from 'node:stream/consumers';
 import { errorText } from '../base/error-text.ts';
 import { formatRfc3339, parseRfc3339 } from '../base/rfc3339.ts';
 import type { WireValue } from '../base/wire-value.ts';
+import { print } from '../base/terminal-text.ts';
 import type { Dbrp } from '../pipeline/definition.ts';
 import { firedEvents } from '../pipeline/preview/fired-events.ts';
 import type { PreviewAlert } from '../pipeline/preview/outcome.ts';
@@ -41,7 +42,7 @@ async function main(): Promise<void> {
           startNs,
         );
   const end = job.isJson || job.edited !== null ? [] : [`${before.length} ${before.length === 1 ? 'event' : 'events'}`];
-  process.stdout.write([...lines, ...end].map((line) => `${line}\n`).join(''));
+  print(process.stdout, [...lines, ...end].map((line) => `${line}\n`).join(''));
 }
 
 function play({ task, dbrps, vars: json, data }: ReplayJob, script: string): readonly PreviewAlert[] {
@@ -92,6 +93,6 @@ function sinceStart({ timeNs }: PreviewAlert, startNs: bigint): string {
 }
 
 main().catch((error: unknown) => {
-  process.stderr.write(`kapacitor-lab: ${errorText(error)}\n`);
+  print(process.stderr, `kapacitor-lab: ${errorText(error)}\n`);
   process.exitCode = 1;
 });

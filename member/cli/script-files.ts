@@ -9,6 +9,7 @@ import { parseArgs } from 'node:util';
 import { createConnection } from 'vscode-languageserver/node';
 import { errorText } from '../base/error-text.ts';
 import { readTextFile } from '../base/text-file.ts';
+import { print } from '../base/terminal-text.ts';
 import type { CheckOptions } from '../pipeline/check/finding.ts';
 import { placeOf } from '../pipeline/check/script-text.ts';
 import { formatScript } from '../pipeline/editing/format-script.ts';
@@ -28,7 +29,7 @@ const [job, ...paths] = positionals;
 const original = values.for === '1.5' || values.for === '1.8' ? ({ original: values.for } as const) : {};
 const target: Pick<CheckOptions, 'isCluster' | 'original'> = { isCluster: values['cluster'] === true, ...original };
 
-const say = (line: string): boolean => process.stdout.write(`${line}\n`);
+const say = (line: string): void => print(process.stdout, `${line}\n`);
 const amount = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Names the files that it leaves out, if their names fit `named`. */
@@ -37,7 +38,7 @@ function wantedFiles(named: RegExp): readonly FoundFile[] {
   if (missing !== undefined) throw new Error(`there is no file or folder ${missing}`);
   const below = paths.map(filesBelow);
   const ignored = below.flatMap((one) => one.ignored).filter(({ path }) => named.test(path));
-  for (const line of ignoredLines(ignored)) process.stderr.write(`${line}\n`);
+  for (const line of ignoredLines(ignored)) print(process.stderr, `${line}\n`);
   const files = [...new Map(below.flatMap(({ found }) => found).map((one) => [one.file, one])).values()];
   if (files.length === 0)
     throw new Error(`there are no scripts in ${paths.join(', ')}: their names must end with .tick`);
@@ -81,7 +82,7 @@ async function format(): Promise<number> {
     const script = isPiped ? await text(process.stdin) : readTextFile(fs, file).text;
     const formatted = formatScript(script);
     if (!formatted.ok) {
-      process.stderr.write(`${file}: ${formatted.error}\n`);
+      print(process.stderr, `${file}: ${formatted.error}\n`);
       code = 1;
     } else if (isPiped && values['check'] !== true) process.stdout.write(formatted.value);
     else if (formatted.value !== script) {
@@ -111,7 +112,7 @@ async function main(): Promise<number | undefined> {
 main().then(
   (code) => (process.exitCode = code),
   (error: unknown) => {
-    process.stderr.write(`kapacitor-lab: ${errorText(error)}\n`);
+    print(process.stderr, `kapacitor-lab: ${errorText(error)}\n`);
     process.exitCode = 1;
   },
 );

@@ -14,6 +14,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { errorText } from '../base/error-text.ts';
 import { readTextFile } from '../base/text-file.ts';
+import { print } from '../base/terminal-text.ts';
 import { untested } from '../daemon/project-run/coverage.ts';
 import { runProjectTest } from '../daemon/project-run/run-project-test.ts';
 import { runnableProject } from '../shell/project/runnable-project.ts';
@@ -56,7 +57,7 @@ async function main(): Promise<number> {
     if (stamp === seen) continue;
     seen = stamp;
     await runAll({}).catch(complain);
-    if (values.json !== true) process.stdout.write('Waiting for changes. Ctrl C stops.\n\n');
+    if (values.json !== true) print(process.stdout, 'Waiting for changes. Ctrl C stops.\n\n');
   }
 }
 
@@ -68,14 +69,15 @@ async function runAll(current: CurrentScripts): Promise<number> {
     const test = values.update === true ? await update(ran, options) : ran;
     tests.push(test);
     if (test !== ran) updated++;
-    process.stdout.write(values.json === true ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test) + warningsOf(test));
+    print(process.stdout, values.json === true ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test) + warningsOf(test));
   }
   if (tests.length === 0 && values.current !== true)
     throw new Error(`there are no tests in ${folder}: test file names must end with .test.yml`);
   const failed = tests.filter(({ result }) => !hasPassed(result)).length;
   if (values.junit !== undefined) await writeFile(values.junit, junitReport(tests, textOf));
   if (values.json !== true)
-    process.stdout.write(
+    print(
+      process.stdout,
       `\n${amount(tests.length, 'test')}, ${updated === 0 ? '' : `${updated} updated, `}${failed === 0 ? 'all passed' : `${failed} failed`}\n`,
     );
   const isCovered = values.coverage !== true || printCoverage(tests);
@@ -91,7 +93,7 @@ async function update(test: FinishedTest, options: TestOptions): Promise<Finishe
   await writeFile(`${file}.part`, after, { mode: fs.statSync(file).mode });
   await rename(`${file}.part`, file);
   const told = JSON.stringify({ ...jsonOf(test), event: 'updated' });
-  process.stdout.write(values.json === true ? `${told}\n` : textOf(test).replace(/^.*/, () => `updated ${name}`));
+  print(process.stdout, values.json === true ? `${told}\n` : textOf(test).replace(/^.*/, () => `updated ${name}`));
   for await (const again of runTestsIn(folder, () => undefined, { ...options, only: [resolve(file)] })) return again;
   return test;
 }
@@ -109,7 +111,7 @@ function printCoverage(tests: readonly FinishedTest[]): boolean {
   ];
   const event = { event: 'coverage', time: new Date().toISOString(), neverFire, neverRecover, handlers };
   const words = lines.join('\n') || 'Every rule fires and recovers in a test, and every handler sends in one.';
-  process.stdout.write(`${values.json === true ? JSON.stringify(event) : words}\n`);
+  print(process.stdout, `${values.json === true ? JSON.stringify(event) : words}\n`);
   return lines.length === 0;
 }
 
@@ -125,16 +127,16 @@ async function printData(file: string): Promise<number> {
   } = read.value;
   const json = JSON.stringify({ writes, queries, vars: test.vars, restMs: Number(test.restNs / 1_000_000n) });
   if (json.length > dataLimit) throw new Error(`this test has more than ${dataLimit / 1e6} MB of data`);
-  process.stdout.write(json);
+  print(process.stdout, json);
   return 0;
 }
 
 function complain(error: unknown): void {
-  process.stderr.write(`kapacitor-lab: ${errorText(error)}\n`);
+  print(process.stderr, `kapacitor-lab: ${errorText(error)}\n`);
 }
 
 function warnSkipped(file: string, reason: string): void {
-  process.stderr.write(`warning: ${file} is skipped, because ${reason}\n`);
+  print(process.stderr, `warning: ${file} is skipped, because ${reason}\n`);
 }
 
 /** The warnings of a failed test are listed with its other details. */

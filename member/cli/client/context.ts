@@ -4,7 +4,7 @@ import type { Connection } from './connection.ts';
 /** What the program passes to each command. */
 export interface CommandContext {
   readonly connection: Connection;
-  /** Writes to standard output as is. */
+  /** Writes to standard output, with control characters escaped. */
   readonly out: (text: string) => void;
   /** A signal that is aborted on SIGINT or SIGTERM. */
   readonly interrupted: AbortSignal;

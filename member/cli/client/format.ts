@@ -1,6 +1,7 @@
 /** Formats cells, dates and sizes like Kapacitor 1.5.4 (command-lines.md#tables). */
 
 import { textOf, type JsonObject } from './shape.ts';
+import { printable } from '../../base/terminal-text.ts';
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const two = (value: number): string => String(value).padStart(2, '0');
@@ -28,7 +29,7 @@ export function row(cells: readonly string[], widths: readonly number[]): string
 }
 
 function lengthOf(text: string): number {
-  return Array.from(text).length;
+  return Array.from(printable(text)).length;
 }
 
 /** Formats a date like `23 Nov 26 06:41 UTC`, in this process's time zone. */

@@ -16,6 +16,7 @@ import { completionCommand } from '../../base/completion.ts';
 import { errorText } from '../../base/error-text.ts';
 import { ownOf } from '../../base/own-members.ts';
 import { standardAnswer } from '../../base/standard-answer.ts';
+import { print } from '../../base/terminal-text.ts';
 import { labHints } from './lab-hint.ts';
 import { Connection } from './connection.ts';
 import type { Command } from './context.ts';
@@ -69,7 +70,7 @@ export async function main(program: Program): Promise<void> {
     const hints = error.message.startsWith(`cannot reach ${defaultUrl}:`)
       ? await labHints(program.name, process.env)
       : [];
-    process.stderr.write(`${[error.message, ...hints].join('\n')}\n`);
+    print(process.stderr, `${[error.message, ...hints].join('\n')}\n`);
     process.exitCode = program.exitCodeOf(error);
   }
 }
@@ -78,10 +79,10 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
   const table = helpOf(program);
   const answer = standardAnswer(table, args, process.env);
   if (answer?.ok === false) throw badArguments(answer.error);
-  if (answer !== null) return void process.stdout.write(answer.value);
+  if (answer !== null) return print(process.stdout, answer.value);
   const named = args.find((word) => Object.hasOwn(table.commands, word));
   if (asksForHelp(args, [...clientOptions, ...(table.commands[named ?? '']?.options ?? [])]))
-    return named === undefined ? void process.stderr.write(`${usage(program)}\n`) : help(program, [named]);
+    return named === undefined ? print(process.stderr, `${usage(program)}\n`) : help(program, [named]);
   const flags = parseFlags(args, flagsOf(clientOptions), { interleaved: program.optionsAnywhere });
   const skipVerify = flags.bool.has('skipVerify') || unsafeSsl();
   const [name, ...rest] = flags.words;
@@ -95,7 +96,7 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
   });
   const interrupt = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => interrupt.abort());
-  await command.run({ connection, out: (text) => process.stdout.write(text), interrupted: interrupt.signal }, rest);
+  await command.run({ connection, out: (text) => print(process.stdout, text), interrupted: interrupt.signal }, rest);
 }
 
 function commandNamed<T>(program: Program, commands: Readonly<Record<string, T>>, name: string): T {
@@ -146,7 +147,7 @@ function help(program: Program, words: readonly string[]): void {
   const [name, ...more] = words;
   if (name === undefined || more.length > 0) throw new Failure(exit.noCommand, usage(program));
   const table = helpOf(program);
-  process.stderr.write(commandHelpText(table, name, commandNamed(program, table.commands, name)));
+  print(process.stderr, commandHelpText(table, name, commandNamed(program, table.commands, name)));
 }
 
 function usage(program: Program): string {

@@ -5,6 +5,7 @@ import type { HistoryAct, HistoryChange, HistoryPage } from '../../api/history.t
 import { basePath, historyPath, sendAgainPath } from '../../api/paths.ts';
 import { option } from '../../base/command-help.ts';
 import { historyOutcomes } from '../../base/history-words.ts';
+import { onOneLine } from '../../base/terminal-text.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { flagsOf, parseFlags } from '../client/flags.ts';
@@ -76,8 +77,7 @@ function pageText({ entries, members, next, oldest }: HistoryPage): string {
       oldest === null ? 'The history is empty.' : `Nothing matches. The history begins on ${localSecond(oldest)}.`,
     );
   if (next !== null) lines.push(`There is more. For the next page, add: -before ${next}`);
-  // Messages and errors come from data and from receivers, and must not steer the terminal.
-  return lines.map((line) => `${line.replace(/\p{Cc}+/gu, ' ').trimEnd()}\n`).join('');
+  return lines.map((line) => `${onOneLine(line).trimEnd()}\n`).join('');
 }
 
 function changeLines(change: HistoryChange, members: HistoryPage['members']): readonly string[] {

@@ -1,6 +1,7 @@
 /** Formats log events as logfmt or JSON, in the same way as Kapacitor 1.5.4. Each line ends with a newline. */
 import { formatGoDuration } from '../../base/duration.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
+import { printable } from '../../base/terminal-text.ts';
 import type { LogEvent, LogValue } from './log-event.ts';
 
 export function logfmtLine(event: LogEvent): string {
@@ -58,7 +59,7 @@ export function localTime(timeMs: number): string {
 
 /** Values with spaces, `=`, quotes or control characters are quoted, so that each entry stays on one line. */
 function quoted(text: string): string {
-  return needsQuotes.test(text) ? JSON.stringify(text) : text;
+  return needsQuotes.test(text) ? printable(JSON.stringify(text)) : text;
 }
 
 const needsQuotes = /[\s"=\p{Cc}]/u;
