@@ -100,9 +100,3 @@ function alertsOf(topic: string, { events }: z.infer<typeof eventList>): readonl
     return level === 'OK' ? [] : [{ topic, id, level, message, since, task, delivery: 'unknown' as const }];
   });
 }
-
-export function firingKey({ topic, id }: Pick<FiringAlert, 'topic' | 'id'>): string {
-  return `${topic}\n${id}`;
-}
-
-export const severity = { INFO: 1, WARNING: 2, CRITICAL: 3 } as const;

@@ -2,8 +2,8 @@
  * Decides which of a cluster's alerts trigger a notification. It has no side effects. An alert qualifies when its level
  * rises to WARNING or CRITICAL, unless it is silenced. What a member lists the first time is not news.
  */
+import { firingKey, severity } from '../../member/api/firing-account.ts';
 import type { FiringAlert } from '../../member/api/firing.ts';
-import { firingKey, severity } from '../contract/firing.ts';
 
 export class AlertNews {
   /** The severity of each alert, by member. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { mergeFiring, withWorstLevels } from './firing.ts';
+import { mergeFiring } from '../../../member/api/firing-account.ts';
+import { withWorstLevels } from './firing.ts';
 
 test('a topic has the level of its worst open alert, even if the server lists a lower one', () => {
   const topics = [

@@ -1,7 +1,8 @@
 import type { ReactElement } from 'react';
+import type { Firing } from '../../../member/api/firing-account.ts';
 import { figure } from '../../state/selectors/words.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import { countLevels, type Firing } from './firing.ts';
+import { countLevels } from './firing.ts';
 
 export const firingLevels = ['CRITICAL', 'WARNING', 'INFO'] as const;
 

@@ -1,6 +1,7 @@
 /** InfluxData's Kapacitor reports no events. All that the window sees is how its list of open alerts changes. */
-import { firingKey, type MemberFiring } from '../../../electron/contract/firing.ts';
+import type { MemberFiring } from '../../../electron/contract/firing.ts';
 import type { LevelName } from '../../../electron/contract/state.ts';
+import { firingKey } from '../../../member/api/firing-account.ts';
 import type { FiringAlert } from '../../../member/api/firing.ts';
 
 export interface SeenLevel extends Pick<FiringAlert, 'topic' | 'id' | 'task' | 'message'> {

@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { readFiring, type MemberFiring } from '../../../electron/contract/firing.ts';
 import type { TopicOwners } from '../../../electron/contract/state.ts';
+import { mergeFiring, type Firing } from '../../../member/api/firing-account.ts';
 import { silencesPath } from '../../../member/api/paths.ts';
 import { silenceList } from '../../../member/api/silences.ts';
 import { ok } from '../../../member/base/result.ts';
@@ -9,7 +10,7 @@ import type { z } from 'zod';
 import { useAnswering } from '../api/use-live.ts';
 import { SharedSource, useValues } from '../api/use-source.ts';
 import { useHost, useIsPast, useLacks, useMemberNames } from '../app/lab-context.tsx';
-import { mergeFiring, withWorstLevels, type Firing } from './firing.ts';
+import { withWorstLevels } from './firing.ts';
 import { withSeenLevels, type SeenFiring } from './seen-levels.ts';
 
 export const firingLists = new SharedSource<SeenFiring>({

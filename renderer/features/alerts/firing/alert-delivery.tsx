@@ -1,8 +1,8 @@
 /** What has become of a firing alert's messages: as a whole, and at each handler. */
 import { Send, Snowflake } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { deliveryState, type Firing } from '../../../../member/api/firing-account.ts';
 import { forwardingKinds } from '../../../../member/api/history-text.ts';
-import { deliveryState, type Firing } from '../../../shared/alerts/firing.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';

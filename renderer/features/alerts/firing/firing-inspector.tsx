@@ -1,7 +1,7 @@
 /** Everything that is known about one firing alert. In a narrow window it is a drawer. */
 import { BellOff, Eraser, UserCheck, X } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { Firing } from '../../../shared/alerts/firing.ts';
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
 import { counted, dayAndTime, numberOf } from '../../../state/selectors/words.ts';

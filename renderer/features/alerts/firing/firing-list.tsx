@@ -1,6 +1,6 @@
 import { ArrowUp, ChevronDown, ChevronRight, SquareCheck } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
-import type { Firing } from '../../../shared/alerts/firing.ts';
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { mergeFiring } from '../../../shared/alerts/firing.ts';
-import { filterFiring, firingRows, inHeldOrder, noFilter, searchTexts } from './firing-rows.ts';
+import { mergeFiring, filterFiring, noFilter, searchTexts } from '../../../../member/api/firing-account.ts';
+import { firingRows, inHeldOrder } from './firing-rows.ts';
 
 const alert = (id: string, level: string, part = {}) => ({
   topic: 'cpu',

@@ -1,49 +1,6 @@
-/** Filters and groups the firing alerts. This module has no side effects. */
+/** Groups the firing alerts. This module has no side effects. */
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
-import type { AlertState, Firing, FiringLevel } from '../../../shared/alerts/firing.ts';
-
-export const stateFilters = {
-  failing: ({ delivery }: Firing) => delivery === 'failing',
-  acknowledged: ({ acknowledgement }: Firing) => acknowledgement !== undefined,
-  silenced: ({ silence }: Firing) => silence !== undefined,
-  stale: ({ stale }: Firing) => stale === true,
-} satisfies Partial<Record<AlertState, unknown>>;
-
-export interface FiringFilter {
-  readonly level: FiringLevel | null;
-  readonly state: keyof typeof stateFilters | null;
-  /** Each word must occur in the alert's ID, message, topic, task or in one of its tags, written as `name=value`. */
-  readonly text: string;
-}
-
-export const noFilter: FiringFilter = { level: null, state: null, text: '' };
-
-/** The text in which each alert is searched. It is built once for each list, so that typing stays fast. */
-export function searchTexts(alerts: readonly Firing[], nameOf: (task: string) => string): ReadonlyMap<Firing, string> {
-  return new Map(
-    alerts.map((alert) => {
-      const { id, message, topic, task = '', tags = {} } = alert;
-      let text = `${id} ${message} ${topic} ${task} ${nameOf(task)}`;
-      for (const [name, value] of Object.entries(tags)) text += ` ${name}=${value}`;
-      return [alert, text.toLowerCase()];
-    }),
-  );
-}
-
-export function filterFiring(
-  texts: ReadonlyMap<Firing, string>,
-  { level, state, text }: FiringFilter,
-): readonly Firing[] {
-  const words = text
-    .toLowerCase()
-    .split(/\s+/)
-    .filter((word) => word !== '');
-  const found: Firing[] = [];
-  for (const [alert, own] of texts)
-    if ((level === null || alert.level === level) && (state === null || stateFilters[state](alert)))
-      if (words.every((word) => own.includes(word))) found.push(alert);
-  return found;
-}
 
 /** `task`, `topic`, `none`, or `tag:` and a tag's name. */
 export type Grouping = string;

@@ -1,7 +1,16 @@
 /** The alerts that are not OK at the moment, as the members list them. */
 import { CircleCheck, CircleHelp } from 'lucide-react';
 import { useCallback, useMemo, useState, type ReactElement } from 'react';
-import { countLevels, type Firing, type FiringLevel } from '../../../shared/alerts/firing.ts';
+import {
+  filterFiring,
+  noFilter,
+  searchTexts,
+  stateFilters,
+  type Firing,
+  type FiringLevel,
+  type FiringFilter,
+} from '../../../../member/api/firing-account.ts';
+import { countLevels } from '../../../shared/alerts/firing.ts';
 import { firingLevels } from '../../../shared/alerts/level-counts.tsx';
 import { firingLists, useAlertViewCounts, useFiring, type ClusterFiring } from '../../../shared/alerts/use-firing.ts';
 import { useCatalog } from '../../../shared/api/catalog.ts';
@@ -32,7 +41,6 @@ import { SearchField } from '../../../ui/search-field.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { FiringInspector } from './firing-inspector.tsx';
 import { FiringList, type Selection } from './firing-list.tsx';
-import { filterFiring, noFilter, searchTexts, stateFilters, type FiringFilter } from './firing-rows.ts';
 import { useAlertActions } from './use-alert-actions.tsx';
 
 const none: readonly Firing[] = [];

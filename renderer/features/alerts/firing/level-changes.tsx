@@ -1,6 +1,6 @@
 /** A firing alert's levels: the last hour as a bar, and the latest changes as a list. */
 import type { ReactElement } from 'react';
-import type { Firing } from '../../../shared/alerts/firing.ts';
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import { firingLists } from '../../../shared/alerts/use-firing.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';

@@ -1,6 +1,6 @@
 /** A firing alert's changes of level, and the stretches of time between them. This module has no side effects. */
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import type { HistoryChange } from '../../../../member/api/history.ts';
-import type { Firing } from '../../../shared/alerts/firing.ts';
 
 type Level = HistoryChange['level'];
 

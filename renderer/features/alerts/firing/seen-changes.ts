@@ -1,9 +1,9 @@
 /** Members before 0.3.0 keep no history. For them, the events that the app has seen stand in for it. */
 import { handlerResults } from '../../../../electron/contract/handler-results.ts';
 import type { AlertRecord } from '../../../../electron/contract/state.ts';
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import type { HandlerSpec } from '../../../../member/alerts/event.ts';
 import type { HandlerResult } from '../../../../member/api/history.ts';
-import type { Firing } from '../../../shared/alerts/firing.ts';
 import { contextOf, matcherOf } from '../../../shared/alerts/handler-match.ts';
 import { dropReasonText } from '../../../state/selectors/retries.ts';
 import type { Change } from './level-history.ts';

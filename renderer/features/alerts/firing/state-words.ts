@@ -12,9 +12,13 @@ import {
   UserX,
   type LucideIcon,
 } from 'lucide-react';
-import type { AlertState, Firing } from '../../../shared/alerts/firing.ts';
+import {
+  stateFilters,
+  stateText as stateInWords,
+  type AlertState,
+  type Firing,
+} from '../../../../member/api/firing-account.ts';
 import { age, coarseAge, dayAndTime, figure } from '../../../state/selectors/words.ts';
-import { stateFilters } from './firing-rows.ts';
 
 export const stateLooks: Readonly<Record<AlertState, readonly [icon: LucideIcon, ink: string]>> = {
   'given-up': [CircleX, 'font-[550] text-dead'],
@@ -33,22 +37,11 @@ export const stateLooks: Readonly<Record<AlertState, readonly [icon: LucideIcon,
 /** A time without its seconds. */
 export const minuteOf = (time: string, now: number): string => dayAndTime(Date.parse(time), now).slice(0, -3);
 
-export function stateText({ state, failure, silence, acknowledgement }: Firing, now: number): string {
-  if (state === 'given-up' && failure !== undefined) return `${failure.handler}: failed, no more retries`;
-  if (state === 'failing' && failure !== undefined)
-    return `${failure.handler}: retrying for ${coarseAge(now - Date.parse(failure.since))}`;
-  if (state === 'silenced' && silence !== undefined) return `Silenced until ${minuteOf(silence.until, now)}`;
-  if (state === 'acknowledged' && acknowledgement !== undefined)
-    return `Acknowledged by ${acknowledgement.author} at ${minuteOf(acknowledgement.time, now)}`;
-  const words: Partial<Record<AlertState, string>> = {
-    'no-owner': 'Waiting: no owner has it',
-    stale: 'Stale: nothing can end it',
-    'no-handler': 'No handler gets it',
-    forwarded: 'Passed on to another topic',
-    waiting: 'Being sent',
-    delivered: 'Delivered',
-  };
-  return words[state] ?? 'Delivery unknown';
+export function stateText(alert: Firing, now: number): string {
+  return stateInWords(alert, {
+    minute: (time) => minuteOf(time, now),
+    age: (time) => coarseAge(now - Date.parse(time)),
+  });
 }
 
 /** Such as `13 acknowledged, 1 silenced`. */

@@ -2,10 +2,10 @@
 import { CircleX, Eraser, Send, UserCheck } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import { acknowledgementsPath, sendAgainPath } from '../../../../member/api/paths.ts';
 import { acknowledgementList } from '../../../../member/api/silences.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
-import type { Firing } from '../../../shared/alerts/firing.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
 import { useHandlers } from '../../../shared/api/topics.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';

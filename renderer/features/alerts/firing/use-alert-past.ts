@@ -1,6 +1,6 @@
 /** What has happened to one firing alert, and the handlers of its topic. */
 import { useState } from 'react';
-import type { Firing } from '../../../shared/alerts/firing.ts';
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import { useHandlers, type TopicHandlers } from '../../../shared/api/topics.ts';
 import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
 import { useNow } from '../../../ui/use-now.ts';

@@ -2,9 +2,9 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import type { Match } from '../../../../member/alerts/silences/matching.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
-import type { Firing } from '../../../shared/alerts/firing.ts';
 import { useTabs } from '../../../shared/app/cluster-tabs.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { goTo, session, useSession } from '../../../shared/app/session.ts';

@@ -1,9 +1,9 @@
 /** The form that creates, changes or ends a silence. */
 import { BellOff, X } from 'lucide-react';
 import { useDeferredValue, useId, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import { silencesPath } from '../../../../member/api/paths.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
-import type { Firing } from '../../../shared/alerts/firing.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { isCancelled, useMemberApi, type ApiChange } from '../../../shared/api/member-api.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';

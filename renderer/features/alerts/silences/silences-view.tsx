@@ -1,9 +1,9 @@
 /** The cluster's silences. All members share them, so they are read from one. */
 import { BellOff, Plus } from 'lucide-react';
 import { useMemo, useRef, useState, type ReactElement } from 'react';
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import { tagTermsOf } from '../../../../member/alerts/silences/tag-terms.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
-import type { Firing } from '../../../shared/alerts/firing.ts';
 import { silenceLists, useAlertViewCounts, useFiring } from '../../../shared/alerts/use-firing.ts';
 import { nothingYet } from '../../../shared/api/poll.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';

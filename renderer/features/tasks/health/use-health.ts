@@ -1,8 +1,8 @@
 /** Gathers what the members say about each task, and diagnoses it. */
 import { useMemo } from 'react';
+import type { Firing } from '../../../../member/api/firing-account.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { belongsAt } from '../../../../member/base/placement.ts';
-import type { Firing } from '../../../shared/alerts/firing.ts';
 import { firingLists, useFiring } from '../../../shared/alerts/use-firing.ts';
 import { backlogReport, backlogRows } from '../../../shared/api/backlogs.ts';
 import { catalogs as catalogLists, useCatalogs, type Catalog } from '../../../shared/api/catalog.ts';
