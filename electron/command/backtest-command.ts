@@ -3,10 +3,10 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, extname, resolve } from 'node:path';
 import type { BacktestJob, HandlerFigures, ProjectJob, ScriptVersion } from '../../member/api/backtest.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { lengthText } from '../../member/base/duration.ts';
 import {
   emptyReport,
   incidentText,
-  lengthText,
   night,
   pageDifference,
   summarize,

@@ -1,5 +1,6 @@
 /** Sums up the changes of level in a backtest, for the command line and the window (backtest.md). */
 import type { BacktestNotice, LevelChange } from '../../member/api/backtest.ts';
+import { lengthText } from '../../member/base/duration.ts';
 
 export type Version = LevelChange['version'];
 export type PerVersion<T> = Readonly<Record<Version, T>>;
@@ -176,17 +177,6 @@ function grouped<K>(pages: readonly Page[], keyOf: (page: Page) => K): ReadonlyM
   const groups = new Map<K, Page[]>();
   for (const page of pages) if (groups.get(keyOf(page))?.push(page) === undefined) groups.set(keyOf(page), [page]);
   return groups;
-}
-
-/** A length of time in its one or two largest units, such as `3 min 20 s` or `31 h`. */
-export function lengthText(ms: number): string {
-  const seconds = Math.round(ms / 1_000);
-  if (seconds >= 36_000) return `${Math.round(seconds / 3_600)} h`;
-  const [large, small, unit, rest] =
-    seconds >= 3_600
-      ? [Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60, 'h', 'min']
-      : [Math.floor(seconds / 60), seconds % 60, 'min', 's'];
-  return large === 0 ? `${small} s` : `${large} ${unit}${small === 0 ? '' : ` ${small} ${rest}`}`;
 }
 
 export const timesText = (count: number): string => (count === 1 ? 'once' : `${count} times`);

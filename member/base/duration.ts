@@ -61,3 +61,14 @@ const longestTimerMs = 2_000_000_000;
 export function timerMs(ns: bigint): number {
   return Math.min(Math.ceil(Number(ns) / 1_000_000), longestTimerMs);
 }
+
+/** A length of time in its one or two largest units, such as `3 min 20 s` or `31 h`. */
+export function lengthText(ms: number): string {
+  const seconds = Math.round(ms / 1_000);
+  if (seconds >= 36_000) return `${Math.round(seconds / 3_600)} h`;
+  const [large, small, unit, rest] =
+    seconds >= 3_600
+      ? [Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60, 'h', 'min']
+      : [Math.floor(seconds / 60), seconds % 60, 'min', 's'];
+  return large === 0 ? `${small} s` : `${large} ${unit}${small === 0 ? '' : ` ${small} ${rest}`}`;
+}

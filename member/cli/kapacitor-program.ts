@@ -4,6 +4,7 @@ import { versionLine } from '../base/version.ts';
 import type { Command } from './client/context.ts';
 import { helpOf, type Program } from './client/program.ts';
 import { ack, clear } from './kapacitor-commands/alerts.ts';
+import { firing } from './kapacitor-commands/firing.ts';
 import { history, sendAgain } from './kapacitor-commands/history.ts';
 import { define, defineTemplate, defineTopicHandler } from './kapacitor-commands/define.ts';
 import { deleteCommand } from './kapacitor-commands/delete.ts';
@@ -41,6 +42,7 @@ export const kapacitor: Program = {
     'show-topic': showTopic,
     list,
     delete: deleteCommand,
+    firing,
     silence,
     ack,
     clear,

@@ -29,6 +29,8 @@ export interface Call {
   readonly query?: Query;
   /** The request body. Properties that are undefined are not sent. */
   readonly json?: unknown;
+  /** The call fails if the server is silent for this long. Without it, the call waits for ever. */
+  readonly timeoutMs?: number | undefined;
 }
 
 export interface Reply {
@@ -104,10 +106,11 @@ export class Connection {
     const auth = username === '' ? undefined : `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
     const isSecure = url.protocol === 'https:';
     const tls = isSecure ? systemAuthorities.addedTo({ rejectUnauthorized: !this.#options.skipVerify }) : {};
-    const options = { method: call.method, headers, auth, signal, ...tls };
+    const options = { method: call.method, headers, auth, signal, timeout: call.timeoutMs, ...tls };
     const send = isSecure ? httpsRequest : httpRequest;
     return new Promise((resolve, reject) => {
       const request = send(url, options, resolve);
+      if (call.timeoutMs) request.on('timeout', () => request.destroy(new Error('it has not answered in time')));
       request.on('error', (error) => {
         if (signal?.aborted !== true)
           reject(failed(`cannot reach ${this.#url.protocol}//${this.#url.host}: ${reason(error, isSecure)}`));

@@ -11,7 +11,8 @@ type Width = number | ((heading: string, values: readonly string[]) => number);
 
 /** Makes a column wide enough for its heading plus one space, and for its longest value plus `gap` spaces. */
 export function fitted({ gap = 1, atLeast = 0 } = {}): Width {
-  return (heading, values) => Math.max(atLeast, lengthOf(heading) + 1, ...values.map((text) => lengthOf(text) + gap));
+  return (heading, values) =>
+    values.reduce((most, text) => Math.max(most, lengthOf(text) + gap), Math.max(atLeast, lengthOf(heading) + 1));
 }
 
 /** Formats a table. `columns` maps each heading to its width. The last column is not padded, so its width is 0. */

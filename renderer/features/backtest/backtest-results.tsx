@@ -1,7 +1,6 @@
 import { useMemo, useState, type ReactElement } from 'react';
 import {
   dayStart,
-  lengthText,
   summarize,
   type BacktestSummary,
   type Figures,
@@ -18,6 +17,7 @@ import { BacktestFacts } from './backtest-facts.tsx';
 import { momentText, story } from './backtest-words.ts';
 import { DayBars } from './day-bars.tsx';
 import { IncidentList } from './incident-list.tsx';
+import { lengthText } from '../../../member/base/duration.ts';
 
 interface BacktestResultsProps {
   readonly run: BacktestRun;

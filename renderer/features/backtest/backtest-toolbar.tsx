@@ -1,6 +1,5 @@
 import { ChevronDown, Database } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import { lengthText } from '../../../electron/contract/backtest-summary.ts';
 import { useTabsState } from '../../shared/app/cluster-tabs.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import {
@@ -17,6 +16,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import type { Subject } from './use-subjects.ts';
+import { lengthText } from '../../../member/base/duration.ts';
 
 const ranges = [1, 24, 7 * 24, 14 * 24, 30 * 24, 90 * 24];
 

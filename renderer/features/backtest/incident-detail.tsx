@@ -1,8 +1,9 @@
 import { ListChecks, ZoomOut } from 'lucide-react';
 import { useState, type PointerEvent, type ReactElement } from 'react';
-import { criticalMs, lengthText, timesText, type Incident } from '../../../electron/contract/backtest-summary.ts';
+import { criticalMs, timesText, type Incident } from '../../../electron/contract/backtest-summary.ts';
 import type { BacktestJob } from '../../../member/api/backtest.ts';
 import { ok } from '../../../member/base/result.ts';
+import { lengthText } from '../../../member/base/duration.ts';
 import { useIsLab } from '../../shared/app/lab-context.tsx';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { SaveTestDialog } from '../../shared/try/save-test-dialog.tsx';

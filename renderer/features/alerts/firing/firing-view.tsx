@@ -17,7 +17,7 @@ import { useCatalog } from '../../../shared/api/catalog.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
-import { useCanChange } from '../../../shared/app/lab-context.tsx';
+import { useAddress, useCanChange } from '../../../shared/app/lab-context.tsx';
 import {
   Choice,
   countedSegment,
@@ -29,7 +29,7 @@ import {
 } from '../../../shared/screen/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { factsOf, isFromChronograf } from '../../../shared/tasks/task-facts.ts';
-import { showTopicCommand } from '../../../state/selectors/commands.ts';
+import { kapacitorCommand, showTopicCommand } from '../../../state/selectors/commands.ts';
 import { counted, figure, listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Kbd } from '../../../ui/chip.tsx';
@@ -217,6 +217,7 @@ function FiringBody({
 }: FiringBodyProps): ReactElement {
   const { isNarrow } = useFrame();
   const members = [...lists.keys()];
+  const address = useAddress(members[0] ?? null);
   // Only its script knows the name of a rule that Chronograf has made.
   const catalog = useCatalog(tasks.some(isFromChronograf) ? (members[0] ?? null) : null);
   const rules = useMemo(
@@ -257,7 +258,9 @@ function FiringBody({
             actions={actions}
           />
         )}
-        <OfferCommand line={alert === undefined ? 'kapacitor list topics' : showTopicCommand(alert.topic)} />
+        <OfferCommand
+          line={hasStates ? kapacitorCommand(address, 'firing') : showTopicCommand(alert?.topic ?? 'TOPIC')}
+        />
         {actions !== null && !isNarrow && (
           <Foot>
             <Kbd>A</Kbd> acknowledge <Kbd>S</Kbd> silence <Kbd>Space</Kbd> select
