@@ -1,4 +1,5 @@
 /** The history in words, for the command and the window. */
+import { lengthText } from '../base/duration.ts';
 import { personText } from '../base/history-words.ts';
 import type { HandlerResult, HistoryAct, HistoryChange } from './history.ts';
 
@@ -38,6 +39,11 @@ export function remarksOn({ outcome, repeats, 'held-repeats': held }: HistoryCha
     ...(repeats > 0 ? [times(repeats)] : []),
     ...(held > 0 ? [`${times(held)} held back`] : []),
   ];
+}
+
+/** Like `after 12 min`, for a recovery. Empty for any other change. */
+export function lastedText({ 'duration-ms': ms }: HistoryChange): string {
+  return ms === undefined ? '' : `after ${lengthText(ms)}`;
 }
 
 /** Like `ada ended the silence af07c40ef749`. It does not name the alert, or what the silence matches. */

@@ -40,6 +40,8 @@ const change = z.object({
   level,
   'previous-level': level,
   message: z.string(),
+  /** For a recovery, how long the alert had been open. Missing if 0.3.0 has recorded it. */
+  'duration-ms': z.number().optional(),
   /** Set if this member keeps the alert for itself, as with an inline handler. */
   member: z.string().optional(),
   /** The worst among the handlers. */

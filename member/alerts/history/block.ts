@@ -26,6 +26,8 @@ type StoredChange = readonly [
   handlerCount: number,
   results: readonly StoredResult[],
   counts: readonly RepeatCount[],
+  /** Missing in the blocks of 0.3.0. */
+  ...added: [] | [lastedMs: number | null],
 ];
 
 type StoredResult = readonly [
@@ -66,7 +68,7 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
       const [timeNs, member] = [change.timeNs === placeNs ? '' : change.timeNs, numberOf(change.member)];
       const results = change.results.map((result) => storedResult(ms, result));
       // oxfmt-ignore
-      return [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts];
+      return [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts, change.lastedMs ?? null];
     });
   return { members, changes, acts: notes.filter((note) => note.kind !== 'change') };
 }
@@ -74,7 +76,7 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
 export function fromStoredBlock({ members, changes, acts }: StoredBlock): readonly Note[] {
   const changeOf = (stored: StoredChange): Change => {
     // oxfmt-ignore
-    const [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts] = stored;
+    const [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts, lastedMs = null] = stored;
     return {
       kind: 'change',
       ms,
@@ -87,6 +89,7 @@ export function fromStoredBlock({ members, changes, acts }: StoredBlock): readon
       placeNs,
       timeNs: timeNs || placeNs,
       message,
+      lastedMs,
       member: members[member] ?? '',
       isHeld,
       handlerCount,

@@ -44,6 +44,7 @@ const change = message<Omit<Change, 'kind'>>({
   handlerCount: [14, count],
   results: [15, list(result)],
   counts: [16, added(list(repeatCount))],
+  lastedMs: [30, added(nullable(number))],
 });
 const act = message<Omit<Act, 'kind'>>({
   ms: [2, number],

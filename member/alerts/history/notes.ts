@@ -10,7 +10,7 @@ export type Note = Change | Act;
 
 export type Change = {
   readonly kind: 'change';
-  /** When the member got the change, by its wall clock. */
+  /** When the member got the change, by its wall clock. If the change had waited for an owner, when it was published. */
   readonly ms: number;
   readonly topic: string;
   readonly event: string;
@@ -21,6 +21,8 @@ export type Change = {
   readonly placeNs: string;
   readonly timeNs: string;
   readonly message: string;
+  /** For a recovery, how long the alert had been open. 0.3.0 doesn't say. */
+  readonly lastedMs?: number | null;
   /** Empty, unless this member keeps the alert for itself. */
   readonly member: string;
   /** A level that is held back and sent later is two changes, each at its own time. */
@@ -103,6 +105,7 @@ export function mergeChanges(a: Change, b: Change): Change {
   return {
     ...a,
     ms: Math.min(a.ms, b.ms),
+    lastedMs: a.lastedMs ?? b.lastedMs ?? null,
     handlerCount: Math.max(a.handlerCount, b.handlerCount),
     results: results.sort((x, y) => x.ms - y.ms),
     ...(counts.size > 0 && { counts: [...counts.values()] }),

@@ -186,9 +186,17 @@ export function changeOf(
     placeNs: publication.placeNs.toString(),
     timeNs: publication.timeNs.toString(),
     message: publication.message.slice(0, mostCharacters),
+    lastedMs: publication.level === 'OK' && previous !== 'OK' ? lastedMs(publication, sinceWallMs) : null,
     member: isShared ? '' : options.self,
     isHeld,
     handlerCount,
     results,
   };
+}
+
+/** A cleared alert has no data that ends it, so it has lasted until now. Null if its node doesn't know when it began. */
+function lastedMs({ timeNs, durationNs, isCleared, kind }: Publication, wallMs: number): number | null {
+  if (kind === 'summary' || durationNs < 0n || durationNs > timeNs) return null;
+  const ms = Number(durationNs / 1_000_000n);
+  return isCleared ? ms + Math.max(0, Math.floor(wallMs) - Number(timeNs / 1_000_000n)) : ms;
 }

@@ -1,6 +1,6 @@
 /** `history`, which prints what became of alerts, and `send-again`. */
 import { tagTermsOf } from '../../alerts/silences/tag-terms.ts';
-import { actText, remarksOn, resultText } from '../../api/history-text.ts';
+import { actText, lastedText, remarksOn, resultText } from '../../api/history-text.ts';
 import type { HistoryAct, HistoryChange, HistoryPage } from '../../api/history.ts';
 import { basePath, historyPath, sendAgainPath } from '../../api/paths.ts';
 import { option } from '../../base/command-help.ts';
@@ -88,7 +88,8 @@ function changeLines(change: HistoryChange, members: HistoryPage['members']): re
     const when = isTry ? ` (${localSecond(result.time)}, through ${members[result.member] ?? result.member})` : '';
     return `${result.handler.padEnd(width)}  ${resultText(result)}${when}`;
   });
-  const head = `${localSecond(time)}  ${level.padEnd(8)}  ${topic}  ${id}  ${message}`;
+  const lasted = lastedText(change);
+  const head = `${localSecond(time)}  ${level.padEnd(8)}  ${topic}  ${id}  ${message}${lasted && `  (${lasted})`}`;
   return [head, ...[...results, ...remarksOn(change)].map((line) => `    ${line}`)];
 }
 

@@ -34,6 +34,7 @@ export function entryOf(note: Note): HistoryEntry {
     level,
     'previous-level': previous,
     message,
+    ...(typeof note.lastedMs === 'number' && { 'duration-ms': note.lastedMs }),
     ...(member !== '' && { member }),
     outcome: worstOutcome(note),
     handlers: shownResults(note).map(resultOf),

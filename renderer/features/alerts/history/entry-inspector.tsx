@@ -3,6 +3,7 @@ import { Filter, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { actText, remarksOn } from '../../../../member/api/history-text.ts';
 import type { HistoryAct, HistoryChange, HistoryPage } from '../../../../member/api/history.ts';
+import { lengthText } from '../../../../member/base/duration.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useIsPast, useLacks } from '../../../shared/app/lab-context.tsx';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
@@ -96,6 +97,12 @@ function ChangeDetails({ entry, nameOf, now }: DetailsProps<HistoryChange>): Rea
           <dd className="num">{areOriginals ? 'unknown' : `from ${timeText(entry['event-time'], now)}`}</dd>
           <dt>Before</dt>
           <dd>{entry['previous-level']}</dd>
+          {entry['duration-ms'] !== undefined && (
+            <>
+              <dt>Lasted</dt>
+              <dd className="num">{lengthText(entry['duration-ms'])}</dd>
+            </>
+          )}
         </AlertFacts>
       </Section>
     </>

@@ -1,7 +1,7 @@
 /** The one list of History, with the details of the chosen row beside it. */
 import { Route, UserRound } from 'lucide-react';
 import { useRef, useState, type ReactElement, type ReactNode } from 'react';
-import { actText } from '../../../../member/api/history-text.ts';
+import { actText, lastedText } from '../../../../member/api/history-text.ts';
 import type { HistoryPage } from '../../../../member/api/history.ts';
 import { useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../../shared/app/session.ts';
@@ -88,7 +88,7 @@ function Cells({ row }: { readonly row: HistoryRow }): ReactElement {
     entry === null
       ? [id, topic]
       : entry.kind === 'change'
-        ? [id, `${topic} · ${entry.message}`]
+        ? [id, [lastedText(entry) && `OK ${lastedText(entry)}`, topic, entry.message].filter(Boolean).join(' · ')]
         : [actSubject(entry), entry.reason];
   return (
     <>
