@@ -245,6 +245,8 @@ export interface EventCopy {
   /** The topic's owners, as the publisher knew them. An owner's position in this list is its rank. */
   readonly owners: readonly MemberId[];
   readonly ownersVersion: number;
+  /** When it was first published, if that was long before an owner got this copy. Only the history uses it. */
+  readonly happenedWallMs?: number | null;
 }
 
 export interface OutboxEntry extends EventCopy {

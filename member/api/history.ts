@@ -33,7 +33,7 @@ const change = z.object({
   kind: z.literal('change'),
   /** The same in every response, and unique but for rare collisions. */
   key: z.string(),
-  /** When the members got the change, by their clock. `event-time` is the time of its data. */
+  /** When the change happened, by the members' clock, even if it was delivered later. `event-time` is the time of its data. */
   time: z.string(),
   'event-time': z.string(),
   ...alert,

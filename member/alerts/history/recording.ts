@@ -10,6 +10,7 @@ import { previousLevelOf } from '../ownership/verdict.ts';
 import type { Level, Publication } from '../publication.ts';
 import type { AlertsState } from '../state.ts';
 import { shownState } from '../topics/seen.ts';
+import { happenedMs } from './dating.ts';
 import { writeNote } from './keeping.ts';
 import { isAlike, type Change, type HandlerResult, type Hold } from './notes.ts';
 
@@ -41,7 +42,7 @@ export function occasionOf(
   return {
     publication,
     previousLevel: previousLevel ?? (pending === null ? 'OK' : previousLevelOf(state, pending)),
-    sinceWallMs,
+    sinceWallMs: pending === null ? sinceWallMs : happenedMs(pending),
     isShared: pending !== null,
     handlerCount: pending?.deliveries.length ?? handlersOf(state, publication).length,
     isResent,

@@ -5,6 +5,7 @@
 import type { StepContext } from '../context.ts';
 import { unqueue } from '../delivery/finishing.ts';
 import { eventRef } from '../event-key.ts';
+import { happenedMs } from '../history/dating.ts';
 import { record } from '../history/recording.ts';
 import { countEvent } from '../peers/batching.ts';
 import type { Completion, OwnSend, WireRegister } from '../peers/messages.ts';
@@ -39,7 +40,7 @@ export function complete(context: StepContext, pending: Pending): void {
   const outcome = outcomeOf(state, pending);
   if (outcome === 'handled') noteSend(state, pending);
   if (outcome === 'handled' && pending.deliveries.length === 0) {
-    const about = { publication, previousLevel: previousLevelOf(state, pending), sinceWallMs: pending.receivedWallMs };
+    const about = { publication, previousLevel: previousLevelOf(state, pending), sinceWallMs: happenedMs(pending) };
     record(context, { ...about, isShared: true, handlerCount: 0 }, []);
   }
   const own = ownSendOf(state, pending);

@@ -6,6 +6,7 @@ import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
 import { eventRef } from '../event-key.ts';
+import { datedCopy } from '../history/dating.ts';
 import { isKnownDead, possibleHolders } from '../peers/peers.ts';
 import { acknowledged, hasRoom, nextOwn, noteHeldBy } from '../publishing/outbox.ts';
 import type { AlertsState, AskReason, EventCopy, Pending } from '../state.ts';
@@ -66,7 +67,7 @@ export function receiveOwn(context: StepContext): boolean {
   const { self } = state.options;
   const first = nextOwn(state);
   for (let entry = first; entry !== undefined; entry = nextOwn(state)) {
-    receiveCopy(context, entry, self, state.wallMs - ageMs(state, entry.publishedWallMs));
+    receiveCopy(context, datedCopy(state, entry), self, state.wallMs - ageMs(state, entry.publishedWallMs));
     acknowledged(state, out, self, [entry.sequence]);
   }
   return first !== undefined;

@@ -37,6 +37,7 @@ export function newPending(
     trail: copy.trail,
     owners: copy.owners,
     ownersVersion: copy.ownersVersion,
+    happenedWallMs: copy.happenedWallMs ?? null,
     ref: eventRef(copy.key, copy.publication),
     source: sourceOf(copy.publication),
     union,

@@ -122,6 +122,7 @@ const copy = message<PublicationCopy>({
   cause: [7, cause],
   corrects: [8, added(nullable(level))],
   only: [9, added(nullable(text))],
+  happenedWallMs: [30, added(nullable(number))],
 });
 
 const held = added(

@@ -34,6 +34,8 @@ export type PublicationCopy = {
   /** See `Trail`. */
   readonly corrects?: Level | null;
   readonly only?: string | null;
+  /** See `EventCopy`. */
+  readonly happenedWallMs?: number | null;
   /** Owners by rank, as known to the publisher when it published the event (rule D20). */
   readonly owners: readonly MemberId[];
   readonly ownersVersion: number;

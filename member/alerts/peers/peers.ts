@@ -6,6 +6,7 @@ import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { MemberStatus } from '../../base/observation.ts';
 import { ageMs } from '../age.ts';
+import { datedCopy } from '../history/dating.ts';
 import type { AlertsOutput } from '../alerts-io.ts';
 import { noteBytes, type Note } from '../history/notes.ts';
 import type { Outgoing } from '../outgoing.ts';
@@ -197,7 +198,7 @@ function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
     const entry = state.outbox.get(sequence);
     if (entry === undefined || !entry.unacknowledged.has(peer.id)) continue;
     sequences.push(sequence);
-    copies.push(toWireCopy(entry));
+    copies.push(toWireCopy(datedCopy(state, entry)));
     oldestMs = Math.max(oldestMs, ageMs(state, entry.publishedWallMs));
   }
   if (copies.length === 0) return;

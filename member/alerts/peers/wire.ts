@@ -109,7 +109,8 @@ function kindOf(wire: WirePublication, trail: Trail | undefined): EventKind {
   return wire.isSilent === true && wire.level !== 'OK' ? 'carried' : 'unplaced';
 }
 
-export function toWireCopy({ key, trail, owners, ownersVersion, publication }: EventCopy): PublicationCopy {
+export function toWireCopy(given: EventCopy): PublicationCopy {
+  const { key, trail, owners, ownersVersion, publication, happenedWallMs = null } = given;
   const { ordinal, via, cause, corrects = null, only } = trail;
   const copy = {
     key,
@@ -120,6 +121,7 @@ export function toWireCopy({ key, trail, owners, ownersVersion, publication }: E
     owners,
     ownersVersion,
     publication: toWirePublication(publication),
+    ...(happenedWallMs !== null && { happenedWallMs }),
   };
   return only === undefined ? copy : { ...copy, only };
 }
@@ -128,7 +130,8 @@ export function fromWireCopy(wire: PublicationCopy): EventCopy {
   const { key, ordinal, via, cause, corrects = null, only = null, owners, ownersVersion, publication } = wire;
   const trail =
     corrects === null ? { ordinal, via, cause } : { ordinal, via, cause, corrects, ...(only !== null && { only }) };
-  return { key, trail, owners, ownersVersion, publication: fromWirePublication(publication, trail) };
+  const copy = { key, trail, owners, ownersVersion, publication: fromWirePublication(publication, trail) };
+  return typeof wire.happenedWallMs === 'number' ? { ...copy, happenedWallMs: wire.happenedWallMs } : copy;
 }
 
 export function toWireHeld({ publication, origin, isSilenced, heldWallMs }: Held): WireHeld {

@@ -6,6 +6,7 @@ import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../age.ts';
 import { eventFacts, eventKey, eventRef, twinKey } from '../event-key.ts';
+import { happenedMs } from '../history/dating.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { ownersIn } from '../ownership/owners.ts';
 import { countEvent } from '../peers/batching.ts';
@@ -67,13 +68,14 @@ export function shareCopy(state: AlertsState, out: Outgoing, pending: Pending, o
   const targets = owners.filter((id) => state.outboxKeys.get(pending.key)?.unacknowledged.has(id) !== true);
   // The copy must look old, so that its receivers ask before they send it (rule D19).
   const publishedWallMs = state.wallMs - 2 * state.view.delayPerMemberMs;
-  if (targets.length > 0) addEntry(state, out, pending, { targets, publishedWallMs, isStored: false });
+  const copy = { ...pending, happenedWallMs: happenedMs(pending) };
+  if (targets.length > 0) addEntry(state, out, copy, { targets, publishedWallMs, isStored: false });
 }
 
 function addEntry(
   state: AlertsState,
   out: Outgoing,
-  { key, trail, publication, owners, ownersVersion }: EventCopy,
+  { key, trail, publication, owners, ownersVersion, happenedWallMs = null }: EventCopy,
   {
     targets,
     publishedWallMs,
@@ -87,6 +89,7 @@ function addEntry(
     publication,
     owners,
     ownersVersion,
+    happenedWallMs,
     unacknowledged: new Set(targets),
     publishedWallMs,
     isStored,
