@@ -11,4 +11,5 @@ export const silencesPath = '/alerts/silences';
 export const acknowledgementsPath = '/alerts/acknowledgements';
 export const loginPath = '/login';
 export const historyPath = '/alerts/history';
+export const summaryPath = '/alerts/history/summary';
 export const sendAgainPath = '/alerts/send-again';

@@ -25,6 +25,9 @@ export const historyActs = [
 
 export const historyPageSize = 100;
 
+/** An alert flaps if this many of its incidents begin within an hour. */
+export const flappingIncidents = 4;
+
 /** Like `ada`, or `ada (Ada L.)` if the login has also given another name. */
 export function personText({ login, author }: { readonly login: string; readonly author: string }): string {
   return login === '' || author === '' || login === author ? login || author : `${login} (${author})`;

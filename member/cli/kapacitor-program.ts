@@ -15,6 +15,7 @@ import { replay, replayLive } from './kapacitor-commands/replay.ts';
 import { backup, level, serviceTests, stats, vars } from './kapacitor-commands/server.ts';
 import { show, showTemplate, showTopic, showTopicHandler } from './kapacitor-commands/show.ts';
 import { silence } from './kapacitor-commands/silence.ts';
+import { summary } from './kapacitor-commands/summary.ts';
 import { disable, enable, reload } from './kapacitor-commands/status.ts';
 
 const versionCommand: Command = {
@@ -47,6 +48,7 @@ export const kapacitor: Program = {
     ack,
     clear,
     history,
+    summary,
     'send-again': sendAgain,
     record,
     replay,

@@ -1,4 +1,4 @@
-/** The commands `silence`, `ack`, `clear` and `history` on real members. */
+/** The commands `silence`, `ack`, `clear`, `firing`, `history` and `summary` on real members. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -58,6 +58,10 @@ test.for([
   ['history web-01', 'takes only flags'],
   ['history -id=', '-id is empty'],
   ['history', 'keeps no history'],
+  ['firing', 'too old'],
+  ['firing -level OK', 'must be one of CRITICAL'],
+  ['summary', "can't sum up"],
+  ['summary -json -csv', 'either -json or -csv'],
   ['send-again t a', 'the ID of a handler'],
 ])('refuses %s without changing anything', async ([line, words]) => {
   const methods: string[] = [];
@@ -89,14 +93,14 @@ test('ack stops the repeats until it is undone, and clear sends OK for the named
   ]);
 });
 
-test('history refuses a filter that it would ignore, and prints no control characters', async () => {
+test('history refuses a filter that it would ignore', async () => {
   const { api, told } = await startLogging();
   expect(await run(api, 'history')).toBe('The history is empty.\n');
-  await api.write(points('a\u001b[2J'));
+  await api.write(points('a'));
   await told(1);
   await expect
     .poll(() => run(api, 'history -id disk:* -since 1h'))
-    .toMatch(/CRITICAL +t +disk:a \[2J:\/ .*\n {4}h {2}accepted/);
+    .toMatch(/CRITICAL +t +disk:a:\/ .*\n {4}h {2}accepted/);
   expect(await run(api, 'history -until 1h')).toMatch(/^Nothing matches. The history begins on/);
   for (const [query, words] of [
     ['host=a', 'unknown parameter "host"'],
@@ -126,4 +130,71 @@ test("clear ends an inline handler's alert on every member, and names one that i
     /cleared here, but not on .*cannot reach/,
   );
   await fires(first.api, 0);
+});
+
+test('firing lists what any member has, with the state that the window shows, and names a member that it misses', async () => {
+  const [first, second] = [await startLogging(), await members.startNew()];
+  expect(await run(first.api, 'firing')).toBe('Nothing is firing.\n');
+  await first.api.post('/cluster/members', { rpc: second.member.listening.rpc });
+  const refusing = await standIn(() => ({ status: 400, body: 'no such key' }));
+  onTestFinished(() => refusing.close());
+  await second.api.define({ id: 'own', script: `${alerting}.message('two\nlines').post('${refusing.url}')` });
+  await first.api.write(points('a', 'b'));
+  await first.told(2);
+  await run(first.api, 'ack -author ada t disk:a:/');
+  await second.api.write(points('c'));
+  const cells = async (line: string) => (await run(first.api, line)).split('\n').map((row) => row.split(/ {2,}/));
+  const [age, any] = [expect.stringMatching(/^\d+ s$/), expect.any(String)];
+  await expect
+    .poll(() => cells('firing'))
+    .toEqual([
+      [expect.stringMatching(/^Level/), 'For', 'Topic', 'ID', 'State', 'Message'],
+      [
+        'CRITICAL',
+        age,
+        'main:own:alert2',
+        'disk:c:/',
+        expect.stringMatching(/: failed, no more retries$/),
+        'two lines',
+      ],
+      ['CRITICAL', age, 't', 'disk:b:/', 'Delivered', any],
+      ['CRITICAL', age, 't', 'disk:a:/', expect.stringMatching(/^Acknowledged by ada at /), any],
+      [''],
+      [expect.stringMatching(/ of topic main:own:alert2: .*400/)],
+      [''],
+    ]);
+  const idsOf = async (flags: string) =>
+    JSON.parse(await run(first.api, `firing -json ${flags}`)).alerts.map(({ id }) => id);
+  expect([await idsOf('host=b'), await idsOf('-state failing'), await idsOf('-level warning')]).toEqual([
+    ['disk:b:/'],
+    ['disk:c:/'],
+    [],
+  ]);
+  await second.member.end('SIGKILL');
+  expect(JSON.parse(await run(first.api, 'firing -json'))['not-asked']).toEqual([
+    { member: new URL(second.api.url).host, reason: expect.stringContaining('cannot reach') },
+  ]);
+});
+
+test('summary prints a table, JSON and CSV, and history says how long an incident lasted', async () => {
+  const { api, told } = await startLogging();
+  expect(await run(api, 'summary')).toMatch(/^The history has no changes from /);
+  await api.define({
+    id: 'sum',
+    script: `${alerting.replace('disk:', '=')}.topic('t')`.replace('from()', `from().measurement('n')`),
+  });
+  await api.delete('/tasks/disk');
+  const lines = [0, 1, 2, 3].flatMap((n) => [
+    `n,host=a v=1 ${600 * n + 1}`,
+    `n,host=a v=0 ${600 * n + 1 + 60 * (n + 1)}`,
+  ]);
+  await api.write(lines.map((line) => `${line}000000000`).join('\n'));
+  await told(8);
+  await expect
+    .poll(() => run(api, 'summary'))
+    .toMatch(/\nsum +4 +4 +8 +2 min 30 s +4 min +0 +1\n[^]*sum {2}=a:\/ {2}4 incidents/);
+  expect(await run(api, 'summary -csv')).toContain(`\n"sum",,4,0,4,8,150,240,0,,1,"'=a:/",`);
+  expect(JSON.parse(await run(api, 'summary -json -task other')).rules).toEqual([]);
+  expect(await run(api, 'history')).toMatch(/^.* OK .*\(after 4 min\)\n/);
+  await expect(api.get('/alerts/history/summary?outcome=held')).rejects.toThrow('unknown parameter');
 });

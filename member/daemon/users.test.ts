@@ -26,6 +26,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/alerts/acknowledgements/': 'api',
   '/kapacitor/v1/alerts/firing': 'api',
   '/kapacitor/v1/alerts/history': 'api',
+  '/kapacitor/v1/alerts/history/summary': 'api',
   '/kapacitor/v1/alerts/send-again': 'api',
   '/kapacitor/v1/alerts/silences': 'api',
   '/kapacitor/v1/alerts/silences/': 'api',
@@ -87,7 +88,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
 };
 
 const reading = [
-  ...['firing', 'history', 'silences', 'topics', 'topics/'].map((path) => `alerts/${path}`),
+  ...['firing', 'history', 'history/summary', 'silences', 'topics', 'topics/'].map((path) => `alerts/${path}`),
   ...['', '/loaded', '/observations', '/topics', '/traffic'].map((path) => `cluster${path}`),
   'debug/vars',
   'tasks',

@@ -4,7 +4,9 @@ import type { HostState } from '../../electron/contract/state.ts';
 import { compileMatch } from '../../member/alerts/silences/matching.ts';
 import { readTagTerms } from '../../member/alerts/silences/tag-terms.ts';
 import type { FiringAlert } from '../../member/api/firing.ts';
+import type { HistorySummary } from '../../member/api/history-summary.ts';
 import type { HistoryChange, HistoryPage } from '../../member/api/history.ts';
+import { grouped } from '../../member/base/grouped.ts';
 import type { FakeAnswers } from './fake-api.ts';
 
 export function fakeFiring(state: HostState): FakeAnswers {
@@ -28,6 +30,7 @@ export function fakeFiring(state: HostState): FakeAnswers {
   return {
     'GET /alerts/firing': () => ({ alerts: firing() }),
     'GET /alerts/history': ({ query }) => history(state, query),
+    'GET /alerts/history/summary': ({ query }) => summary(history(state, query)),
     'POST /alerts/send-again': () => undefined,
     'GET /alerts/silences': () => ({ silences: [], warnings: [] }),
   };
@@ -71,4 +74,22 @@ function history({ alerts, members }: HostState, query: URLSearchParams): Histor
     members: Object.fromEntries(members.map((member) => [member.id ?? member.name, member.api])),
     'not-asked': [],
   };
+}
+
+/** It counts incidents and pages, and knows no durations. */
+function summary({ entries, members, oldest }: HistoryPage): HistorySummary {
+  const changes = entries.filter((entry) => entry.kind === 'change');
+  const rules = Array.from(
+    grouped(changes, ({ task }) => task),
+    ([task, own]) => {
+      const incidents = own.filter((one) => one['previous-level'] === 'OK' && one.level !== 'OK').length;
+      const sent = own.filter(({ outcome }) => outcome === 'accepted');
+      const pages = sent.filter(({ level }) => level === 'CRITICAL').length;
+      const unknown = { 'median-ms': null, 'longest-ms': null, 'median-acknowledge-ms': null };
+      const none = { acknowledged: 0, flapping: 0, 'flapping-alerts': [] };
+      return { task, topic: '', incidents, open: incidents, pages, sent: sent.length, ...unknown, ...none };
+    },
+  );
+  const since = oldest ?? new Date(0).toISOString();
+  return { since, until: changes[0]?.time ?? since, rules, members, 'not-asked': [] };
 }

@@ -74,6 +74,13 @@ export class HistoryLog {
     return this.#nextBlock;
   }
 
+  /** Once the log is full, its oldest blocks make room. It then has all notes only from this time on. Null before that. */
+  get keptFromMs(): number | null {
+    const [oldest] = this.#blocks;
+    const largest = this.#blocks.reduce((most, { bytes }) => Math.max(most, bytes), 0);
+    return oldest !== undefined && this.#bytes + 2 * largest > this.#limitBytes ? oldest.newestMs : null;
+  }
+
   append(out: Outgoing, note: Note): void {
     if (this.#tail.push(note) >= blockNotes) this.#seal(out);
   }

@@ -13,13 +13,17 @@ import { localSecond } from '../client/format.ts';
 import { warn } from '../client/warn.ts';
 import { authorOf, authorOption } from './alerts.ts';
 
-const filters = [
+/** `summary` has these too. */
+export const alertFilters = [
   option('since', 'TIME', 'a time in RFC 3339, or how long ago, as in 12h or 2d'),
   option('until', 'TIME', 'the same, for the end'),
   option('topic', 'PATTERN', 'the topic of the alerts; * stands for any text'),
   option('id', 'PATTERN', 'the ID of the alerts'),
   option('task', 'PATTERN', 'the task that raises the alerts'),
   option('tag', 'NAME=PATTERN', 'a tag of the alerts; may be repeated, as for a silence'),
+];
+const filters = [
+  ...alertFilters,
   option('outcome', 'WORD', `what a handler did: ${historyOutcomes.join(', ')}`),
   option('before', 'PLACE', 'where the previous page has ended'),
 ];
@@ -33,18 +37,12 @@ export const history: Command = {
   ],
   options: [...filters, option('json', null, "prints the member's answer as it is")],
   async run({ connection, out }, args) {
-    const kinds = Object.fromEntries(filters.map(({ name }) => [name, 'texts'] as const));
-    const flags = parseFlags(args, { ...kinds, json: 'bool' }, { interleaved: true });
-    if (flags.words.length > 0) throw badArguments('history takes only flags, as in -tag host=web-01');
-    const query = Object.fromEntries(flags.texts);
-    const empty = Object.entries(query).find(([, values]) => values.includes(''));
-    // An unset shell variable must not widen the search.
-    if (empty !== undefined) throw badArguments(`-${empty[0]} is empty; give it a value, or leave it out`);
+    const { query, bool } = readFilters('history', args, filters, ['json']);
     const reply = await connection.call({ method: 'GET', path: basePath + historyPath, query });
     if (reply.status === 404) throw failed('this server keeps no history; members do from version 0.3.0 on');
     // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
     const page = connection.objectIn(reply, `GET ${historyPath}`) as unknown as HistoryPage;
-    out(flags.bool.has('json') ? `${JSON.stringify(page, null, 2)}\n` : pageText(page));
+    out(bool.has('json') ? `${JSON.stringify(page, null, 2)}\n` : pageText(page));
     if (page['complete-from'] !== undefined)
       warn(
         `the history is complete only from ${page['complete-from']}, because the members that had the rest are gone`,
@@ -69,6 +67,26 @@ export const sendAgain: Command = {
     out('Queued. The command history, with -id, shows whether the receiver accepts it.\n');
   },
 };
+
+/** The member checks the values, and refuses one that is given twice. */
+export function readFilters(
+  command: string,
+  args: readonly string[],
+  known: readonly { readonly name: string }[],
+  switches: readonly string[],
+) {
+  const kinds = [
+    ...known.map(({ name }) => [name, 'texts'] as const),
+    ...switches.map((name) => [name, 'bool'] as const),
+  ];
+  const { words, texts, bool } = parseFlags(args, Object.fromEntries(kinds), { interleaved: true });
+  if (words.length > 0) throw badArguments(`${command} takes only flags, as in -tag host=web-01`);
+  const query = Object.fromEntries(texts);
+  const empty = Object.entries(query).find(([, values]) => values.includes(''));
+  // An unset shell variable must not widen the search.
+  if (empty !== undefined) throw badArguments(`-${empty[0]} is empty; give it a value, or leave it out`);
+  return { query, bool };
+}
 
 function pageText({ entries, members, next, oldest }: HistoryPage): string {
   const lines = entries.flatMap((entry) => (entry.kind === 'change' ? changeLines(entry, members) : [actLine(entry)]));

@@ -5,11 +5,13 @@ import { historyLastsMs } from '../../alerts/history/log.ts';
 import type { Person } from '../../alerts/history/notes.ts';
 import { positionText } from '../../alerts/history/position.ts';
 import { historySnapshot, searchHistory, type Found, type Search } from '../../alerts/history/search.ts';
+import type { HistorySummary } from '../../api/history-summary.ts';
 import type { HistoryPage } from '../../api/history.ts';
 import type { OperationError } from '../../api/operation-error.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { wallTime } from './firing.ts';
-import { searchPage, type AskAll } from './history-search.ts';
+import { completeFrom, searchPage, type AskAll } from './history-search.ts';
+import { summarize } from './history-summary.ts';
 import { entryOf } from './history-view.ts';
 import type { ClockPort } from './ports.ts';
 import { sendAgain, type Resend } from './send-again.ts';
@@ -34,6 +36,7 @@ export class HistoryApi {
   readonly #store: StoreLink;
   readonly #clock: ClockPort;
   readonly #peers: HistoryPeers;
+  #lastSummary: Promise<unknown> = Promise.resolve();
 
   constructor(alerts: AlertsLink, store: StoreLink, clock: ClockPort, peers: HistoryPeers) {
     this.#alerts = alerts;
@@ -62,6 +65,14 @@ export class HistoryApi {
       members: Object.fromEntries(this.#peers.list().map(({ id, api }) => [id, api])),
       'not-asked': Array.from(round.problems, ([member, reason]) => ({ member, reason })),
     };
+  }
+
+  /** Null if the client has left. Summaries take turns, because each holds all its changes in memory. */
+  summary(search: Search, hasLeft: () => boolean): Promise<HistorySummary | null> {
+    const parts = { alerts: this.#alerts, store: this.#store, clock: this.#clock, peers: this.#peers, history: this };
+    const summary = this.#lastSummary.then(() => summarize(parts, search, hasLeft));
+    this.#lastSummary = Promise.allSettled([summary]);
+    return summary;
   }
 
   sendAgain(resend: Resend, person: Person): Result<void, OperationError> {
@@ -105,9 +116,4 @@ export class HistoryApi {
       else this.#peers.call(id, search, resolve);
     });
   }
-}
-
-/** From when the best of these members has all notes. It is -Infinity if one lacks none, and Infinity without answers. */
-export function completeFrom(answers: Iterable<Found>): number {
-  return Math.min(...Array.from(answers, ({ completeFromMs }) => completeFromMs ?? -Infinity));
 }

@@ -7,8 +7,8 @@ import type { Search } from '../../alerts/history/search.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { wallTime } from './firing.ts';
-import { completeFrom, type HistoryApi } from './history-api.ts';
-import { searchPage } from './history-search.ts';
+import type { HistoryApi } from './history-api.ts';
+import { completeFrom, searchPage } from './history-search.ts';
 import type { OperationError } from './member.ts';
 import type { ClockPort, Timer } from './ports.ts';
 

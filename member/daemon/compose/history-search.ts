@@ -99,10 +99,15 @@ async function partsOf(notes: readonly Note[], search: Search, askAll: AskAll): 
 }
 
 /** Up to here, no member has left anything out. */
-function endOf(answers: readonly Found[]): Position | null {
+export function endOf(answers: readonly Found[]): Position | null {
   return answers.reduce<Position | null>((end, { reached }) => newerOf(end, reached), null);
 }
 
 function newerOf(a: Position | null, b: Position | null): Position | null {
   return a === null || (b !== null && comparePositions(b, a) > 0) ? b : a;
+}
+
+/** From when the best of these members has all notes. It is -Infinity if one lacks none, and Infinity without answers. */
+export function completeFrom(answers: Iterable<Found>): number {
+  return Math.min(...Array.from(answers, ({ completeFromMs }) => completeFromMs ?? -Infinity));
 }

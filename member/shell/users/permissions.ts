@@ -72,6 +72,7 @@ export function refusalOf(user: User, method: string, path: string, database: st
 const readablePaths = [
   '/alerts/firing',
   '/alerts/history',
+  '/alerts/history/summary',
   '/alerts/silences',
   '/alerts/topics',
   '/alerts/topics/',

@@ -9,9 +9,10 @@ import { readPosition, startOf } from '../../../alerts/history/position.ts';
 import type { Search } from '../../../alerts/history/search.ts';
 import { packMatch } from '../../../alerts/silences/packed-match.ts';
 import { readTagTerms } from '../../../alerts/silences/tag-terms.ts';
+import type { HistorySummary } from '../../../api/history-summary.ts';
 import type { HistoryPage } from '../../../api/history.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
-import { basePath, historyPath, sendAgainPath } from '../../../api/paths.ts';
+import { basePath, historyPath, sendAgainPath, summaryPath } from '../../../api/paths.ts';
 import type { Query } from '../../network/query.ts';
 import { withoutSecrets } from '../../users/without-secrets.ts';
 import { failure, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
@@ -23,6 +24,7 @@ export interface HistoryRoutesApi {
   wallMs(): number;
   /** Null if the search has stopped because nobody waits for it. */
   page(search: Search, hasLeft: () => boolean): Promise<HistoryPage | null>;
+  summary(search: Search, hasLeft: () => boolean): Promise<HistorySummary | null>;
   sendAgain(
     resend: { readonly topic: string; readonly event: string; readonly handler: string },
     person: Person,
@@ -35,25 +37,56 @@ export function historyRoutes(api: HistoryRoutesApi): readonly Route[] {
       method: 'GET',
       pattern: basePath + historyPath,
       async handle({ query, hidesSecrets, hasLeft }) {
-        const search = readSearch(query, api.wallMs());
+        const search = readSearch(query, api.wallMs(), ofPage);
         if (!search.ok) return failure(400, search.error);
         const page = await api.page(search.value, hasLeft);
         if (page === null) return failure(408, 'the client has closed the connection');
         return quickJson(hidesSecrets === true ? withoutSecrets(page) : page);
       },
     },
+    {
+      method: 'GET',
+      pattern: basePath + summaryPath,
+      async handle({ query, hasLeft }) {
+        const search = readSearch(query, api.wallMs(), ofSummary);
+        if (!search.ok) return failure(400, search.error);
+        const summary = await api.summary(search.value, hasLeft);
+        return summary === null ? failure(408, 'the client has closed the connection') : quickJson(summary);
+      },
+    },
     { method: 'POST', pattern: basePath + sendAgainPath, handle: (exchange) => sendAgain(exchange, api) },
   ];
 }
 
-/** `u` and `p` are a login. */
-const parameters = ['since', 'until', 'topic', 'id', 'task', 'tag', 'outcome', 'before', 'u', 'p'];
+/** What a route takes, and what it searches if it is given no times. */
+interface Form {
+  readonly filters: readonly string[];
+  readonly others: readonly string[];
+  readonly sinceMs: (untilMs: number) => number;
+  readonly untilMs: (wallMs: number) => number;
+}
+
+const filters = ['since', 'until', 'topic', 'id', 'task', 'tag'];
+const login = ['u', 'p'];
+const weekMs = 7 * 86_400_000;
+const ofPage: Form = {
+  filters: [...filters, 'outcome'],
+  others: ['before', ...login],
+  sinceMs: () => 0,
+  untilMs: () => Number.MAX_SAFE_INTEGER,
+};
+const ofSummary: Form = {
+  filters,
+  others: login,
+  sinceMs: (untilMs) => untilMs - weekMs,
+  untilMs: (wallMs) => wallMs + 1,
+};
 
 /** A filter that is ignored would give an answer that looks right, so anything doubtful is refused. */
-function readSearch(query: Query, wallMs: number): Result<Search, string> {
+function readSearch(query: Query, wallMs: number, form: Form): Result<Search, string> {
   for (const [name] of query.entries()) {
-    if (!parameters.includes(name))
-      return err(`unknown parameter ${JSON.stringify(name)}; the filters are ${parameters.slice(0, 7).join(', ')}`);
+    if (!form.filters.includes(name) && !form.others.includes(name))
+      return err(`unknown parameter ${JSON.stringify(name)}; the filters are ${form.filters.join(', ')}`);
     if (name !== 'tag' && query.all(name).length > 1) return err(`${name} is given more than once; only tag may be`);
   }
   const tags = readTagTerms(query.all('tag'));
@@ -63,12 +96,10 @@ function readSearch(query: Query, wallMs: number): Result<Search, string> {
     return err(
       `invalid outcome ${JSON.stringify(query.get('outcome'))}: it must be one of ${historyOutcomes.join(', ')}`,
     );
-  const [since, until] = [
-    readTime(query, 'since', wallMs, 0),
-    readTime(query, 'until', wallMs, Number.MAX_SAFE_INTEGER),
-  ];
-  if (!since.ok) return since;
+  const until = readTime(query, 'until', wallMs, form.untilMs(wallMs));
   if (!until.ok) return until;
+  const since = readTime(query, 'since', wallMs, form.sinceMs(until.value));
+  if (!since.ok) return since;
   if (since.value >= until.value) return err('since must be earlier than until');
   const before = query.get('before') === '' ? startOf(until.value) : readPosition(query.get('before'));
   if (before === undefined) return err('invalid before: it must be the "next" of an earlier response');

@@ -13,6 +13,8 @@ export interface HistoryFilter {
   readonly task: string;
   /** Whether the user has asked for what the window saw, although the members keep a history. */
   readonly isSeen: boolean;
+  /** Whether the members' history is summed up by rule, instead of listed. */
+  readonly isSummary: boolean;
   /** Only for what the window saw. */
   readonly level: LevelName | null;
   /** Only for the members' history, like `time`. */
@@ -28,6 +30,7 @@ export const freshFilter: HistoryFilter = {
   topic: '',
   task: '',
   isSeen: false,
+  isSummary: false,
   level: null,
   outcome: null,
   time: '24h',
@@ -53,7 +56,7 @@ function patternOf(terms: readonly string[]): string {
 /** A default alert ID, like `cpu:host=web-01`, is no tag. */
 const isTag = (term: string): boolean => /^[^=:"]+=/.test(term);
 
-export function searchOf({ text, topic, task, outcome, time }: HistoryFilter): Result<Search, string> {
+export function searchOf({ text, topic, task, outcome, time, isSummary }: HistoryFilter): Result<Search, string> {
   const terms = termsOf(text);
   const tags = terms.filter(isTag).map((term) => unquoted(term.replace(/,$/, '')));
   const unfinished = tags.find((tag) => /^[^=]*=$/.test(tag));
@@ -66,7 +69,7 @@ export function searchOf({ text, topic, task, outcome, time }: HistoryFilter): R
     ['id', patternOf(terms.filter((term) => !isTag(term)))],
     ['task', patternOf(termsOf(task))],
     ...tags.map((tag) => ['tag', tag] as const),
-    ['outcome', outcome ?? ''],
+    ['outcome', isSummary ? '' : (outcome ?? '')],
   ];
   return ok(all.filter(([, value]) => value !== ''));
 }
@@ -84,8 +87,8 @@ export function seenFilter(search: Search, { text, level }: HistoryFilter): (see
     (matches(seen) || (matchesButId(seen) && termsOf(text).some((term) => seen.members.includes(term))));
 }
 
-export function pathOf(search: Search): string {
-  return `${historyPath}?${new URLSearchParams(search.map((pair) => [...pair])).toString()}`;
+export function pathOf(search: Search, route = historyPath): string {
+  return `${route}?${new URLSearchParams(search.map((pair) => [...pair])).toString()}`;
 }
 
 export function isNarrowed({ text, topic, task, outcome }: HistoryFilter): boolean {

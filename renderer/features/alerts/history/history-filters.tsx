@@ -5,6 +5,7 @@ import { fieldTime, readFieldTime, zone } from '../../../state/selectors/words.t
 import { wallNow } from '../../../ui/clock.ts';
 import { control } from '../../../ui/fields.tsx';
 import { SearchField } from '../../../ui/search-field.tsx';
+import { Segmented } from '../../../ui/segmented.tsx';
 import { outcomeLooks } from './entry-words.ts';
 import { wholeHistory, type HistoryFilter } from './history-filter.ts';
 import { setHistoryFilter } from './open-history.ts';
@@ -30,6 +31,11 @@ function lastDay(): HistoryFilter['time'] {
 
 const levels = ['CRITICAL', 'WARNING', 'INFO', 'OK'] as const;
 
+const forms = [
+  { value: 'entries', label: 'Entries' },
+  { value: 'rules', label: 'By rule' },
+];
+
 const sources = [
   { value: 'members', name: 'Members' },
   { value: 'window', name: 'This window' },
@@ -46,6 +52,15 @@ export function HistoryFilters({ filter, hasHistory }: FiltersProps): ReactEleme
   const set = (part: Partial<HistoryFilter>): void => setHistoryFilter({ ...filter, ...part });
   return (
     <>
+      {hasHistory && !isSeen && (
+        <Segmented
+          label="Show"
+          isTight
+          value={filter.isSummary ? 'rules' : 'entries'}
+          segments={forms}
+          onChange={(form) => set({ isSummary: form === 'rules' })}
+        />
+      )}
       <SearchField
         label="Search ID or tag=value"
         value={text}
@@ -64,7 +79,7 @@ export function HistoryFilters({ filter, hasHistory }: FiltersProps): ReactEleme
       ) : (
         <MemberFilters filter={filter} />
       )}
-      {hasHistory && (
+      {hasHistory && !filter.isSummary && (
         <Choice
           label="From"
           value={isSeen ? 'window' : 'members'}
@@ -81,12 +96,14 @@ function MemberFilters({ filter }: Pick<FiltersProps, 'filter'>): ReactElement {
   const set = (part: Partial<HistoryFilter>): void => setHistoryFilter({ ...filter, ...part });
   return (
     <>
-      <Choice
-        label="Outcome"
-        value={outcome ?? 'any'}
-        options={outcomes}
-        onChange={(value) => set({ outcome: historyOutcomes.find((one) => one === value) ?? null })}
-      />
+      {!filter.isSummary && (
+        <Choice
+          label="Outcome"
+          value={outcome ?? 'any'}
+          options={outcomes}
+          onChange={(value) => set({ outcome: historyOutcomes.find((one) => one === value) ?? null })}
+        />
+      )}
       <Choice
         label="Time"
         value={typeof time === 'string' ? time : 'between'}

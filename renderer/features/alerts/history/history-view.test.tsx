@@ -118,3 +118,56 @@ test('keeps the list when no member responds any more, and says how old it is', 
   expect(ids()).toEqual(['web-1']);
   expect(screen.getByText('This is the history as of 14:36:04.')).toBeTruthy();
 });
+
+const rule = (task: string, more = {}) => ({
+  task,
+  topic: '',
+  incidents: 12,
+  open: 1,
+  pages: 9,
+  sent: 20,
+  'median-ms': 200_000,
+  'longest-ms': 7_200_000,
+  acknowledged: 2,
+  'median-acknowledge-ms': 60_000,
+  flapping: 1,
+  'flapping-alerts': [{ id: '<b>web-1', incidents: 8 }],
+  ...more,
+});
+const week = { since: new Date(2026, 10, 1).toISOString(), until: new Date(2026, 10, 8).toISOString() };
+
+async function openSummary(answer: Answer) {
+  const lab = await open(answer);
+  await lab.user.click(screen.getByRole('radio', { name: 'By rule' }));
+  await lab.pass(600);
+  return lab;
+}
+
+test("By rule shows each rule's figures, says what the history lacks, and leads to the rule's entries", async () => {
+  const partly = { ...week, 'complete-from': new Date(2026, 10, 3, 4, 5).toISOString() };
+  const { user, pass } = await openSummary((_member, query) =>
+    query.get('task') === 'gone' ? { entries: [act(1)] } : { ...partly, rules: [rule('gone')] },
+  );
+  const cells = within(screen.getByRole('grid', { name: 'History by rule' })).getAllByRole('gridcell');
+  expect(cells.slice(0, 5).map(({ textContent }) => textContent)).toEqual([
+    'gone 1 alert flaps: <b>web-1',
+    '12 incidents, 1 open 9 pages',
+    'Median 3 min 20 s',
+    'Longest 2 h',
+    'Acknowledged 2, after 1 min',
+  ]);
+  expect(screen.getByText(/The history covers only the time from 3 Nov.*04:05/)).toBeTruthy();
+  expect(screen.getByRole('button', { name: 'Backtest gone' }).getAttribute('aria-disabled')).toBe('true');
+  await user.click(screen.getByRole('button', { name: 'Entries of gone' }));
+  await pass(600);
+  expect(ids()).toEqual(['web-1']);
+});
+
+test('By rule says that members of 0.3.0 have no summary', async () => {
+  let isOld = false;
+  const { user, pass } = await open(() => (isOld ? 404 : {}));
+  isOld = true;
+  await user.click(screen.getByRole('radio', { name: 'By rule' }));
+  await pass(600);
+  expect(screen.getByText('Members sum up their history from version 0.4.0 on')).toBeTruthy();
+});

@@ -9,10 +9,10 @@ import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useAddress, useHost, useIsLab, useIsPast, useLacks } from '../../../shared/app/lab-context.tsx';
 import { useSession } from '../../../shared/app/session.ts';
 import { useActions } from '../../../shared/app/use-actions.tsx';
-import { Choice, FilterBar, greyWhenStale, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { FilterBar, greyWhenStale, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
-import { dayAndTime, dayName, hourMinute, listed } from '../../../state/selectors/words.ts';
+import { dayAndTime, dayName, hourMinute } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { wallNow } from '../../../ui/clock.ts';
@@ -24,6 +24,8 @@ import { HistoryFilters } from './history-filters.tsx';
 import { HistoryList } from './history-list.tsx';
 import { MemberEntries } from './member-entries.tsx';
 import { setHistoryFilter, useHistoryFilter } from './open-history.ts';
+import { OtherClusters } from './other-clusters.tsx';
+import { RuleSummary } from './rule-summary.tsx';
 import { SeenEntries } from './seen-entries.tsx';
 import { useHistory, useNameOf } from './use-history.ts';
 
@@ -40,14 +42,17 @@ export default function HistoryView(): ReactElement {
   const members = answering.toSorted((a, b) => Number(b === first) - Number(a === first));
   const search = searchOf(filter);
   const path = search.ok ? pathOf(search.value) : '';
-  const isAsking = search.ok && !areOriginals && !isPast && !filter.isSeen;
+  const isAsking = search.ok && !areOriginals && !isPast && !filter.isSeen && !filter.isSummary;
   const { answer, error, isAbsent } = useHistory(isAsking ? members : [], path, everyMs(path));
   const address = useAddress(answer?.member ?? null);
   const reasons = [
     [isPast, 'The members’ own history can be searched only live.'],
     [areOriginals, 'InfluxData’s Kapacitor keeps no history, so these are the changes in Firing since you connected.'],
     [isAbsent, 'Members keep a history from version 0.3.0 on.'],
-    [answer === null && answering.length === 0, 'No member is responding, so their history can’t be read.'],
+    [
+      answer === null && !filter.isSummary && answering.length === 0,
+      'No member is responding, so their history can’t be read.',
+    ],
   ] as const;
   const whyNone = reasons.find(([applies]) => applies)?.[1];
   const why = whyNone ?? (filter.isSeen ? 'It includes repeats, and lacks what happened while it was closed.' : null);
@@ -55,6 +60,8 @@ export default function HistoryView(): ReactElement {
   const body = (): ReactElement => {
     if (!search.ok) return <EmptyPanel icon={SearchX} title={search.error} />;
     if (why !== null) return <SeenEntries key={cluster} filter={filter} search={search.value} why={why} />;
+    if (filter.isSummary)
+      return <RuleSummary key={cluster} members={members} filter={filter} search={search.value} onAsk={setFirst} />;
     if (answer === null) {
       const failed = error && (
         <ErrorPanel title="The history could not be read." original={error} onRetry={readAgain} />
@@ -92,6 +99,7 @@ export default function HistoryView(): ReactElement {
         counts={useAlertViewCounts()}
         facts={
           answer !== null &&
+          !filter.isSummary &&
           why === null && (
             <Fact>
               <ReadAge at={answer.at} />
@@ -144,13 +152,7 @@ interface MissingProps {
 
 function Missing({ page, member, notAsked, onAsk }: MissingProps): ReactElement {
   const nameOf = useNameOf(page.members);
-  const all = useHost((host) => host.members);
   const reasons = new Map(notAsked.map(({ member: id, reason }) => [nameOf(id), reason]));
-  const answering = useAnswering();
-  // The app doesn't know the ID of a member that it has never reached.
-  const isApart = (id: string | null): boolean =>
-    id === null ? all.length > Object.keys(page.members).length : !Object.hasOwn(page.members, id);
-  const apart = all.filter(({ name, id }) => name !== member && isApart(id));
   const completeFrom = page['complete-from'];
   return (
     <>
@@ -170,20 +172,7 @@ function Missing({ page, member, notAsked, onAsk }: MissingProps): ReactElement 
           </span>
         </TroubleLine>
       )}
-      {apart.length > 0 && (
-        <TroubleLine isBad={false}>
-          <span className="flex-1">
-            <b className="font-semibold">This is not the history of {listed(apart.map(({ name }) => name))}.</b>{' '}
-            {member} answers only for the members of its own cluster.
-          </span>
-          <Choice
-            label="Ask"
-            value={member}
-            options={answering.map((name) => ({ value: name, name }))}
-            onChange={onAsk}
-          />
-        </TroubleLine>
-      )}
+      <OtherClusters member={member} addresses={page.members} onAsk={onAsk} />
     </>
   );
 }

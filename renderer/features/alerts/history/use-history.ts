@@ -1,20 +1,22 @@
 /** Reads the members' history. Any member answers for its whole cluster. */
 import { useEffect, useState } from 'react';
+import type { z } from 'zod';
+import { historySummary, type HistorySummary } from '../../../../member/api/history-summary.ts';
 import { historyPage, type HistoryPage } from '../../../../member/api/history.ts';
 import { useEachLive } from '../../../shared/api/use-live.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { wallNow } from '../../../ui/clock.ts';
 
-export interface HistoryReading {
+export interface HistoryReading<Page = HistoryPage> {
   /** The newest answer. It stays if later attempts fail. */
-  readonly answer: { readonly page: HistoryPage; readonly member: string; readonly at: number } | null;
+  readonly answer: { readonly page: Page; readonly member: string; readonly at: number } | null;
   /** Set while no member answers. */
   readonly error: string | null;
   /** True if all these members are of a version without a history. */
   readonly isAbsent: boolean;
 }
 
-interface Settled extends Pick<HistoryReading, 'answer'> {
+interface Settled<Page> extends Pick<HistoryReading<Page>, 'answer'> {
   readonly key: string;
   /** When the search was first sent. */
   readonly at: number;
@@ -28,14 +30,33 @@ const settleMs = 250;
  * read, like a new `path`.
  */
 export function useHistory(members: readonly string[], path: string, everyMs: number, occasion = ''): HistoryReading {
+  return useFirstAnswer(members, { path, schema: historyPage, everyMs, occasion });
+}
+
+/** A summary may keep a member busy for seconds, so it is repeated only once a minute. */
+export function useSummary(members: readonly string[], path: string): HistoryReading<HistorySummary> {
+  return useFirstAnswer(members, { path, schema: historySummary, everyMs: 60_000, occasion: '' });
+}
+
+interface Question<Page> {
+  readonly path: string;
+  readonly schema: z.ZodType<Page>;
+  readonly everyMs: number;
+  readonly occasion: string;
+}
+
+function useFirstAnswer<Page>(
+  members: readonly string[],
+  { path, schema, everyMs, occasion }: Question<Page>,
+): HistoryReading<Page> {
   const key = `${path}\n${occasion}`;
-  const [settled, setSettled] = useState<Settled>({ key: '', at: 0, answer: null });
+  const [settled, setSettled] = useState<Settled<Page>>({ key: '', at: 0, answer: null });
   useEffect(() => {
     const timer = setTimeout(() => setSettled({ key, at: wallNow(), answer: null }), settleMs);
     return () => clearTimeout(timer);
   }, [key]);
   const [count, setCount] = useState(1);
-  const lives = useEachLive(settled.key === key ? members.slice(0, count) : [], path, historyPage, { everyMs });
+  const lives = useEachLive(settled.key === key ? members.slice(0, count) : [], path, schema, { everyMs });
   const errors = members.map((member) => lives.get(member)?.error ?? null);
   const needed = errors.indexOf(null) + 1 || members.length;
   if (needed !== count) setCount(needed);

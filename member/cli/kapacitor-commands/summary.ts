@@ -1,0 +1,76 @@
+/** `summary`, which sums up the history by rule. */
+import { ruleName, summaryCsv, summaryGaps } from '../../api/history-summary-text.ts';
+import type { HistorySummary, RuleSummary } from '../../api/history-summary.ts';
+import { basePath, summaryPath } from '../../api/paths.ts';
+import { option } from '../../base/command-help.ts';
+import { lengthText } from '../../base/duration.ts';
+import { flappingIncidents } from '../../base/history-words.ts';
+import { onOneLine } from '../../base/terminal-text.ts';
+import type { Command } from '../client/context.ts';
+import { badArguments, failed } from '../client/failure.ts';
+import { fitted, localDate, table } from '../client/format.ts';
+import { warn } from '../client/warn.ts';
+import { alertFilters, readFilters } from './history.ts';
+
+export const summary: Command = {
+  words: '[flags]',
+  text: 'Sums up the history by rule: incidents, pages, durations and alerts that flap.',
+  more: [
+    'Without -since, it covers seven days. An incident begins when an alert leaves OK. A page is a CRITICAL that a receiver has accepted.',
+  ],
+  options: [
+    ...alertFilters,
+    option('json', null, "prints the member's answer as it is"),
+    option('csv', null, 'prints CSV, for a spreadsheet'),
+  ],
+  async run({ connection, out }, args) {
+    const { query, bool } = readFilters('summary', args, alertFilters, ['json', 'csv']);
+    if (bool.has('json') && bool.has('csv')) throw badArguments('give either -json or -csv');
+    const reply = await connection.call({ method: 'GET', path: basePath + summaryPath, query });
+    if (reply.status === 404) throw failed("this server can't sum up a history; members can from version 0.4.0 on");
+    // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
+    const answer = connection.objectIn(reply, `GET ${summaryPath}`) as unknown as HistorySummary;
+    if (bool.has('json')) out(`${JSON.stringify(answer, null, 2)}\n`);
+    else out(bool.has('csv') ? summaryCsv(answer) : summaryText(answer));
+    for (const gap of summaryGaps(answer, localDate)) warn(gap);
+  },
+};
+
+function summaryText({ since, until, rules }: HistorySummary): string {
+  const time = `${localDate(since)} to ${localDate(until)}`;
+  if (rules.length === 0) return `The history has no changes from ${time}.\n`;
+  const hours = Math.max(1, Math.round((Date.parse(until) - Date.parse(since)) / 3_600_000));
+  const width = fitted({ gap: 2 });
+  const headings = ['Rule', 'Incidents', 'Pages', 'Sent', 'Median', 'Longest', 'Acknowledged'];
+  const columns = { ...Object.fromEntries(headings.map((heading) => [`${heading} `, width])), Flapping: 0 };
+  const flapping = rules.flatMap((rule) =>
+    rule['flapping-alerts'].map(
+      ({ id, incidents }) => `    ${onOneLine(`${ruleName(rule)}  ${id}`)}  ${incidents} incidents\n`,
+    ),
+  );
+  return [
+    `From ${time}\n\n`,
+    table(columns, rules.map(cellsOf)),
+    ...(flapping.length > 0
+      ? [`\nThe alerts that flap most, with ${flappingIncidents} or more incidents in one hour:\n`]
+      : []),
+    ...flapping,
+    `\nA rule's entries: kapacitor history -task RULE -since ${since} -until ${until}\n`,
+    `Its backtest:     kapacitor-lab backtest RULE.tick --influx URL --last ${hours}h --until ${until}\n`,
+  ].join('');
+}
+
+function cellsOf(rule: RuleSummary): readonly string[] {
+  const { incidents, open, pages, sent, acknowledged, flapping } = rule;
+  const length = (ms: number | null): string => (ms === null ? '-' : lengthText(ms));
+  return [
+    onOneLine(ruleName(rule)),
+    open === 0 ? String(incidents) : `${incidents} (${open} open)`,
+    String(pages),
+    String(sent),
+    length(rule['median-ms']),
+    length(rule['longest-ms']),
+    acknowledged === 0 ? '0' : `${acknowledged}, after ${length(rule['median-acknowledge-ms'])}`,
+    String(flapping),
+  ];
+}

@@ -1,0 +1,147 @@
+/**
+ * Sums up the history by rule (rule D42). The member reads its own copy, a few blocks at a time so that alerts go on.
+ * That copy may lack a time when the member was away, so it adds as much of the others' copies as it can get quickly.
+ */
+import { completeFromMs } from '../../alerts/history/copying.ts';
+import { noteFilter } from '../../alerts/history/filter.ts';
+import { figuresByRule, type RuleFigures } from '../../alerts/history/incidents.ts';
+import { historyLastsMs, readBlock } from '../../alerts/history/log.ts';
+import type { Note } from '../../alerts/history/notes.ts';
+import type { Position } from '../../alerts/history/position.ts';
+import { historySnapshot, type Search } from '../../alerts/history/search.ts';
+import { Tally } from '../../alerts/history/tally.ts';
+import { unpackMatch } from '../../alerts/silences/packed-match.ts';
+import type { HistorySummary, RuleSummary } from '../../api/history-summary.ts';
+import { forwardingKinds } from '../../api/history-text.ts';
+import type { AlertsLink } from './alerts-link.ts';
+import { wallTime } from './firing.ts';
+import type { HistoryApi, HistoryPeers, Round } from './history-api.ts';
+import { completeFrom, endOf } from './history-search.ts';
+import type { ClockPort } from './ports.ts';
+import type { StoreLink } from './store-link.ts';
+
+interface SummaryParts {
+  readonly alerts: AlertsLink;
+  readonly store: StoreLink;
+  readonly clock: ClockPort;
+  readonly peers: HistoryPeers;
+  readonly history: Pick<HistoryApi, 'round' | 'wallMs'>;
+}
+
+/** Reading these takes a few milliseconds. An alert waits that long at each of its steps. */
+const sliceBlocks = 8;
+/** Each round gets about 120 entries from each other member. */
+const mostRounds = 85;
+const mostFlappingNamed = 10;
+
+/** Null if the client has left. */
+export async function summarize(
+  parts: SummaryParts,
+  given: Search,
+  hasLeft: () => boolean,
+): Promise<HistorySummary | null> {
+  const { alerts, clock, peers, history } = parts;
+  // The request was read a moment ago, so "30d" must not count as more than the history keeps.
+  const search = { ...given, fromMs: Math.max(given.fromMs, history.wallMs() - historyLastsMs - 60_000) };
+  const pause = (): Promise<void> => new Promise((resolve) => clock.afterPendingIo(resolve));
+  const tally = new Tally(forwardingKinds);
+  const round = history.round((id) => id !== alerts.state.options.self);
+  const [ownFromMs, compared] = await Promise.all([
+    takeOwn(parts, search, tally, async () => (await pause(), !hasLeft())),
+    takeOthers(round, search, tally, hasLeft),
+  ]);
+  const figures = figuresByRule(tally);
+  let step = figures.next();
+  for (; step.done !== true && !hasLeft(); step = figures.next()) await pause();
+  if (step.done !== true || hasLeft()) return null;
+  const untilMs = search.before.ms;
+  const fromMs = Math.max(search.fromMs, coveredFromMs(ownFromMs, round, compared));
+  return {
+    since: wallTime(given.fromMs),
+    until: wallTime(untilMs),
+    rules: step.value.map(ruleOf).sort(worstFirst),
+    ...(fromMs > given.fromMs && { 'complete-from': wallTime(Math.min(fromMs, untilMs)) }),
+    ...(compared !== null && { 'compared-from': wallTime(compared.ms) }),
+    members: Object.fromEntries(peers.list().map(({ id, api }) => [id, api])),
+    'not-asked': Array.from(round.problems, ([member, reason]) => ({ member, reason })),
+  };
+}
+
+interface OwnCover {
+  /** The time of the oldest note, and from when none is missing for lack of a copy, or of room. */
+  readonly oldestMs: number;
+  readonly completeMs: number;
+  readonly keptMs: number;
+}
+
+async function takeOwn(
+  { alerts, store }: SummaryParts,
+  search: Search,
+  tally: Tally,
+  goesOn: () => Promise<boolean>,
+): Promise<OwnCover> {
+  const { blocks, tail } = historySnapshot(alerts.state, search);
+  const { fromMs, before } = search;
+  const isWanted = noteFilter(unpackMatch(search.match));
+  const take = (notes: readonly Note[]): void => {
+    for (const note of notes) if (note.ms >= fromMs && note.ms < before.ms && isWanted(note)) tally.take(note);
+  };
+  // The newest blocks may still be on their way to the disk.
+  await new Promise<void>((resolve) => store.commit({ durability: 'sync', writes: [] }, () => resolve()));
+  const inTime = blocks.filter(({ oldestMs, newestMs }) => newestMs >= fromMs && oldestMs < before.ms);
+  for (let at = 0; at < inTime.length && (await goesOn()); at += sliceBlocks)
+    for (const block of inTime.slice(at, at + sliceBlocks))
+      take(readBlock((table, key) => store.row(table, key), block));
+  take(tail);
+  const times = [...blocks.map(({ oldestMs }) => oldestMs), ...tail.map(({ ms }) => ms)];
+  return {
+    oldestMs: times.reduce((a, b) => Math.min(a, b), Infinity),
+    completeMs: completeFromMs(alerts.state) ?? -Infinity,
+    keptMs: alerts.state.history.log.keptFromMs ?? -Infinity,
+  };
+}
+
+/** Returns how far back it has got, or null if it has taken everything. */
+async function takeOthers(
+  { askAll }: Round,
+  search: Search,
+  tally: Tally,
+  hasLeft: () => boolean,
+): Promise<Position | null> {
+  let before: Position | null = search.before;
+  for (let count = 0; before !== null && count < mostRounds && !hasLeft(); count++) {
+    const answers = await askAll({ ...search, before });
+    for (const { notes } of answers) for (const note of notes) tally.take(note);
+    before = endOf(answers);
+  }
+  return before;
+}
+
+/** Nothing tells a quiet time from one in which no history was kept, so the history begins with its oldest entry. */
+function coveredFromMs(own: OwnCover, { answers }: Round, compared: Position | null): number {
+  const oldestMs = Math.min(own.oldestMs, ...Array.from(answers.values(), (answer) => answer.oldestMs ?? Infinity));
+  const othersMs = Math.max(completeFrom(answers.values()), compared?.ms ?? -Infinity);
+  return Math.max(oldestMs, own.keptMs, Math.min(own.completeMs, othersMs));
+}
+
+function ruleOf(figures: RuleFigures): RuleSummary {
+  const { task, topic, incidents, open, pages, sent, acknowledged, flapping } = figures;
+  return {
+    task,
+    topic,
+    incidents,
+    open,
+    pages,
+    sent,
+    'median-ms': figures.medianMs,
+    'longest-ms': figures.longestMs,
+    acknowledged,
+    'median-acknowledge-ms': figures.medianAcknowledgeMs,
+    flapping: flapping.length,
+    'flapping-alerts': flapping.slice(0, mostFlappingNamed),
+  };
+}
+
+function worstFirst(a: RuleSummary, b: RuleSummary): number {
+  return b.pages - a.pages || b.incidents - a.incidents || (a.task + a.topic < b.task + b.topic ? -1 : 1);
+}

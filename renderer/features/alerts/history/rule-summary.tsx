@@ -1,0 +1,115 @@
+/** The history summed up by rule, with what it lacks. */
+import { ChartBar, Download, SearchX } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { summaryCsv, summaryGaps } from '../../../../member/api/history-summary-text.ts';
+import type { HistorySummary, RuleSummary as Rule } from '../../../../member/api/history-summary.ts';
+import { summaryPath } from '../../../../member/api/paths.ts';
+import { useCatalog } from '../../../shared/api/catalog.ts';
+import { readAgain } from '../../../shared/api/read-again.ts';
+import { useAddress } from '../../../shared/app/lab-context.tsx';
+import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
+import { download } from '../../../shared/files/download.ts';
+import { TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { kapacitorCommand } from '../../../state/selectors/commands.ts';
+import { capital, counted, dayAndTime, fieldTime } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { wallNow } from '../../../ui/clock.ts';
+import { OfferCommand } from '../../../ui/command-offer.tsx';
+import { EmptyPanel, ErrorPanel, Foot, LoadingPanel } from '../../../ui/panels.tsx';
+import { isNarrowed, pathOf, quoted, type HistoryFilter, type Search } from './history-filter.ts';
+import { setHistoryFilter } from './open-history.ts';
+import { OtherClusters } from './other-clusters.tsx';
+import { RuleChart } from './rule-chart.tsx';
+import { useNameOf, useSummary } from './use-history.ts';
+
+interface RuleSummaryProps {
+  readonly members: readonly string[];
+  readonly filter: HistoryFilter;
+  readonly search: Search;
+  readonly onAsk: (member: string) => void;
+}
+
+const timeText = (time: string): string => dayAndTime(Date.parse(time), wallNow());
+
+export function RuleSummary({ members, filter, search, onAsk }: RuleSummaryProps): ReactElement {
+  const { answer, error, isAbsent } = useSummary(members, pathOf(search, summaryPath));
+  const address = useAddress(answer?.member ?? null);
+  const nameOf = useNameOf(answer?.page.members);
+  const tasks = useCatalog(answer?.member ?? null)?.tasks;
+  const problem = members.length === 0 ? 'No member is responding.' : error;
+  if (isAbsent) return <EmptyPanel icon={ChartBar} title="Members sum up their history from version 0.4.0 on" />;
+  if (answer === null && problem !== null)
+    return <ErrorPanel title="The history could not be summed up." original={problem} onRetry={readAgain} />;
+  if (answer === null) return <LoadingPanel what="Summing up the history" />;
+  const { page: summary, member, at } = answer;
+  const gaps = summaryGaps(summary, timeText, nameOf);
+  const showEntries = ({ task, topic }: Rule): void => {
+    const rule = task === '' ? { topic: quoted(topic) } : { task: quoted(task) };
+    setHistoryFilter({ ...filter, ...rule, isSummary: false, outcome: null });
+  };
+  const backtestOf = ({ task }: Rule): (() => void) | null =>
+    tasks?.some(({ id }) => id === task) === true
+      ? () => openBacktest({ subject: task, hours: hoursBackTo(summary.since) })
+      : null;
+  return (
+    <>
+      {problem !== null && (
+        <TroubleLine isBad>
+          <span className="min-w-0 truncate" title={problem}>
+            <b className="font-semibold">This is the summary as of {dayAndTime(at, wallNow())}.</b> {problem}
+          </span>
+        </TroubleLine>
+      )}
+      {gaps.length > 0 && (
+        <TroubleLine isBad={false}>
+          <span>
+            <b className="font-semibold">The figures may be too low.</b>{' '}
+            {gaps.map((gap) => `${capital(gap)}.`).join(' ')}
+          </span>
+        </TroubleLine>
+      )}
+      <OtherClusters member={member} addresses={summary.members} onAsk={onAsk} />
+      {summary.rules.length === 0 ? (
+        <div className="min-h-0 flex-1">
+          <EmptyPanel
+            icon={SearchX}
+            title={isNarrowed({ ...filter, outcome: null }) ? 'No matching changes' : 'No changes in this time'}
+          />
+        </div>
+      ) : (
+        <>
+          <RuleChart rules={summary.rules} onEntries={showEntries} backtestOf={backtestOf} />
+          <Totals summary={summary} />
+        </>
+      )}
+      <OfferCommand
+        line={kapacitorCommand(address, 'summary', ...search.flatMap(([name, value]) => [`-${name}`, value]))}
+      />
+    </>
+  );
+}
+
+/** A backtest ends now, and offers these lengths. */
+function hoursBackTo(since: string): number {
+  const hours = Math.round((wallNow() - Date.parse(since)) / 3_600_000);
+  return [1, 24, 7 * 24].find((length) => length >= hours) ?? 30 * 24;
+}
+
+function Totals({ summary }: { readonly summary: HistorySummary }): ReactElement {
+  const { rules, until } = summary;
+  const total = (name: 'incidents' | 'pages'): number => rules.reduce((sum, rule) => sum + rule[name], 0);
+  // Without the mark, Excel takes the file for one in the system's old encoding.
+  const save = (): void =>
+    download(`alerts by rule ${fieldTime(Date.parse(until)).slice(0, 10)}.csv`, `\ufeff${summaryCsv(summary)}`);
+  return (
+    <Foot>
+      <span role="status" className="num min-w-0 flex-1 py-1">
+        {counted(total('incidents'), 'incident')} and {counted(total('pages'), 'page')} from{' '}
+        {counted(rules.length, 'rule')}, until {timeText(until)}. A page is a CRITICAL that a receiver has accepted.
+      </span>
+      <Button icon={Download} onClick={save}>
+        Save as CSV
+      </Button>
+    </Foot>
+  );
+}
