@@ -81,7 +81,7 @@ test('compares a service once a handler uses it, without showing its key, until 
   await finds(one);
 });
 
-test('warnings.tick tells its receiver of a second difference, although the first is acknowledged', async () => {
+test('problems.tick tells its receiver of a second difference, although the first is acknowledged', async () => {
   const { one, two, folders } = await pair(['', ''], {
     KAPACITOR_STATS_ENABLED: 'true',
     KAPACITOR_STATS_STATS_INTERVAL: '200ms',
@@ -89,7 +89,7 @@ test('warnings.tick tells its receiver of a second difference, although the firs
   });
   const path = join(folders[0].dir, 'told.log');
   await one.post('/alerts/topics/cluster/handlers', { id: 'h', kind: 'log', options: { path } });
-  const tick = readFileSync(join(import.meta.dirname, '../../resources/monitoring/warnings.tick'), 'utf8');
+  const tick = readFileSync(join(import.meta.dirname, '../../resources/monitoring/problems.tick'), 'utf8');
   const own = (await one.get('/cluster')).members.map(({ api }) => api).filter((api) => one.url.includes(api));
   await one.post('/tasks', { id: 'warnings', script: tick, members: own, status: 'enabled' });
   const told = async (count: number) => {
@@ -104,12 +104,13 @@ test('warnings.tick tells its receiver of a second difference, although the firs
   await two.delete('/tasks/b');
   await told(3);
   await two.delete('/tasks/a');
-  expect((await told(4)).map(({ id, level }) => `${id.split(' of ')[0]} ${level}`)).toEqual([
-    'warnings WARNING',
-    'warning 2 WARNING',
-    'warning 2 OK',
-    'warnings OK',
+  expect((await told(4)).map(({ id, level }) => `${id.split(': ')[1]} ${level}`)).toEqual([
+    'a WARNING',
+    'b WARNING',
+    'b OK',
+    'a OK',
   ]);
+  expect(first.message).toMatch(/^1 task runs on fewer members than redundancy asks for: a /);
 });
 
 test('names a task with a handler in its script, wherever it runs', async () => {

@@ -5,8 +5,18 @@ import type { HealthApi } from '../shell/http/routes/health.ts';
 import { handlerErrors } from '../shell/statistics/cluster-statistics.ts';
 import { memberStatistics, type MemberFigures, type Statistic } from '../shell/statistics/statistics.ts';
 import { LaterWarnings } from './later-warnings.ts';
+import { OpenProblems } from './open-problems.ts';
+import { problemsOf, type Findings } from './problems.ts';
 import type { Parts } from './services.ts';
-import { healthProblems, lastingWarnings, publicLacks, publicWarnings, warningsOf } from './warnings.ts';
+import {
+  healthProblems,
+  lastingWarnings,
+  memberWarnings,
+  publicLacks,
+  publicWarnings,
+  warningsOf,
+  warningsOfTasks,
+} from './warnings.ts';
 
 export function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
   const { options, member } = parts;
@@ -34,7 +44,34 @@ export function healthApi(parts: Parts): HealthApi {
 /** Returns a reader for what `[stats]` writes. It remembers which warnings it has seen. */
 export function writtenStatistics(parts: Parts): () => readonly Statistic[] {
   const later = new LaterWarnings();
-  return () => [...allStatistics(parts), ...later.statistics(lastingWarnings(parts))];
+  const open = new OpenProblems(raisedProblems(parts));
+  return () => [
+    ...allStatistics(parts),
+    ...later.statistics(lastingWarnings(parts)),
+    ...open.statistics(problemsOf(findingsOf(parts))),
+  ];
+}
+
+/** The open alerts that `problems.tick` has raised from this member's points. */
+function raisedProblems({ member }: Parts): ConstructorParameters<typeof OpenProblems>[0] {
+  return member.topics.firing().flatMap(({ tags = {}, message, level }) => {
+    const name = tags['server_id'] === member.memberId ? tags['problem'] : undefined;
+    return name === undefined ? [] : { name, text: message, isCritical: level === 'CRITICAL' };
+  });
+}
+
+function findingsOf(parts: Parts): Findings {
+  const { member, options } = parts;
+  const { members } = member.clusterView();
+  return {
+    self: members.find(({ id }) => id === member.memberId)?.api ?? options.config.hostname,
+    dead: members.filter(({ status }) => status === 'dead').map(({ api }) => api),
+    backlogs: member.topics.handlerBacklogs(),
+    warnings: memberWarnings(parts),
+    tasks: warningsOfTasks(parts),
+    differences: member.setups.differences(),
+    lastingDifferences: member.setups.lasting(),
+  };
 }
 
 function allStatistics(parts: Parts): readonly Statistic[] {

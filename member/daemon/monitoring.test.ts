@@ -1,7 +1,7 @@
 /** Tests the scripts in `resources/monitoring` that a cluster uses to monitor itself. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { standIn } from '../shell/autoscale/testing/stand-in.ts';
 import { until } from '../shell/testing/until.ts';
 import { hasInfluxd, startInfluxd } from './testing/influxd-process.ts';
@@ -17,69 +17,106 @@ function define(api: MemberApi, name: string): Promise<void> {
   return api.define({ id: basename(name), script, dbrps: [] });
 }
 
-let api: MemberApi;
-beforeAll(async () => {
-  ({ api } = await members.startNew());
-});
-
-test.each([
-  ['members', 'members,host=a,status=dead members=', 'members', 'CRITICAL'],
-  ['late', 'alerts,host=a oldest_ms=3000', 'late alerts on a', 'CRITICAL'],
-  ['handlers', 'handlers,host=a,kind=slack failures=', 'slack handlers on a', 'CRITICAL'],
-  ['warnings', 'health,host=a warnings=', 'warnings of a', 'WARNING'],
-])('%s raises an alert, and reports when the problem is over', async (name, point, event, level) => {
-  await define(api, name);
-  const levelIs = (wanted: string): Promise<string> =>
-    api.shows(`/alerts/topics/cluster/events/${encodeURIComponent(event)}`, new RegExp(`"level": "${wanted}"`));
-  const write = (value: number, second: number): Promise<void> =>
-    api.write(`${point}${value}i ${second}000000000`, { db: '_kapacitor', rp: 'autogen' });
-  await write(0, 1);
-  await write(1, 2);
-  expect(await levelIs(level)).toContain(event);
-  await write(name === 'handlers' ? 1 : 0, 3);
-  await write(name === 'handlers' ? 1 : 0, 63);
-  expect(await levelIs('OK')).toContain(event);
-});
-
-test('backlog reports a receiver that stays down, and each alert that a handler gives up', async () => {
-  await define(api, 'backlog');
-  const write = (fields: string, second: number): Promise<void> =>
-    api.write(`handler_backlogs,host=a,topic=cpu,handler=pager,kind=post ${fields} ${second}000000000`, {
-      db: '_kapacitor',
-      rp: 'autogen',
-    });
-  const levelIs = (what: string, wanted: string): Promise<string> =>
-    api.shows(
-      `/alerts/topics/cluster/events/${encodeURIComponent(`${what} of cpu:pager on a`)}`,
-      new RegExp(`"level": "${wanted}"`),
-    );
-  await write('waiting=3i,oldest_ms=300001i,given_up=0i', 1);
-  expect(await levelIs('backlog', 'CRITICAL')).toContain('3 alerts are waiting');
-  await write('waiting=0i,oldest_ms=0i,given_up=3i', 2);
-  await levelIs('backlog', 'OK');
-  expect(await levelIs('lost alerts', 'CRITICAL')).toContain('3 since the member started');
-});
-
-test('on a healthy member, every script gets points and has no errors, so Health finds nothing wrong', async () => {
-  const folder = await members.folder();
-  await members.start(folder, [], statistics);
-  await folder.api.post('/alerts/topics/cluster/handlers', {
-    id: 'h',
-    kind: 'log',
-    options: { path: join(folder.dir, 'log') },
-  });
-  for (const name of ['backlog', 'handlers', 'late', 'members', 'warnings']) {
-    await define(folder.api, name);
-    const read = async () => (await folder.api.get(`/tasks/${name}`)).stats['node-stats'];
-    const nodes = await until(read, ({ from1 }) => from1.emitted >= 2);
-    expect(Object.entries(nodes).filter(([, { errors }]) => errors > 0)).toEqual([]);
-    // Health takes the first count as the points that have arrived for the task's measurement.
-    const selected = Object.entries(nodes).reduce(
-      (sum, [node, { emitted }]) => sum + (node.startsWith('from') ? emitted : 0),
-      0,
-    );
-    expect(nodes.stream0.collected).toBeLessThanOrEqual(4 * selected);
+/** Members that run `problems.tick`, and what the receiver of the topic `cluster` is told. */
+async function watched(count: number) {
+  const folders = await Promise.all(Array.from({ length: count }, () => members.folder()));
+  const running = await Promise.all(folders.map((folder) => members.start(folder, [], statistics)));
+  const apis = folders.map(({ api }) => api);
+  for (const { listening } of running.slice(1)) await apis[0].post('/cluster/members', { rpc: listening.rpc });
+  const path = join(folders[0].dir, 'told.log');
+  await apis[0].post('/alerts/topics/cluster/handlers', { id: 'h', kind: 'log', options: { path } });
+  for (const api of apis) {
+    await api.shows('/alerts/topics/cluster/handlers', /told\.log/);
+    await define(api, 'problems');
   }
+  const read = (): string[] =>
+    (existsSync(path) ? readFileSync(path, 'utf8').split('\n').slice(0, -1) : [])
+      .map((line) => JSON.parse(line))
+      .map(({ level, message }) => `${level} ${message}`)
+      // A member without a join secret warns of that until it is in a cluster.
+      .filter((line) => !line.includes('join-secret'));
+  const told = (least: number): Promise<string[]> => until(read, ({ length }) => length >= least);
+  return { folders, running, apis, told };
+}
+
+/** Waits until the member has written its statistics this many more times. */
+async function afterWrites(api: MemberApi, count: number): Promise<void> {
+  const read = async (): Promise<number> =>
+    Object.values((await api.get('/debug/vars')).kapacitor).find(
+      ({ name, tags }) => name === 'ingress' && tags.measurement === 'health',
+    )?.values.points_received ?? 0;
+  const before = await read();
+  await until(read, (now) => now >= before + count);
+}
+
+const broken = `stream|from().measurement('m')|alert().crit(lambda: "missing" > 0)`;
+const points = Array.from({ length: 20 }, (_, second) => `m v=1 ${second + 1}000000000`).join('\n');
+
+test('each cause is one alert that says what is wrong, however many members and topics it touches', async () => {
+  const { folders, running, apis, told } = await watched(3);
+  await running[2].end('SIGKILL');
+  await told(1);
+  await members.start(folders[2], [], statistics);
+  await told(2);
+  const pager = await standIn(() => ({ status: 400, body: 'bad key s3cr3t' }));
+  onTestFinished(() => pager.close());
+  for (const topic of ['cpu', 'disk']) {
+    await apis[0].post(`/alerts/topics/${topic}/handlers`, {
+      id: 'pager',
+      kind: 'post',
+      options: { url: `${pager.url}/s3cr3t` },
+    });
+    for (const api of apis) {
+      await api.shows(`/alerts/topics/${topic}/handlers`, /pager/);
+      await api.define({
+        id: topic,
+        script: `stream|from()|alert().crit(lambda: TRUE).stateChangesOnly().topic('${topic}')`,
+      });
+    }
+  }
+  for (const api of apis) await api.write('up v=1 1000000000');
+  await told(3);
+  await afterWrites(apis[2], 15);
+  const address = new URL(apis[2].url).host;
+  expect(await told(3)).toEqual([
+    `CRITICAL the member ${address} is dead; start it, or remove it with kapacitorctl member remove`,
+    `OK the member ${address} is no longer listed as dead`,
+    expect.stringMatching(
+      /^CRITICAL the post handler pager of topics? .* has given up on \d alerts? \(.* 400\); kapacitor history lists them, with the error$/,
+    ),
+  ]);
+}, 90_000);
+
+test('a problem that members share ends only when none of them has it', async () => {
+  const { apis, told } = await watched(2);
+  for (const api of apis) await api.define({ id: 'typo', script: broken });
+  for (const api of apis) await api.write(points);
+  await told(1);
+  await apis[0].delete('/tasks/typo');
+  await afterWrites(apis[0], 20);
+  expect(await told(1)).toEqual([expect.stringMatching(/^WARNING 1 task is failing on every point on \S+: typo; /)]);
+  await apis[1].delete('/tasks/typo');
+  expect((await told(2))[1]).toMatch(/^OK this is over: 1 task is failing on every point/);
+});
+
+test('a problem that a restart has repaired ends', async () => {
+  const { folders, running, apis, told } = await watched(1);
+  await apis[0].define({ id: 'typo', script: broken });
+  await apis[0].write(points);
+  await told(1);
+  await running[0].end('SIGTERM');
+  await members.start(folders[0], [], statistics);
+  expect((await told(2))[1]).toBe('OK this is over: failing on every point: typo');
+});
+
+test('on a healthy member, the script gets points and has no errors, so Health finds nothing wrong', async () => {
+  const { apis, told } = await watched(1);
+  const read = async () => (await apis[0].get('/tasks/problems')).stats['node-stats'];
+  const nodes = await until(read, ({ from1 }) => from1.emitted >= 4);
+  expect(Object.entries(nodes).filter(([, { errors }]) => errors > 0)).toEqual([]);
+  // Health takes the first count as the points that have arrived for the task's measurement.
+  expect(nodes.stream0.collected).toBeLessThanOrEqual(4 * nodes.from1.emitted);
+  expect(await told(0)).toEqual([]);
 });
 
 test('the heartbeat reaches its receiver once a minute', async () => {
@@ -96,24 +133,6 @@ test('the heartbeat reaches its receiver once a minute', async () => {
     ({ length }) => length >= 3,
   );
   expect(times).toEqual([1, 2, 3].map((minute) => `1970-01-01T00:0${minute}:00Z`));
-});
-
-test('a member that has just started waits before reporting all members alive, since others may still consider it dead', async () => {
-  const { api: started } = await members.startNew();
-  await define(started, 'members');
-  const write = (dead: number, second: number): Promise<void> =>
-    started.write(`members,host=a,status=dead members=${dead}i ${second}000000000`, {
-      db: '_kapacitor',
-      rp: 'autogen',
-    });
-  const levelIs = (wanted: string): Promise<string> =>
-    started.shows('/alerts/topics/cluster/events/members', new RegExp(`"level": "${wanted}"`));
-  await write(1, 100);
-  await levelIs('CRITICAL');
-  // Disabling and re-enabling the task clears its state, just as restarting the member would.
-  for (const status of ['disabled', 'enabled']) await started.patch('/tasks/members', { status });
-  for (const second of [110, 160, 170]) await write(0, second);
-  expect(await levelIs('OK')).toContain('1970-01-01T00:02:50Z');
 });
 
 test.runIf(hasInfluxd)("the figures from [stats] reach InfluxDB's database _kapacitor", async () => {

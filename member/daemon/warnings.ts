@@ -32,7 +32,7 @@ interface WarningParts {
 }
 
 /** A text may change while its warning lasts. Its subjects say what it is about, and stay the same. */
-interface Warning {
+export interface Warning {
   readonly text: string;
   readonly subjects: readonly string[];
 }
@@ -55,6 +55,14 @@ export function lastingWarnings(parts: WarningParts): readonly Warning[] {
 }
 
 function ownWarnings(parts: WarningParts): readonly Warning[] {
+  return [...memberWarnings(parts), ...warningsOfTasks(parts)];
+}
+
+export function warningsOfTasks({ tasks }: WarningParts): readonly Warning[] {
+  return taskWarnings(tasks.catalog().tasks.values(), tasks.view.runner);
+}
+
+export function memberWarnings(parts: WarningParts): readonly Warning[] {
   const { member, tasks, live, keepers, load, options } = parts;
   const isInCluster = member.clusterView().state !== 'uninitialized';
   const mistakes = [...setUpMistakes(options, isInCluster), ...sharedSubscription(isInCluster, live.current())];
@@ -70,10 +78,7 @@ function ownWarnings(parts: WarningParts): readonly Warning[] {
     ...options.api.warnings(),
     ...(load?.warnings() ?? []),
   ];
-  return [
-    ...texts.map((text) => ({ text, subjects: [subjectOf(text)] })),
-    ...taskWarnings(tasks.catalog().tasks.values(), tasks.view.runner),
-  ];
+  return texts.map((text) => ({ text, subjects: [subjectOf(text)] }));
 }
 
 /** Otherwise the first sign would be a lost page. */

@@ -1,4 +1,5 @@
 /** The member's statistics. `debug/vars` shows them, and `[stats]` writes them as points that tasks can read. */
+import { onOneLine } from '../../base/terminal-text.ts';
 import type { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import type { EdgeStats, RunStats } from '../../pipeline/run.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
@@ -10,6 +11,8 @@ export interface Statistic {
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;
   readonly values: Readonly<Record<string, number>>;
+  /** String fields, which only `[stats]` writes. */
+  readonly texts?: Readonly<Record<string, string>>;
 }
 
 /** The member's current metrics. */
@@ -155,8 +158,10 @@ function statsLines(
   nowNs: bigint,
 ): string {
   let lines = '';
-  for (const { name, tags, values } of statistics) {
+  for (const { name, tags, values, texts = {} } of statistics) {
     const fields = Object.entries(values).map(([key, value]) => `${escape(key)}=${fieldText(key, value)}`);
+    for (const [key, text] of Object.entries(texts))
+      fields.push(`${escape(key)}="${onOneLine(text).replace(/["\\]/g, '\\$&')}"`);
     if (fields.length === 0) continue;
     const labels = Object.entries({ ...tags, ...identity })
       .filter(([, value]) => value !== '')
@@ -173,5 +178,5 @@ function fieldText(key: string, value: number): string {
 }
 
 function escape(text: string): string {
-  return text.replace(/[,= \\]/g, '\\$&');
+  return onOneLine(text).replace(/[,= \\]/g, '\\$&');
 }

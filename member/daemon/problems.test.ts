@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest';
+import { subjectOf } from './later-warnings.ts';
+import { OpenProblems } from './open-problems.ts';
+import { problemsOf } from './problems.ts';
+
+const nothing = {
+  self: 'a:9092',
+  dead: [],
+  backlogs: [],
+  warnings: [],
+  tasks: [],
+  differences: [],
+  lastingDifferences: [],
+};
+const warning = (text: string) => ({ text, subjects: [subjectOf(text)] });
+const backlog = (topic: string, ageMs: number, isFailing = true) => ({
+  topic,
+  handler: 'pager',
+  kind: 'post',
+  waiting: 2,
+  oldest: { event: 'x', ageMs },
+  isFailing,
+  lastError: isFailing ? { message: 'https://h/s3cr3t: status 503: s3cr3t', atWallMs: 0 } : null,
+  givenUp: { count: 0, agoMs: 0 },
+});
+
+test('a receiver that is down is one problem, which has its status and no secret', () => {
+  const warnings = [warning('handler "pager" of topic "cpu" has 2 events waiting; last error: s3cr3t')];
+  expect(problemsOf({ ...nothing, warnings, backlogs: [backlog('cpu', 45_000), backlog('disk', 1_000)] })).toEqual([
+    {
+      subjects: ['the post handler pager'],
+      text: 'the post handler pager of topics cpu, disk has been unable to deliver 4 alerts for 45 s (status 503); kapacitor history lists them, with the error',
+      ending: 'the post handler pager of topics cpu, disk has no alerts waiting any more',
+      isCritical: true,
+      isDue: true,
+    },
+  ]);
+});
+
+test('a failure is due after 30 s, and a wait without a failure after a minute', () => {
+  const isDue = (ageMs: number, isFailing: boolean) =>
+    problemsOf({ ...nothing, backlogs: [backlog('cpu', ageMs, isFailing)] })[0]?.isDue;
+  expect([isDue(29_000, true), isDue(30_000, true), isDue(59_000, false), isDue(60_000, false)]).toEqual([
+    false,
+    true,
+    undefined,
+    true,
+  ]);
+});
+
+test('alerts that wait for a dead owner are part of that problem', () => {
+  const warnings = [warning('alerts are not being sent, because no owner of topic "cpu" answers: start an owner')];
+  expect(problemsOf({ ...nothing, warnings, dead: ['b:9092'] })).toMatchObject([
+    { text: expect.stringContaining('b:9092 is dead, and alerts are not being sent') },
+  ]);
+  expect(problemsOf({ ...nothing, warnings })).toMatchObject([{ isCritical: true }]);
+});
+
+test.for([
+  ['cannot write to the store: s3cr3t', 2],
+  ["the RPC service at c:9091 can't be reached from here: open it", 1],
+  ['the clock of this member is 9s ahead of that of the member at c:9091: use NTP', 1],
+  ["the handler h of topic t can't send, because [slack] is not enabled", 1],
+])('if two members warn "%s", that is %i alerts', ([text, count]) => {
+  const all = ['a:9092', 'b:9092'].flatMap((self) => problemsOf({ ...nothing, self, warnings: [warning(text)] }));
+  expect(new Set(all.flatMap(({ subjects }) => subjects)).size).toBe(count);
+  expect(JSON.stringify(all)).not.toContain('s3cr3t');
+});
+
+/** Each word is one write, and each letter in it a subject of one problem. Returns the alerts that are open after each. */
+function openAlerts(writes: string, inherited: string[] = []): string {
+  const open = new OpenProblems(inherited.map((name) => ({ name, text: '', isCritical: false })));
+  const openAfter = (word: string): string =>
+    open
+      .statistics([{ subjects: word.replace('-', '').split(''), text: '', ending: '', isCritical: false, isDue: true }])
+      .flatMap(({ tags, values }) => (values.severity > 0 ? [tags.problem] : []))
+      .join('') || '-';
+  return writes.split(' ').map(openAfter).join(' ');
+}
+
+test('a problem that is seen only once raises nothing, and one that comes and goes is one alert', () => {
+  expect(openAlerts('a - a a - - a - - - - - - -')).toBe('- - - a a a a a a a a a - -');
+});
+
+test('subjects that begin together are one alert, and a later one gets its own', () => {
+  expect(openAlerts('b ab ab abc abc')).toBe('- - a a ac');
+});
+
+test('an alert from before a restart goes on with its problem, or ends without it', () => {
+  expect(openAlerts('- ab ab ab ab ab ab', ['a', 'x'])).toBe('ax ax ax ax ax a a');
+});

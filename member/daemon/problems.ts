@@ -1,0 +1,127 @@
+/**
+ * Says what is wrong with the cluster, for `problems.tick`. Each cause is one problem, and members that see the same cause
+ * give it the same subject. The texts become alerts' messages, which every reader sees, so they quote no errors (rule D27).
+ */
+import type { HandlerBacklog } from '../alerts/delivery/handler-backlogs.ts';
+import { lengthText } from '../base/duration.ts';
+import { grouped } from '../base/grouped.ts';
+import type { Warning } from './warnings.ts';
+
+export interface Problem {
+  /** Several if it is about several tasks or options. They stay the same while the text changes. */
+  readonly subjects: readonly string[];
+  readonly text: string;
+  /** The message of its recovery. */
+  readonly ending: string;
+  readonly isCritical: boolean;
+  /** False while it may still pass by itself. It then raises no alert, but keeps one open. */
+  readonly isDue: boolean;
+}
+
+export interface Findings {
+  /** This member's API address. */
+  readonly self: string;
+  readonly dead: readonly string[];
+  readonly backlogs: readonly HandlerBacklog[];
+  readonly warnings: readonly Warning[];
+  readonly tasks: readonly Warning[];
+  readonly differences: readonly Warning[];
+  readonly lastingDifferences: readonly Warning[];
+}
+
+/** A retry repairs a shorter failure. Only the owner that tries knows of a failure, and the others see a long wait. */
+const [failingMs, waitingMs] = [30_000, 60_000];
+const lossLastsMs = 3_600_000;
+const mostNamed = 3;
+
+export function problemsOf(findings: Findings): readonly Problem[] {
+  const { self, dead, backlogs, warnings, tasks, differences, lastingDifferences } = findings;
+  const hasNoOwner = warnings.some(({ text }) => noOwner.test(text));
+  const isExplained = ({ text }: Warning): boolean =>
+    aboutBacklog.test(text) || (dead.length > 0 && noOwner.test(text));
+  return [
+    ...dead.map((address) => deadMember(address, hasNoOwner)),
+    ...[...grouped(backlogs.filter(isTroubled), ({ kind, handler }) => `the ${kind} handler ${handler}`)].map(
+      failingHandler,
+    ),
+    ...warnings.filter((warning) => !isExplained(warning)).map((warning) => ofWarning(warning, self)),
+    ...tasks.map(({ text, subjects }) => {
+      const names = listed(subjects.map((subject) => subject.replace(/^.*?: /, '')));
+      return warningOf(subjects, `${headOf(text)} on ${self}: ${names}; kapacitor show TASK has the error`);
+    }),
+    ...lastingDifferences.map(({ text, subjects }) => warningOf(subjects, text)),
+    ...differences.map(({ text, subjects }) => ({ ...warningOf(subjects, text), isDue: false })),
+  ];
+}
+
+function deadMember(address: string, hasNoOwner: boolean): Problem {
+  const effect = hasNoOwner ? ', and alerts are not being sent, because their topic has no living owner' : '';
+  return {
+    subjects: [`the member ${address}`],
+    text: `the member ${address} is dead${effect}; start it, or remove it with kapacitorctl member remove`,
+    ending: `the member ${address} is no longer listed as dead`,
+    isCritical: true,
+    isDue: true,
+  };
+}
+
+const hasLost = ({ givenUp }: HandlerBacklog): boolean => givenUp.count > 0 && givenUp.agoMs < lossLastsMs;
+const hasWaited = ({ oldest, isFailing }: HandlerBacklog): boolean =>
+  (oldest?.ageMs ?? 0) >= (isFailing ? failingMs : waitingMs);
+const isTroubled = (backlog: HandlerBacklog): boolean => backlog.isFailing || hasWaited(backlog) || hasLost(backlog);
+
+/** Handlers with the same kind and ID in several topics usually have the same receiver. */
+function failingHandler([subject, own]: readonly [string, readonly HandlerBacklog[]]): Problem {
+  const sum = (counts: readonly number[]): number => counts.reduce((all, count) => all + count, 0);
+  const alerts = (count: number): string => (count === 1 ? '1 alert' : `${count} alerts`);
+  const waiting = sum(own.filter((one) => one.isFailing || hasWaited(one)).map((one) => one.waiting));
+  const lost = sum(own.filter(hasLost).map(({ givenUp }) => givenUp.count));
+  const longestMs = own.reduce((most, { oldest }) => Math.max(most, oldest?.ageMs ?? 0), 0);
+  const troubles = [
+    ...(waiting > 0 ? [`has been unable to deliver ${alerts(waiting)} for ${lengthText(longestMs)}`] : []),
+    ...(lost > 0 ? [`has given up on ${alerts(lost)}`] : []),
+  ];
+  const [cause] = own.flatMap(({ lastError }) => harmlessCause.exec(lastError?.message ?? '')?.[0] ?? []);
+  const name = `${subject} of ${own.length === 1 ? 'topic' : 'topics'} ${listed(own.map(({ topic }) => topic))}`;
+  return {
+    subjects: [subject],
+    text: `${name} ${troubles.join(', and ')}${cause === undefined ? '' : ` (${cause})`}; kapacitor history lists them, with the error`,
+    ending: `${name} has no alerts waiting${lost > 0 ? ', and has given up on none for an hour' : ' any more'}`,
+    isCritical: true,
+    isDue: own.some((one) => hasWaited(one) || hasLost(one)),
+  };
+}
+
+/** The parts of an error that can't hold a secret. */
+const harmlessCause =
+  /\b(?:status|code):? [1-5]\d\d\b|\bE(?:CONN(?:REFUSED|RESET)|NOTFOUND|TIMEDOUT|HOSTUNREACH)\b|connection refused|no such host|timeout|timed out/;
+
+const aboutBacklog = /^handler "|^\d+ more handlers have problems/;
+const noOwner = /^alerts are not being sent/;
+/** The warnings that all members give alike, or that one member's fault makes all others give. */
+const ofCluster =
+  /^(members differ in|the (group )?handler |the RPC service at|alerts are not being sent|points are dated in the future|no task reads)/;
+
+function ofWarning({ text, subjects }: Warning, self: string): Problem {
+  const head = headOf(text);
+  const details = head === text ? '' : `; ${self}/kapacitor/v1/cluster has the details`;
+  // If one clock is wrong, every member finds a difference.
+  if (text.startsWith('the clock of this member')) return warningOf(['the clocks differ'], `on ${self}, ${text}`);
+  const own = subjects.map((subject) => (ofCluster.test(text) ? headOf(subject) : `${headOf(subject)} on ${self}`));
+  return { ...warningOf(own, `on ${self}, ${head}${details}`), isCritical: noOwner.test(text) };
+}
+
+function warningOf(subjects: readonly string[], text: string): Problem {
+  return { subjects, text, ending: `this is over: ${text.replace(/; .*/s, '')}`, isCritical: false, isDue: true };
+}
+
+/** A warning says what is wrong, and quotes the cause after a colon. */
+function headOf(warning: string): string {
+  return warning.replace(/(: |:\/\/).*/s, '');
+}
+
+function listed(names: readonly string[]): string {
+  return (
+    names.slice(0, mostNamed).join(', ') + (names.length > mostNamed ? ` and ${names.length - mostNamed} more` : '')
+  );
+}
