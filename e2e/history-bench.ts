@@ -1,11 +1,16 @@
 /**
- * Fills a member's history through its API, and times searches in it (performance.md#the-history).
+ * Fills a member's history through its API, and times searches and a summary of it (performance.md#the-history).
  *
  *     npx tsx e2e/history-bench.ts [CHANGES] [HOSTS] [HISTORY-SIZE-MB]
  */
+import { once } from 'node:events';
 import { statSync } from 'node:fs';
-import { devNull } from 'node:os';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { devNull, loadavg } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import type { HistorySummary } from '../member/api/history-summary.ts';
 import type { HistoryPage } from '../member/api/history.ts';
 import { MemberApi } from '../member/daemon/testing/member-api.ts';
 import { startMember } from './fixtures/member-process.ts';
@@ -24,6 +29,7 @@ try {
   for (let first = 0; first < changes; first += batch) await writeChanges(first);
   const storeMb = statSync(join(member.dir, 'data/kapacitor.db')).size / 1e6;
   console.log(`${changes} changes of ${hosts} hosts: the store takes ${storeMb.toFixed(0)} MB of ${sizeMb} MB`);
+  console.log(`load average: ${loadavg()[0]?.toFixed(1)}`);
   await timeSearch('the newest page', () => '');
   await timeSearch("one host's day", (run) => `since=1d&tag=host=web-${run}`);
   await timeSearch('a host without changes', (run) => `tag=host=db-${run}`);
@@ -31,6 +37,8 @@ try {
   await timeSearch('a word that few IDs contain', (run) => `id=*${hosts - 1 - run}*`);
   await timeSearch('a word that no ID contains', () => 'id=*none*');
   await timeSearch('two words that no ID contains in this order', () => 'id=*web*cpu*');
+  await timeSummary();
+  console.log(`load average: ${loadavg()[0]?.toFixed(1)}`);
 } finally {
   await member.stop();
 }
@@ -53,6 +61,42 @@ async function timeSearch(name: string, queryOf: (run: number) => string): Promi
     count = (await api.get<HistoryPage>(`/alerts/history?${queryOf(run)}`)).entries.length;
     timesMs.push(performance.now() - startMs);
   }
-  const [median = 0, slowest = 0] = [runs >> 1, runs - 1].map((at) => timesMs.toSorted((a, b) => a - b)[at]);
-  console.log(`${name}: ${count} entries in ${median.toFixed(0)} ms, at most ${slowest.toFixed(0)} ms`);
+  console.log(`${name}: ${count} entries in ${spread(timesMs)}`);
+}
+
+/** Meanwhile, one alert after another goes from a write to a receiver. */
+async function timeSummary(): Promise<void> {
+  const receiver = createServer((request, response) => request.resume().on('end', () => response.end()));
+  await once(receiver.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}`;
+  await api.post('/alerts/topics/probe/handlers', { id: 'post', kind: 'post', options: { url } });
+  await api.patch('/tasks/cpu_high', { status: 'disabled' });
+  await api.define({ id: 'probe', script: `stream|from()|alert().crit(lambda: TRUE).topic('probe')` });
+  const timeAlerts = async (goesOn: (count: number) => boolean): Promise<readonly number[]> => {
+    const timesMs: number[] = [];
+    while (goesOn(timesMs.length)) {
+      const startMs = performance.now();
+      const arrival = once(receiver, 'request').then(() => timesMs.push(performance.now() - startMs));
+      await Promise.all([api.write('probe v=1'), arrival, setTimeout(100)]);
+    }
+    return timesMs;
+  };
+  console.log(`an alert without a summary: ${spread(await timeAlerts((count) => count < 50))}`);
+  const [runs, timesMs]: [number, number[]] = [5, []];
+  const alerts = timeAlerts(() => timesMs.length < runs);
+  let incidents = 0;
+  while (timesMs.length < runs) {
+    const startMs = performance.now();
+    const { rules } = await api.get<HistorySummary>('/alerts/history/summary?since=30d');
+    timesMs.push(performance.now() - startMs);
+    incidents = rules.find(({ task }) => task === 'cpu_high')?.incidents ?? 0;
+  }
+  console.log(`a month's summary: ${incidents} incidents in ${spread(timesMs)}`);
+  console.log(`an alert during a summary: ${spread(await alerts)}`);
+  receiver.close().closeAllConnections();
+}
+
+function spread(timesMs: readonly number[]): string {
+  const sorted = timesMs.toSorted((a, b) => a - b);
+  return `${sorted[sorted.length >> 1]?.toFixed(0)} ms, at most ${sorted.at(-1)?.toFixed(0)} ms (${sorted.length} runs)`;
 }

@@ -62,6 +62,21 @@ async function expectAnswers(page: Page): Promise<void> {
   await expect(page.getByText(/^The history begins \w+ at /)).toBeVisible();
 }
 
+async function expectSummary(page: Page): Promise<void> {
+  const onCall = new OnCall(page);
+  await onCall.historySearch.fill('');
+  await page.getByRole('radio', { name: 'By rule' }).click();
+  const rules = page.getByRole('grid', { name: 'History by rule' }).getByRole('rowgroup').getByRole('row');
+  await expect(rules).toHaveText([/^check_000 3 incidents, 3 open 2 pages/]);
+  await expect(page.getByText(/The history covers only the time from /)).toBeVisible();
+  await expectNoViolation(page, 'History by rule');
+  await page.getByRole('button', { name: 'Backtest check_000' }).click();
+  await expect(page.getByRole('button', { name: 'Draft check_000' })).toBeVisible();
+  await onCall.open('Alerts', 'History');
+  await page.getByRole('button', { name: 'Entries of check_000' }).click();
+  await expect(onCall.history).toHaveText(Array.from({ length: 3 }, () => /CRITICAL check_000:web-/));
+}
+
 test('says why a host was not paged, and sends a refused alert again', async ({ fresh, start, pager }) => {
   test.slow();
   const estate = await start(size);
@@ -84,12 +99,14 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
   pager.refuses = (request) => request.endsWith(':web-2');
   await estate.write([1, 2, 3].map((host) => pointOf(0, host, 99)));
   await expect.poll(() => history('outcome=refused')).toHaveLength(1);
+  await expect.poll(() => history('outcome=accepted')).toHaveLength(2);
 
   const { page } = await fresh();
   const onCall = new OnCall(page);
   const again = onCall.inspector.getByRole('button', { name: 'Send again to duty' });
   await onCall.connect(estate);
   await test.step('one search answers for each host', () => expectAnswers(page));
+  await test.step('By rule leads to a backtest of the rule, and to its entries', () => expectSummary(page));
   await test.step('Firing shows the refusal beside the delivery, and a read-only connection offers no change', async () => {
     await onCall.open('Alerts', 'Firing');
     await expect(onCall.firing.getByRole('row', { name: 'web-2' })).toContainText('duty: failed, no more retries');
