@@ -15,3 +15,13 @@ export function hideSecrets(text: string, secrets: readonly string[], mask: stri
     });
   return patterns.length === 0 ? text : text.replace(new RegExp(patterns.join('|'), 'g'), () => mask);
 }
+
+/**
+ * The parts of a URL's path and query that may be a key, as many webhooks have one. Short plain words are left out, so
+ * that an error still says where a request went.
+ */
+export function possibleKeysIn(url: string): readonly string[] {
+  const [, path = '', query = ''] = /^\w+:\/\/[^/?#]*([^?#]*)\??([^#]*)/.exec(url) ?? [];
+  const parts = [...path.split('/'), ...query.split('&').map((pair) => pair.replace(/^[^=]*=/, ''))];
+  return parts.filter((part) => part.length >= shortSecret && !/^[a-z][a-z._-]{0,11}$/.test(part));
+}

@@ -6,7 +6,8 @@ import { until } from '../shell/testing/until.ts';
 import { useMembers } from './testing/use-members.ts';
 
 const members = useMembers();
-const secret = 's3cr3t';
+/** A plain word, which an admin still sees in errors. */
+const secret = 'swordfish';
 
 test('a limited login sees what is firing and failing, but no key from a script, a handler or a receiver', async () => {
   const receiver = await standIn(() => ({ status: 503, body: `Cannot POST /hook/${secret}` }));

@@ -22,7 +22,7 @@ import {
   type TestOptions,
 } from './handler-kind.ts';
 import { isTooLarge } from './failure.ts';
-import { hideSecrets } from '../base/hide-secrets.ts';
+import { hideSecrets, possibleKeysIn } from '../base/hide-secrets.ts';
 import { testToInbox, toInbox, wayOf, withExamples } from './inbox.ts';
 import { withLink } from './linked-event.ts';
 import type { Answer, HandlerPorts, OutgoingRequest } from './ports.ts';
@@ -139,7 +139,7 @@ export class HandlerRunner {
           mail === null
             ? (await this.#deliver(delivery, limitMs)).failure
             : await this.#mails.attempt(spec, mail, this.#followingMails(spec, event, limitMs));
-        if (failure !== null) return { ...failure, message: shown(failure.message, delivery.secrets) };
+        if (failure !== null) return { ...failure, message: shown(failure.message, delivery) };
       }
       return null;
     } catch (error) {
@@ -197,7 +197,7 @@ export class HandlerRunner {
       isCaught ? { ...delivery.value, request: testToInbox(request, inbox.url) } : delivery.value,
       limitMs,
     );
-    return failure === null ? null : shown(failure.message, delivery.value.secrets);
+    return failure === null ? null : shown(failure.message, delivery.value);
   }
 
   /** The failure's message may still contain secrets. */
@@ -242,8 +242,12 @@ function simplerRequest({ request, smaller }: Delivery, answer: Answer): Outgoin
 const longestProblem = 1_000;
 
 /** Shortens the message and masks secrets, because a receiver may return megabytes or echo the request. */
-function shown(problem: string, secrets: readonly string[]): string {
-  const text = hideSecrets(problem, secrets, '***');
+function shown(problem: string, { request, secrets }: Delivery): string {
+  const text = hideSecrets(
+    problem,
+    [...secrets, ...(request.port === 'http' ? possibleKeysIn(request.url) : [])],
+    '***',
+  );
   return text.length > longestProblem ? `${text.slice(0, longestProblem)} …` : text;
 }
 

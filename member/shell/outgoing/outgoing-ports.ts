@@ -1,4 +1,5 @@
 /** Lets pipelines and handlers send HTTP POST requests and access InfluxDB, using the current configuration. */
+import { hideSecrets, possibleKeysIn } from '../../base/hide-secrets.ts';
 import fs from 'node:fs';
 import { timerMs } from '../../base/duration.ts';
 import { decodeText } from '../../base/text-decoding.ts';
@@ -127,7 +128,14 @@ export function createHttpPort(sender: HttpSender, config: () => MemberConfig, m
         'X-Kapacitor-Member': memberId(),
       };
       const timeoutMs = request.timeoutNs === 0n ? null : timerMs(request.timeoutNs);
-      sender.send({ method: 'POST', url, headers, body: request.body, timeoutMs }, done);
+      const masked = (text: string): string => hideSecrets(text, possibleKeysIn(url), '***');
+      sender.send({ method: 'POST', url, headers, body: request.body, timeoutMs }, (outcome) =>
+        done(
+          outcome.kind === 'failed'
+            ? { ...outcome, reason: masked(outcome.reason) }
+            : { ...outcome, body: masked(outcome.body) },
+        ),
+      );
     },
   };
 }
