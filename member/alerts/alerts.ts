@@ -72,7 +72,15 @@ import { fromWireCopy, fromWireHeld } from './peers/wire.ts';
 import { isNodeKind, type Publication } from './publication.ts';
 import { acknowledged, pruneOutbox, publishShared } from './publishing/outbox.ts';
 import { restoreTables } from './restore.ts';
-import { armCheck, firstCheckMs, mergeRecords, pruneRecords, shareRecords } from './silences/book.ts';
+import {
+  armCheck,
+  armExpiry,
+  expireAcknowledgements,
+  firstCheckMs,
+  mergeRecords,
+  pruneRecords,
+  shareRecords,
+} from './silences/book.ts';
 import { checkHeld, disownHeld, holdInhibited, passGate, releaseHeld, toldOf } from './silences/gate.ts';
 import { dropAllHeld, heldIn } from './silences/held.ts';
 import { receiveHeld } from './silences/sharing.ts';
@@ -177,6 +185,7 @@ function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): 
   // The recoveries that have followed such old events may have expired.
   if (isFirst && state.options.keepRecoveredMs > 0) pruneOutbox(state, out, state.options.keepRecoveredMs);
   if (isFirst && state.held.size > 0) armCheck(state, firstCheckMs);
+  if (isFirst && state.silences.expiring.size > 0) armExpiry(state, 0);
   return !isFirst && state.view.isInitialized && Math.max(nowMs - state.expectedByMs, slept) > stallLimitMs(state);
 }
 
@@ -297,6 +306,8 @@ function runTimer(context: StepContext, task: TimerTask): void {
       return syncDue(context, task.peer);
     case 'silenced':
       return checkHeld(context);
+    case 'acknowledged':
+      return expireAcknowledgements(context);
     case 'history':
       return tendHistory(context);
     case 'prune':

@@ -426,6 +426,7 @@ export type TimerTask =
   | { readonly kind: 'ask-again'; readonly key: string; readonly peer: MemberId }
   | { readonly kind: 'sync'; readonly peer: MemberId | null }
   | { readonly kind: 'silenced' }
+  | { readonly kind: 'acknowledged' }
   | { readonly kind: 'history' }
   | { readonly kind: 'prune' };
 

@@ -111,7 +111,7 @@ export function stateText({ state, failure, silence, acknowledgement }: Firing, 
   if (state === 'failing' && failure !== undefined) return `${failure.handler}: retrying for ${age(failure.since)}`;
   if (state === 'silenced' && silence !== undefined) return `Silenced until ${minute(silence.until)}`;
   if (state === 'acknowledged' && acknowledgement !== undefined)
-    return `Acknowledged by ${acknowledgement.author} at ${minute(acknowledgement.time)}`;
+    return `Acknowledged by ${acknowledgement.author} at ${minute(acknowledgement.time)}${acknowledgement.until === undefined ? '' : `, until ${minute(acknowledgement.until)}`}`;
   const words: Partial<Record<AlertState, string>> = {
     'no-owner': 'Waiting: no owner has it',
     stale: 'Stale: nothing can end it',

@@ -33,7 +33,10 @@ const firingAlert = z.object({
     })
     .optional(),
   silence: z.object({ id: z.string(), until: z.string() }).optional(),
-  acknowledgement: z.object({ id: z.string(), author: z.string(), time: z.string() }).optional(),
+  /** `until` is set if it expires. */
+  acknowledgement: z
+    .object({ id: z.string(), author: z.string(), time: z.string(), until: z.string().optional() })
+    .optional(),
 });
 
 export const firingList = z.object({ alerts: z.array(firingAlert) });

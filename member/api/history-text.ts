@@ -47,11 +47,12 @@ export function lastedText({ 'duration-ms': ms }: HistoryChange): string {
 }
 
 /** Like `ada ended the silence af07c40ef749`. It does not name the alert, or what the silence matches. */
-export function actText({ kind, login, author, subject }: HistoryAct): string {
+export function actText({ kind, login, author, subject, time, until }: HistoryAct): string {
+  const seconds = until === undefined ? 0 : Math.round((Date.parse(until) - Date.parse(time)) / 1000);
   const deeds = {
     silenced: `made the silence ${subject}`,
     'silence-ended': `ended the silence ${subject}`,
-    acknowledged: 'acknowledged the alert',
+    acknowledged: `acknowledged the alert${until === undefined ? '' : ` for ${lengthText(1000 * seconds)}`}`,
     'acknowledgement-ended': 'took the acknowledgement back',
     cleared: 'cleared the alert',
     'sent-again': `had the alert sent to ${subject} again`,

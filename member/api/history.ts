@@ -68,6 +68,8 @@ const act = z.object({
   /** The ID of the silence or the acknowledgement, or the handler for `sent-again`. Empty for `cleared`. */
   subject: z.string(),
   reason: z.string(),
+  /** When an acknowledgement expires. */
+  until: z.string().optional(),
 });
 
 export const historyPage = z.object({

@@ -54,6 +54,7 @@ const act = message<Omit<Act, 'kind'>>({
   author: [19, text],
   subject: [20, text],
   reason: [21, text],
+  untilMs: [41, added(nullable(number))],
 });
 
 export const note = messageOneOf({ change, ...Object.fromEntries(historyActs.map((kind) => [kind, act])) });

@@ -70,6 +70,8 @@ export type Act = Person & {
   /** The ID of the silence, the acknowledgement or the handler. */
   readonly subject: string;
   readonly reason: string;
+  /** When an acknowledgement expires. */
+  readonly untilMs?: number | null;
 };
 
 export type NewAct = Omit<Act, 'ms' | 'member'>;

@@ -231,6 +231,7 @@ const acknowledgement = message<Acknowledgement>({
   event: [2, text],
   level: [3, level],
   timeNs: [4, int64],
+  untilMs: [5, added(nullable(wallMs))],
 });
 const silenceRecord = message<SilenceRecord>({
   id: [1, matching((id) => /^[\da-f]{12,32}$/.test(id), 'the ID of a silence')],

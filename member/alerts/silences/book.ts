@@ -17,19 +17,45 @@ export const firstCheckMs = 5_000;
 /** Silences end by the wall clock, which can jump, so the held events are checked regularly. */
 export const checkMs = 1_000;
 
+/** Acknowledgements expire by the wall clock too. */
+const longestExpiryWaitMs = 10_000;
+
 /** Merges new or ended records. `from` is the member that sent them. */
 export function mergeRecords(context: StepContext, records: readonly SilenceRecord[], from: MemberId | null): void {
   const { state, out } = context;
   for (const record of records) {
     const known = state.silences.records.get(record.id);
-    const isNews = known === undefined || (record.endedMs ?? Infinity) < (known.endedMs ?? Infinity);
-    if (!isNews || state.wallMs - overMs(record) > keptMs) continue;
+    if ((known !== undefined && !supersedes(record, known)) || state.wallMs - overMs(record) > keptMs) continue;
     placeRecord(state, record);
     out.write('alert-silences', record.id, record);
+    if (state.silences.expiring.has(record.id)) armExpiry(state, 0);
     if (state.held.size > 0 && state.nowMs - state.startedMs >= firstCheckMs) armCheck(state, 0);
     // Everybody passes it on, because the sender may not reach all members.
     for (const peer of state.peers.values()) if (peer.id !== from) peer.silences.add(record.id);
   }
+}
+
+/** The earlier end wins. Of two copies that have not ended, one may have lost its expiry on a member of 0.3.0. */
+function supersedes(record: SilenceRecord, known: SilenceRecord): boolean {
+  if (record.endedMs !== known.endedMs) return (record.endedMs ?? Infinity) < (known.endedMs ?? Infinity);
+  return (record.acknowledgement?.untilMs ?? Infinity) < (known.acknowledgement?.untilMs ?? Infinity);
+}
+
+export function armExpiry(state: AlertsState, afterMs: number): void {
+  state.timers.set('acknowledged', state.nowMs + afterMs, { kind: 'acknowledged' });
+}
+
+/** An expired acknowledgement is ended like any other, so that it also ends on the members that know no expiry. */
+export function expireAcknowledgements(context: StepContext): void {
+  const { state } = context;
+  const { expiring, records } = state.silences;
+  let nextMs = longestExpiryWaitMs;
+  for (const [id, untilMs] of expiring) {
+    const record = records.get(id);
+    if (untilMs > state.wallMs) nextMs = Math.min(nextMs, untilMs - state.wallMs);
+    else if (record !== undefined) mergeRecords(context, [{ ...record, endedMs: untilMs }], null);
+  }
+  if (expiring.size > 0) armExpiry(state, Math.max(1, nextMs));
 }
 
 /** Plans the next look at the held events. */
@@ -65,6 +91,9 @@ export function placeRecord({ silences }: AlertsState, record: SilenceRecord): v
   }
   const key = alertKey(record.acknowledgement);
   const ids = silences.acknowledged.get(key) ?? new Set();
+  const untilMs = record.endedMs === null ? (record.acknowledgement.untilMs ?? null) : null;
+  if (untilMs === null) silences.expiring.delete(record.id);
+  else silences.expiring.set(record.id, untilMs);
   if (record.endedMs === null) ids.add(record.id);
   else {
     ids.delete(record.id);

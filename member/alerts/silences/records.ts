@@ -15,6 +15,8 @@ export type Acknowledgement = {
   readonly event: string;
   readonly level: Level;
   readonly timeNs: string;
+  /** When it expires. Members of 0.3.0 pass the record on without this. */
+  readonly untilMs?: number | null;
 };
 
 /** Either `silence` or `acknowledgement` is set. */
@@ -41,6 +43,8 @@ export interface SilencesState {
   readonly records: Map<string, SilenceRecord>;
   /** The IDs of the acknowledgements that have not ended, by `alertKey`. */
   readonly acknowledged: Map<string, Set<string>>;
+  /** When those that expire do so, by their ID. */
+  readonly expiring: Map<string, number>;
   /** Null after a change. */
   active: ActiveSilences | null;
   /** The silences for which the held events were last checked. Null if they must be checked again. */
@@ -57,6 +61,7 @@ export function noSilences(): SilencesState {
   return {
     records: new Map(),
     acknowledged: new Map(),
+    expiring: new Map(),
     active: null,
     checked: null,
     isCheckDue: false,

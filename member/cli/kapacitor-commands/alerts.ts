@@ -10,7 +10,11 @@ import { objectOf, objectsOf, textOf, type JsonObject } from '../client/shape.ts
 import { warn } from '../client/warn.ts';
 
 export const authorOption = option('author', 'NAME', 'default: your user name');
-const ackOptions = [option('undo', null, 'takes the acknowledgement back'), authorOption];
+const ackOptions = [
+  option('for', 'DURATION', 'lets it expire after this time, as in 2h or 2d'),
+  option('undo', null, 'takes the acknowledgement back'),
+  authorOption,
+];
 
 export const ack: Command = {
   words: '[flags] TOPIC ID...',
@@ -19,6 +23,7 @@ export const ack: Command = {
   options: ackOptions,
   async run(context, args) {
     const flags = parseFlags(args, flagsOf(ackOptions), { interleaved: true });
+    if (flags.bool.has('undo') && flags.text.has('for')) throw badArguments('give either -for or -undo');
     const alerts = await namedAlerts(context.connection, flags);
     if (!flags.bool.has('undo')) return acknowledge(context, alerts, flags);
     for (const alert of alerts) {
@@ -54,7 +59,11 @@ export async function acknowledge(
   named: readonly JsonObject[],
   flags: ParsedFlags,
 ): Promise<void> {
-  const json = { alerts: named.map(({ topic, id }) => ({ topic, id })), author: authorOf(flags) };
+  const json = {
+    alerts: named.map(({ topic, id }) => ({ topic, id })),
+    author: authorOf(flags),
+    for: flags.text.get('for'),
+  };
   const answer = await connection.json('POST', acknowledgementsPath, { json });
   for (const one of objectsOf(answer['acknowledgements'])) out(`${textOf(one, 'id')}\n`);
 }

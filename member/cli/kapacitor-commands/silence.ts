@@ -70,9 +70,9 @@ const actions: Readonly<Record<string, Action>> = {
 
   async ack(context, flags) {
     const [topic, id] = wordsOf(flags, 2, 'give a topic and the ID of an alert');
-    const other = [...flags.texts.keys()].find((name) => name !== 'author' && name !== 'reason');
+    const other = [...flags.texts.keys()].find((name) => !['author', 'reason', 'for'].includes(name));
     if (other !== undefined)
-      throw badArguments(`ack takes no -${other}: it lasts until the alert's level changes. Use silence add instead`);
+      throw badArguments(`ack takes no -${other}: it covers one alert, from now on. Use silence add instead`);
     await acknowledge(context, [{ topic, id }], flags);
   },
 };

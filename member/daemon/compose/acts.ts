@@ -19,10 +19,11 @@ export function actOnAlert(
 /** The making or the ending of a silence or an acknowledgement. */
 export function actOnRecord(state: AlertsState, record: SilenceRecord, person: Person): readonly NewAct[] {
   const { id, silence, acknowledgement, endedMs } = record;
-  if (acknowledgement !== null)
+  if (acknowledgement !== null && endedMs === null)
     return [
-      actOnAlert(state, endedMs === null ? 'acknowledged' : 'acknowledgement-ended', acknowledgement, person, id),
+      { ...actOnAlert(state, 'acknowledged', acknowledgement, person, id), untilMs: acknowledgement.untilMs ?? null },
     ];
+  if (acknowledgement !== null) return [actOnAlert(state, 'acknowledgement-ended', acknowledgement, person, id)];
   if (silence === null) return [];
   const kind = endedMs === null ? 'silenced' : 'silence-ended';
   return [

@@ -134,6 +134,7 @@ function quietOf(
   if (state.silences.records.size === 0) return {};
   const silence = silenceOf(state, { ...alert, task: origin?.task ?? '', tags: origin?.tags ?? {} }, wallMs);
   const found = acknowledgementsOf(state, alert).find(({ acknowledgement }) => acknowledgement?.level === level);
+  const untilMs = found?.acknowledgement?.untilMs ?? null;
   return {
     ...(silence && { silence: { id: silence.id, until: wallTime(silence.untilMs) } }),
     ...(found && {
@@ -141,6 +142,7 @@ function quietOf(
         id: found.id,
         author: personText({ login: found.login ?? '', author: found.author }),
         time: wallTime(found.createdMs),
+        ...(untilMs !== null && { until: wallTime(untilMs) }),
       },
     }),
   };

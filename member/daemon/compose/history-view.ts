@@ -19,8 +19,18 @@ export function entryOf(note: Note): HistoryEntry {
   const { placeNs, hash } = positionOf(note);
   const head = { key: `${placeNs}_${hash}`, time: wallTime(note.ms) };
   if (note.kind !== 'change') {
-    const { kind, match, member, login, author, subject, reason } = note;
-    return { kind, ...head, ...unpackMatch(match), member, login, author, subject, reason };
+    const { kind, match, member, login, author, subject, reason, untilMs = null } = note;
+    return {
+      kind,
+      ...head,
+      ...unpackMatch(match),
+      member,
+      login,
+      author,
+      subject,
+      reason,
+      ...(untilMs !== null && { until: wallTime(untilMs) }),
+    };
   }
   const { topic, event: id, task, tags, level, previous, message, member, counts = [] } = note;
   return {

@@ -78,19 +78,28 @@ export class SilencesApi {
     return ok(viewOf(record, silence, wallMs));
   }
 
-  /** Alerts that are not firing are left out of the result, which lists the IDs of the acknowledgements. */
-  async acknowledge(alerts: readonly AlertName[], person: Person): Promise<readonly string[]> {
+  /**
+   * Alerts that are not firing are left out of the result, which lists the IDs of the acknowledgements. Without `forMs`,
+   * they don't expire. An acknowledgement with another expiry is replaced.
+   */
+  async acknowledge(alerts: readonly AlertName[], person: Person, forMs?: number): Promise<readonly string[]> {
     const { state } = this.#alerts;
+    const wallMs = this.wallMs();
+    const untilMs = forMs === undefined ? null : wallMs + forMs;
+    const replaced: SilenceRecord[] = [];
     const records = alerts.flatMap(({ topic, id: event }) => {
       const seen = eventState(state, topic, event);
       if (seen === undefined || seen.level === 'OK') return [];
-      const known = acknowledgementsOf(state, { topic, event }).find(
+      const known = acknowledgementsOf(state, { topic, event }).filter(
         (one) => one.acknowledgement?.level === seen.level,
       );
-      const acknowledgement = { topic, event, level: seen.level, timeNs: seen.placeNs.toString() };
-      return [known ?? { ...this.#newRecord(person), acknowledgement }];
+      const same = known.find((one) => (one.acknowledgement?.untilMs ?? null) === untilMs);
+      if (same !== undefined) return [same];
+      replaced.push(...known.map((one) => ({ ...one, endedMs: wallMs, endedBy: personText(person) })));
+      const acknowledgement = { topic, event, level: seen.level, timeNs: seen.placeNs.toString(), untilMs };
+      return [{ ...this.#newRecord(person), acknowledgement }];
     });
-    await this.#save(records, person);
+    await this.#save(records, person, replaced);
     return records.map(({ id }) => id);
   }
 
@@ -101,11 +110,12 @@ export class SilencesApi {
     return ok(undefined);
   }
 
-  #save(records: readonly SilenceRecord[], person: Person): Promise<void> {
+  /** The history leaves out the `replaced` records, because nobody has taken them back. */
+  #save(records: readonly SilenceRecord[], person: Person, replaced: readonly SilenceRecord[] = []): Promise<void> {
     const { state } = this.#alerts;
     const changed = records.filter((record) => state.silences.records.get(record.id) !== record);
     this.#alerts.step({ kind: 'acts', acts: changed.flatMap((record) => actOnRecord(state, record, person)) });
-    return this.#alerts.saveSilences(records);
+    return this.#alerts.saveSilences([...records, ...replaced]);
   }
 
   /** Undefined for an unknown ID. Two members may have acknowledged the same alert, and both records end together. */

@@ -13,7 +13,7 @@ import { withoutSecrets } from '../../users/without-secrets.ts';
 import { failure, personOf, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
-import { authorCheck, exactly, readSilence } from './silence-request.ts';
+import { authorCheck, exactly, lengthOf, optional, readSilence } from './silence-request.ts';
 
 type Alerts = readonly { readonly topic: string; readonly id: string }[];
 
@@ -22,7 +22,7 @@ export interface SilenceRoutesApi {
   list(): readonly SilenceView[];
   warnings(): readonly string[];
   add(silence: Silence, person: Person, replaces?: string): Promise<Result<SilenceView, OperationError>>;
-  acknowledge(alerts: Alerts, person: Person): Promise<readonly string[]>;
+  acknowledge(alerts: Alerts, person: Person, forMs?: number): Promise<readonly string[]>;
   end(id: string, kind: 'silence' | 'acknowledgement', person: Person): Promise<Result<void, OperationError>>;
 }
 
@@ -68,7 +68,12 @@ async function add(
   );
 }
 
-const acknowledgement = exactly({ alerts: list(exactly({ topic: text, id: text }), 50_000), author: authorCheck });
+const acknowledgement = exactly({
+  alerts: list(exactly({ topic: text, id: text }), 50_000),
+  author: authorCheck,
+  for: optional(text),
+});
+const [secondNs, longestNs] = [1_000_000_000n, 366n * 86_400_000_000_000n];
 
 async function acknowledge(exchange: Exchange, api: SilenceRoutesApi): Promise<PlainReply> {
   const body = await readJson(exchange);
@@ -77,8 +82,12 @@ async function acknowledge(exchange: Exchange, api: SilenceRoutesApi): Promise<P
   const problem = acknowledgement(given, 'acknowledgement');
   if (problem !== null) return failure(400, problem);
   // The check above guarantees the type.
-  const { alerts, author } = given as { readonly alerts: Alerts; readonly author: string };
-  const ids = await api.acknowledge(alerts, { ...personOf(exchange), author });
+  const { alerts, author, for: length = null } = given as { alerts: Alerts; author: string; for?: string | null };
+  const forNs = length === null ? null : (lengthOf(length) ?? 0n);
+  if (forNs !== null && (forNs < secondNs || forNs > longestNs))
+    return failure(400, `invalid for ${JSON.stringify(length)}: it must be like 2h or 2d, from a second to a year`);
+  const forMs = forNs === null ? undefined : Number(forNs / 1_000_000n);
+  const ids = await api.acknowledge(alerts, { ...personOf(exchange), author }, forMs);
   if (ids.length === 0) return failure(404, 'no such alert is firing');
   return quickJson({ acknowledgements: ids.map((id) => ({ id })) });
 }

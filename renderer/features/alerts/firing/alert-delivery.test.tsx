@@ -42,3 +42,13 @@ test('Send again shows why the member has refused it', async () => {
   expect(screen.getByText('Could not send web to pager again.')).toBeTruthy();
   expect(screen.getByText('a member runs an earlier version')).toBeTruthy();
 });
+
+test('an alert can be acknowledged for a limited time', async () => {
+  const lab = await renderLab('topics', { screen: 'alerts', views: { alerts: 'firing' } });
+  await lab.pass(500);
+  await lab.user.click(screen.getByRole('button', { name: 'Stop repeats for a limited time' }));
+  await lab.user.click(screen.getByRole('menuitem', { name: 'Acknowledge for 4 hours' }));
+  await lab.pass(50);
+  const sent = lab.host.asked.filter(({ input }) => input?.path === '/alerts/acknowledgements');
+  expect(sent.map(({ input }) => JSON.parse(input.body).for)).toEqual(['4h']);
+});

@@ -1,5 +1,5 @@
 /** Everything that is known about one firing alert. In a narrow window it is a drawer. */
-import { BellOff, Eraser, UserCheck, X } from 'lucide-react';
+import { BellOff, Eraser, Timer, UserCheck, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
@@ -9,6 +9,7 @@ import { Button } from '../../../ui/button.tsx';
 import { RoundFigure, SeverityChip } from '../../../ui/chip.tsx';
 import { CopyButton } from '../../../ui/copy-button.tsx';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
+import { ButtonMenu } from '../../../ui/menu.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { AlertFacts, InspectorPane } from '../inspector-pane.tsx';
 import { AlertDelivery } from './alert-delivery.tsx';
@@ -28,6 +29,12 @@ interface InspectorProps {
   readonly actions: AlertActions | null;
   readonly onClose: () => void;
 }
+
+const expiries = [
+  ['Acknowledge for 1 hour', '1h'],
+  ['Acknowledge for 4 hours', '4h'],
+  ['Acknowledge for 1 day', '1d'],
+] as const;
 
 export function FiringInspector({
   alert,
@@ -63,6 +70,15 @@ export function FiringInspector({
             >
               {isAcknowledged ? 'Unacknowledge' : 'Acknowledge'}
             </Button>
+            {!isAcknowledged && (
+              <ButtonMenu
+                label="Expiry"
+                trigger={<Button needs="silence" bare icon={Timer} aria-label="Stop repeats for a limited time" />}
+                groups={[
+                  expiries.map(([name, length]) => ({ name, run: () => void actions.acknowledge(targets, length) })),
+                ]}
+              />
+            )}
             <Button needs="silence" icon={BellOff} onClick={() => actions.silence(targets)}>
               Silence
             </Button>

@@ -16,8 +16,8 @@ import { showNote } from '../../../ui/toasts.tsx';
 import { byAuthor, matchFor, openSilence, useAuthor } from '../silences/silence-draft.ts';
 
 export interface AlertActions {
-  /** Takes the acknowledgement back if all of these alerts have one. */
-  readonly acknowledge: (alerts: readonly Firing[]) => Promise<void>;
+  /** Takes the acknowledgement back if all of these alerts have one. With a `length`, such as `2h`, it expires. */
+  readonly acknowledge: (alerts: readonly Firing[], length?: string) => Promise<void>;
   readonly silence: (alerts: readonly Firing[]) => void;
   readonly clear: (alerts: readonly Firing[]) => void;
   /** Gives one handler the alert's current level again. The request goes to `member`. */
@@ -76,7 +76,7 @@ export function useAlertActions(capable: readonly string[]): AlertActions {
     }));
     succeeded([await api.change(member, ...changes)], 'Could not take the acknowledgement back.');
   };
-  const acknowledge = async (alerts: readonly Firing[]): Promise<void> => {
+  const acknowledge = async (alerts: readonly Firing[], length?: string): Promise<void> => {
     const open = alerts.filter(({ acknowledgement }) => acknowledgement === undefined);
     const byMember = grouped(open.length > 0 ? open : alerts, (alert) => holdersOf(alert)[0] ?? capable[0] ?? '');
     const undo: (() => Promise<void>)[] = [];
@@ -87,8 +87,20 @@ export function useAlertActions(capable: readonly string[]): AlertActions {
           own.flatMap(({ acknowledgement }) => acknowledgement?.id ?? []),
         );
       if (open.length === 0) continue;
-      const json = { alerts: own.map(({ topic, id }) => ({ topic, id })), author };
-      const command = kapacitorCommand(addressOf(member), 'silence', 'ack', own[0]?.topic ?? '', own[0]?.id ?? '');
+      const json = {
+        alerts: own.map(({ topic, id }) => ({ topic, id })),
+        author,
+        ...(length !== undefined && { for: length }),
+      };
+      const flags = length === undefined ? [] : ['-for', length];
+      const command = kapacitorCommand(
+        addressOf(member),
+        'silence',
+        'ack',
+        own[0]?.topic ?? '',
+        own[0]?.id ?? '',
+        ...flags,
+      );
       const more = own.length > 1 ? ` # and ${own.length - 1} more` : '';
       const answer = await api.change(member, {
         method: 'POST',
@@ -109,7 +121,7 @@ export function useAlertActions(capable: readonly string[]): AlertActions {
     const actions = [{ label: 'Undo', run: () => undo.forEach((run) => void run()) }];
     showNote({
       title: `Acknowledged ${nameOf(open)}.`,
-      text: 'Repeats stop until the level changes.',
+      text: `Repeats stop until the level changes${length === undefined ? '' : `, for at most ${length}`}.`,
       icon: UserCheck,
       actions,
     });
