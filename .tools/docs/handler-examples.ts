@@ -17,7 +17,7 @@ const examples: Readonly<Record<string, Example>> = {
   bigpanda: { config: { token: 'YOUR-TOKEN', 'app-key': 'YOUR-KEY' }, options: { host: '{{ index .Tags "host" }}' } },
   discord: { config: { default: true } },
   exec: { options: { prog: '/usr/local/bin/notify', args: ['--urgent'] } },
-  group: { options: { by: ['rack'], topic: 'racks', wait: '30s', interval: '5m' } },
+  group: { options: { by: ['rack'], topic: 'racks', wait: '30s', interval: '5m', 'ok-wait': '30s', remind: '1h' } },
   hipchat: { config: { token: 'YOUR-TOKEN' } },
   kafka: { config: { id: 'default' }, options: { cluster: 'default', topic: 'alerts' } },
   log: { options: { path: '/tmp/alerts.log' } },

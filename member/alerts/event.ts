@@ -117,6 +117,12 @@ export interface GroupEffect {
   readonly topic: string;
   readonly waitMs: number;
   readonly intervalMs: number;
+  /** How long a recovery must last before it is sent. If null, the final OK waits for the interval instead. */
+  readonly okWaitMs: number | null;
+  /** Infinite for a group without reminders. */
+  readonly remindMs: number;
+  /** Why a new definition like this is refused. One that an earlier version has stored still runs. */
+  readonly flaw: string | null;
   readonly describe: (facts: GroupFacts) => Pick<Publication, 'message' | 'details'>;
 }
 
@@ -124,6 +130,10 @@ export interface GroupFacts extends Pick<Publication, 'group' | 'tags' | 'level'
   readonly id: string;
   /** Live alerts come first, and among them the worst. */
   readonly alerts: readonly GroupedAlert[];
+  /** The alerts of the group's last message that have recovered since. */
+  readonly recovered: readonly GroupedAlert[];
+  /** True if nothing has changed since that message. */
+  readonly isReminder: boolean;
 }
 
 export interface GroupedAlert extends Pick<Publication, 'level' | 'message' | 'tags'> {

@@ -27,7 +27,7 @@ export function publicationBytes({ message, details, series, fields, tags, roste
 }
 
 function rosterBytes(roster: Publication['roster']): number {
-  return roster ? 40 * roster.alerts.length : 0;
+  return roster ? 40 * roster.alerts.length + 60 * (roster.news?.length ?? 0) : 0;
 }
 
 function seriesBytes({ columns, values }: DataSeries): number {

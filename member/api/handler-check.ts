@@ -13,6 +13,8 @@ export const choosingOptions: Readonly<Record<string, string>> = {
 
 /** Names the first option that only members from 0.4.0 on know. */
 export function newerOptionIn(kind: string, options: object | null): string | undefined {
-  const names = Object.keys(options ?? {}).map((key) => key.toLowerCase());
-  return names.find((name) => name === 'until-ok' || (kind === 'post' && name === 'body'));
+  const newer = ['until-ok', ...(kind === 'post' ? ['body'] : kind === 'group' ? ['ok-wait', 'remind'] : [])];
+  const found = Object.keys(options ?? {}).find((key) => newer.includes(key.toLowerCase()));
+  const namesRecovered = kind === 'group' && /\{\{[^}]*\.Recovered\b/.test(JSON.stringify(options));
+  return found?.toLowerCase() ?? (namesRecovered ? 'message: .Recovered' : undefined);
 }

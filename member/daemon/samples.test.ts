@@ -50,7 +50,7 @@ test('dead-rack pages once for all hosts', async () => {
   onTestFinished(() => pager.close());
   const { options, ...handler } = parse(read('group.yaml'));
   await api.post('/alerts/topics/racks/handlers', { id: 'pager', kind: 'post', options: { url: pager.url } });
-  await api.post('/alerts/topics/hosts/handlers', { ...handler, options: { ...options, wait: '2s', interval: '2s' } });
+  await api.post('/alerts/topics/hosts/handlers', { ...handler, options: { ...options, wait: '2s', 'ok-wait': '2s' } });
   await api.post('/tasks', { id: 'ping', script: read('script.tick'), status: 'enabled' });
   for (const [index, file] of ['data.lp', 'up.lp'].entries()) {
     await api.write(read(file), { db: 'telegraf', rp: 'autogen' });

@@ -11,6 +11,8 @@ export interface HandlerForm {
   readonly fields: readonly FormField[];
   /** Another kind that many who choose this one really want, and why. */
   readonly alternative?: Alternative | undefined;
+  /** The options that a form starts with, where the defaults are only kept for existing handlers. */
+  readonly suggested?: JsonObject | undefined;
 }
 
 export interface Alternative {
@@ -38,15 +40,16 @@ export interface FormText<O extends Options> {
   readonly about?: (options: JsonObject) => string;
   readonly labels: { readonly [Name in keyof O]: Label };
   readonly alternative?: Alternative;
+  readonly suggested?: JsonObject;
 }
 
 export function handlerForm<O extends Options>(options: O, text: FormText<O>): HandlerForm {
-  const { title, about, labels, alternative } = text;
+  const { title, about, labels, alternative, suggested } = text;
   const fields = Object.entries<Label>(labels).flatMap(([name, given]): FormField[] => {
     const option = options[name];
     if (option === undefined) return [];
     const { label, help = null, isRare = false } = typeof given === 'string' ? { label: given } : given;
     return [{ name, label, help, isRare, shape: option.shape, isSecret: option.isSecret === true }];
   });
-  return { title, about: about ?? (() => title), fields, alternative };
+  return { title, about: about ?? (() => title), fields, alternative, suggested };
 }

@@ -35,3 +35,10 @@ export function hasChanged(last: Report, now: Report): boolean {
   if (now.alerts.some(({ key, level }) => levels.get(key) !== level)) return true;
   return areAllStale(last.alerts) !== areAllStale(now.alerts);
 }
+
+/** Whether some alerts have recovered, and none has joined or changed its level. */
+export function hasOnlyShrunk(before: readonly Listed[], alerts: readonly Listed[]): boolean {
+  if (alerts.length >= before.length) return false;
+  const levels = new Map(before.map(({ key, level }) => [key, level]));
+  return alerts.every(({ key, level }) => levels.get(key) === level);
+}

@@ -4,22 +4,26 @@ import { ofNoNode, type Level, type Publication } from '../publication.ts';
 import type { SeenState } from '../topics/seen.ts';
 import type { GroupHandler } from './group-handlers.ts';
 import type { GroupName } from './open-alerts.ts';
-import { liveAndWorstFirst, type Listed } from './roster.ts';
+import { liveAndWorstFirst, type Listed, type Reported } from './roster.ts';
 
-export type Member = Listed & GroupedAlert;
+/** `seen` is missing if the alert's state has vanished. */
+export type Member = Listed & GroupedAlert & { readonly seen?: SeenState };
 
 export interface GroupNews {
   readonly name: GroupName;
   readonly level: Level;
   readonly alerts: readonly Member[];
+  readonly recovered: readonly Member[];
+  readonly isReminder: boolean;
   /** The group's last event, sent or held back. */
   readonly last: SeenState | undefined;
-  /** The place of its last published event, or 0. */
-  readonly afterNs: bigint;
+  /** Its last published event. */
+  readonly told: SeenState | undefined;
 }
 
 export function groupEvent({ queue: { spec }, effect }: GroupHandler, news: GroupNews, wallMs: number): Publication {
-  const { name, level, last, afterNs } = news;
+  const { name, level, recovered, isReminder, last, told } = news;
+  const afterNs = told?.placeNs ?? 0n;
   const { id, group, tags } = name;
   const alerts = news.alerts.toSorted(liveAndWorstFirst);
   const timeNs = BigInt(Math.trunc(wallMs)) * 1_000_000n;
@@ -27,7 +31,7 @@ export function groupEvent({ queue: { spec }, effect }: GroupHandler, news: Grou
   const count = BigInt(alerts.length);
   return {
     ...ofNoNode,
-    ...effect.describe({ id, group, tags, level, alerts }),
+    ...effect.describe({ id, group, tags, level, alerts, recovered, isReminder }),
     topic: effect.topic,
     event: id,
     level,
@@ -50,6 +54,24 @@ export function groupEvent({ queue: { spec }, effect }: GroupHandler, news: Grou
       topic: spec.topic,
       handler: spec.id,
       alerts: alerts.map(({ key, level: own, isStale, isHeld }) => ({ key, level: own, isStale, isHeld })),
+      news: reportedBy(news),
     },
   };
+}
+
+function reportedBy({ alerts, recovered, told }: GroupNews): readonly Reported[] {
+  const before = new Map(listedIn(told).map(({ key, level }) => [key, level]));
+  return [...alerts, ...recovered].flatMap(({ key, level, seen }) => {
+    if (seen === undefined || before.get(key) === level) return [];
+    return { key, level, fromMs: Number((seen.timeNs - seen.durationNs) / 1_000_000n), toMs: wallMsOf(seen) };
+  });
+}
+
+/** The alerts that an event of a group lists as open. An OK lists none, even if somebody has cleared the group. */
+export function listedIn(event: SeenState | undefined): readonly Listed[] {
+  return event === undefined || event.level === 'OK' ? [] : (event.origin?.roster?.alerts ?? []);
+}
+
+export function wallMsOf({ timeNs }: SeenState): number {
+  return Number(timeNs / 1_000_000n);
 }

@@ -6,7 +6,17 @@ import { A, Bench, handler } from '../testing/bench.ts';
 import { groupRefusal, groupWarnings } from './group-handlers.ts';
 
 const describe = () => ({ message: '', details: '' });
-const effect: GroupEffect = { kind: 'group', by: [], topic: 'racks', waitMs: 0, intervalMs: 1, describe };
+const effect: GroupEffect = {
+  kind: 'group',
+  by: [],
+  topic: 'racks',
+  waitMs: 0,
+  intervalMs: 1,
+  okWaitMs: null,
+  remindMs: Infinity,
+  flaw: null,
+  describe,
+};
 const spec = handler('hosts', 'all', 'group');
 const open = (): Bench => new Bench(A, {}, { prepareHandler: () => ok({ effect, matches: null }) });
 

@@ -59,6 +59,7 @@ export function groupRefusal(state: AlertsState, spec: HandlerSpec, replaced: st
   const { effect } = prepared.value;
   if (effect.kind === 'group' && !state.view.hasPlaces)
     return 'a member runs an earlier version, which has no handlers of kind "group": upgrade all members first';
+  if (effect.kind === 'group' && effect.flaw !== null) return effect.flaw;
   const cycle = findCycle(state, spec, effect, replaced);
   return cycle && `a group would get its own alerts back (${cycle.join(' -> ')}): publish to another topic`;
 }

@@ -11,8 +11,9 @@ import { silenceOf } from '../silences/book.ts';
 import { findHeld, heldOf } from '../silences/held.ts';
 import { ofTask, type AlertsState } from '../state.ts';
 import { possiblyOpen, seenState, shownState, stateOfPublication, type SeenState } from '../topics/seen.ts';
-import { hasChanged, hasRisen, levelOf } from './difference.ts';
-import { groupEvent, type Member } from './group-event.ts';
+import { hasChanged, hasOnlyShrunk, hasRisen, levelOf } from './difference.ts';
+import { FirstWait } from './first-wait.ts';
+import { groupEvent, listedIn, wallMsOf, type Member } from './group-event.ts';
 import type { GroupHandler } from './group-handlers.ts';
 import { heldAlerts, openAlerts, sourceKey, type GroupName, type OpenAlert } from './open-alerts.ts';
 import { isAbove, keyOf, liveAndWorstFirst, worstLevel, type Listed } from './roster.ts';
@@ -25,6 +26,8 @@ export interface Standing {
   /** Whether a task that can end the alert has had its data since it started. */
   readonly isHeard: boolean;
   readonly isInhibited: boolean;
+  /** Whether any member runs the alert's task. Null if none has said so, and some member has not said. */
+  readonly isRunning: boolean | null;
 }
 
 /** What a review needs besides the topics. */
@@ -46,17 +49,29 @@ export interface Review {
 const [reloadMs, startMs] = [5_000, 30_000];
 /** An event that the target topic doesn't show after this long is published again. Its owners drop a duplicate. */
 const unconfirmedMs = 60_000;
+/** By then, the next owner has sent what a lost one had left. */
+const takeOverMs = 120_000;
 
 interface Group {
   readonly name: GroupName;
-  /** Since when it has had alerts. */
-  sinceMs: Millis;
+  readonly wait: FirstWait;
+  /** Since when recoveries have been its only news, and since when all its alerts have been OK. */
+  shrunkMs: Millis;
+  clearMs: Millis;
   /** Since when this member has found that an event is due. */
   dueMs: Millis;
   /** The place of the last published event, and when this member first saw it. */
   head: { readonly placeNs: bigint; readonly seenMs: Millis };
   /** This member's last event, until the target topic shows it or another one. */
   own: { readonly publication: Publication; readonly atMs: Millis } | null;
+}
+
+/** A group as it is now, beside its last published event, and its last one whether published or held back. */
+interface Situation {
+  readonly told: SeenState | undefined;
+  readonly last: SeenState | undefined;
+  readonly alerts: readonly Member[];
+  readonly level: Level;
 }
 
 interface Found {
@@ -67,8 +82,8 @@ interface Found {
   readonly held: ReadonlyMap<string, Level>;
   /** The groups of which another member has published alerts that have not arrived here. */
   readonly incomplete: ReadonlySet<string>;
-  /** Whether the source topic has any state for this key. */
-  readonly isKnown: (key: string) => boolean;
+  /** Undefined if the source topic has no state for this key. */
+  readonly idOf: (key: string) => string | undefined;
   readonly standingOf: Evidence['standingOf'];
 }
 
@@ -134,19 +149,22 @@ export class Grouping {
     for (const { group, level } of [...heldHere, ...witnesses.filter(({ isHeld }) => isHeld)])
       if (isAbove(level, held.get(group) ?? 'OK')) held.set(group, level);
     const incomplete = new Set(witnesses.filter(({ isHeld }) => !isHeld).map(({ group }) => group));
-    let known: ReadonlySet<string> | undefined;
-    const isKnown = (key: string): boolean => {
+    let ids: ReadonlyMap<string, string> | undefined;
+    const idOf = (key: string): string | undefined => {
       const { topic } = queue.spec;
-      known ??= new Set([...(state.topics.get(topic)?.events.keys() ?? []), ...possiblyOpen(state, topic)].map(keyOf));
-      return known.has(key);
+      ids ??= new Map(
+        [...(state.topics.get(topic)?.events.keys() ?? []), ...possiblyOpen(state, topic)].map((id) => [keyOf(id), id]),
+      );
+      return ids.get(key);
     };
-    return { open, matched, held, incomplete, isKnown, standingOf };
+    return { open, matched, held, incomplete, idOf, standingOf };
   }
 
   #add(name: GroupName): void {
     if (this.#groups.has(name.id)) return;
     const head = { placeNs: 0n, seenMs: this.#state.nowMs };
-    this.#groups.set(name.id, { name, sinceMs: never, dueMs: never, head, own: null });
+    const wait = new FirstWait(this.#handler.effect);
+    this.#groups.set(name.id, { name, wait, shrunkMs: never, clearMs: never, dueMs: never, head, own: null });
   }
 
   /** Returns the group's next event if it is due, and otherwise the time to look again. */
@@ -156,23 +174,32 @@ export class Grouping {
     const told = this.#told(group);
     const last = this.#heldAfter(group, told) ?? told;
     const { alerts, heldLevel } = this.#membersOf(group, last, found);
-    group.sinceMs = alerts.length === 0 ? never : Math.min(group.sinceMs, this.#arrivalMs(alerts, told));
-    const fromMs = this.#notBeforeMs(group, { told, last, alerts });
-    if (fromMs === never && group.own === null) this.#groups.delete(name.id);
+    if (isOpenEvent(last)) group.wait.reset();
+    else if (alerts.length > 0) group.wait.noteAlerts(this.#arrivalMs(alerts, told));
+    else if (group.wait.hasBegun) group.wait.noteNone(state.nowMs, isBehind(state));
+    if (!isOpenEvent(last) && !group.wait.hasBegun && group.own === null) this.#groups.delete(name.id);
     const lastLevel = last?.level ?? 'OK';
-    if (fromMs <= state.nowMs && last !== undefined) alerts.push(...this.#vanished(last, found));
+    const earliestMs = this.#notBeforeMs(group, { told, last, alerts });
+    // Looking for vanished alerts takes long in a large topic, so it is done only if an event may be due.
+    const mayEndEarly = alerts.length === 0 && this.#handler.effect.okWaitMs !== null;
+    if (last !== undefined && (earliestMs <= state.nowMs || mayEndEarly)) alerts.push(...this.#vanished(last, found));
     const level = levelOf(alerts, heldLevel, lastLevel);
     const listed = last?.origin?.roster?.alerts ?? alerts;
     const isOwed = hasChanged({ level: lastLevel, alerts: listed }, { level, alerts }) || isUrgent(last, alerts);
+    const now = { told, last, alerts, level };
+    const changeMs = this.#afterOkWaitMs(group, now, earliestMs);
+    const fromMs = isOwed ? changeMs : this.#reminderMs(group, now);
     const isUnsure = isBehind(state) || (found.incomplete.has(name.id) && isAbove(lastLevel, level));
-    if (fromMs > state.nowMs || !isOwed || (isUnsure && level === 'OK')) {
+    if (fromMs > state.nowMs || (isUnsure && level === 'OK')) {
       group.dueMs = never;
-      return isOwed && fromMs > state.nowMs ? fromMs : never;
+      return fromMs > state.nowMs ? fromMs : never;
     }
     group.dueMs = Math.min(group.dueMs, state.nowMs);
     const atMs = group.dueMs + turnMs(state, this.#handler.queue.spec.topic) + (isUnsure ? patienceMs(state) : 0);
     if (atMs > state.nowMs) return atMs;
-    return groupEvent(this.#handler, { name, level, alerts, last, afterNs: told?.placeNs ?? 0n }, state.wallMs);
+    const recovered = this.#recovered(group, told, found);
+    const isReminder = !isOwed && recovered.length === 0 && level === told?.level;
+    return groupEvent(this.#handler, { ...now, name, recovered, isReminder }, state.wallMs);
   }
 
   /** The group's last published event. */
@@ -187,8 +214,8 @@ export class Grouping {
     const placeNs = told?.placeNs ?? 0n;
     if (placeNs !== group.head.placeNs) {
       group.head = { placeNs, seenMs: state.nowMs };
-      group.dueMs = never;
-      if (told?.level === 'OK') group.sinceMs = never;
+      group.dueMs = group.shrunkMs = group.clearMs = never;
+      if (told?.level === 'OK') group.wait.reset();
     }
     return told;
   }
@@ -203,22 +230,43 @@ export class Grouping {
   /** An alert that the group has reported stays until it recovers, even if it is silenced or no longer matches. */
   #membersOf({ name }: Group, last: SeenState | undefined, found: Found): { alerts: Member[]; heldLevel: Level } {
     const listed = new Map(last?.origin?.roster?.alerts.map((alert) => [alert.key, alert]));
-    const isOpen = last !== undefined && last.level !== 'OK';
+    const isOpen = isOpenEvent(last);
     const keys = new Set([...(found.matched.get(name.id) ?? []), ...(isOpen ? listed.keys() : [])]);
     const alerts: Member[] = [];
     const held = [{ level: found.held.get(name.id) ?? 'OK' }];
     for (const key of keys) {
       const sources = found.open.get(key) ?? [];
       const own = sources.filter((one) => one.name?.id === name.id);
+      const isReported = isOpen && listed.has(key);
       const [alert] = (own.length > 0 ? own : sources)
+        .filter((one) => isReported || !this.#isLeftOver(one, found.standingOf(one), last))
         .map((one) => this.#judge(key, one, found.standingOf(one), listed.get(key)))
         .sort(liveAndWorstFirst);
       if (alert === undefined) continue;
       // Somebody has cleared the group. Only a live alert, or a new one, opens it again.
       if (!isOpen && listed.has(key) && alert.isStale) continue;
-      (alert.isHeld && !(isOpen && listed.has(key)) ? held : alerts).push(alert);
+      (alert.isHeld && !isReported ? held : alerts).push(alert);
     }
     return { alerts, heldLevel: worstLevel(held) };
+  }
+
+  /** No OK can follow the alert of a deleted task. So it opens no group, and joins none that has opened without it. */
+  #isLeftOver(alert: OpenAlert, standing: Standing, last: SeenState | undefined): boolean {
+    if (!this.#isOrphan(alert, standing)) return false;
+    if (!isOpenEvent(last)) return true;
+    const openedWallMs = wallMsOf(last) - Number(last.durationNs / 1_000_000n);
+    return this.#cannotEnd(alert, standing) && this.#arrivedWallMs(alert) < openedWallMs;
+  }
+
+  /** A member that is down may be the only one that runs the task, so a recent alert gets the benefit of the doubt. */
+  #isOrphan(alert: OpenAlert, { isRunning }: Standing): boolean {
+    if (isRunning !== null) return !isRunning;
+    return ageMs(this.#state, this.#arrivedWallMs(alert)) > this.#handler.effect.waitMs + takeOverMs;
+  }
+
+  #arrivedWallMs({ topic, id }: OpenAlert): number {
+    const stored = this.#state.topics.get(topic)?.events.get(id);
+    return stored === undefined || stored.level === 'OK' ? this.#state.wallMs : stored.updatedWallMs;
   }
 
   #cannotEnd(alert: OpenAlert, { canEnd }: Standing): boolean {
@@ -236,21 +284,44 @@ export class Grouping {
     // A restarted task takes every group for alive, so only data makes a stale alert live again.
     const isStale = this.#cannotEnd(alert, standing) || (listed?.isStale === true && !standing.isHeard);
     // Another task may have taken the alert over. Until that is known, it keeps a group open, but opens none.
-    const isInDoubt = !isLast && !standing.isHeard;
+    // So does the alert of a task that may only be reloading.
+    const isInDoubt =
+      (!isLast && !standing.isHeard) || (!isStale && listed === undefined && this.#isOrphan(alert, standing));
     const isSilenced = (name: string | null): boolean =>
       name !== null && silenceOf(state, { topic: name, event: id, task, tags }, state.wallMs) !== undefined;
     const isHeld = isInDoubt || standing.isInhibited || isSilenced(topic) || isSilenced(via);
-    return { key, id, level: seen.level, message: seen.message, tags, isStale, isHeld };
+    return { key, id, level: seen.level, message: seen.message, tags, isStale, isHeld, seen };
   }
 
   /** Reported alerts that have gone without a recovery, for example with their topic. Nothing can end them. */
-  #vanished(last: SeenState, { open, isKnown }: Found): readonly Member[] {
+  #vanished(last: SeenState, { open, idOf }: Found): readonly Member[] {
     const { keepRecoveredMs } = this.#state.options;
     const mayHaveExpired = keepRecoveredMs > 0 && ageMs(this.#state, wallMsOf(last)) >= keepRecoveredMs;
     if (last.level === 'OK' || mayHaveExpired) return [];
     return (last.origin?.roster?.alerts ?? [])
-      .filter(({ key }) => !open.has(key) && !isKnown(key))
+      .filter(({ key }) => !open.has(key) && idOf(key) === undefined)
       .map((alert) => ({ ...alert, id: '', message: '', tags: {}, isStale: true }));
+  }
+
+  /** The alerts that the receivers were last told are open, and that are OK now. */
+  #recovered({ name }: Group, told: SeenState | undefined, { open, idOf }: Found): readonly Member[] {
+    const topic = this.#state.topics.get(this.#handler.queue.spec.topic);
+    return listedIn(told).flatMap(({ key }) => {
+      const id = open.has(key) ? undefined : idOf(key);
+      const seen = topic && id !== undefined ? seenState(this.#state, topic, id) : undefined;
+      if (id === undefined || seen?.level !== 'OK') return [];
+      // The state of a recovered alert keeps no tags.
+      return {
+        key,
+        id,
+        level: seen.level,
+        message: seen.message,
+        tags: name.tags,
+        isStale: false,
+        isHeld: false,
+        seen,
+      };
+    });
   }
 
   /** When the first of these alerts arrived, as far as the topic remembers. So a restart doesn't begin `wait` anew. */
@@ -267,28 +338,49 @@ export class Grouping {
     return state.nowMs - oldestMs;
   }
 
-  /** The earliest time for the group's next event. `never` if it is not open and has no alerts. */
-  #notBeforeMs(
-    { sinceMs, head }: Group,
-    { told, last, alerts }: { told: SeenState | undefined; last: SeenState | undefined; alerts: readonly Member[] },
-  ): Millis {
-    const state = this.#state;
-    const { waitMs, intervalMs } = this.#handler.effect;
-    if (last === undefined || last.level === 'OK') return sinceMs + waitMs;
-    if (told === undefined || told.level === 'OK' || isUrgent(last, alerts)) return state.nowMs;
-    // The sender's clock may be ahead of this one.
-    return Math.min(state.nowMs - ageMs(state, wallMsOf(told)), head.seenMs) + intervalMs;
+  /** The earliest time for the group's next change. `never` if it is not open and has no alerts. */
+  #notBeforeMs(group: Group, { told, last, alerts }: Omit<Situation, 'level'>): Millis {
+    if (!isOpenEvent(last)) return group.wait.overMs;
+    if (!isOpenEvent(told) || isUrgent(last, alerts)) return this.#state.nowMs;
+    return this.#toldMs(group, told) + this.#handler.effect.intervalMs;
   }
+
+  /** With `ok-wait`, recoveries wait for that long, so that a rack that returns is one message. Its OK has no interval. */
+  #afterOkWaitMs(group: Group, { told, last, alerts, level }: Situation, earliestMs: Millis): Millis {
+    const { okWaitMs } = this.#handler.effect;
+    if (okWaitMs === null || !isOpenEvent(told)) return earliestMs;
+    const { nowMs } = this.#state;
+    const hasShrunk = hasOnlyShrunk(listedIn(last), alerts) && !isUrgent(last, alerts);
+    group.shrunkMs = hasShrunk ? Math.min(group.shrunkMs, nowMs) : never;
+    group.clearMs = level === 'OK' ? Math.min(group.clearMs, nowMs) : never;
+    if (level === 'OK') return group.clearMs + okWaitMs;
+    return hasShrunk ? Math.max(earliestMs, group.shrunkMs + okWaitMs) : earliestMs;
+  }
+
+  /**
+   * A reminder counts from the last event, also one that was held back. That one is dropped when its silence or
+   * acknowledgement ends, so an overdue reminder goes out then.
+   */
+  #reminderMs(group: Group, { told, last, alerts }: Situation): Millis {
+    if (!isOpenEvent(last) || alerts.every(({ isHeld }) => isHeld)) return never;
+    const lastMs = last === told ? this.#toldMs(group, told) : this.#state.nowMs - ageMs(this.#state, wallMsOf(last));
+    return lastMs + this.#handler.effect.remindMs;
+  }
+
+  /** The sender's clock may be ahead of this one. */
+  #toldMs({ head }: Group, told: SeenState): Millis {
+    return Math.min(this.#state.nowMs - ageMs(this.#state, wallMsOf(told)), head.seenMs);
+  }
+}
+
+function isOpenEvent(event: SeenState | undefined): event is SeenState & { readonly level: Exclude<Level, 'OK'> } {
+  return event !== undefined && event.level !== 'OK';
 }
 
 /** A member of an earlier version stores a group's event without its roster. Only the level is known then. */
 function isUrgent(last: SeenState | undefined, alerts: readonly Listed[]): boolean {
-  if (last === undefined || last.level === 'OK') return false;
+  if (!isOpenEvent(last)) return false;
   const listed = last.origin?.roster?.alerts;
   if (listed === undefined) return isAbove(worstLevel(alerts), last.level);
   return hasRisen({ level: last.level, alerts: listed }, alerts);
-}
-
-function wallMsOf({ timeNs }: SeenState): number {
-  return Number(timeNs / 1_000_000n);
 }

@@ -11,7 +11,12 @@ export type Roster = {
   readonly topic: string;
   readonly handler: string;
   readonly alerts: readonly Listed[];
+  /** The alerts that have joined, recovered or changed their level since the last event. Members of 0.3.0 don't say. */
+  readonly news?: readonly Reported[];
 };
+
+/** An event of a group reports an alert's changes to this level between two times, which are those of the data. */
+export type Reported = Pick<Listed, 'key' | 'level'> & { readonly fromMs: number; readonly toMs: number };
 
 export type Listed = {
   /** See `keyOf`. */

@@ -1,6 +1,7 @@
 /** The kinds of field that several messages between members have in common. */
 import { present } from '../../base/assert.ts';
 import { matching, message, record, text, written, type Check } from '../../base/shape.ts';
+import type { Reported } from '../groups/roster.ts';
 import { isLevel } from '../level.ts';
 import type { PackedMatch } from '../silences/packed-match.ts';
 import { isInt64 } from './wire.ts';
@@ -17,6 +18,13 @@ export const match = message<PackedMatch>({
   id: [2, text],
   task: [3, text],
   tags: [4, record(text)],
+});
+
+export const reportedAlert = message<Reported>({
+  key: [1, text],
+  level: [2, level],
+  fromMs: [3, number],
+  toMs: [4, number],
 });
 
 /** A field that the rows of earlier versions lack. */

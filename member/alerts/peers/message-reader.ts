@@ -30,7 +30,7 @@ import { note } from '../history/note-reader.ts';
 import type { Level } from '../publication.ts';
 import type { Acknowledgement, Silence, SilenceRecord } from '../silences/records.ts';
 import type { Weekly } from '../silences/schedule.ts';
-import { added, int64, level, match, number } from './field-checks.ts';
+import { added, int64, level, match, number, reportedAlert } from './field-checks.ts';
 import type {
   AskedEvent,
   AskedState,
@@ -80,7 +80,16 @@ const series = message<WireSeries>({
   values: [4, list(written('json-list', list(data)))],
 });
 const listed = message<Listed>({ key: [1, text], level: [2, level], isStale: [3, flag], isHeld: [4, flag] });
-const roster = added(nullable(message<Roster>({ topic: [1, text], handler: [2, text], alerts: [3, list(listed)] })));
+const roster = added(
+  nullable(
+    message<Roster>({
+      topic: [1, text],
+      handler: [2, text],
+      alerts: [3, list(listed)],
+      news: [4, added(list(reportedAlert))],
+    }),
+  ),
+);
 const publication = message<WirePublication>({
   topic: [1, text],
   event: [2, text],

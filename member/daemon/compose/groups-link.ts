@@ -111,7 +111,7 @@ export class GroupsLink {
     const { alerts, peers, opinionOf } = this.#options;
     if (origin === null || origin.roster) {
       const canEnd = !origin?.roster || canGroupEnd(alerts.state, origin.via ?? topic, origin.roster);
-      return { canEnd, isHeard: canEnd, isInhibited: false };
+      return { canEnd, isHeard: canEnd, isInhibited: false, isRunning: true };
     }
     const question = questionAbout(topic, id, origin);
     const own = opinionOf(question);
@@ -119,10 +119,12 @@ export class GroupsLink {
     const needsOthers = !isHeard(own) && peers.list().length > 0;
     if (needsOthers) questions.set(key, question);
     const all = [own, ...(needsOthers ? (this.#opinions.get(key) ?? [null]) : [])];
+    const haveAllSaid = all.length > alerts.state.peers.size && !all.includes(null);
     return {
       canEnd: all.some((one) => one?.canEnd === true) || (all.includes(null) ? null : false),
       isHeard: all.some((one) => one !== null && isHeard(one)),
       isInhibited: all.some((one) => one?.isInhibited === true),
+      isRunning: all.some((one) => one !== null && (one.isRunning || one.canEnd)) || (haveAllSaid ? false : null),
     };
   }
 

@@ -4,6 +4,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { allow, sizeProblem } from '../../base/work.ts';
 import { compileTemplate, renderTemplate, type Template } from '../../template/template.ts';
 import { GoInt, GoSlice, goStruct, stringMap } from '../../template/value.ts';
+import { linesAsHtml } from './alert-lines.ts';
 
 export const defaultMessage = '{{ .Group }} is {{ .Level }}: {{ .Summary }}';
 
@@ -16,36 +17,62 @@ export function compileTexts(
   message: string,
   source: string,
   by: readonly string[],
-): Result<GroupEffect['describe'], string> {
+): Result<Pick<GroupEffect, 'describe' | 'flaw'>, string> {
   const template = compileTemplate(message, { name: 'message', html: false });
   if (!template.ok) return template;
   const tags = Object.fromEntries(by.map((tag) => [tag, '']));
-  const alert = { id: 'example', level: 'CRITICAL', message: '', tags, isStale: false, isHeld: false } as const;
-  const tried = render(template.value, source, { id: '', group: '', tags, level: alert.level, alerts: [alert] });
+  const alert = { id: 'example', level: 'CRITICAL', message: 'example', tags, isStale: false, isHeld: false } as const;
+  const firing = { id: '', group: '', tags, level: alert.level, alerts: [alert], recovered: [], isReminder: false };
+  const tried = render(template.value, source, firing, firing.alerts);
   if (!tried.ok) return err(`failed to evaluate message template with group message data: ${tried.error}`);
-  return ok((facts) => {
-    const rendered = render(template.value, source, facts);
+  const recovery = { ...firing, level: 'OK', alerts: [], recovered: [{ ...alert, level: 'OK' }] } as const;
+  const ended = messageOf(template.value, source, recovery);
+  const describe: GroupEffect['describe'] = (facts) => {
+    const rendered = messageOf(template.value, source, facts);
+    const plain = `${facts.group || source} is ${facts.level}: ${summaryOf(facts)}`;
     // A template that fails for some groups must not cost their pages.
-    const text = rendered.ok
-      ? rendered.value
-      : `${facts.group || source} is ${facts.level}: ${summaryOf(facts)} (the message template failed: ${rendered.error})`;
+    const own = rendered.ok ? rendered.value : `${plain} (the message template failed: ${rendered.error})`;
+    const text = `${facts.isReminder ? 'Reminder: ' : ''}${own.trim() === '' ? plain : own}`;
     const isStale = facts.alerts.length > 0 && facts.alerts.every((one) => one.isStale);
     return { message: isStale ? `${text}. Only stale alerts remain.` : text, details: detailsOf(facts.alerts) };
-  });
+  };
+  return ok({ describe, flaw: ended.ok ? null : `the message template fails when the group recovers: ${ended.error}` });
 }
 
-function render(template: Template, source: string, facts: GroupFacts): Result<string, string> {
-  const alerts = facts.alerts.map(({ id, level, message, tags, isStale }) =>
+/**
+ * A template may fail or say nothing without alerts. At a recovery, it then gets those that have just recovered. If
+ * there are none, or only silenced alerts remain, the group stands in for them.
+ */
+function messageOf(template: Template, source: string, facts: GroupFacts): Result<string, string> {
+  const { level, tags, alerts, recovered } = facts;
+  const first = render(template, source, facts, alerts);
+  if (alerts.length > 0 || (first.ok && first.value.trim() !== '')) return first;
+  const group = { id: facts.group || source, level, message: summaryOf(facts), tags, isStale: false, isHeld: false };
+  return render(template, source, facts, level === 'OK' && recovered.length > 0 ? recovered : [group]);
+}
+
+function sliceOf(alerts: readonly GroupedAlert[]): GoSlice {
+  const items = alerts.map(({ id, level, message, tags, isStale }) =>
     goStruct('alert.groupedAlert', { ID: id, Level: level, Message: message, Tags: stringMap(tags), Stale: isStale }),
   );
+  return new GoSlice('[]alert.groupedAlert', items);
+}
+
+function render(
+  template: Template,
+  source: string,
+  facts: GroupFacts,
+  alerts: readonly GroupedAlert[],
+): Result<string, string> {
   const data = goStruct('alert.groupMessageData', {
     ID: facts.id,
     Group: facts.group || source,
     Tags: stringMap(facts.tags),
     Level: facts.level,
-    Count: new GoInt(BigInt(alerts.length)),
+    Count: new GoInt(BigInt(facts.alerts.length)),
     Summary: summaryOf(facts),
-    Alerts: new GoSlice('[]alert.groupedAlert', alerts),
+    Alerts: sliceOf(alerts),
+    Recovered: sliceOf(facts.recovered),
   });
   try {
     return allow(messageWork, () => renderTemplate(template, data));
@@ -65,12 +92,12 @@ function summaryOf({ level, alerts }: GroupFacts): string {
 
 /** Details are HTML, as those of an alert node are. */
 function detailsOf(alerts: readonly GroupedAlert[]): string {
-  const lines = named(alerts, mostLines).map(({ message, isStale, isHeld }) => {
+  const lines = named(alerts, mostLines).map(({ id, message, isStale, isHeld }) => {
     const note = isStale ? ' (stale)' : isHeld ? ' (held back)' : '';
-    return `${message.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')}${note}`;
+    return `${message.includes(id) ? '' : `${id}: `}${message}${note}`;
   });
   const more = alerts.length - lines.length;
-  return [...lines, ...(more > 0 && lines.length > 0 ? [`and ${more} more`] : [])].join('<br>\n');
+  return linesAsHtml([...lines, ...(more > 0 && lines.length > 0 ? [`and ${more} more`] : [])]);
 }
 
 /** An alert whose topic was deleted still counts, but its ID is no longer known. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { GroupEffect, GroupFacts, HandlerSpec } from '../../alerts/event.ts';
+import { newerOptionIn } from '../../api/handler-check.ts';
 import { utc } from '../../base/time-zone.ts';
 import { group } from './group.ts';
 
@@ -18,7 +19,15 @@ function effectOf(options: HandlerSpec['options']): GroupEffect {
 function facts(count: number, changes = {}): GroupFacts {
   const alert = { level: 'CRITICAL', tags: { rack: 'r1' }, isStale: false, isHeld: false, ...changes } as const;
   const alerts = Array.from({ length: count }, (_, at) => ({ id: `h${at}`, message: `h${at} is down`, ...alert }));
-  return { id: 'hosts:h:rack=r1', group: 'rack=r1', tags: { rack: 'r1' }, level: 'CRITICAL', alerts };
+  return {
+    id: 'hosts:h:rack=r1',
+    group: 'rack=r1',
+    tags: { rack: 'r1' },
+    level: 'CRITICAL',
+    alerts,
+    recovered: [],
+    isReminder: false,
+  };
 }
 
 test('waits 30 seconds and updates every 5 minutes by default, and the order of the tags does not matter', () => {
@@ -26,6 +35,8 @@ test('waits 30 seconds and updates every 5 minutes by default, and the order of 
     by: ['dc', 'rack'],
     waitMs: 30e3,
     intervalMs: 300e3,
+    okWaitMs: null,
+    remindMs: Infinity,
   });
 });
 
@@ -39,6 +50,9 @@ test.for([
   [{ wait: '-1s' }, 'invalid group wait -1s, must not be negative'],
   [{ wait: 30 }, 'invalid group time 30ns, write it with a unit, as in "30s"'],
   [{ interval: 0 }, 'invalid group interval 0s, must be greater than 0'],
+  [{ 'ok-wait': '-1s' }, 'invalid group ok-wait -1s, must not be negative'],
+  [{ remind: 60 }, 'invalid group time 60ns'],
+  [{ remind: '1m' }, 'invalid group remind 1m0s, must be at least the interval, which is 5m0s'],
   [{ message: '{{ .Count' }, 'unclosed action'],
   [{ message: '{{ range .Alerts }}{{ .Nope }}{{ end }}' }, "can't evaluate field Nope"],
 ] as const)('refuses the options %j', ([options, error]) => {
@@ -59,15 +73,45 @@ test('a template can read the group and each alert, and stale alerts are always 
 });
 
 test('a template that fails for one group gives the default message, with the error', () => {
-  const { describe } = effectOf({ message: '{{ (index .Alerts 0).ID }}' });
-  expect(describe({ ...facts(0), level: 'OK' }).message).toMatch(
-    /^rack=r1 is OK: all alerts have recovered \(the message template failed: .*out of range/,
+  const { describe } = effectOf({ message: '{{ if gt .Count 1 }}{{ (index .Alerts 2).ID }}{{ end }}' });
+  expect(describe(facts(2)).message).toMatch(
+    /^rack=r1 is CRITICAL: 2 alerts \(h0, h1\) \(the message template failed: .*out of range/,
   );
+  expect(describe(facts(1)).message).toBe('rack=r1 is CRITICAL: 1 alert (h0)');
+});
+
+test.for(['{{ (index .Alerts 0).Message }}', '{{ range .Alerts }}{{ .Message }}{{ end }}'])(
+  '%s also works without alerts',
+  (message) => {
+    const { describe, flaw } = effectOf({ message });
+    const recovered = facts(1, { level: 'OK', message: 'h0 is up' }).alerts;
+    expect(flaw).toBeNull();
+    expect(describe({ ...facts(0), level: 'OK', recovered }).message).toBe('h0 is up');
+    expect(describe({ ...facts(0), level: 'OK' }).message).toBe('all alerts have recovered');
+    expect(describe({ ...facts(0), recovered }).message).toBe('only silenced or inhibited alerts remain');
+  },
+);
+
+test('a stored template that fails at the recovery still runs, and has a flaw', () => {
+  const { describe, flaw } = effectOf({ message: '{{ .Level }}{{ range .Recovered }}{{ .Nope }}{{ end }}' });
+  expect([describe(facts(1)).message, flaw]).toEqual([
+    'CRITICAL',
+    expect.stringContaining("can't evaluate field Nope"),
+  ]);
+});
+
+test.for([
+  [{ remind: '1h' }, 'remind'],
+  [{ 'OK-wait': '0s' }, 'ok-wait'],
+  [{ message: '{{ len .Recovered }}' }, 'message: .Recovered'],
+  [{ message: '{{ .Level }}.Recovered', wait: '1s' }, undefined],
+])('members of 0.3.0 lack this in %j: %s', ([options, name]) => {
+  expect(newerOptionIn('group', options)).toBe(name);
 });
 
 test('the details list the first hundred messages as text', () => {
   const lines = effectOf({})
-    .describe(facts(130, { message: '<b> & c' }))
+    .describe(facts(130, { id: '<b>', message: '<b> & c' }))
     .details.split('<br>\n');
   expect([lines.length, lines[0], lines.at(-1)]).toEqual([101, '&lt;b&gt; &amp; c', 'and 30 more']);
 });

@@ -42,7 +42,7 @@ const prepare = prepareForCore(
 /** Why a member would refuse the handler, in one line. Undefined if it would not. */
 export function handlerRefusal(spec: HandlerSpec): string | undefined {
   const prepared = prepare(spec);
-  if (prepared.ok) return undefined;
+  if (prepared.ok) return (prepared.value.effect.kind === 'group' && prepared.value.effect.flaw) || undefined;
   return prepared.error
     .replace(/^failed to decode options into \S+ \d+ error\(s\) decoding:\s*/, 'options: ')
     .replace(/\* (?:'' has )?/g, '')

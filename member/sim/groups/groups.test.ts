@@ -1,74 +1,9 @@
 /** One page for one cause: what the receiver of a `group` handler's topic is told (rule D39). */
 import { describe, expect, test } from 'vitest';
 import type { HandlerSpec } from '../../alerts/event.ts';
-import { isolate, silenceFor } from '../silence-run.ts';
-import type { WorldSettings } from '../sim-world.ts';
+import { isolate } from '../silence-run.ts';
+import { handler, options, r1, Racks, recovered, scripts } from '../testing/racks.ts';
 import { TaskBench } from '../testing/task-bench.ts';
-
-const alertOf = (measurement: string, topic: string): string =>
-  `stream|from().measurement('${measurement}').groupBy(*)|alert().warn(lambda: "v" > 3).crit(lambda: "v" > 5)` +
-  `.id('{{ index .Tags "h" }}').stateChangesOnly().topic('${topic}')`;
-const scripts = {
-  parent: `${alertOf('p', 'parents')}.inhibit('child', 'h')`,
-  t: `${alertOf('m', 'hosts')}.category('child')`,
-  old: alertOf('old', 'hosts'),
-};
-const options = { by: ['rack'], topic: 'alerts', wait: '10s', interval: '60s' };
-const handler: HandlerSpec = { topic: 'hosts', id: 'racks', kind: 'group', options, match: '' };
-const r1 = { topic: 'alerts', id: 'hosts:racks:rack=r1' };
-const recovered = 'rack=r1 is OK: all alerts have recovered';
-
-class Racks {
-  readonly bench: TaskBench;
-  #heard = 0;
-  #second = 0;
-
-  constructor(bench: TaskBench) {
-    this.bench = bench;
-  }
-
-  static async open(count: number, changes: Partial<HandlerSpec> = {}, settings?: Partial<WorldSettings>) {
-    const racks = new Racks(await TaskBench.open(count, scripts, settings));
-    await racks.create({ ...handler, ...changes });
-    await racks.bench.wait(2_000);
-    return racks;
-  }
-
-  get cluster() {
-    return this.bench.cluster;
-  }
-
-  create(spec: HandlerSpec): Promise<void> {
-    return this.cluster.finish(this.cluster.member(0).handlers.create(spec));
-  }
-
-  async set(values: Record<string, number>, { name = 'm', tags = ',rack=r1', to = [0, 1, 2] } = {}): Promise<void> {
-    const lines = Object.entries(values).map(([host, value]) => `${name},h=${host}${tags} v=${value}`);
-    await this.bench.lines(++this.#second, lines, to);
-  }
-
-  /** The messages that the receiver gets until this many seconds have passed, and got since the last call. */
-  async within(seconds: number): Promise<string[]> {
-    await this.bench.wait(1000 * seconds);
-    const news = this.cluster.deliveries.slice(this.#heard);
-    this.#heard += news.length;
-    return news.map(({ event }) => event.message);
-  }
-
-  async silence(match: object, seconds: number): Promise<void> {
-    await this.cluster.finish(
-      this.cluster.member(0).silences.add(silenceFor(this.cluster, match, seconds), { login: '', author: 'ada' }),
-    );
-    await this.bench.wait(200);
-  }
-
-  /** The members' numbers, in the order of their rank for the source topic. */
-  owners(): number[] {
-    const ids = [0, 1, 2].map((index) => this.cluster.member(index).memberId);
-    const { topics } = this.cluster.member(0).topics.owners();
-    return topics.find(({ topic }) => topic === 'hosts')?.owners.map(({ id }) => ids.indexOf(id)) ?? [];
-  }
-}
 
 describe.for([1, 3])('with %i members', (count) => {
   test('a rack that dies and returns host by host is one incident, which ends with its last host', async () => {

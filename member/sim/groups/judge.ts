@@ -12,13 +12,19 @@ type Message = Night['messages'][number];
 const slackIn = { calm: 2, 'slow-receiver': 10, 'one-fault': 16, splits: 24 } as const;
 /** How long it takes members to agree that an alert is stale. */
 const staleSeconds = 12;
+/** While a member is down, an alert of a task that nobody else runs may open a group for this long. */
+const doubtSeconds = 120 + waitSeconds;
+/** How long it takes a group to notice that its acknowledgement has expired. */
+const expirySeconds = 3;
 
 export async function runGroups(seed: number): Promise<TaskRunReport> {
   const night = await playNight(seed);
   const violations = racks.flatMap((rack) => {
     const judge = new RackJudge(night, rack);
     const found = judge.violations();
-    return found.length === 0 ? [] : [`${rack}, ${night.weather}: ${found[0]}\n${judge.story()}`];
+    return found.length === 0
+      ? []
+      : [`${rack}, ${night.weather}, remind ${night.remind}, ok-wait ${night.okWait}: ${found[0]}\n${judge.story()}`];
   });
   return { deliveries: night.messages.length, violations };
 }
@@ -26,6 +32,7 @@ export async function runGroups(seed: number): Promise<TaskRunReport> {
 const isOpen = ({ level }: HostTruth): boolean => level !== 'OK';
 const isLive = (host: HostTruth): boolean => isOpen(host) && !host.isHeld && !host.isStale;
 const rankOf = (message: Message | undefined): number => levelRank(message?.event.level ?? 'OK');
+const isReminder = ({ event }: Message): boolean => event.message.startsWith('Reminder: ');
 const names = (message: Message | undefined, { id }: HostTruth): boolean =>
   message?.event.message.includes(id) === true;
 
@@ -48,7 +55,7 @@ class RackJudge {
       return problem && `at ${message.at.toFixed(1)} s, ${problem}`;
     });
     const unsaid = this.#night.truth.map((_, second) => {
-      const problem = this.#omission(second);
+      const problem = this.#omission(second) ?? this.#missedCrashLoop(second);
       return problem && `at ${second} s, ${problem}`;
     });
     return [...said, ...unsaid].filter((problem) => problem !== null);
@@ -62,7 +69,9 @@ class RackJudge {
     const states = truth.map((_, second) => this.#hostsAt(second).filter(isOpen).map(mark).join(', '));
     const lines = [
       ...states.flatMap((text, at) => (text === states[at - 1] ? [] : [{ at, text: text || 'all OK' }])),
-      ...acknowledged.filter(({ rack }) => rack === this.#rack).map(({ at }) => ({ at, text: 'acknowledged' })),
+      ...acknowledged
+        .filter(({ rack }) => rack === this.#rack)
+        .map(({ at, until }) => ({ at, text: `acknowledged until ${until}` })),
       ...losses.map((at) => ({ at, text: 'a member is lost' })),
       ...this.#messages.map(({ at, event }) => ({ at, text: `  -> ${event.message}` })),
     ];
@@ -82,13 +91,40 @@ class RackJudge {
     return Array.from({ length: Math.floor(at) - first + 1 }, (_, index) => this.#hostsAt(first + index));
   }
 
-  #wasAcknowledged(from: number, to: number): boolean {
-    return this.#night.acknowledged.some(({ rack, at }) => rack === this.#rack && from <= at && at <= to);
+  #acknowledgements(from: number, to: number): Night['acknowledged'] {
+    return this.#night.acknowledged.filter(({ rack, at }) => rack === this.#rack && from <= at && at <= to);
+  }
+
+  get #hasNoFaults(): boolean {
+    return this.#night.weather === 'calm' || this.#night.weather === 'slow-receiver';
+  }
+
+  /** Whether this host's task was deleted before the group opened, and the group has not named it up to this OK. */
+  #isLeftOut(host: HostTruth, ok: Message): boolean {
+    const before = this.#messages.slice(0, this.#messages.indexOf(ok));
+    // After a split, the OK may come twice.
+    const end = before.findLastIndex((one) => rankOf(one) > 0) + 1;
+    const incident = before.slice(before.slice(0, end).findLastIndex((one) => rankOf(one) === 0) + 1, end);
+    const wasStale = this.#hostsAt(Math.ceil(incident[0]?.at ?? 0)).some(
+      ({ id, isStale }) => id === host.id && isStale,
+    );
+    return wasStale && (this.#night.weather === 'splits' || !incident.some((one) => names(one, host)));
+  }
+
+  #falseOk(message: Message): string | null {
+    const isClear = (hosts: readonly HostTruth[]): boolean =>
+      hosts.every((host) => !isOpen(host) || this.#isLeftOut(host, message));
+    if (!this.#past(message.at, this.#slack).some(isClear)) return 'the OK is false';
+    const { okWait } = this.#night;
+    const hasWaited = okWait === null || this.#past(message.at - okWait + 1, this.#slack).some(isClear);
+    return hasWaited ? null : 'the OK has not waited';
   }
 
   #falsehood(message: Message): string | null {
     const recent = this.#past(message.at, this.#slack);
-    if (rankOf(message) === 0) return recent.some((hosts) => !hosts.some(isOpen)) ? null : 'the OK is false';
+    if (rankOf(message) === 0) return this.#falseOk(message);
+    if (isReminder(message) && !recent.flat().some((host) => isOpen(host) && !host.isHeld))
+      return 'the reminder is only of alerts that are held back';
     if (message.event.message.includes('Only stale') && !recent.flat().some(({ isStale }) => isStale))
       return 'no alert is stale';
     // An alert that is held back keeps the level that it had, even if it has recovered.
@@ -98,7 +134,7 @@ class RackJudge {
 
   /** A message that was not owed, or not yet. */
   #noise(message: Message, before: Message | undefined): string | null {
-    const { weather, losses } = this.#night;
+    const { weather, losses, remind, okWait } = this.#night;
     const { at, event } = message;
     // One side of a split may not have heard the other side's OK, and goes on with the group that it knows.
     if (weather === 'splits' && event.previousLevel !== 'OK' && before !== undefined) return null;
@@ -108,13 +144,20 @@ class RackJudge {
     if (weather === 'splits' || mayBeDoubled) return null;
     const since = this.#past(at, at - before.at + this.#slack);
     const hadQuiet = since.flat().some((host) => host.isHeld || host.isStale);
-    const isSame = event.message === before.event.message && event.details === before.event.details;
+    const isSame =
+      event.message === before.event.message.replace('Reminder: ', '') && event.details === before.event.details;
     const isSteady = new Set(since.map((hosts) => hosts.map(({ level }) => level).join())).size === 1;
-    if (isSame && (!hadQuiet || isSteady) && !this.#wasAcknowledged(0, at)) return 'the message is a repeat';
-    if (rankOf(message) > rankOf(before) || (hadQuiet && rankOf(message) > 0)) return null;
+    if (isSame && (!hadQuiet || isSteady) && this.#acknowledgements(0, at).length === 0)
+      return 'the message is a repeat';
+    const isUrgent = rankOf(message) > rankOf(before) || (rankOf(message) > 0 ? hadQuiet : okWait !== null);
+    if (isUrgent && !isReminder(message)) return null;
     const apartSeconds = Number(event.timeNs - before.event.timeNs) / 1e9;
-    if (apartSeconds < intervalSeconds - 0.01) return `only ${apartSeconds} s have passed since the last message`;
-    const isAcknowledged = rankOf(message) === rankOf(before) && this.#wasAcknowledged(before.at + 1, at - this.#slack);
+    if (apartSeconds < (isReminder(message) ? (remind ?? Infinity) : intervalSeconds) - 0.01)
+      return `only ${apartSeconds} s have passed since the last message`;
+    const isAcknowledged =
+      rankOf(message) === rankOf(before) &&
+      this.#acknowledgements(before.at + 1, at - this.#slack).length > 0 &&
+      this.#acknowledgements(before.at + 1, at).every(({ until }) => until > at);
     const hasJoined = since.some((hosts, index) =>
       hosts.some((host, which) => isOpen(host) && index > 0 && since[index - 1]?.[which]?.level === 'OK'),
     );
@@ -124,8 +167,27 @@ class RackJudge {
   #falseStart({ at }: Message): string | null {
     const recent = this.#past(at, this.#slack).flat();
     if (!recent.some((host) => isOpen(host) && !host.isHeld)) return 'only alerts that are held back are open';
-    const early = this.#past(at - waitSeconds + 1, this.#slack).flat();
-    return early.some((host) => isOpen(host) || host.isHeld) ? null : 'the group has not waited';
+    const doubted = this.#past(at, this.#slack + (this.#hasNoFaults ? 0 : doubtSeconds)).flat();
+    if (!doubted.some((host) => isOpen(host) && !host.isStale)) return "only a deleted task's alert is open";
+    const mayCount = (hosts: readonly HostTruth[]): boolean => hosts.some((host) => isOpen(host) || host.isHeld);
+    if (this.#past(at - waitSeconds + 1, this.#slack).some(mayCount)) return null;
+    // Earlier alerts count too, unless the rack has been healthy for an interval since.
+    let [counted, healthy] = [0, 0];
+    for (let second = Math.floor(at); second >= 0 && healthy <= intervalSeconds + this.#slack; second--)
+      [counted, healthy] = mayCount(this.#hostsAt(second)) ? [counted + 1, 0] : [counted, healthy + 1];
+    // To a member that lags or is cut off, an alert may have lasted longer.
+    const hasLagged = !this.#hasNoFaults && counted > this.#past(at, waitSeconds).filter(mayCount).length;
+    return counted >= waitSeconds || hasLagged ? null : 'the group has not waited';
+  }
+
+  /** A member that is behind doesn't count short alerts, so this is judged only without faults. */
+  #missedCrashLoop(second: number): string | null {
+    const last = this.#messages.findLast(({ at }) => at <= second);
+    if (!this.#hasNoFaults || rankOf(last) > 0) return null;
+    const end = second - this.#slack;
+    const seconds = this.#past(end, Math.min(intervalSeconds - 1, end - (last?.at ?? 0)));
+    const down = seconds.filter((hosts) => hosts.some(isLive)).length;
+    return down > 2 * waitSeconds ? `hosts have been down for ${down} s in all, and nothing was sent` : null;
   }
 
   /** What the receiver should know by this second, and doesn't. */
@@ -149,8 +211,15 @@ class RackJudge {
     if (unnamed !== undefined) return `${unnamed.id} has not been named`;
     const recovered = lasting(settled, (host) => !isOpen(host) && !host.isHeld);
     const { length } = this.#hostsAt(second);
-    if (recovered.length === length && rankOf(last) > 0) return 'the OK has not been sent';
-    if (this.#wasAcknowledged((last?.at ?? 0) - this.#slack, second)) return null;
+    const { remind, okWait } = this.#night;
+    const clear = lasting(okWait ?? settled, (host) => !isOpen(host) && !host.isHeld);
+    if (clear.length === length && rankOf(last) > 0) return 'the OK has not been sent';
+    const expiredBy = second - this.#slack - expirySeconds - (okWait ?? 0);
+    const acknowledgements = this.#acknowledgements((last?.at ?? 0) - this.#slack, second);
+    if (rankOf(last) === 0 || acknowledgements.some(({ until }) => until > expiredBy)) return null;
+    const quietSeconds = second - (last?.at ?? 0) - this.#slack;
+    if (quietSeconds > (remind ?? Infinity) && lasting(okWait ?? 0, isLive).length > 0)
+      return 'no reminder has been sent';
     const gone = recovered.find((host) => names(last, host));
     if (gone !== undefined) return `the recovery of ${gone.id} has not been sent`;
     const stale = lasting(settled + staleSeconds, (host) => isOpen(host) && host.isStale);

@@ -3,6 +3,7 @@
  * hosts, acknowledge groups and delete a task, and other alerts inhibit hosts. This records the truth of each second.
  */
 import { levels, type Level } from '../../alerts/publication.ts';
+import { randomBelow, seededRandom, type Random } from '../../base/random.ts';
 import { isolate, silenceFor } from '../silence-run.ts';
 import type { Delivery } from '../sim-receiver.ts';
 import { TaskCluster } from '../task-cluster.ts';
@@ -30,12 +31,19 @@ export interface HostTruth {
   readonly isStale: boolean;
 }
 
-export interface Night {
+/** The group's options that differ from night to night, in seconds. Null if one is not set. */
+export interface Timing {
+  readonly remind: number | null;
+  readonly okWait: number | null;
+}
+
+export interface Night extends Timing {
   readonly weather: Weather;
   /** The hosts in each second. All other times are in seconds since the first one. */
   readonly truth: readonly (readonly HostTruth[])[];
   readonly messages: readonly { readonly at: number; readonly event: Delivery['event'] }[];
-  readonly acknowledged: readonly { readonly at: number; readonly rack: string }[];
+  /** `until` is infinite if the acknowledgement doesn't expire. */
+  readonly acknowledged: readonly { readonly at: number; readonly until: number; readonly rack: string }[];
   /** When a member crashed or froze. It may have sent an event that it could not report (rule D25). */
   readonly losses: readonly number[];
 }
@@ -56,7 +64,17 @@ const [stormSeconds, calmSeconds] = [400, 130];
 
 export async function playNight(seed: number): Promise<Night> {
   const cluster = await TaskCluster.open(members.length, seed, { redundancy: 2 + (seed % 2) });
-  const options = { by: ['rack'], topic: 'alerts', wait: `${waitSeconds}s`, interval: `${intervalSeconds}s` };
+  // These draws have their own stream, so that they don't change the hosts and the faults of a seed.
+  const dice = seededRandom(seed ^ 0x6e69_6768);
+  const timing = { remind: pick(dice, [null, 45, 60]), okWait: pick(dice, [null, 0, 5]) };
+  const options = {
+    by: ['rack'],
+    topic: 'alerts',
+    wait: `${waitSeconds}s`,
+    interval: `${intervalSeconds}s`,
+    ...(timing.remind !== null && { remind: `${timing.remind}s` }),
+    ...(timing.okWait !== null && { 'ok-wait': `${timing.okWait}s` }),
+  };
   const handler = { topic: 'hosts', id: 'racks', kind: 'group', options, match: '' };
   await cluster.finish(cluster.member(0).handlers.create(handler));
   const alertOf = (name: string, topic: string): string =>
@@ -70,7 +88,11 @@ export async function playNight(seed: number): Promise<Night> {
   const weather = weathers[seed % weathers.length] ?? 'calm';
   // An event then takes longer than the next owner of the source topic waits.
   if (weather === 'slow-receiver') cluster.world.receiver.behaviour = { minMs: 3_000, jitterMs: 0, failureRate: 0 };
-  return new NightPlayer(cluster, weather).play();
+  return { ...timing, ...(await new NightPlayer(cluster, weather, dice).play()) };
+}
+
+function pick(dice: Random, values: readonly (number | null)[]): number | null {
+  return values[randomBelow(dice, values.length)] ?? null;
 }
 
 class NightPlayer {
@@ -78,14 +100,19 @@ class NightPlayer {
   readonly #weather: Weather;
   readonly #startMs: number;
   readonly #hosts: Host[];
-  readonly #acknowledged: { at: number; rack: string }[] = [];
+  readonly #dice: Random;
+  /** For a minute from this second on, the first host is down for four seconds of every five. */
+  readonly #crashLoopAt: number | null;
+  readonly #acknowledged: Night['acknowledged'][number][] = [];
   readonly #losses: number[] = [];
   readonly #backlogs = members.map((): string[] => []);
   #fault: { readonly kind: Fault; readonly member: number; readonly until: number } | null = null;
   #nextFaultAt = 10;
   #isOldDeleted = false;
 
-  constructor(cluster: TaskCluster, weather: Weather) {
+  constructor(cluster: TaskCluster, weather: Weather, dice: Random) {
+    this.#dice = dice;
+    this.#crashLoopAt = pick(dice, [null, null, 2, 200]);
     this.#cluster = cluster;
     this.#weather = weather;
     this.#startMs = cluster.world.nowMs;
@@ -100,7 +127,7 @@ class NightPlayer {
     return (this.#cluster.world.nowMs - this.#startMs) / 1000;
   }
 
-  async play(): Promise<Night> {
+  async play(): Promise<Omit<Night, keyof Timing>> {
     const cluster = this.#cluster;
     const truth: (readonly HostTruth[])[] = [];
     while (this.#now < stormSeconds + calmSeconds) {
@@ -138,6 +165,8 @@ class NightPlayer {
       if (failing.includes(host.rack) || world.chance(0.004)) host.rank = world.pick([1, 2, 3, 3]) ?? 0;
       else if (world.chance(0.04)) host.rank = 0;
     }
+    const [looped, [first]] = [second - (this.#crashLoopAt ?? Infinity), this.#hosts];
+    if (first !== undefined && looped >= 0 && looped < 60) first.rank = looped % 5 === 4 ? 0 : 3;
   }
 
   /** People use a member that works. */
@@ -160,8 +189,11 @@ class NightPlayer {
         one.silencedUntil = Math.max(one.silencedUntil, second + seconds);
       }
     else if (world.chance(0.02)) {
-      world.track(silences.acknowledge([{ topic: 'alerts', id: groupOf(host.rack) }], ada), (ids) => {
-        if (ids.length > 0) this.#acknowledged.push({ at: second, rack: host.rack });
+      const length = pick(this.#dice, [null, 30, 70]);
+      const group = { topic: 'alerts', id: groupOf(host.rack) };
+      world.track(silences.acknowledge([group], ada, length === null ? undefined : 1000 * length), (ids) => {
+        if (ids.length > 0)
+          this.#acknowledged.push({ at: second, until: second + (length ?? Infinity), rack: host.rack });
       });
     } else if (this.#fault === null && !this.#isOldDeleted && this.#hasOldFired(second)) {
       cluster.delete('old');

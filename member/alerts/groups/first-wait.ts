@@ -1,0 +1,51 @@
+/**
+ * Counts a group's `wait`, which is the time for which it has had alerts. A recovery only pauses the count, or a host in
+ * a crash loop would never page (rule D39).
+ */
+import { never, type Millis } from '../../base/deadline.ts';
+import type { GroupEffect } from '../event.ts';
+
+export class FirstWait {
+  readonly #waitMs: Millis;
+  /** The count starts anew after this long without alerts. */
+  readonly #forgetMs: Millis;
+  /** Since when the group has had alerts without a break. */
+  #sinceMs: Millis = never;
+  /** For how long it had alerts before that, and when the last of those went. */
+  #earlierMs: Millis = 0;
+  #endedMs: Millis = 0;
+
+  constructor({ waitMs, intervalMs }: Pick<GroupEffect, 'waitMs' | 'intervalMs'>) {
+    this.#waitMs = waitMs;
+    this.#forgetMs = Math.max(waitMs, intervalMs);
+  }
+
+  /** When the wait is over. `never` while the group has no alerts. */
+  get overMs(): Millis {
+    return this.#sinceMs + this.#waitMs - this.#earlierMs;
+  }
+
+  get hasBegun(): boolean {
+    return this.#sinceMs !== never || this.#earlierMs > 0;
+  }
+
+  noteAlerts(arrivalMs: Millis): void {
+    // An alert that returns from a silence has arrived before the time that is already counted.
+    this.#sinceMs = Math.min(this.#sinceMs, this.#earlierMs > 0 ? Math.max(arrivalMs, this.#endedMs) : arrivalMs);
+  }
+
+  /** A member that was behind doesn't know when the alerts have ended, so it doesn't count their time. */
+  noteNone(nowMs: Millis, isBehind: boolean): void {
+    if (this.#sinceMs !== never && !isBehind) {
+      this.#earlierMs += nowMs - this.#sinceMs;
+      this.#endedMs = nowMs;
+    }
+    this.#sinceMs = never;
+    if (nowMs - this.#endedMs >= this.#forgetMs) this.reset();
+  }
+
+  reset(): void {
+    this.#sinceMs = never;
+    this.#earlierMs = 0;
+  }
+}
