@@ -5,6 +5,7 @@ import { ok } from '../base/result.ts';
 import { utc } from '../base/time-zone.ts';
 import { utf8Length } from '../base/utf8.ts';
 import { loadConfig } from '../config/config.ts';
+import { linesAsHtml } from './group/alert-lines.ts';
 import { HandlerRunner } from './handlers.ts';
 import { withExamples } from './inbox.ts';
 import { shortId, shortText } from './shorten.ts';
@@ -21,6 +22,8 @@ const huge = {
   series: [{ name: 'm', tags: { big: 'x'.repeat(9000) }, columns: ['time', 'v'], values }],
 };
 
+const hugeGroup = { ...huge, isGroup: true, details: linesAsHtml(Array(101).fill(long.slice(0, 4000))) };
+
 /** Makes one attempt. The receiver gives the listed answers, and then accepts. */
 async function attempt(kind, options = {}, event = huge, answers = [], memberId = null) {
   const loaded = loadConfig({ file: '', dataDirWithoutFile: '/data', environment: {}, flags: {} });
@@ -28,7 +31,14 @@ async function attempt(kind, options = {}, event = huge, answers = [], memberId 
   const requests = [];
   const port = (accepted) => async (request) => ok(answers[requests.push(request) - 1] ?? accepted);
   const other = port({ refusal: null });
-  const ports = { http: port({ status: 200, body: '' }), mail: other, mqtt: other, kafka: other, snmp: other };
+  const ports = {
+    http: port({ status: 200, body: '' }),
+    mail: other,
+    tcp: port({ text: 'ok' }),
+    mqtt: other,
+    kafka: other,
+    snmp: other,
+  };
   const runner = new HandlerRunner(ports, { config, endpoints: [], apiUrl: '', memberId, zone: utc, inbox: null });
   const failure = await runner.run({ id: 'h', topic: 't', kind, options, match: '' }, event, null);
   return { failure, requests };
@@ -47,15 +57,45 @@ test.each([
   ['teams', 28_000, {}],
   ['victorops', Infinity, { state_message: 20_480 }],
 ])('%s gets what fits', async (kind, bytes, limits) => {
-  const [{ body }] = (await attempt(kind)).requests;
-  expect(utf8Length(body)).toBeLessThan(bytes);
-  const sent = kind === 'pushover' ? Object.fromEntries(new URLSearchParams(body)) : JSON.parse(body);
-  for (const [path, limit] of Object.entries(limits)) {
-    const value = path.split('.').reduce((part, name) => part[name], sent);
-    const { length } = typeof value === 'string' ? value : Object.entries(value).flat().join('');
-    expect(length).toBeLessThanOrEqual(limit);
-    expect(length).toBeGreaterThan(20);
+  for (const event of [huge, { ...hugeGroup, message: long.slice(0, 400) }]) {
+    const [{ body }] = (await attempt(kind, {}, event)).requests;
+    expect(utf8Length(body)).toBeLessThan(bytes);
+    const sent = kind === 'pushover' ? Object.fromEntries(new URLSearchParams(body)) : JSON.parse(body);
+    for (const [path, limit] of Object.entries(limits)) {
+      const value = path.split('.').reduce((part, name) => part[name], sent);
+      const { length } = typeof value === 'string' ? value : Object.entries(value).flat().join('');
+      expect(length).toBeLessThanOrEqual(limit);
+      expect(length).toBeGreaterThan(20);
+    }
   }
+});
+
+test.each([
+  ...[
+    'slack',
+    'discord',
+    'teams',
+    'telegram',
+    'pushover',
+    'talk',
+    'victorops',
+    'sensu',
+    'servicenow',
+    'zenoss',
+    'bigpanda',
+    'opsgenie',
+    'opsgenie2',
+    'pagerduty2',
+  ].map((kind) => [kind, {}, 'load > 9 & rising']),
+  ...['hipchat', 'pagerduty', 'smtp'].map((kind) => [kind, {}, 'load &gt; 9 &amp; rising']),
+  ['alerta', { resource: 'r' }, 'load > 9 & rising'],
+  ['mqtt', { topic: 't' }, 'load > 9 & rising'],
+])("%s gets the messages of a group's alerts", async (kind, options, wanted) => {
+  const details = linesAsHtml(['disk full', 'load > 9 & rising']);
+  const group = { ...emptyEvent, id: 'hosts:g', level: 'CRITICAL', message: '2 alerts', details, isGroup: true };
+  const [{ body, message }] = (await attempt(kind, options, group)).requests;
+  const sent = kind === 'pushover' ? decodeURIComponent(body) : (body ?? JSON.stringify(message));
+  for (const part of ['2 alerts', 'disk full', wanted]) expect(sent).toContain(part);
 });
 
 test('a mail subject fits a line, and a trap fits a packet', async () => {

@@ -3,6 +3,7 @@ import { duration, secret, text, tlsClient } from '../../base/config-fields.ts';
 import { err, ok } from '../../base/result.ts';
 import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost, withHeader, withPath } from '../http-request.ts';
 import { htmlLink } from '../linked-event.ts';
 import { withTemplates } from '../option-templates.ts';
@@ -104,7 +105,7 @@ export const alerta = alertService({
       const body = JSON.stringify({
         ...message,
         severity: severities.get(event.level) ?? event.level,
-        text: event.message,
+        text: fullMessage(event),
         tags: Object.entries(event.tags).map(([tag, held]) => `${tag}=${held}`),
         environment: message.environment || configured.environment,
         origin: options.origin || configured.origin,

@@ -4,6 +4,7 @@ import { repeating } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost, tlsOf } from '../http-request.ts';
 import { markdownLink, shortTextWith } from '../linked-event.ts';
 import { withTemplates } from '../option-templates.ts';
@@ -76,13 +77,13 @@ export const discord = alertService({
       const workspace = workspaceOf(workspaces, options.workspace);
       if (workspace === undefined) return err('workspace id not found');
       if (!workspace.enabled) return err(notEnabled);
-      const { message, level, timeNs, link } = event;
+      const { level, timeNs, link } = event;
       // Discord refuses the whole message if it dislikes the host in the embed's `url`.
       const ending = link === undefined ? '' : `\n${markdownLink(link)}`;
       const embed = {
         // If one of the handler's options is empty, the value from the workspace's configuration is used.
         title: shortText(rendered.embedTitle || workspace['embed-title'], longest.title),
-        description: shortTextWith(message, ending, longest.description),
+        description: shortTextWith(fullMessage(event), ending, longest.description),
         color: level === 'CRITICAL' ? 0xf9_5f_53 : level === 'WARNING' ? 0xf4_8d_38 : 0x7a_65_f2,
         timestamp: workspace.timestamp ? formatRfc3339(timeNs) : undefined,
       };

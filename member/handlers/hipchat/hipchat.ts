@@ -2,6 +2,7 @@
 import { secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
+import { alertLines, linesAsHtml } from '../group/alert-lines.ts';
 import { jsonPost, withPath } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import { htmlLink, shortTextWith } from '../linked-event.ts';
@@ -40,7 +41,10 @@ export const hipchat = alertService({
     properties: { room: script.text('room'), token: script.text('token') },
   },
   prepare: (options) =>
-    ok(({ message, level, link }, service) => {
+    ok((event, service) => {
+      const { level, link } = event;
+      const lines = alertLines(event);
+      const message = lines.length === 0 ? event.message : `${event.message}<br>${linesAsHtml(lines)}`;
       const color = level === 'CRITICAL' ? 'red' : level === 'WARNING' ? 'yellow' : 'green';
       const query = `auth_token=${encodeURIComponent(options.token || service.token)}`;
       const url = withPath(service.url, [options.room || service.room, 'notification'], query);

@@ -4,6 +4,7 @@ import { repeating } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
 import { alertService } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { tlsOf } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import { withTemplates } from '../option-templates.ts';
@@ -75,7 +76,7 @@ export const mqtt = alertService({
       const ownClientId = `${element['client-id'] || name}${memberId === null ? '' : `-${memberId.slice(0, 8)}`}`;
       const clientId = element['client-id'] || ownClientId;
       const server = { url, username, password, clientId, ownClientId, tls: tlsOf(element) };
-      return ok({ port: 'mqtt', server, message: { topic, payload: event.message, qos, isRetained } });
+      return ok({ port: 'mqtt', server, message: { topic, payload: fullMessage(event), qos, isRetained } });
     }),
   testOptions: (brokers) => ({
     'broker-name': usualBroker(brokers)?.name ?? '',

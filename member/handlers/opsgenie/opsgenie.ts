@@ -2,6 +2,7 @@
 import { list, needed, secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost } from '../http-request.ts';
 import { filled, listed } from '../json-parts.ts';
 import * as option from '../options.ts';
@@ -40,8 +41,12 @@ export const opsgenie = alertService({
     properties: { teams: script.list('teams-list'), recipients: script.list('recipients-list') },
   },
   prepare: (options) =>
-    ok(({ level, message, id, series, link = '' }, service) => {
-      const description = seriesJsonWithin(series, longest.description);
+    ok((event, service) => {
+      const { level, message, id, series, link = '' } = event;
+      const description =
+        event.isGroup === true
+          ? ok(shortText(fullMessage(event), longest.description))
+          : seriesJsonWithin(series, longest.description);
       if (!description.ok) return description;
       const isRecovery = level === 'OK';
       const teams = options['teams-list'].length === 0 ? service.teams : options['teams-list'];

@@ -6,6 +6,7 @@ import { encodeBase64 } from '../../base/base64.ts';
 import { bool, hiddenUntilSet, list, needed, secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost, withHeader, withPath } from '../http-request.ts';
 import { filled, listed } from '../json-parts.ts';
 import * as option from '../options.ts';
@@ -64,9 +65,11 @@ export const opsgenie2 = alertService({
     },
   },
   prepare: (options) =>
-    ok(({ level, message, id, series, details: longText, link }, service) => {
+    ok((event, service) => {
+      const { level, message, id, series, link, isGroup = false } = event;
+      const longText = isGroup ? fullMessage(event) : event.details;
       const description =
-        (options.details || service.details) && longText !== ''
+        (isGroup || options.details || service.details) && longText !== ''
           ? ok(shortText(longText, longest.description))
           : seriesJsonWithin(series, longest.description);
       if (!description.ok) return description;

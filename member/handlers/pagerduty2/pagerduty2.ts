@@ -4,6 +4,7 @@ import { ok } from '../../base/result.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import { utf8Length } from '../../base/utf8.ts';
 import { alertService } from '../alert-service.ts';
+import { alertLines } from '../group/alert-lines.ts';
 import { jsonPost, withHeader } from '../http-request.ts';
 import { listOf, recordOf, textOf } from '../json-parts.ts';
 import { linkTitle } from '../linked-event.ts';
@@ -87,9 +88,13 @@ export const pagerduty2 = alertService({
         client: 'kapacitor',
         client_url: event.link ?? apiUrl,
       });
-      const result = seriesJsonWithin(event.series, longest.bodyBytes - utf8Length(payload + rest));
+      const lines = alertLines(event);
+      const alerts = lines.length === 0 ? '' : `"alerts":${JSON.stringify(lines)},`;
+      const result = seriesJsonWithin(event.series, longest.bodyBytes - utf8Length(payload + alerts + rest));
       if (!result.ok) return result;
-      return post(`{"payload":${payload.slice(0, -1)},"custom_details":{"result":${result.value}}},${rest.slice(1)}`);
+      return post(
+        `{"payload":${payload.slice(0, -1)},"custom_details":{${alerts}"result":${result.value}}},${rest.slice(1)}`,
+      );
     });
   },
   testOptions: () => ({

@@ -2,6 +2,7 @@
 import { needed, secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { formPost } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import { linkTitle } from '../linked-event.ts';
@@ -70,13 +71,14 @@ export const pushover = alertService({
     },
   },
   prepare: ({ 'user-key': user, device, title, url: ownUrl, 'url-title': ownTitle, sound }) =>
-    ok(({ message, level, link }, service) => {
+    ok((event, service) => {
+      const { level, link } = event;
       const [url, urlTitle] = ownUrl === '' && link !== undefined ? [link, ownTitle || linkTitle] : [ownUrl, ownTitle];
       const priority = priorities.get(level) ?? '0';
       const form = {
         token: service.token,
         user: user || service['user-key'],
-        message: shortText(message, longest.message),
+        message: shortText(fullMessage(event), longest.message),
         device,
         title: shortText(title, longest.title),
         // A shortened link would lead nowhere.

@@ -4,6 +4,7 @@ import { list, needed, text } from '../../base/config-fields.ts';
 import { err, ok } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
 import { alertService } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { recordOf, textOf } from '../json-parts.ts';
 import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
@@ -46,7 +47,7 @@ export const sensu = alertService({
   },
   prepare: ({ source, handlers, metadata }, { zone }) =>
     withTemplates({ source }, zone, (rendered, event, service) => {
-      const { id, message: output, level, isGroup } = event;
+      const { id, level, isGroup } = event;
       // A group's ID has characters that Sensu refuses. The hash keeps two groups from getting the same name.
       const name = isGroup === true ? `${id.replaceAll(/[^\w.-]/g, '_')}-${textHash(id).slice(0, 8)}` : id;
       if (!validName.test(name)) return err(`invalid name ${goQuote(name)} for sensu alert. Must match ^[\\w\\.-]+$`);
@@ -54,7 +55,7 @@ export const sensu = alertService({
         ...metadata,
         name,
         source: rendered.source || service.source,
-        output,
+        output: fullMessage(event),
         status: level === 'CRITICAL' ? 2 : level === 'WARNING' ? 1 : 0,
         handlers: handlers.length === 0 ? service.handlers : handlers,
       };

@@ -2,6 +2,7 @@
 import { text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost, withLogin } from '../http-request.ts';
 import { asTexts, filled } from '../json-parts.ts';
 import { withTemplates } from '../option-templates.ts';
@@ -80,7 +81,8 @@ export const servicenow = alertService({
     },
   },
   prepare: ({ url, source, ...templates }, { zone }) =>
-    withTemplates(templates, zone, (own, { id, message, level, link = '' }, service) => {
+    withTemplates(templates, zone, (own, event, service) => {
+      const { id, level, link = '' } = event;
       const info = { ...filled({ link }), ...own.additional_info };
       const record = {
         source: shortText(source || service.source, longest.name),
@@ -91,7 +93,7 @@ export const servicenow = alertService({
           metric_name: shortText(own.metricName, longest.name),
           message_key: shortId(own.messageKey || id, longest.key),
           severity: severities[level],
-          description: shortText(message, longest.description),
+          description: shortText(fullMessage(event), longest.description),
           additional_info: Object.keys(info).length === 0 ? '' : JSON.stringify(asTexts(info)),
         }),
       };

@@ -4,6 +4,7 @@ import { hiddenUntilSet, secret, text, tlsClient } from '../../base/config-field
 import { repeating } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost, tlsOf, withHeader } from '../http-request.ts';
 import { textOf, withTarget } from '../json-parts.ts';
 import { linkTitle } from '../linked-event.ts';
@@ -99,15 +100,16 @@ export const slack = alertService({
     return { workspace, channel, message: 'test slack message', level: 'CRITICAL', username: '', 'icon-emoji': '' };
   },
   prepare: (options, { zone }) =>
-    withTemplates({ channel: options.channel }, zone, ({ channel }, { message, level, link }, workspaces) => {
+    withTemplates({ channel: options.channel }, zone, ({ channel }, event, workspaces) => {
+      const { message, level, link } = event;
       const workspace = workspaceOf(workspaces, options.workspace);
       if (workspace === undefined) return err('workspace id not found');
       if (!workspace.enabled) return err(notEnabled);
       const color = level === 'CRITICAL' ? 'danger' : level === 'WARNING' ? 'warning' : 'good';
-      const shown = shortText(message, longestMessage);
+      const [fallback, shown] = [message, fullMessage(event)].map((one) => shortText(one, longestMessage));
       const title = link === undefined ? {} : { title: linkTitle, title_link: link };
       const body = {
-        attachments: [{ fallback: shown, color, text: shown, mrkdwn_in: ['text'], ...title }],
+        attachments: [{ fallback, color, text: shown, mrkdwn_in: ['text'], ...title }],
         // If an option is empty, the configured value is used. A channel is also empty if its tag is missing.
         channel: /^[#@]?$/.test(channel) ? workspace.channel : channel,
         icon_emoji: options['icon-emoji'] || workspace['icon-emoji'],

@@ -2,6 +2,7 @@
 import { secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost } from '../http-request.ts';
 import * as script from '../script.ts';
 import { serviceSection, urlWhenEnabled } from '../section-fields.ts';
@@ -26,8 +27,13 @@ export const talk = alertService({
     properties: {},
   },
   prepare: (_options) =>
-    ok(({ id: title, message: text, link }, { url, author_name: authorName }) =>
-      ok(jsonPost(url, JSON.stringify({ authorName, title, text, redirectUrl: link }))),
+    ok((event, { url, author_name: authorName }) =>
+      ok(
+        jsonPost(
+          url,
+          JSON.stringify({ authorName, title: event.id, text: fullMessage(event), redirectUrl: event.link }),
+        ),
+      ),
     ),
   testOptions: () => ({ title: 'testTitle', text: 'test talk text' }),
   testNames: { title: 'id', text: 'message' },

@@ -7,6 +7,7 @@ import { secret } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { kindOfStatus } from '../failure.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost } from '../http-request.ts';
 import { linkTitle } from '../linked-event.ts';
 import * as option from '../options.ts';
@@ -43,7 +44,10 @@ export const teams = alertService({
     properties: { channelURL: script.text('channel-url') },
   },
   prepare: ({ 'channel-url': url }) =>
-    ok(({ topic, id, message: text, level, link }, service) => {
+    ok((event, service) => {
+      const { topic, id, level, link } = event;
+      // A card shows a single line break as a space.
+      const text = fullMessage(event, '\n\n');
       const name = textWithin(id || topic, mostBytes.name);
       const title = name === '' ? level : `${level}: [${name}]`;
       const content = {

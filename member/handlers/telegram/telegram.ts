@@ -2,6 +2,7 @@
 import { bool, needed, secret, text } from '../../base/config-fields.ts';
 import { err, ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost } from '../http-request.ts';
 import { recordOf, withTarget } from '../json-parts.ts';
 import { htmlLink, markdownLink, shortTextWith } from '../linked-event.ts';
@@ -69,7 +70,8 @@ export const telegram = alertService({
     'disable-notification': service['disable-notification'],
   }),
   prepare: (options) =>
-    ok(({ message, link }, service) => {
+    ok((event, service) => {
+      const [message, { link }] = [fullMessage(event), event];
       const parseMode = options['parse-mode'] || service['parse-mode'];
       if (!['', 'markdown', 'markdownv2', 'html'].includes(parseMode.toLowerCase()))
         return err(`parseMode ${parseMode} is not valid, please use 'Markdown', 'MarkdownV2' or 'HTML'`);

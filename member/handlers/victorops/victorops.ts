@@ -4,6 +4,7 @@ import { jsonText } from '../../base/json-text.ts';
 import { ok } from '../../base/result.ts';
 import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
+import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost, withPath } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import { linkTitle } from '../linked-event.ts';
@@ -46,14 +47,15 @@ export const victorops = alertService({
     properties: { routingKey: script.text('routing-key') },
   },
   prepare: ({ 'routing-key': routingKey }) =>
-    ok(({ id, level, message, timeNs, series, link }, service) => {
+    ok((event, service) => {
+      const { id, level, timeNs, series, link } = event;
       const data = seriesJson(series);
       if (!data.ok) return data;
       const rest = JSON.stringify({
         entity_id: id,
         message_type: level === 'OK' ? 'RECOVERY' : level,
         monitoring_tool: 'kapacitor',
-        state_message: shortText(message, longestMessage),
+        state_message: shortText(fullMessage(event), longestMessage),
         timestamp: Number(timeNs / 1_000_000_000n),
         [`vo_annotate.u.${linkTitle}`]: link,
       });

@@ -4,6 +4,7 @@ import { int, map, text, type Check, type MapValue } from '../../base/config-fie
 import { ok } from '../../base/result.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { alertService } from '../alert-service.ts';
+import { alertLines } from '../group/alert-lines.ts';
 import { jsonPost, withLogin } from '../http-request.ts';
 import { filled, jsonIn, recordOf, textOf } from '../json-parts.ts';
 import { withTemplates } from '../option-templates.ts';
@@ -128,7 +129,10 @@ export const zenoss = alertService({
         severity: service['severity-map'][level] ?? severities[level],
         evclasskey: own.eventClassKey,
         evclass: own.eventClass,
-        ...filled({ collector: own.collector || service.collector, message: shortText(own.message, longest.message) }),
+        ...filled({
+          collector: own.collector || service.collector,
+          message: shortText(own.message || alertLines(event).join('\n'), longest.message),
+        }),
         ...mapValues(own.customField, embedded),
       };
       const body = {
