@@ -7,11 +7,12 @@ import type { HandlerResult, HistoryAct, HistoryChange } from './history.ts';
 export const forwardingKinds: ReadonlySet<string> = new Set(['publish', 'group', 'aggregate']);
 
 /** Like `refused: status 400`. It names neither the handler, nor the time and the member. */
-export function resultText({ kind, outcome, error, reason, 'held-by': heldBy }: HandlerResult): string {
+export function resultText({ kind, outcome, error, reason, 'held-by': heldBy, group }: HandlerResult): string {
   const details = (...parts: readonly (string | undefined)[]): string =>
     parts.filter((part) => part !== undefined && part !== '').join(': ');
   switch (outcome) {
     case 'accepted':
+      if (group !== undefined) return groupText(group);
       return forwardingKinds.has(kind) ? 'passed on to another topic' : outcome;
     case 'held':
       return heldBy === undefined ? 'held back' : details(`held back by ${holderText(heldBy)}`, heldBy.reason);
@@ -26,6 +27,20 @@ export function resultText({ kind, outcome, error, reason, 'held-by': heldBy }: 
   }
 }
 
+/** Like `passed on to the group hosts:racks:rack=r1 (pager: accepted)`. */
+function groupText({ id, message }: NonNullable<HandlerResult['group']>): string {
+  const head = `passed on to the group ${id}`;
+  if (message === undefined) return head;
+  if (message === null) return `${head}, which has sent nothing about this change`;
+  const results = message.handlers.map((result) => `${result.handler}: ${resultText(result)}`);
+  return `${head} (${[...results, ...remarksOnOutcome(message.outcome)].join('; ')})`;
+}
+
+function remarksOnOutcome(outcome: HistoryChange['outcome']): readonly string[] {
+  if (outcome === 'no-handler') return ['not sent, because the topic had no handler'];
+  return outcome === 'unknown' ? ['no member that answered knows what each handler did with it'] : [];
+}
+
 function holderText({ kind, id, author, task }: NonNullable<HandlerResult['held-by']>): string {
   return kind === 'inhibitor' ? `the alert ${id} of the task ${task}` : `the ${kind} ${id} of ${author}`;
 }
@@ -34,8 +49,7 @@ function holderText({ kind, id, author, task }: NonNullable<HandlerResult['held-
 export function remarksOn({ outcome, repeats, 'held-repeats': held }: HistoryChange): readonly string[] {
   const times = (count: number): string => (count === 1 ? '1 repeat' : `${count} repeats`);
   return [
-    ...(outcome === 'no-handler' ? ['not sent, because the topic had no handler'] : []),
-    ...(outcome === 'unknown' ? ['no member that answered knows what each handler did with it'] : []),
+    ...remarksOnOutcome(outcome),
     ...(repeats > 0 ? [times(repeats)] : []),
     ...(held > 0 ? [`${times(held)} held back`] : []),
   ];

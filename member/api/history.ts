@@ -14,7 +14,7 @@ const heldBy = z.object({
   task: z.string().optional(),
 });
 
-const handlerResult = z.object({
+const ownResult = z.object({
   handler: z.string(),
   kind: z.string(),
   outcome,
@@ -25,6 +25,14 @@ const handlerResult = z.object({
   /** Why the handler has given up, or has had nothing to send. */
   reason: z.string().optional(),
   'held-by': heldBy.optional(),
+});
+
+/** The group's message that reports the change. It is an entry of its own, under this `key`. */
+const groupMessage = z.object({ key: z.string(), time: z.string(), level, outcome, handlers: z.array(ownResult) });
+
+const handlerResult = ownResult.extend({
+  /** For a `group` handler. `message` is null if the group has sent none about this change, and missing if that is unknown. */
+  group: z.object({ topic: z.string(), id: z.string(), message: groupMessage.nullable().optional() }).optional(),
 });
 
 const alert = { topic: z.string(), id: z.string(), task: z.string(), tags: z.record(z.string(), z.string()) };
@@ -38,6 +46,7 @@ const change = z.object({
   'event-time': z.string(),
   ...alert,
   level,
+  /** The same as `level` for a group's update or reminder. */
   'previous-level': level,
   message: z.string(),
   /** For a recovery, how long the alert had been open. Missing if 0.3.0 has recorded it. */

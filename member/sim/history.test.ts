@@ -253,8 +253,8 @@ test.for([1, 3])('with %i members, a group that is sent again keeps its alerts, 
   await bench.feed(10, { a: 1, b: 1 });
   expect(cluster.deliveries.map(({ event }) => event.level)).toEqual(['CRITICAL', 'CRITICAL', 'OK']);
   expect(await story(0, { match: { ...anyAlert, id: 'a' } })).toEqual([
-    'a=CRITICAL | g passed on to another topic',
-    'a=OK | g passed on to another topic',
+    'a=CRITICAL | g passed on to the group hosts:g (post: accepted; post: accepted)',
+    'a=OK | g passed on to the group hosts:g (post: accepted)',
   ]);
 });
 

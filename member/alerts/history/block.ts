@@ -1,7 +1,8 @@
 /** The stored form of a block of notes. Without the names of fields, and with each member's ID once, it is under half as large. */
 import type { HistoryOutcome } from '../../base/history-words.ts';
+import type { Reported } from '../groups/roster.ts';
 import type { Level } from '../publication.ts';
-import type { Act, Change, HandlerResult, Hold, Note, RepeatCount } from './notes.ts';
+import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount } from './notes.ts';
 
 export type StoredBlock = {
   readonly members: readonly string[];
@@ -27,7 +28,7 @@ type StoredChange = readonly [
   results: readonly StoredResult[],
   counts: readonly RepeatCount[],
   /** Missing in the blocks of 0.3.0. */
-  ...added: [] | [lastedMs: number | null],
+  ...added: [] | [lastedMs: number | null] | [lastedMs: number | null, reported: readonly Reported[]],
 ];
 
 type StoredResult = readonly [
@@ -36,7 +37,10 @@ type StoredResult = readonly [
   outcome: HistoryOutcome,
   afterMs: number,
   member: number,
-  ...details: [] | [error: string | null, reason: string | null, hold: Hold | null],
+  ...details:
+    | []
+    | [error: string | null, reason: string | null, hold: Hold | null]
+    | [error: null, reason: null, hold: null, group: GroupAlert],
 ];
 
 export function toStoredBlock(notes: readonly Note[]): StoredBlock {
@@ -46,6 +50,7 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
   const storedResult = (sinceMs: number, result: HandlerResult): StoredResult => {
     const { handler, kind, outcome, ms, member, error = null, reason = null, hold = null } = result;
     const head = [handler, kind, outcome, ms - sinceMs, numberOf(member)] as const;
+    if (result.group) return [...head, null, null, null, result.group];
     return (error ?? reason ?? hold) === null ? head : [...head, error, reason, hold];
   };
   const changes = notes
@@ -68,7 +73,8 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
       const [timeNs, member] = [change.timeNs === placeNs ? '' : change.timeNs, numberOf(change.member)];
       const results = change.results.map((result) => storedResult(ms, result));
       // oxfmt-ignore
-      return [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts, change.lastedMs ?? null];
+      const stored = [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts, change.lastedMs ?? null] as const;
+      return change.reported?.length ? [...stored, change.reported] : stored;
     });
   return { members, changes, acts: notes.filter((note) => note.kind !== 'change') };
 }
@@ -76,7 +82,7 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
 export function fromStoredBlock({ members, changes, acts }: StoredBlock): readonly Note[] {
   const changeOf = (stored: StoredChange): Change => {
     // oxfmt-ignore
-    const [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts, lastedMs = null] = stored;
+    const [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts, lastedMs = null, reported] = stored;
     return {
       kind: 'change',
       ms,
@@ -93,17 +99,21 @@ export function fromStoredBlock({ members, changes, acts }: StoredBlock): readon
       member: members[member] ?? '',
       isHeld,
       handlerCount,
-      results: results.map(([handler, kind, outcome, afterMs, by, error = null, reason = null, hold = null]) => ({
-        handler,
-        kind,
-        outcome,
-        ms: ms + afterMs,
-        member: members[by] ?? '',
-        error,
-        reason,
-        hold,
-      })),
+      results: results.map(
+        ([handler, kind, outcome, afterMs, by, error = null, reason = null, hold = null, group]) => ({
+          handler,
+          kind,
+          outcome,
+          ms: ms + afterMs,
+          member: members[by] ?? '',
+          error,
+          reason,
+          hold,
+          ...(group && { group }),
+        }),
+      ),
       counts,
+      ...(reported && { reported }),
     };
   };
   return [...changes.map(changeOf), ...acts];

@@ -1,10 +1,10 @@
 /** The fields of the history's notes and of a search, in messages between members and in the store. */
 import { historyActs, historyOutcomes } from '../../base/history-words.ts';
 import { flag, integer, list, message, messageOneOf, nullable, record, shape, text, words } from '../../base/shape.ts';
-import { added, int64, level, match, number } from '../peers/field-checks.ts';
+import { added, int64, level, match, number, reportedAlert } from '../peers/field-checks.ts';
 import type { Copy } from './copying.ts';
 import type { BlockSummary } from './log.ts';
-import type { Act, Change, HandlerResult, Hold, Note, RepeatCount } from './notes.ts';
+import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount } from './notes.ts';
 import type { StoredOpen } from './open-changes.ts';
 import type { Position } from './position.ts';
 import type { Found, Search } from './search.ts';
@@ -26,6 +26,7 @@ const result = message<HandlerResult>({
   error: [6, added(nullable(text))],
   reason: [7, added(nullable(text))],
   hold: [8, added(nullable(hold))],
+  group: [9, added(nullable(message<GroupAlert>({ topic: [1, text], id: [2, text] })))],
 });
 const repeatCount = message<RepeatCount>({ member: [1, text], passed: [2, count], held: [3, count] });
 const change = message<Omit<Change, 'kind'>>({
@@ -45,6 +46,7 @@ const change = message<Omit<Change, 'kind'>>({
   results: [15, list(result)],
   counts: [16, added(list(repeatCount))],
   lastedMs: [30, added(nullable(number))],
+  reported: [40, added(list(reportedAlert))],
 });
 const act = message<Omit<Act, 'kind'>>({
   ms: [2, number],
@@ -83,7 +85,13 @@ const summary = shape({
   terms: text,
   hasSilence: flag,
 });
-const open = shape({ change, passed: count, held: count, countedNs: int64 });
+const open = shape({
+  change,
+  passed: count,
+  held: count,
+  countedNs: int64,
+  earlier: added(message<Pick<Change, 'previous' | 'results'>>({ previous: [1, level], results: [2, list(result)] })),
+});
 
 export const areNotes = (value: unknown): value is readonly Note[] => list(note)(value, 'row') === null;
 export const isBlockSummary = (value: unknown): value is BlockSummary => summary(value, 'row') === null;

@@ -3,6 +3,7 @@
  * passes it on. A note describes its change in full, so notes merge in any order, and a lost one spoils no other.
  */
 import { historyOutcomes, type historyActs, type HistoryOutcome } from '../../base/history-words.ts';
+import type { Reported } from '../groups/roster.ts';
 import type { Level } from '../publication.ts';
 import type { PackedMatch } from '../silences/packed-match.ts';
 
@@ -31,6 +32,8 @@ export type Change = {
   readonly handlerCount: number;
   readonly results: readonly HandlerResult[];
   readonly counts?: readonly RepeatCount[];
+  /** For an event of a group, what it reports of its alerts. */
+  readonly reported?: readonly Reported[];
 };
 
 export type HandlerResult = {
@@ -42,7 +45,11 @@ export type HandlerResult = {
   readonly error?: string | null;
   readonly reason?: string | null;
   readonly hold?: Hold | null;
+  /** For a `group` handler, the group that the alert belongs to. */
+  readonly group?: GroupAlert | null;
 };
+
+export type GroupAlert = { readonly topic: string; readonly id: string };
 
 /** For an inhibitor, `id` is that of the inhibiting alert, and `by` is its task. Otherwise `by` is a person. */
 export type Hold = {
@@ -110,6 +117,7 @@ export function mergeChanges(a: Change, b: Change): Change {
     lastedMs: a.lastedMs ?? b.lastedMs ?? null,
     handlerCount: Math.max(a.handlerCount, b.handlerCount),
     results: results.sort((x, y) => x.ms - y.ms),
+    ...((b.reported?.length ?? 0) > (a.reported?.length ?? 0) && { reported: b.reported ?? [] }),
     ...(counts.size > 0 && { counts: [...counts.values()] }),
   };
 }
@@ -149,5 +157,5 @@ export function noteBytes(note: Note): number {
   const { tags } = note.kind === 'change' ? note : note.match;
   let bytes = 300 + (note.kind === 'change' ? note.event.length + note.message.length : note.match.id.length);
   for (const name in tags) bytes += name.length + (tags[name]?.length ?? 0);
-  return bytes;
+  return bytes + (note.kind === 'change' ? 60 * (note.reported?.length ?? 0) : 0);
 }

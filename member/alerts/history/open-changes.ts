@@ -8,10 +8,12 @@ import type { Outgoing } from '../outgoing.ts';
 import type { Publication } from '../publication.ts';
 import { alertKey } from '../silences/records.ts';
 import { isStoredOpen } from './note-reader.ts';
-import { identityOf, mergeChanges, type Change } from './notes.ts';
+import { identityOf, lastResults, mergeChanges, type Change, type HandlerResult } from './notes.ts';
 
 export interface Open {
   change: Change;
+  /** If the change is a group's update: the level before the group's present one, and what became of the events since. */
+  earlier?: Pick<Change, 'previous' | 'results'> | undefined;
   /** This member's own counts of repeats. */
   passed: number;
   held: number;
@@ -21,7 +23,10 @@ export interface Open {
   hasRow: boolean;
 }
 
-export type StoredOpen = Pick<Open, 'change' | 'passed' | 'held'> & { readonly countedNs: string };
+export type StoredOpen = Pick<Open, 'change' | 'passed' | 'held'> & {
+  readonly countedNs: string;
+  readonly earlier?: Pick<Change, 'previous' | 'results'>;
+};
 
 type Alert = Pick<Publication, 'topic' | 'event'>;
 
@@ -70,7 +75,11 @@ export class OpenChanges {
     // Most changes are such recoveries, and nothing more happens to them.
     if (change.level === 'OK' && change.previous !== 'OK' && change.results[0]?.outcome === 'accepted') return ended;
     const countedNs = BigInt(change.placeNs);
-    this.#open.set(alertKey(change), { change, passed: 0, held: 0, countedNs, isSaved: false, hasRow: false });
+    const isUpdate = known?.change.level === change.level && change.previous === change.level;
+    const earlier = isUpdate
+      ? { previous: (known.earlier ?? known.change).previous, results: standingResults(known) }
+      : undefined;
+    this.#open.set(alertKey(change), { change, earlier, passed: 0, held: 0, countedNs, isSaved: false, hasRow: false });
     if (this.#open.size <= this.#limit) return ended;
     for (const oldest of this.#open.values())
       if (this.#open.size > 0.9 * this.#limit) ended.push(this.#remove(out, oldest));
@@ -118,6 +127,15 @@ export class OpenChanges {
   }
 }
 
+/** One result for each handler. If its `match` has left out a group's update, its result for the level still stands. */
+export function standingResults({ change, earlier }: Pick<Open, 'change' | 'earlier'>): readonly HandlerResult[] {
+  return lastResults(change).map((result) =>
+    result.outcome === 'not-matched'
+      ? (earlier?.results.find(({ handler }) => handler === result.handler) ?? result)
+      : result,
+  );
+}
+
 /** Places order the changes of one task, even if the members' clocks differ. */
 function isNewer(a: Change, b: Change): boolean {
   const isPlaced = a.member === '' && a.task === b.task && a.placeNs !== b.placeNs;
@@ -129,8 +147,8 @@ function rowKey({ topic, event }: Alert): string {
 }
 
 function save(out: Outgoing, open: Open): void {
-  const { change, passed, held, countedNs } = open;
-  const row: StoredOpen = { change, passed, held, countedNs: countedNs.toString() };
+  const { change, earlier, passed, held, countedNs } = open;
+  const row: StoredOpen = { change, passed, held, countedNs: countedNs.toString(), ...(earlier && { earlier }) };
   out.write('history-open', rowKey(change), row);
   open.isSaved = open.hasRow = true;
 }

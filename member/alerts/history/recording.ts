@@ -1,11 +1,13 @@
 /**
  * Turns what happens to an event into notes. A change of level gets one for each handler. A repeat is only counted,
- * unless it fares differently: a handler that has refused the change may accept its repeat.
+ * unless it fares differently: a handler that has refused the change may accept its repeat. A group's update says
+ * something new, so it is noted like a change.
  */
 import type { HistoryOutcome } from '../../base/history-words.ts';
 import type { DropReason } from '../../base/observation.ts';
 import type { StepContext } from '../context.ts';
 import type { Delivery, HandlerQueue, Outcome } from '../delivery/delivery.ts';
+import { nameOf } from '../groups/open-alerts.ts';
 import { previousLevelOf } from '../ownership/verdict.ts';
 import type { Level, Publication } from '../publication.ts';
 import type { AlertsState } from '../state.ts';
@@ -51,8 +53,13 @@ export function occasionOf(
 
 /** A receiver may act only on a change, so an alert that is sent again looks like the change that it has missed. */
 export function levelBeforeChange({ history }: AlertsState, publication: Publication): Level {
-  const change = history.open.get(publication)?.change;
-  return change?.level === publication.level ? change.previous : publication.level;
+  const open = history.open.get(publication);
+  return open?.change.level === publication.level ? (open.earlier ?? open.change).previous : publication.level;
+}
+
+/** Whether the event gets an entry of its own, unless somebody has sent it again. */
+export function isEntry({ level, roster, kind }: Publication, previousLevel: Level): boolean {
+  return level !== previousLevel || (Boolean(roster) && level !== 'OK' && kind !== 'correction' && kind !== 'resent');
 }
 
 export function handlersOf({ handlers }: AlertsState, { topic }: Publication): readonly HandlerQueue[] {
@@ -71,16 +78,16 @@ export function recordDelivery(
   // An event that is late for all handlers is no change.
   if (outcome === 'late' && pending?.deliveries.some((other) => other.outcome === 'accepted') !== true) return;
   const occasion = occasionOf(context.state, delivery);
-  if (outcome === 'merged') return record(context, occasion, []);
+  if (outcome === 'merged' && !delivery.publication.roster) return record(context, occasion, []);
   if (pending?.trail.only !== undefined && !delivery.isResent) return;
   const error = outcome === 'unmatched' ? matchError : (failure ?? line.queue.lastFailure)?.message;
-  recordOutcome(context, occasion, line.queue, outcome, error ?? null);
+  recordOutcome(context, occasion, line.queue, outcome === 'merged' ? 'superseded' : outcome, error ?? null);
 }
 
 /** Opens a change whose first attempt has failed, so that its repeats have something to be counted with. */
 export function recordDelay(context: StepContext, delivery: Delivery): void {
   const occasion = occasionOf(context.state, delivery);
-  if (occasion.previousLevel !== delivery.publication.level && !delivery.isResent) record(context, occasion, []);
+  if (isEntry(delivery.publication, occasion.previousLevel) && !delivery.isResent) record(context, occasion, []);
 }
 
 export function recordOutcome(
@@ -91,6 +98,11 @@ export function recordOutcome(
   error: string | null,
 ): void {
   const { state } = context;
+  const { effect } = queue.prepared;
+  if (outcome === 'accepted' && effect.kind === 'group') {
+    const group = { topic: effect.topic, id: nameOf({ queue, effect }, occasion.publication.tags).id };
+    return record(context, occasion, [{ ...resultOf(state, queue, outcome), group }]);
+  }
   if (outcome === 'accepted') return record(context, occasion, [resultOf(state, queue, outcome)]);
   const result =
     outcome === 'unmatched'
@@ -145,7 +157,9 @@ export function record(
   // A state-only event that is not OK only moves the head of its source on.
   if (publication.replay !== null || (publication.isStateOnly && level !== 'OK')) return;
   const write = (previous: Level): void => writeNote(context, changeOf(state, occasion, results, previous, isHeld));
-  if (level !== previousLevel && occasion.isResent !== true) return write(previousLevel);
+  // Each owner holds back its own copy of a group's update, so those are only counted.
+  const isOwn = isHeld ? level !== previousLevel : isEntry(publication, previousLevel);
+  if (isOwn && occasion.isResent !== true) return write(previousLevel);
   const open = state.history.open.get(publication);
   if (open === undefined) {
     // The alert is older than this member's history. Its first repeat stands in for the change.
@@ -192,6 +206,7 @@ export function changeOf(
     isHeld,
     handlerCount,
     results,
+    ...(publication.roster?.news && !publication.isCleared && { reported: publication.roster.news }),
   };
 }
 

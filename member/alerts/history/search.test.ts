@@ -33,6 +33,7 @@ const change = {
   placeNs: '2',
   timeNs: '2',
   message: 'down',
+  lastedMs: null,
   member: '',
   isHeld: false,
   handlerCount: 2,
@@ -55,12 +56,15 @@ test('a stored block gives back every field', () => {
   const results = [
     { ...result, member: 'm2', error: 'no', reason: 'why' },
     { ...result, hold },
+    { ...result, group: { topic: 'racks', id: 't:g' } },
   ];
   const other = {
     ...change,
     timeNs: '1',
     member: 'm2',
     isHeld: true,
+    lastedMs: 7,
+    reported: [{ key: 'k', level: 'OK', fromMs: 1, toMs: 2 }],
     results,
     counts: [{ member: 'm1', passed: 1, held: 2 }],
   };

@@ -12,7 +12,7 @@ import { readBlock, readNames, type BlockSummary, type LogSnapshot } from './log
 import { identityOf, lastResults, mergeChanges, mergeInto, worstOutcome, type Change, type Note } from './notes.ts';
 import { withCounts } from './open-changes.ts';
 import { comparePositions, newestFirst, positionOf, startOf, type Position } from './position.ts';
-import { changeOf, occasionOf, resultOf } from './recording.ts';
+import { changeOf, isEntry, occasionOf, resultOf } from './recording.ts';
 import { mayHave, namesFilter, termOf } from './terms.ts';
 
 export type Search = {
@@ -58,7 +58,7 @@ export function historySnapshot(state: AlertsState, { match }: Search): LogSnaps
         const result = { ...resultOf(state, queue, 'waiting'), error: deliveries[0]?.failure?.message ?? null };
         const open = delivery.isResent ? state.history.open.get(publication)?.change : undefined;
         if (open !== undefined) waiting.push({ ...open, results: [result] });
-        else if (occasion.previousLevel !== publication.level)
+        else if (isEntry(publication, occasion.previousLevel))
           waiting.push(changeOf(state, occasion, [result], occasion.previousLevel, false));
       }
   return { blocks, tail: [...tail, ...waiting] };

@@ -4,12 +4,14 @@ import { unreachedEvents } from '../../alerts/publishing/unreached.ts';
 import { personText } from '../../base/history-words.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
-import { lastResults, type Change } from '../../alerts/history/notes.ts';
+import type { Change } from '../../alerts/history/notes.ts';
+import { standingResults } from '../../alerts/history/open-changes.ts';
 import { acknowledgementsOf, silenceOf } from '../../alerts/silences/book.ts';
 import type { AlertsState, Topic } from '../../alerts/state.ts';
 import {
   otherShownSources,
   possiblyOpen,
+  seenState,
   shownState,
   stateOfPublication,
   type SeenState,
@@ -83,8 +85,9 @@ type Delivered = Pick<FiringAlert, 'delivery' | 'failure' | 'forwarded'>;
 function deliveryOf(state: AlertsState, topic: Topic, id: string, seen: SeenState): Delivered {
   const queues = state.handlers.get(topic.id) ?? [];
   if (queues.length === 0) return { delivery: 'no-handler' };
-  const change = currentChange(state, topic, id, seen);
-  const results = change === undefined ? [] : lastResults(change);
+  const open = state.history.open.get({ topic: topic.id, event: id });
+  const change = open !== undefined && isCurrentChange(state, open.change, seen) ? open.change : undefined;
+  const results = open === undefined || change === undefined ? [] : standingResults(open);
   const resultOf = ({ spec }: HandlerQueue) => results.find(({ handler }) => handler === spec.id);
   for (const queue of queues) {
     const result = resultOf(queue);
@@ -113,16 +116,15 @@ function deliveryOf(state: AlertsState, topic: Topic, id: string, seen: SeenStat
   };
 }
 
-/** Undefined if this member has missed the change to the current level. It may know an earlier one to the same level. */
-function currentChange(state: AlertsState, topic: Topic, event: string, seen: SeenState): Change | undefined {
-  const change = state.history.open.get({ topic: topic.id, event })?.change;
-  if (change?.level !== seen.level) return undefined;
-  const stored = topic.events.get(event);
+/** False if this member has missed the change to the current level, or a group's last update. It may know an earlier one. */
+export function isCurrentChange(state: AlertsState, change: Change, seen: SeenState): boolean {
+  const topic = state.topics.get(change.topic);
+  if (topic === undefined || change.level !== seen.level) return false;
+  if (seen.origin?.roster && BigInt(change.placeNs) < (seenState(state, topic, change.event)?.placeNs ?? 0n))
+    return false;
+  const stored = topic.events.get(change.event);
   const isChange = stored?.placeNs === seen.placeNs && stored.previousLevel !== stored.level;
-  const isCurrent = isChange
-    ? BigInt(change.placeNs) >= seen.placeNs
-    : BigInt(change.timeNs) >= seen.timeNs - seen.durationNs;
-  return isCurrent ? change : undefined;
+  return isChange ? BigInt(change.placeNs) >= seen.placeNs : BigInt(change.timeNs) >= seen.timeNs - seen.durationNs;
 }
 
 function quietOf(

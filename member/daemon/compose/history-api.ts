@@ -10,6 +10,7 @@ import type { HistoryPage } from '../../api/history.ts';
 import type { OperationError } from '../../api/operation-error.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { wallTime } from './firing.ts';
+import { findGroupMessages } from './group-messages.ts';
 import { completeFrom, searchPage, type AskAll } from './history-search.ts';
 import { summarize } from './history-summary.ts';
 import { entryOf } from './history-view.ts';
@@ -55,10 +56,11 @@ export class HistoryApi {
     const fromMs = Math.max(given.fromMs, this.wallMs() - historyLastsMs);
     const found = await searchPage({ ...given, fromMs }, round.askAll, hasLeft);
     if (found === null) return null;
+    const messages = await findGroupMessages(found.notes, this.round((id) => !round.problems.has(id)).askAll, hasLeft);
     const oldestMs = Math.min(...Array.from(round.answers.values(), (answer) => answer.oldestMs ?? Infinity));
     const completeMs = completeFrom(round.answers.values());
     return {
-      entries: found.notes.map(entryOf),
+      entries: found.notes.map((note) => entryOf(note, messages)),
       next: found.next && positionText(found.next),
       oldest: oldestMs === Infinity ? null : wallTime(Math.max(oldestMs, this.wallMs() - historyLastsMs)),
       ...(Number.isFinite(completeMs) && { 'complete-from': wallTime(completeMs) }),

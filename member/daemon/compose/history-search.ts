@@ -2,7 +2,7 @@
  * Puts the members' answers to a search together. Members may date a change differently. It stands at the latest of its
  * dates, because a search goes back in time and meets that one first. So it is on exactly one page.
  */
-import { identityOf, lastResults, mergeInto, type Note } from '../../alerts/history/notes.ts';
+import { identityOf, lastResults, mergeInto, type Change, type Note } from '../../alerts/history/notes.ts';
 import { comparePositions, isEndOfPage, positionOf, startOf, type Position } from '../../alerts/history/position.ts';
 import { hasOutcome, type Found, type Search } from '../../alerts/history/search.ts';
 import { historyPageSize } from '../../base/history-words.ts';
@@ -64,6 +64,23 @@ export async function searchPage(given: Search, askAll: AskAll, hasLeft: () => b
     notes: notes.sort((a, b) => comparePositions(positionOf(b), positionOf(a))),
     next: found.length > historyPageSize ? (found[historyPageSize - 1]?.position ?? null) : null,
   };
+}
+
+/** The changes on this many pages, newest first. `isWhole` is false if there are more, or if the client has left. */
+export async function searchChanges(
+  given: Search,
+  askAll: AskAll,
+  { mostPages = Infinity, hasLeft = (): boolean => false } = {},
+): Promise<{ readonly changes: readonly Change[]; readonly isWhole: boolean }> {
+  const changes: Change[] = [];
+  let before: Position | null = given.before;
+  for (let pages = 0; before !== null && pages < mostPages; pages++) {
+    const found: Stretch | null = await searchPage({ ...given, before }, askAll, hasLeft);
+    if (found === null) break;
+    changes.push(...found.notes.filter((note) => note.kind === 'change'));
+    before = found.next;
+  }
+  return { changes, isWhole: before === null };
 }
 
 /** The identities of those changes that some member has dated after the start of this page. */

@@ -12,12 +12,12 @@ import { positionOf } from '../../alerts/history/position.ts';
 import { unpackMatch } from '../../alerts/silences/packed-match.ts';
 import type { HistoryChange, HistoryEntry } from '../../api/history.ts';
 import { wallTime } from './firing.ts';
+import type { GroupMessages } from './group-messages.ts';
 
 type ShownResult = HistoryChange['handlers'][number];
 
-export function entryOf(note: Note): HistoryEntry {
-  const { placeNs, hash } = positionOf(note);
-  const head = { key: `${placeNs}_${hash}`, time: wallTime(note.ms) };
+export function entryOf(note: Note, messages?: GroupMessages): HistoryEntry {
+  const head = headOf(note);
   if (note.kind !== 'change') {
     const { kind, match, member, login, author, subject, reason, untilMs = null } = note;
     return {
@@ -47,11 +47,29 @@ export function entryOf(note: Note): HistoryEntry {
     ...(typeof note.lastedMs === 'number' && { 'duration-ms': note.lastedMs }),
     ...(member !== '' && { member }),
     outcome: worstOutcome(note),
-    handlers: shownResults(note).map(resultOf),
+    handlers: shownResults(note).map((result) => ({ ...resultOf(result), ...groupOf(result, messages) })),
     repeats: counts.reduce((sum, { passed }) => sum + passed, 0),
     // Every member that runs the task holds back the same repeats.
     'held-repeats': counts.reduce((most, { held }) => Math.max(most, held), 0),
   };
+}
+
+function headOf(note: Note): Pick<HistoryEntry, 'key' | 'time'> {
+  const { placeNs, hash } = positionOf(note);
+  return { key: `${placeNs}_${hash}`, time: wallTime(note.ms) };
+}
+
+function groupOf(result: HandlerResult, messages: GroupMessages | undefined): Pick<ShownResult, 'group'> {
+  if (!result.group) return {};
+  const found = messages?.get(result);
+  if (found === undefined) return { group: result.group };
+  const message = found && {
+    ...headOf(found),
+    level: found.level,
+    outcome: worstOutcome(found),
+    handlers: shownResults(found).map(resultOf),
+  };
+  return { group: { ...result.group, message } };
 }
 
 /** Each owner reports that a handler is waiting. The one that has tried knows why. */

@@ -99,3 +99,11 @@ describe('on members without a history', () => {
     expect(reportOf([event()], match).text).toBe(text);
   });
 });
+
+test("a group's last update counts, unless the handler's match has left it out", () => {
+  const outcomeAfter = (outcome: string) =>
+    reportsOf([change([result('accepted')]), change([result(outcome)], { 'previous-level': 'CRITICAL' })], {
+      tags: {},
+    })[0].outcome;
+  expect(['refused', 'waiting', 'not-matched'].map(outcomeAfter)).toEqual(['refused', 'waiting', 'accepted']);
+});

@@ -31,10 +31,18 @@ function currentResults(changes: readonly Change[], alert: Firing): readonly Han
     const listed = { ...alert, level: alert.levels[member] ?? alert.level };
     const start = own.findLastIndex((change) => change['previous-level'] !== change.level);
     const run = own.slice(Math.max(0, start));
-    return run.every((change) => isCurrent(change, listed))
-      ? lastResults({ results: run.flatMap(({ handlers }) => handlers) })
-      : [];
+    if (!run.every((change) => isCurrent(change, listed))) return [];
+    const isGroup = alert.task === undefined && alert.tags !== undefined;
+    return isGroup ? latestResults(run) : lastResults({ results: run.flatMap(({ handlers }) => handlers) });
   });
+}
+
+/** Each update of a group says something new, so it doesn't help that a handler has accepted an earlier one. */
+function latestResults(updates: readonly Change[]): readonly HandlerResult[] {
+  const latest = new Map<string, HandlerResult>();
+  for (const result of updates.flatMap(({ handlers }) => lastResults({ results: handlers })))
+    if (result.outcome !== 'not-matched' || !latest.has(result.handler)) latest.set(result.handler, result);
+  return [...latest.values()];
 }
 
 /** Failing handlers come first. A failure that the members list wins over `changes`, which may be seconds older. */

@@ -53,7 +53,7 @@ export function resultWords(result: HandlerResult, member: string, now: number):
   switch (outcome) {
     case 'accepted':
       return forwardingKinds.has(kind)
-        ? { text: `passed on at ${at}`, note: 'Look at the topic that it feeds.' }
+        ? { text: `passed on at ${at}`, note: result.group === undefined ? 'Look at the topic that it feeds.' : why }
         : { text: `delivered at ${at}`, note: `Sent by ${member}.` };
     case 'refused':
       return { text: `refused at ${at}`, note: `Tried by ${member}. A refusal is not retried.` };

@@ -1,0 +1,71 @@
+/** For the changes that a `group` handler has taken, finds the group's message that reports each one (rule D42). */
+import { keyOf } from '../../alerts/groups/roster.ts';
+import type { Change, GroupAlert, HandlerResult, Note } from '../../alerts/history/notes.ts';
+import { startOf } from '../../alerts/history/position.ts';
+import type { Search } from '../../alerts/history/search.ts';
+import { alertKey } from '../../alerts/silences/records.ts';
+import { grouped } from '../../base/grouped.ts';
+import { mostApartMs, searchChanges, type AskAll } from './history-search.ts';
+
+/** Null if the group has sent nothing about the change. A result is missing if that is unknown. */
+export type GroupMessages = ReadonlyMap<HandlerResult, Change | null>;
+
+interface Taken {
+  readonly change: Change;
+  readonly result: HandlerResult;
+  readonly group: GroupAlert;
+}
+
+/** A message later than this, or behind this many pages of the group's entries, is not found. */
+const [latestAfterMs, mostPages] = [86_400_000, 10];
+
+export async function findGroupMessages(
+  notes: readonly Note[],
+  askAll: AskAll,
+  hasLeft: () => boolean,
+): Promise<GroupMessages> {
+  const taken = notes
+    .filter((note) => note.kind === 'change')
+    .flatMap((change) =>
+      change.results.flatMap((result): Taken[] => (result.group ? [{ change, result, group: result.group }] : [])),
+    );
+  const found = new Map<HandlerResult, Change | null>();
+  for (const all of grouped(taken, ({ group }) => alertKey({ topic: group.topic, event: group.id })).values()) {
+    const group = all[0]?.group;
+    if (group === undefined) continue;
+    const { changes, isWhole } = await searchChanges(searchFor(group, all), askAll, { mostPages, hasLeft });
+    // An ID with a star also finds other groups.
+    const messages = changes.filter(({ event }) => event === group.id).toReversed();
+    for (const { change, result } of all) {
+      const message = messageAbout(change, messages);
+      if (message !== undefined) found.set(result, message);
+      else if (isWhole && !messages.some((one) => mayReport(one, change))) found.set(result, null);
+    }
+  }
+  return found;
+}
+
+function searchFor(group: GroupAlert, taken: readonly Taken[]): Search {
+  const times = taken.map(({ change }) => change.ms);
+  return {
+    kind: 'history',
+    match: { ...group, task: '', tags: {} },
+    outcome: null,
+    fromMs: Math.max(0, Math.min(...times) - mostApartMs),
+    before: startOf(Math.max(...times) + latestAfterMs),
+  };
+}
+
+/** `messages` are oldest first. One that was held back counts only until another has been sent in its place. */
+function messageAbout({ event, level, timeNs }: Change, messages: readonly Change[]): Change | undefined {
+  const [key, ms] = [keyOf(event), Number(BigInt(timeNs) / 1_000_000n)];
+  const about = messages.filter(({ reported }) =>
+    reported?.some((one) => one.key === key && one.level === level && one.fromMs <= ms && ms <= one.toMs),
+  );
+  return about.find(({ isHeld }) => !isHeld) ?? about[0];
+}
+
+/** A member of 0.3.0 doesn't say what its message reports. A change of the group's level always reports something. */
+function mayReport({ ms, level, previous, reported = [] }: Change, change: Change): boolean {
+  return ms >= change.ms && level !== previous && reported.length === 0;
+}
