@@ -96,6 +96,14 @@ export const historyPage = z.object({
   'not-asked': z.array(z.object({ member: z.string(), reason: z.string() })),
 });
 
+/** The response to `POST /alerts/send-again` with `refused`. */
+export type SentAgain = {
+  readonly queued: readonly { readonly id: string; readonly level: z.infer<typeof level> }[];
+  /** Refused alerts that can't be sent now. */
+  readonly skipped: readonly { readonly id: string; readonly reason: string }[];
+  readonly 'not-asked': readonly { readonly member: string; readonly reason: string }[];
+};
+
 export type HistoryPage = z.infer<typeof historyPage>;
 export type HistoryEntry = HistoryPage['entries'][number];
 export type HistoryChange = z.infer<typeof change>;

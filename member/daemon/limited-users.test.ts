@@ -95,3 +95,59 @@ test('a limited login sees what is firing and failing, but no key from a script,
     '403 the login "silence" may only read, silence and acknowledge, so nothing was changed; ask an admin for the permission KapacitorAPI',
   );
 });
+
+test("the person on call sees a refusal's status, and may send only refused alerts again", async () => {
+  const key = 'k3yInThePath';
+  let status = 400;
+  const accepted: string[] = [];
+  const receiver = await standIn(({ body }) => {
+    if (status === 200) accepted.push(JSON.parse(body).id);
+    return { status, body: `Cannot POST /hook/${key} for ${secret}` };
+  });
+  onTestFinished(() => receiver.close());
+  const folder = await members.folder('[auth]\nbcrypt-cost = 4\n');
+  spawnSync(process.execPath, [members.program, 'user', 'add', 'root', '-config', folder.config], { input: 'pw' });
+  await members.start(folder, [], { KAPACITOR_HTTP_AUTH_ENABLED: 'true' });
+  const call = async (name: string, path: string, body?: unknown) => {
+    const response = await fetch(new URL(path, `${folder.api.url}/`), {
+      method: body === undefined ? 'GET' : 'POST',
+      headers: { Authorization: `Token ${name}:pw` },
+      body: typeof body === 'object' ? JSON.stringify(body) : body,
+    });
+    return { status: response.status, ...JSON.parse((await response.text()) || '{}') };
+  };
+  const firing = (name: string, delivery: string) =>
+    until(
+      async () => (await call(name, 'alerts/firing')).alerts,
+      (alerts) => alerts.filter((alert) => alert.delivery === delivery).length === 3,
+    );
+  for (const name of ['read', 'silence']) await call('root', 'users', { name, password: 'pw', permissions: [name] });
+  await call('root', 'alerts/topics/t/handlers', {
+    id: 'h',
+    kind: 'post',
+    options: { url: `${receiver.url}/hook/${key}` },
+  });
+  const script = `stream|from().groupBy('h')|alert().id('{{ index .Tags "h" }}').crit(lambda: TRUE).topic('t')`;
+  await call('root', 'tasks', { id: 'k', type: 'stream', script, dbrps: [{ db: 'd', rp: 'r' }], status: 'enabled' });
+  await call('root', 'write?db=d&rp=r', 'm,h=a v=1\nm,h=b v=1\nm,h=c v=1');
+
+  expect((await firing('root', 'failing'))[0].failure.error).toBe(
+    `POST returned non 2xx status code 400: Cannot POST /hook/*** for ${secret}`,
+  );
+  expect((await firing('silence', 'failing'))[0].failure.error).toBe(
+    'status 400: [hidden: needs the permission KapacitorAPI]',
+  );
+  status = 200;
+  const [one, all] = [{ id: 'a' }, { refused: true }].map((which) => ({ topic: 't', handler: 'h', ...which }));
+  expect((await call('read', 'alerts/send-again', one)).status).toBe(403);
+  expect((await call('silence', 'alerts/send-again', { ...one, ...all })).status).toBe(400);
+  expect((await call('silence', 'alerts/send-again', one)).status).toBe(204);
+  const { queued } = await call('silence', 'alerts/send-again', all);
+  expect(queued.map(({ id }) => id).sort()).toEqual(['b', 'c']);
+  await firing('silence', 'delivered');
+  expect(await call('silence', 'alerts/send-again', one)).toMatchObject({
+    status: 403,
+    error: expect.stringContaining('only send again what'),
+  });
+  expect(accepted.sort()).toEqual(['a', 'b', 'c']);
+});

@@ -200,3 +200,35 @@ test('summary prints a table, JSON and CSV, and history says how long an inciden
   expect(await run(api, 'history')).toMatch(/^.* OK .*\(after 4 min\)\n/);
   await expect(api.get('/alerts/history/summary?outcome=held')).rejects.toThrow('unknown parameter');
 });
+
+test('ack -for makes an acknowledgement that expires', async () => {
+  const { api } = await startLogging();
+  await api.write(points('a'));
+  await fires(api, 1);
+  for (const bad of ['0s', '-1h', '2', '400d'])
+    await expect(run(api, `ack t disk:a:/ -for=${bad}`)).rejects.toThrow('from a second to a year');
+  await run(api, 'ack t disk:a:/ -for 90m -author ada');
+  const [{ acknowledgement }] = await firing(api);
+  expect(Math.round((Date.parse(acknowledgement.until) - Date.parse(acknowledgement.time)) / 1000)).toBe(90 * 60);
+  expect(await run(api, 'history')).toContain('ada acknowledged the alert for 1 h 30 min: t  disk:a:/');
+  await run(api, 'silence ack t disk:a:/ -for 1s');
+  await until(
+    () => firing(api),
+    ([alert]) => alert.acknowledgement === undefined,
+  );
+});
+
+test('send-again -refused lists what it has queued', async () => {
+  const receiver = await standIn(() => ({ status: 400, body: '' }));
+  onTestFinished(() => receiver.close());
+  const { api } = await startLogging();
+  await api.post('/alerts/topics/t/handlers', { id: 'pager', kind: 'post', options: { url: receiver.url } });
+  await api.write(points('a'));
+  await until(
+    () => firing(api),
+    ([alert]) => alert?.failure?.['given-up'] === true,
+  );
+  expect(await run(api, 'send-again -refused t h')).toMatch(/^Nothing to send/);
+  expect(await run(api, 'send-again -refused t pager')).toMatch(/^CRITICAL +disk:a:\/\nQueued 1\./);
+  await expect(run(api, 'send-again -refused t nope')).rejects.toThrow('has no handler "nope"');
+});

@@ -59,6 +59,26 @@ describe.for([1, 3])('with %i members', (count) => {
     expect(await story(0, { outcome: 'refused' })).toEqual(['a=CRITICAL | pager refused: status 403 | post accepted']);
   });
 
+  test('one request sends all refusals again that still hold, also from a member that has joined since', async () => {
+    const { bench, cluster, addHandler } = await open(count);
+    await addHandler('pager');
+    await bench.write(1, { ended: 9, fine: 9 }, undefined, 2_000);
+    cluster.world.receiver.faults.add(refusing);
+    await bench.write(2, { open: 9, ended: 1, passed: 9, back: 9 }, undefined, 20_000);
+    cluster.world.receiver.faults.clear();
+    await bench.write(3, { passed: 1, back: 4 }, undefined, 2_000);
+    await bench.write(4, { back: 9 }, undefined, 2_000);
+    if (count > 1) await cluster.replace(0);
+    const sendRefused = async () => {
+      const before = cluster.deliveries.length;
+      cluster.world.track(cluster.member(0).history.sendRefused({ topic: 'alerts', handler: 'pager' }, ada), () => {});
+      for (let step = 0; step < 500; step++) await bench.wait(10);
+      return cluster.deliveries.slice(before).map(({ handler, event }) => `${handler} ${event.id}=${event.level}`);
+    };
+    expect((await sendRefused()).sort()).toEqual(['alerts/pager ended=OK', 'alerts/pager open=CRITICAL']);
+    expect(await sendRefused()).toEqual([]);
+  });
+
   test.for(['stop', 'crash'])('a refusal outlasts a %s, and Send again reaches only its handler', async (how) => {
     const { bench, cluster, addHandler, story, firing } = await open(count);
     await addHandler('pager', 'changed() == TRUE');

@@ -1,7 +1,7 @@
 /** `history`, which prints what became of alerts, and `send-again`. */
 import { tagTermsOf } from '../../alerts/silences/tag-terms.ts';
 import { actText, lastedText, remarksOn, resultText } from '../../api/history-text.ts';
-import type { HistoryAct, HistoryChange, HistoryPage } from '../../api/history.ts';
+import type { HistoryAct, HistoryChange, HistoryPage, SentAgain } from '../../api/history.ts';
 import { basePath, historyPath, sendAgainPath } from '../../api/paths.ts';
 import { option } from '../../base/command-help.ts';
 import { historyOutcomes } from '../../base/history-words.ts';
@@ -52,19 +52,42 @@ export const history: Command = {
   },
 };
 
+const sendAgainOptions = [
+  option(
+    'refused',
+    null,
+    'takes no ID, and sends all that the handler has refused or given up on, and that still holds',
+  ),
+  authorOption,
+];
+
 export const sendAgain: Command = {
-  words: '[flags] TOPIC ID HANDLER',
+  words: '[flags] TOPIC [ID] HANDLER',
   text: "Gives one handler an alert's current level again.",
   more: [
     'Use it after you have repaired a handler that refused an alert or its recovery. The history then shows what the handler did.',
   ],
-  options: [authorOption],
+  options: sendAgainOptions,
   async run({ connection, out }, args) {
-    const flags = parseFlags(args, flagsOf([authorOption]), { interleaved: true });
+    const flags = parseFlags(args, flagsOf(sendAgainOptions), { interleaved: true });
     const [topic, id, handler] = flags.words;
-    if (flags.words.length !== 3) throw badArguments('give a topic, the ID of an alert and the ID of a handler');
-    await connection.json('POST', sendAgainPath, { json: { topic, id, handler, author: authorOf(flags) } });
-    out('Queued. The command history, with -id, shows whether the receiver accepts it.\n');
+    const author = authorOf(flags);
+    if (!flags.bool.has('refused')) {
+      if (flags.words.length !== 3) throw badArguments('give a topic, the ID of an alert and the ID of a handler');
+      await connection.json('POST', sendAgainPath, { json: { topic, id, handler, author } });
+      return out('Queued. The command history, with -id, shows whether the receiver accepts it.\n');
+    }
+    if (flags.words.length !== 2) throw badArguments('with -refused, give a topic and the ID of a handler');
+    const json = { topic, handler: flags.words[1], refused: true, author };
+    const sent = (await connection.json('POST', sendAgainPath, { json })) as unknown as SentAgain;
+    for (const one of sent.queued) out(`${one.level.padEnd(8)}  ${one.id.replaceAll(/\s/g, ' ')}\n`);
+    if (sent.queued.length > 0)
+      out(`Queued ${sent.queued.length}. The command history shows whether the receiver accepts them.\n`);
+    else if (sent.skipped.length === 0)
+      out('Nothing to send: the history has no refusal by this handler that still holds.\n');
+    for (const one of sent.skipped) warn(`${JSON.stringify(one.id)} was not queued, because ${one.reason}`);
+    for (const { member, reason } of sent['not-asked'])
+      warn(`what only the member ${member} knows is missing, because ${reason}`);
   },
 };
 

@@ -6,7 +6,7 @@ import type { Person } from '../../alerts/history/notes.ts';
 import { positionText } from '../../alerts/history/position.ts';
 import { historySnapshot, searchHistory, type Found, type Search } from '../../alerts/history/search.ts';
 import type { HistorySummary } from '../../api/history-summary.ts';
-import type { HistoryPage } from '../../api/history.ts';
+import type { HistoryPage, SentAgain } from '../../api/history.ts';
 import type { OperationError } from '../../api/operation-error.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { wallTime } from './firing.ts';
@@ -15,7 +15,7 @@ import { completeFrom, searchPage, type AskAll } from './history-search.ts';
 import { summarize } from './history-summary.ts';
 import { entryOf } from './history-view.ts';
 import type { ClockPort } from './ports.ts';
-import { sendAgain, type Resend } from './send-again.ts';
+import { sendAgain, sendRefused, type Refusals, type Resend } from './send-again.ts';
 import type { StoreLink } from './store-link.ts';
 
 export interface HistoryPeers {
@@ -79,6 +79,10 @@ export class HistoryApi {
 
   sendAgain(resend: Resend, person: Person): Result<void, OperationError> {
     return sendAgain(this.#alerts, resend, person);
+  }
+
+  sendRefused(refusals: Refusals, person: Person): Promise<Result<SentAgain, OperationError>> {
+    return sendRefused(this.#alerts, this.round(), refusals, person);
   }
 
   /** Searches this member's own store. */

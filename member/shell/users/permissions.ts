@@ -3,7 +3,14 @@
  * apply to all databases (scope "") or to a single one; the distinction matters only for writing points.
  */
 import { handlerChecksPath } from '../../api/handler-check.ts';
-import { acknowledgementsPath, basePath, loginPath, silencesPath, wholeTasksPath } from '../../api/paths.ts';
+import {
+  acknowledgementsPath,
+  basePath,
+  loginPath,
+  sendAgainPath,
+  silencesPath,
+  wholeTasksPath,
+} from '../../api/paths.ts';
 import { writePaths } from '../network/write-target.ts';
 
 export const knownPermissions = ['KapacitorAPI', 'KapacitorConfigAPI', 'WriteData'] as const;
@@ -87,7 +94,8 @@ const readablePaths = [
   '/templates',
   '/templates/',
 ];
-const silencingPaths = [silencesPath, acknowledgementsPath].flatMap((path) => [path, `${path}/`]);
+/** The route of `sendAgainPath` lets such a user send only what a handler has refused. */
+const silencingPaths = [sendAgainPath, ...[silencesPath, acknowledgementsPath].flatMap((path) => [path, `${path}/`])];
 
 function isWithinLimits(user: User, method: string, path: string): boolean {
   // A plan asks one route whether a task can be replaced without deleting it, and the other whether a handler can send.

@@ -30,7 +30,7 @@ function shownMember(key: string, value: unknown, kind: unknown, showsDigests: b
       return isObject(value) ? Object.fromEntries(Object.keys(value).map((name) => [name, hiddenText])) : null;
     case 'error':
     case 'last-error':
-      return value === null || value === undefined || value === '' ? value : hiddenText;
+      return value === null || value === undefined || value === '' ? value : hiddenError(value);
     case 'warnings':
       return Array.isArray(value) ? value.map(withoutCause) : undefined;
     case 'reason':
@@ -43,6 +43,13 @@ function shownMember(key: string, value: unknown, kind: unknown, showsDigests: b
     default:
       return withoutSecrets(value, showsDigests);
   }
+}
+
+/** Keeps a receiver's status. The handlers write it at the start of their errors, before the receiver's own words. */
+function hiddenError(error: unknown): string {
+  const [, status] =
+    /^(?:POST returned non 2xx status code|\w+ answered with status) (\d{3})\b/.exec(String(error)) ?? [];
+  return status === undefined ? hiddenText : `status ${status}: ${hiddenText}`;
 }
 
 /** A warning says what is wrong, and quotes the cause after a colon. */

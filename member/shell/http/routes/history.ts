@@ -2,7 +2,7 @@
 import { historyOutcomes } from '../../../base/history-words.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { parseRfc3339 } from '../../../base/rfc3339.ts';
-import { text } from '../../../base/shape.ts';
+import { flag, text } from '../../../base/shape.ts';
 import { plainJson } from '../../../base/wire-value.ts';
 import type { Person } from '../../../alerts/history/notes.ts';
 import { readPosition, startOf } from '../../../alerts/history/position.ts';
@@ -10,7 +10,7 @@ import type { Search } from '../../../alerts/history/search.ts';
 import { packMatch } from '../../../alerts/silences/packed-match.ts';
 import { readTagTerms } from '../../../alerts/silences/tag-terms.ts';
 import type { HistorySummary } from '../../../api/history-summary.ts';
-import type { HistoryPage } from '../../../api/history.ts';
+import type { HistoryPage, SentAgain } from '../../../api/history.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import { basePath, historyPath, sendAgainPath, summaryPath } from '../../../api/paths.ts';
 import type { Query } from '../../network/query.ts';
@@ -29,6 +29,10 @@ export interface HistoryRoutesApi {
     resend: { readonly topic: string; readonly event: string; readonly handler: string },
     person: Person,
   ): Result<void, OperationError>;
+  sendRefused(
+    refusals: { readonly topic: string; readonly event?: string | undefined; readonly handler: string },
+    person: Person,
+  ): Promise<Result<SentAgain, OperationError>>;
 }
 
 export function historyRoutes(api: HistoryRoutesApi): readonly Route[] {
@@ -118,7 +122,13 @@ function readTime(query: Query, name: string, wallMs: number, otherwise: number)
   );
 }
 
-const resend = exactly({ topic: text, id: text, handler: text, author: optional(authorCheck) });
+const resend = exactly({
+  topic: text,
+  id: optional(text),
+  refused: optional(flag),
+  handler: text,
+  author: optional(authorCheck),
+});
 
 async function sendAgain(exchange: Exchange, api: HistoryRoutesApi): Promise<PlainReply> {
   const body = await readJson(exchange);
@@ -127,8 +137,29 @@ async function sendAgain(exchange: Exchange, api: HistoryRoutesApi): Promise<Pla
   const problem = resend(given, 'request');
   if (problem !== null) return failure(400, problem);
   // The check above guarantees the type.
-  const { topic, id, handler, author } = given as Record<'topic' | 'id' | 'handler', string> & {
+  const {
+    topic,
+    id = null,
+    refused,
+    handler,
+    author,
+  } = given as Record<'topic' | 'handler', string> & {
+    id?: string | null;
+    refused?: boolean | null;
     author?: string | null;
   };
-  return replyOf(api.sendAgain({ topic, event: id, handler }, { login: exchange.login ?? '', author: author ?? '' }));
+  const person = { login: exchange.login ?? '', author: author ?? '' };
+  if ((id === null) !== (refused === true))
+    return failure(400, 'give either the "id" of one alert, or "refused": true');
+  if (id === null) return replyOf(await api.sendRefused({ topic, handler }, person), quickJson);
+  if (exchange.hidesSecrets !== true) return replyOf(api.sendAgain({ topic, event: id, handler }, person));
+  // The person on call may only repeat what has not arrived.
+  const sent = await api.sendRefused({ topic, event: id, handler }, person);
+  if (!sent.ok || sent.value.queued.length > 0) return replyOf(sent.ok ? ok(undefined) : sent);
+  const [skipped] = sent.value.skipped;
+  if (skipped !== undefined) return failure(409, skipped.reason);
+  return failure(
+    403,
+    `the login ${JSON.stringify(person.login)} may only send again what a handler has refused or given up on, so nothing was sent`,
+  );
 }

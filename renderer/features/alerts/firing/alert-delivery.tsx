@@ -41,7 +41,7 @@ export function AlertDelivery({ alert, past, actions }: DeliveryProps): ReactEle
     hasGivenUp(report) &&
     !forwardingKinds.has(report.kind) && (
       <Button
-        needs="change"
+        needs="silence"
         icon={Send}
         className="mt-1 justify-self-start"
         spokenName={`Send again to ${report.id}${local === true ? ` through ${report.member}` : ''}`}
