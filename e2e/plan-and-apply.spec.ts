@@ -131,15 +131,19 @@ async function firstDeployment(isOriginal: boolean): Promise<void> {
   if (isOriginal) {
     expect(await ends(1, plan)).toContain('until-ok');
     for (const line of ['until-ok: true', 'match: level() == CRITICAL']) edit('handlers/on_call.yaml', line, '');
+    for (const file of ['handlers/by_rack.yaml', 'tasks/unreachable.tick', 'tests/rack.test.yml'])
+      fs.rmSync(join(dir, 'rules', file));
   }
   await ends(0, step('Check'));
   await ends(0, step('Test'));
   await ends(1, `${plan} --prnue`);
   expect(await ends(1, `ALERT_URL= ${plan}`)).toContain('"ALERT_URL" is not set');
-  expect(await ends(0, step('Plan'))).toContain('## Plan: 4 to add, 0 to change, 0 to delete.');
+  expect(await ends(0, step('Plan'))).toContain(`## Plan: ${isOriginal ? 4 : 6} to add, 0 to change, 0 to delete.`);
   await ends(1, 'kapacitor-lab apply . --env prod');
   await ends(2, plan);
-  expect(await ends(0, apply())).toContain('the health of cpu_high, memory_full is unknown');
+  expect(await ends(0, apply())).toContain(
+    `the health of cpu_high, memory_full${isOriginal ? '' : ', unreachable'} is unknown`,
+  );
   expect(await ends(0, plan)).toContain('No changes.');
   for (const member of members)
     expect(await member.call('/tasks/memory_full')).toMatchObject({ executing: true, vars: { limit: { value: 90 } } });

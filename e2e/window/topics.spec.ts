@@ -53,7 +53,7 @@ test('the form points from a summary to a group, and refuses a group that feeds 
   await expect(page.getByText(`This handler would create a loop: ${topic} → ${topic}.`)).toBeVisible();
   await page.getByRole('textbox', { name: 'Topic', exact: true }).fill('racks');
   await page.getByRole('button', { name: 'Create handler' }).click();
-  await everywhere(lab, 'by-rack', { by: ['rack'], topic: 'racks' });
+  await everywhere(lab, 'by-rack', { by: ['rack'], topic: 'racks', 'ok-wait': '30s', remind: '1h' });
   await page.getByRole('button', { name: 'Delete by-rack' }).click();
   await everywhere(lab, 'by-rack', null);
   for (const { api } of await membersOfLab(lab))

@@ -17,6 +17,12 @@ const login = `          KAPACITOR_URL: \${{ vars.KAPACITOR_URL }}
           KAPACITOR_USERNAME: \${{ vars.KAPACITOR_USERNAME }}
           KAPACITOR_PASSWORD: \${{ secrets.KAPACITOR_PASSWORD }}`;
 
+/** The points of two hosts, this many minutes after 10:00. */
+function pings(minute: number, loss: number): string {
+  const time = `${1_772_445_600 + 60 * minute}000000000`;
+  return ['web-01', 'web-02'].map((url) => `ping,url=${url},rack=r1 percent_packet_loss=${loss} ${time}\n`).join('');
+}
+
 /** The files of a new project, by path. */
 export const initFiles: Readonly<Record<string, string>> = {
   'README.md': `# Alert rules
@@ -81,6 +87,36 @@ vars:
   limit: { type: float, value: 95 }
 `,
 
+  'tasks/unreachable.tick': `dbrp "telegraf"."autogen"
+
+stream
+    |from()
+        .measurement('ping')
+        .groupBy('url', 'rack')
+    |alert()
+        .id('ping:{{ index .Tags "rack" }}:{{ index .Tags "url" }}')
+        .message('{{ .ID }} loses {{ index .Fields "percent_packet_loss" }}% of its packets')
+        .crit(lambda: "percent_packet_loss" > 50.0)
+        .stateChangesOnly()
+        .topic('unreachable')
+`,
+
+  'handlers/by_rack.yaml': `# One page for a rack, however many of its hosts are unreachable.
+# The original Kapacitor has no groups. For one, delete this file, tasks/unreachable.tick and tests/rack.test.yml.
+topic: unreachable
+id: by_rack
+kind: group
+options:
+  by: [rack]
+  topic: infra
+  wait: 30s
+  interval: 5m
+  # The OK is sent once all hosts have been back for this long, whatever the interval.
+  ok-wait: 30s
+  # Until somebody acknowledges the group, it is sent again this often.
+  remind: 1h
+`,
+
   'handlers/on_call.yaml': `topic: infra
 id: on_call
 kind: post
@@ -120,6 +156,18 @@ cpu,cpu=cpu-total,host=web-01 usage_idle=55 1772445720000000000
 mem,host=db-01 used_percent=97 1772445780000000000
 mem,host=db-01 used_percent=60 1772445840000000000
 `,
+
+  'tests/rack.test.yml': `# Two hosts are down for over an hour: one page, one reminder and one OK.
+data: rack.lp
+rest: 1m
+handlers:
+  infra/on_call:
+    - { time: 2026-03-02T10:00:30Z, level: CRITICAL, request: 'ping:r1:web-02 loses 100% of its packets' }
+    - { time: 2026-03-02T11:00:30Z, level: CRITICAL, request: Reminder }
+    - { time: 2026-03-02T11:02:30Z, level: OK }
+`,
+
+  'tests/rack.lp': [0, 10, 20, 30, 40, 50, 60, 62].map((minute) => pings(minute, minute < 62 ? 100 : 0)).join(''),
 
   'environments/staging.yaml': `# For every task that has a var of this name.
 vars:

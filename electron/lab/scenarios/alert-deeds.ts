@@ -98,9 +98,15 @@ export class AlertDeeds {
   }
 
   /** Groups one topic's alerts into another. That one sends to the inbox, unless it has handlers of its own. */
-  group({ from, by, to, wait, interval }: Group): Done<void> {
+  group({ from, by, to, wait, interval, 'ok-wait': okWait }: Group): Done<void> {
     const url = `${inboxUrl(this.lab.plan)}/t/${to}`;
-    const options = { by, topic: to, wait: `${wait}ms`, interval: `${interval}ms` };
+    const options = {
+      by,
+      topic: to,
+      wait: `${wait}ms`,
+      interval: `${interval}ms`,
+      ...(okWait !== undefined && { 'ok-wait': `${okWait}ms` }),
+    };
     return inOrder([
       async () => (this.hasHandlers(to) ? ok(undefined) : this.addHandler(to, 'post', { url })),
       () => this.addHandler(from, 'group', options),

@@ -119,6 +119,7 @@ const items = {
       to: topic,
       wait: duration,
       interval: duration,
+      'ok-wait': duration.optional(),
     }),
   }),
   /** Shows what the history says about this alert's last change. */

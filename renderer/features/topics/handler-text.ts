@@ -134,7 +134,7 @@ export function withValue(text: string, path: readonly string[], value: JsonValu
 
 /**
  * Changes the handler's kind, such as from `slack` to `post`. Removes the options that only the old kind has, because
- * members would reject them.
+ * members would reject them, and adds those that the new kind suggests.
  */
 export function withKind(text: string, kind: string): string {
   const before = parseDocument(text).get('kind');
@@ -142,7 +142,11 @@ export function withKind(text: string, kind: string): string {
     handlerKind(String(name))?.form.fields.map((field) => field.name) ?? [];
   const known = optionsOf(kind);
   const gone = optionsOf(before).filter((name) => !known.includes(name));
-  return gone.reduce((shorter, name) => withValue(shorter, ['options', name], null), withValue(text, ['kind'], kind));
+  const suggested = before === kind ? [] : Object.entries(handlerKind(kind)?.form.suggested ?? {});
+  return [...gone.map((name) => [name, null] as const), ...suggested].reduce(
+    (changed, [name, value]) => withValue(changed, ['options', name], value),
+    withValue(text, ['kind'], kind),
+  );
 }
 
 /** The equivalent terminal command for this definition. Secrets are left out. */
