@@ -70,6 +70,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
   });
   const opened = await openAll(options, addresses.value, {
     router: () => begun.services?.router ?? noRoutes,
+    page: () => begun.services?.page,
     fastWrite: () => begun.services?.fastWrite,
     ...(config.http['auth-enabled'] ? { admit: (entry) => begun.services?.admit?.(entry) ?? notReady } : {}),
     isInCluster: () => begun.services?.isInCluster() === true,
@@ -127,7 +128,7 @@ const noRoutes: Router = { find: () => undefined, list: () => new Map() };
 const notReady = err({ status: 503, message: 'the member is starting' } as const);
 
 /** The API server's options that depend on the services, which start after the port is bound. */
-type Routing = Pick<ApiServerOptions, 'router' | 'fastWrite' | 'admit' | 'isInCluster' | 'ready'>;
+type Routing = Pick<ApiServerOptions, 'router' | 'page' | 'fastWrite' | 'admit' | 'isInCluster' | 'ready'>;
 
 async function openAll(
   options: RunOptions,

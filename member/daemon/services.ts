@@ -7,13 +7,14 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { timerMs } from '../base/duration.ts';
 import type { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import { err, ok, type Result } from '../base/result.ts';
-import { isSectionName, pageUrlOf, type MemberConfig } from '../config/config.ts';
+import { hasRealLogins, isSectionName, pageUrlOf, type MemberConfig } from '../config/config.ts';
 import { alertServices } from '../handlers/registry.ts';
 import type { ServerInfo } from '../pipeline/environment.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { basePath } from '../api/paths.ts';
 import type { ApiServer } from '../shell/http/api-server.ts';
 import { failure, noContent } from '../shell/http/exchange.ts';
+import { OnCallPage } from '../shell/http/page/page.ts';
 import { createRouter, type Route, type Router } from '../shell/http/router.ts';
 import { carriedAlertRoutes } from '../shell/http/routes/carried-alerts.ts';
 import { clusterRoutes } from '../shell/http/routes/cluster.ts';
@@ -131,6 +132,8 @@ export interface Services {
   clusterId(): string;
   isInCluster(): boolean;
   readonly router: Router;
+  /** Undefined if it is off. */
+  readonly page: OnCallPage | undefined;
   /** Undefined if no credentials are required. */
   readonly admit: Admission | undefined;
   /** The fast path for ordinary `POST /write` requests. */
@@ -436,6 +439,7 @@ function servicesOf(parts: Parts): Services {
     clusterId: () => member.clusterId(),
     isInCluster: () => member.clusterView().state !== 'uninitialized',
     router: createRouter(routesOf(parts)),
+    page: pageOf(parts),
     admit: parts.admitting?.admit,
     fastWrite: fastWriteOf(writes),
     redirectAlerts: (redirect) => parts.live.redirectAlerts(redirect),
@@ -470,6 +474,18 @@ async function reload({ options, load, sideloads }: Parts): Promise<void> {
   await load?.load();
   const reloaded = await sideloads.reload();
   if (!reloaded.ok) options.log.error('failed to reload sideload sources', ['err', reloaded.error]);
+}
+
+function pageOf({ options: { config, log }, member, admitting }: Parts): OnCallPage | undefined {
+  const url = pageUrlOf(config);
+  if (url === '') return undefined;
+  return new OnCallPage({
+    api: member,
+    url,
+    admit: hasRealLogins(config) ? admitting?.admit : undefined,
+    loginLifetimeMs: Number(config.http['page-login-lifetime'] / 1_000_000n),
+    logger: log.with(['service', 'http']),
+  });
 }
 
 function writeApi({ options, intake }: Parts): WriteApi {

@@ -1,6 +1,6 @@
 /** A member's warnings and health problems, for operators and monitoring tools. */
 import type { AlertHandlers } from '../shell/handlers/alert-handlers.ts';
-import type { MemberConfig } from '../config/config.ts';
+import { pageObstacle, type MemberConfig } from '../config/config.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { isLoopback, parseListenAddress } from '../shell/network/listen-address.ts';
 import type { LiveConfig } from '../shell/config/live-config.ts';
@@ -71,6 +71,7 @@ export function memberWarnings(parts: WarningParts): readonly Warning[] {
     ...member.warnings(),
     ...handlerWarnings(parts),
     ...mistakes,
+    ...[pageObstacle(live.current())].filter((obstacle) => obstacle !== null),
     ...(tasks.catalog().tasks.size === 0 ? leftBehind(options.store.boltPath) : []),
     ...parts.intake.unread.warnings(),
     ...parts.intake.future.warnings(),

@@ -180,6 +180,10 @@ export interface Member {
    * check and the log.
    */
   warnings(): readonly string[];
+  /** Whether this member still has to find its cluster, or to catch up with its alerts. */
+  isBehind(): boolean;
+  /** Secrets for this purpose that all members of the cluster share, derived from its keys. The one in use comes first. */
+  sharedSecrets(purpose: string): readonly string[];
   /** What this member still lacks before it can stand in for another one. */
   lacks(): readonly string[];
   /** One message for each member that has no version in common with this one (rule D7). */

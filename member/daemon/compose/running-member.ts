@@ -149,9 +149,19 @@ export class RunningMember implements Member {
 
   lacks(): readonly string[] {
     if (this.#cluster.core.isLooking) return ['this member has not found its cluster'];
+    return [...(this.isBehind() ? [behind] : []), ...this.tasks.lacks(), ...this.tasks.warmUpWarnings()];
+  }
+
+  isBehind(): boolean {
     const { state } = this.#alerts;
-    const isBehind = state.view.isInitialized && (state.syncedWallMs === null || possibleHolders(state).length > 0);
-    return [...(isBehind ? [behind] : []), ...this.tasks.lacks(), ...this.tasks.warmUpWarnings()];
+    if (this.#cluster.core.isLooking) return true;
+    return state.view.isInitialized && (state.syncedWallMs === null || possibleHolders(state).length > 0);
+  }
+
+  sharedSecrets(purpose: string): readonly string[] {
+    const { key, keys } = this.#cluster.core.identity;
+    const all = new Set([key, ...keys.map(({ secret }) => secret)]);
+    return Array.from(all, (secret) => this.#ports.cipher.mac(secret, purpose));
   }
 
   versionMismatches(): readonly string[] {

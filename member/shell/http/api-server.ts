@@ -24,6 +24,7 @@ import { refusal, type OriginSettings } from './origin-check.ts';
 import { listenFailure, type ListenAddress } from '../network/listen-address.ts';
 import { splitConnections, type LaneSplitter } from './lane-splitter.ts';
 import { ownerChallenge, ownerRefusal, type OwnerGate } from './owner-gate.ts';
+import { isPagePath, type OnCallPage } from './page/page.ts';
 import { parseQuery, withoutPassword } from '../network/query.ts';
 import { BodyError, readBody } from './read-body.ts';
 import type { Router } from './router.ts';
@@ -39,6 +40,8 @@ export interface ApiServerOptions {
    * Returns the router. It is looked up for each request, because the routes are created after the port has been bound.
    */
   readonly router: () => Router;
+  /** Returns undefined if the on-call page is off. */
+  readonly page?: () => OnCallPage | undefined;
   /** Resolves when the member is ready. The port is bound before that, so earlier requests must wait. */
   readonly ready: Promise<void>;
   readonly version: string;
@@ -277,6 +280,8 @@ async function serve(request: IncomingMessage, response: ServerResponse, serving
   const headers = ['Request-Id', requestId];
   const call: Call = { method, path, uri, query: parseQuery(queryText), requestId, headers };
   if (options.isAccessLogged) logWhenDone(request, response, call, options);
+  const page = isPagePath(path) ? options.page?.() : undefined;
+  if (page !== undefined) return answerPage(page, request, response, call, serving);
 
   const { host, origin, 'sec-fetch-site': site } = request.headers;
   const refused = refusal(options.origins, { path, host, origin, site: typeof site === 'string' ? site : undefined });
@@ -291,6 +296,39 @@ async function serve(request: IncomingMessage, response: ServerResponse, serving
     return;
   }
   await answer(request, response, call, serving);
+}
+
+/** The page has its own checks of logins and origins (rule D44), and shares none of them with the API. */
+async function answerPage(
+  page: OnCallPage,
+  request: IncomingMessage,
+  response: ServerResponse,
+  call: Call,
+  { options: { ownerGate, origins }, limits }: Serving,
+): Promise<void> {
+  const isOwner = await ownerGate?.isOwner(request);
+  const owner = ownerGate?.hasSecret(request) === true ? 'knows-secret' : 'owner';
+  const { status, headers, html } = await page.answer({
+    ...call,
+    remoteAddress: request.socket.remoteAddress ?? '',
+    hosts: origins.hosts,
+    caller: isOwner === undefined ? 'unchecked' : isOwner ? owner : 'stranger',
+    header: (name) => headerOf(request, name),
+    body: (limitBytes) => readBody(request, limits, limitBytes),
+  });
+  request.resume();
+  send(response, [...call.headers, ...headers], {
+    kind: 'text',
+    status,
+    text: html,
+    contentType: 'text/html; charset=utf-8',
+  });
+  limits.holdAnswer(response);
+}
+
+function headerOf({ headers }: IncomingMessage, name: string): string | undefined {
+  const value = headers[name];
+  return Array.isArray(value) ? value.join(', ') : value;
 }
 
 async function answer(request: IncomingMessage, response: ServerResponse, call: Call, serving: Serving): Promise<void> {
@@ -339,10 +377,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
     login: user?.name,
     mayPost: (place) => user === undefined || refusalOf(user, 'POST', basePath + place, '') === null,
     hasLeft: () => request.socket.destroyed,
-    header: (name) => {
-      const value = request.headers[name];
-      return Array.isArray(value) ? value.join(', ') : value;
-    },
+    header: (name) => headerOf(request, name),
     body: (limitBytes) => readBody(request, serving.limits, limitBytes),
   });
   const reply = handled instanceof Promise ? await handled : handled;

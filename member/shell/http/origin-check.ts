@@ -41,7 +41,7 @@ export function refusal({ allowedOrigins, hosts }: OriginSettings, arrival: Arri
 }
 
 /** The port is ignored, because tunnels and containers may change it. */
-function isKnownHost(host: string, hosts: readonly string[], allowedOrigins: readonly string[]): boolean {
+export function isKnownHost(host: string, hosts: readonly string[], allowedOrigins: readonly string[]): boolean {
   const name = host.toLowerCase().replace(/:\d*$/, '');
   if (name === 'localhost' || address.test(name)) return true;
   const isName = (known: string): boolean => known.toLowerCase() === name;

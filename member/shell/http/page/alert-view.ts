@@ -1,0 +1,170 @@
+/** The page of one alert. What is wrong comes first, then what can be done, and then the details. */
+import { hiddenText } from '../../../api/hidden.ts';
+import type { HandlerResult, HistoryChange, HistoryEntry, HistoryPage } from '../../../api/history.ts';
+import { actText, forwardingKinds, remarksOn, resultText } from '../../../api/history-text.ts';
+import { alertForms } from './alert-forms.ts';
+import type { AlertFacts, GroupFacts } from './facts.ts';
+import { framed, type Surroundings, type View } from './frame.ts';
+import { clipped, fitting, markup, type Html, type Part } from './html.ts';
+import { alertList, idLine, levelBadge, listOf, silenceFacts, stateLine, undoForm } from './lists.ts';
+import { agoText, clockText, counted, spanText, untilText } from './words.ts';
+
+/** With the frame and the forms, these keep the page under 50 kB. */
+const mostBytes = {
+  message: 3_000,
+  silences: 3_500,
+  group: 9_000,
+  others: 2_500,
+  handlers: 3_500,
+  tags: 2_500,
+  history: 6_000,
+};
+/** A longer message continues below the buttons, so that they are on the first screen. */
+const headlineBytes = 240;
+const mostEntries = 15;
+
+const tones: Partial<Record<HandlerResult['outcome'], string>> = {
+  accepted: 'OK',
+  refused: 'CRITICAL',
+  'given-up': 'CRITICAL',
+  waiting: 'WARNING',
+};
+
+export function alertView(alert: AlertFacts, surroundings: Surroundings): View {
+  const { nowMs } = surroundings.cluster;
+  const { level = 'OK', message = '' } = alert.firing ?? alert.state ?? alert.lastChange ?? {};
+  const headline = clipped(message || alert.id, headlineBytes);
+  const content = markup`
+    <div class="card toned ${level}">
+      <p>${levelBadge(level)} ${durationText(alert, nowMs)}</p>
+      <h1 class="text${headline.length > 110 && ' long'}">${headline}</h1>
+      ${idLine({ id: alert.id, message }, headlineBytes)}
+      ${standingOf(alert, nowMs)}
+    </div>
+    ${quietCards(alert, surroundings)}
+    ${alertForms(alert, surroundings)}
+    ${message !== '' && headline !== message && markup`<h2>Message</h2><p class="card text">${clipped(message, mostBytes.message)}</p>`}
+    ${alert.group && groupSection(alert.group, nowMs)}
+    <h2>What the handlers did</h2>${handlerSection(alert, level, nowMs)}
+    <h2>Tags and source</h2>${tagSection(alert)}
+    <h2>History</h2>${historySection(alert.history, nowMs)}`;
+  return framed(`${level}: ${headline}`, content, surroundings);
+}
+
+export function unknownAlertView(surroundings: Surroundings): View {
+  const content = markup`<div class="card toned"><h1>This member doesn't know the alert</h1>
+    <p>It has no state for it, and the history has no entry or has not answered in time.
+      The link may be incomplete, come from a test message, or be older than the history.</p></div>`;
+  return framed('Unknown alert', content, surroundings);
+}
+
+function durationText({ firing, state, lastChange }: AlertFacts, nowMs: number): string {
+  if (firing !== undefined) return `Firing for ${spanText(nowMs - firing.sinceMs)}`;
+  if (state?.level !== 'OK') return lastChange === undefined ? '' : `Last changed ${agoText(lastChange.time, nowMs)}`;
+  // A task may repeat its OK, so the state's time need not be that of the recovery.
+  const time = lastChange?.level === 'OK' ? lastChange.time : Number(state.timeNs / 1_000_000n);
+  const lasted = state.durationNs > 0n ? `, after ${spanText(Number(state.durationNs) / 1e6)}` : '';
+  return `${state.origin?.isCleared === true ? 'Cleared' : 'Recovered'} ${agoText(time, nowMs)}${lasted}`;
+}
+
+/** A silence or an acknowledgement has a card of its own. */
+function standingOf({ firing, state }: AlertFacts, nowMs: number): Part {
+  if (state === undefined && firing === undefined)
+    return markup`<small>This is from the history. This member doesn't have the alert's current state.</small>`;
+  if (firing === undefined || firing.state === 'silenced' || firing.state === 'acknowledged') return false;
+  return markup`<small>${stateLine(firing, nowMs)}</small>`;
+}
+
+function quietCards({ firing, silences }: AlertFacts, { visitor, cluster: { nowMs } }: Surroundings): Part {
+  const card = (title: string, facts: Html): Html =>
+    markup`<section class="card toned quiet" aria-label="${title}"><b class="tone">${title}</b>${facts}</section>`;
+  const { id = '', author = '', time = '', until } = firing?.acknowledgement ?? {};
+  return [
+    id !== '' &&
+      card(
+        'Acknowledged',
+        markup`<p>Kapacitor holds back its repeats. Your paging service has its own acknowledgement.</p>
+          <small>By ${clipped(author, 120)}, ${agoText(time, nowMs)}${until !== undefined && ` · ${untilText(until, nowMs)}`}</small>
+          ${undoForm(visitor, 'end-acknowledgement', id, 'Take it back')}`,
+      ),
+    fitting(
+      silences,
+      mostBytes.silences,
+      (one) => card(one.status === 'active' ? 'Silenced' : 'Will be silenced', silenceFacts(one, visitor, nowMs)),
+      (count) => markup`<p class="card"><a href="./#silences">And ${counted(count, 'more silence')}</a></p>`,
+    ),
+  ];
+}
+
+function groupSection({ reported, goneCount, others }: GroupFacts, nowMs: number): Html {
+  return markup`<h2>${counted(reported.length, 'alert')} in this group</h2>
+    ${alertList(reported, mostBytes.group, nowMs)}
+    ${goneCount > 0 && markup`<p class="card"><small>No longer firing since the group's last update: ${counted(goneCount, 'alert')}.</small></p>`}
+    ${others.length > 0 && markup`<h2>${counted(others.length, 'other alert')} with the same tags</h2>`}
+    ${alertList(others, mostBytes.others, nowMs)}`;
+}
+
+/** The results of an earlier change must not pass for those of the current level. */
+function handlerSection({ lastChange }: AlertFacts, level: string, nowMs: number): Part {
+  if (lastChange?.level !== level) return markup`<p class="card">Unknown: the history has no entry for this level.</p>`;
+  const remarks = remarksOn(lastChange).join('; ');
+  return [
+    listOf(lastChange.handlers, mostBytes.handlers, (result) => {
+      const tone = tones[result.outcome];
+      // That text names a permission, but no permission shows more here.
+      const text = resultText(result).replaceAll(`: ${hiddenText}`, '');
+      return markup`<div class="split"><b>${clipped(result.handler, 80)}</b>
+          <small>${clipped(result.kind, 40)} · ${agoText(result.time, nowMs)}</small></div>
+        <span class="${tone !== undefined && `tone ${tone}`}">${clipped(text, 400)}</span>`;
+    }),
+    remarks !== '' &&
+      markup`<p class="card"><small>${clipped(remarks.charAt(0).toUpperCase() + remarks.slice(1), 300)}.</small></p>`,
+  ];
+}
+
+function tagSection({ topic, id, task, tags }: AlertFacts): Html {
+  const row = ([name, value]: readonly [string, string]): Html =>
+    markup`<dt>${clipped(name, 80)}</dt><dd><code>${clipped(value, 400)}</code></dd>`;
+  const rows = fitting(Object.entries(tags), mostBytes.tags, row, (count) => row(['…', `and ${count} more`]));
+  return markup`${rows.length > 0 && markup`<dl class="card">${rows}</dl>`}
+    <dl class="card">${row(['ID', id])}${row(['Topic', topic])}${task !== '' && row(['Task', task])}</dl>`;
+}
+
+function historySection(history: HistoryPage | null, nowMs: number): Part {
+  if (history === null) return markup`<p class="card">The history has not answered in time. Reload to try again.</p>`;
+  const { entries, next, 'not-asked': notAsked, 'complete-from': completeFrom } = history;
+  const older = markup`<li><small>The desktop app shows older entries.</small></li>`;
+  const shown = entries.slice(0, mostEntries);
+  const rows = fitting(
+    shown,
+    mostBytes.history,
+    (entry) => markup`<li>${entryRow(entry, nowMs)}</li>`,
+    () => false,
+  );
+  const gaps = [
+    ...(entries.length === 0 ? ['No entries were found.'] : []),
+    ...(notAsked.length > 0
+      ? [`${counted(notAsked.length, 'member')} could not be asked, so entries may be missing.`]
+      : []),
+    ...(completeFrom === undefined ? [] : [`Entries before ${clockText(completeFrom, nowMs)} may be missing.`]),
+  ];
+  const hasMore = next !== null || rows.includes(false) || shown.length < entries.length;
+  return markup`<ul class="list">${rows}${hasMore && older}${gaps.map((gap) => markup`<li><small>${gap}</small></li>`)}</ul>`;
+}
+
+function entryRow(entry: HistoryEntry, nowMs: number): Html {
+  const time = `${agoText(entry.time, nowMs)} · ${clockText(entry.time, nowMs)}`;
+  if (entry.kind !== 'change')
+    return markup`${clipped(actText(entry), 200)}${entry.reason !== '' && `: ${clipped(entry.reason, 200)}`}<small>${time}</small>`;
+  const outcome = entry.outcome.replace('-', ' ');
+  const isBad = entry.outcome === 'refused' || entry.outcome === 'given-up';
+  return markup`${levelBadge(entry.level)} ${clipped(entry.message, 200)}
+    <small>${time} · ${isBad ? markup`<span class="tone CRITICAL">${outcome}</span>` : outcomeText(entry, outcome)}</small>`;
+}
+
+/** That a handler has passed a change on doesn't mean that anybody was told. */
+function outcomeText({ outcome, handlers }: HistoryChange, usual: string): string {
+  const isSent = handlers.some((one) => one.outcome === 'accepted' && !forwardingKinds.has(one.kind));
+  if (outcome === 'accepted') return isSent ? 'delivered' : 'passed on';
+  return outcome === 'held' ? 'held back' : outcome === 'unknown' ? 'delivery unknown' : usual;
+}
