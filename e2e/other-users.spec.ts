@@ -21,7 +21,9 @@ test('another user can write points to a lab, but can neither define handlers no
   });
   expect(await callAsOtherUser(`${api}/kapacitor/v1/debug/vars`)).toMatchObject({ status: 200 });
   expect(await callAsOtherUser(`${lab.ready.inbox}/deliveries`)).toMatchObject({ status: 403 });
+  expect(await callAsOtherUser(`${api}/on-call/`)).toMatchObject({ status: 401 });
   // The user who started the lab needs no password for the same calls.
+  expect((await fetch(`${api}/on-call/`)).status).toBe(200);
   expect((await fetch(handlers, exec)).status).toBe(200);
   expect((await fetch(`${lab.ready.inbox}/deliveries`)).status).toBe(200);
 });

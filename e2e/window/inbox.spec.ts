@@ -47,6 +47,13 @@ test('the inbox shows what each handler would send, while programs and files on 
     await expect(from(title)).toHaveCount(1);
   await from('Slack, #sandbox').click();
   await expect(page.getByText(/It would have gone to hooks\.slack\.com\./)).toBeVisible();
+  const opening = page.context().waitForEvent('page');
+  await page.getByRole('button', { name: 'Open its link' }).click();
+  const onCall = await opening;
+  await expect(onCall.getByRole('heading', { level: 1 })).toHaveText('Test alert from the lab');
+  await onCall.getByRole('link', { name: 'All alerts' }).click();
+  await expect(onCall.getByRole('heading', { name: 'Silences' })).toBeVisible();
+  await onCall.close();
   await from('POST to /pager').click();
   const headers = page.getByLabel('Headers');
   await expect(headers).toContainText('pager.example.com');

@@ -12,6 +12,8 @@ export const inboxDelivery = z.object({
   /** Event time, in wall-clock milliseconds. */
   eventAt: z.number(),
   message: z.string(),
+  /** The alert's link to the on-call page, if it has one. */
+  link: z.string().optional(),
   /**
    * Label and value pairs for the event's data: the series, then the values of its last row. They are shown if the
    * inbox can't preview this kind of message. Empty if unknown.

@@ -13,6 +13,7 @@ import {
 import { errorText } from '../../member/base/error-text.ts';
 import { pageUrl } from './app-scheme.ts';
 import { showTextMenu } from './context-menu.ts';
+import { isLabPage, onCallWindowOf } from './on-call-window.ts';
 import { openingBounds, smallestWindow, type Placement } from './window-placement.ts';
 
 const notesUrl = `${pageUrl}?notes=`;
@@ -23,6 +24,7 @@ export function openMainWindow(preload: string, placement: Placement | null): Br
   const window = openWindow(preload, pageUrl, { ...openingBounds(placement, workAreas), minWidth, minHeight });
   if (placement?.isMaximized === true) window.maximize();
   let notes: BrowserWindow | null = null;
+  const showOnCall = onCallWindowOf(window);
   window.webContents.setWindowOpenHandler(({ url }) => {
     if (url.startsWith(notesUrl) && notes === null) {
       notes = openWindow(preload, url, { width: 900, height: 700 });
@@ -30,6 +32,7 @@ export function openMainWindow(preload: string, placement: Placement | null): Br
       notes.removeMenu();
       notes.once('closed', () => (notes = null));
     } else if (url.startsWith(notesUrl)) notes?.focus();
+    if (isLabPage(url)) showOnCall(url);
     // Open https links in the user's browser. Block every other attempt to open a window.
     if (url.startsWith('https://')) void shell.openExternal(url);
     return { action: 'deny' };

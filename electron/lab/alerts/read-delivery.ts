@@ -28,6 +28,7 @@ const alertBody = z.object({
       ),
     })
     .catch({ series: [] }),
+  link: z.string().optional().catch(undefined),
   caught: caughtRequest.optional().catch(undefined),
 });
 
@@ -58,7 +59,7 @@ export function shownDelivery(
   { body, alert, url }: { readonly body: string; readonly alert: ReadAlert; readonly url: string },
   { topic, member, at, path }: EventDelivery,
 ): Omit<InboxDelivery, 'seq' | 'isCut' | 'tookMs'> {
-  const { event, time, message, caught } = alert;
+  const { event, time, message, link, caught } = alert;
   const headers = request.rawHeaders.flatMap((name, index): [string, string][] =>
     index % 2 === 0 ? [[name, secretHeader.test(name) ? '••••••••' : (request.rawHeaders[index + 1] ?? '')]] : [],
   );
@@ -70,6 +71,7 @@ export function shownDelivery(
     level: alert.level,
     eventAt: instantMs(time) ?? at,
     message,
+    ...(link !== undefined && { link }),
     fields: fieldsOf(alert),
     member,
     from: `${request.socket.remoteAddress ?? ''}:${request.socket.remotePort ?? ''}`,

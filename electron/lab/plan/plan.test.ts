@@ -125,7 +125,7 @@ describe("a member's configuration", () => {
     expect(parsed(plan(), 1)).toMatchObject({
       hostname: '127.0.0.1',
       data_dir: '/labs/triangle-mon/kapacitor-2/data',
-      http: { 'bind-address': '127.0.0.1:19095', 'owner-secret': 'secret' },
+      http: { 'bind-address': '127.0.0.1:19095', 'owner-secret': 'secret', 'page-url': 'http://127.0.0.1:19095' },
       cluster: { 'bind-address': '127.0.0.1:19093' },
       rpc: { 'bind-address': '127.0.0.1:19094' },
       alert: { redundancy: 2, 'delay-per-member': '2s' },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { anAlert, idOf } from '../../../electron/contract/testing/states.ts';
 import { fakeDeliveries } from '../../testing/fake-inbox.ts';
 import { fakeEvents } from '../../testing/fake-topics.ts';
-import { alertOf, delayOf, inboxRows, messageBefore } from './deliveries.ts';
+import { alertOf, delayOf, inboxRows, messageBefore, pageAddressOf } from './deliveries.ts';
 import { leavesComputer } from './outside-targets.tsx';
 
 const now = 1_000_000;
@@ -46,4 +46,14 @@ test('counts only what would leave this computer', () => {
   expect(leaves('tcp', { address: 'localhost:5000' })).toBe(false);
   expect(leaves('post', { url: 'http://127.0.0.1:19080/t/a' })).toBe(false);
   expect(leaves('post', { url: 'https://localhost.example.com/a' })).toBe(true);
+});
+
+test("a link opens on its sender, or else on another running member, and never on a host that isn't the lab's", () => {
+  const member = (id: string, process: string) => ({ id, process, api: `http://lab:key@127.0.0.1:${id}` });
+  const delivery = { ...deliveries[0], member: '2', link: 'https://elsewhere.example/on-call/alert?id=a&topic=t' };
+  const addressWith = (...members) => pageAddressOf(delivery, { members });
+  const place = '/on-call/alert?id=a&topic=t';
+  expect(addressWith(member('1', 'running'), member('2', 'running'))).toBe(`http://lab:key@127.0.0.1:2${place}`);
+  expect(addressWith(member('1', 'running'), member('2', 'crashed'))).toBe(`http://lab:key@127.0.0.1:1${place}`);
+  expect(addressWith(member('2', 'frozen'))).toBeNull();
 });

@@ -2,6 +2,7 @@
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
+import { pagePath } from '../../../member/base/page-link.ts';
 import { nameOf } from '../../state/selectors/names.ts';
 
 export interface InboxRow {
@@ -41,6 +42,20 @@ export function alertOf(
 ): AlertRecord | null {
   const same = alerts.filter((alert) => alert.event === event && alert.level === level && alert.at === eventAt);
   return same.find((alert) => alert.topic === topic) ?? same.find(({ inline }) => inline) ?? null;
+}
+
+/**
+ * Where a delivery's link opens. A running member answers it, as behind a proxy, because the sender may have crashed
+ * since. Whatever host the link names, the result is always one of the lab's members. Null if none is running.
+ */
+export function pageAddressOf(
+  { link = '', member }: InboxDelivery,
+  { members }: Pick<HostState, 'members'>,
+): string | null {
+  const running = members.filter(({ process }) => process === 'running');
+  const answering = running.find(({ id }) => id === member) ?? running[0];
+  const query = link.split(`${pagePath}alert?`)[1];
+  return answering === undefined || query === undefined ? null : `${answering.api}${pagePath}alert?${query}`;
 }
 
 /** Milliseconds from the event to the delivery. */

@@ -1,4 +1,4 @@
-import { Bell, Copy, Download, X } from 'lucide-react';
+import { Bell, Copy, Download, Smartphone, X } from 'lucide-react';
 import { useState, type ReactElement, type Ref } from 'react';
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
@@ -20,7 +20,7 @@ import { CopyButton } from '../../ui/copy-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { JsonText } from '../../ui/json-text.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { alertOf, delayOf, senderOf } from './deliveries.ts';
+import { alertOf, delayOf, pageAddressOf, senderOf } from './deliveries.ts';
 
 interface DetailProps {
   readonly delivery: InboxDelivery;
@@ -47,6 +47,7 @@ export function DeliveryDetail({ delivery, before, host, bodyRef, onClose }: Det
         <span className="absolute top-3 left-5 text-xs text-ink-3">{readerOf(delivery)}</span>
         <div className="w-full max-w-[540px]">
           <DeliveryPreview delivery={delivery} before={before} />
+          {delivery.link !== undefined && <LinkButton address={pageAddressOf(delivery, host)} />}
         </div>
       </div>
       <div
@@ -56,6 +57,18 @@ export function DeliveryDetail({ delivery, before, host, bodyRef, onClose }: Det
         <Body delivery={delivery} bodyRef={bodyRef} />
       </div>
     </section>
+  );
+}
+
+function LinkButton({ address }: { readonly address: string | null }): ReactElement {
+  const open = (): void => void window.open(address ?? '', '_blank', 'popup,noopener,width=400,height=780');
+  return (
+    <div className="mt-2 flex items-center justify-end gap-2">
+      {address === null && <span className="text-xs text-ink-3">No member is running to show it.</span>}
+      <Button icon={Smartphone} disabled={address === null} onClick={open}>
+        Open its link
+      </Button>
+    </div>
   );
 }
 
