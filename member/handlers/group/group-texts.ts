@@ -13,10 +13,13 @@ const [mostNames, mostLines] = [5, 100];
 /** The work budget for one message (see `spend` in base/work.ts). */
 const messageWork = 20_000_000;
 
+type LinkedFacts = GroupFacts & { readonly link?: string };
+
 export function compileTexts(
   message: string,
   source: string,
   by: readonly string[],
+  linkOf: (id: string) => string,
 ): Result<Pick<GroupEffect, 'describe' | 'flaw'>, string> {
   const template = compileTemplate(message, { name: 'message', html: false });
   if (!template.ok) return template;
@@ -28,7 +31,7 @@ export function compileTexts(
   const recovery = { ...firing, level: 'OK', alerts: [], recovered: [{ ...alert, level: 'OK' }] } as const;
   const ended = messageOf(template.value, source, recovery);
   const describe: GroupEffect['describe'] = (facts) => {
-    const rendered = messageOf(template.value, source, facts);
+    const rendered = messageOf(template.value, source, { ...facts, link: linkOf(facts.id) });
     const plain = `${facts.group || source} is ${facts.level}: ${summaryOf(facts)}`;
     // A template that fails for some groups must not cost their pages.
     const own = rendered.ok ? rendered.value : `${plain} (the message template failed: ${rendered.error})`;
@@ -43,7 +46,7 @@ export function compileTexts(
  * A template may fail or say nothing without alerts. At a recovery, it then gets those that have just recovered. If
  * there are none, or only silenced alerts remain, the group stands in for them.
  */
-function messageOf(template: Template, source: string, facts: GroupFacts): Result<string, string> {
+function messageOf(template: Template, source: string, facts: LinkedFacts): Result<string, string> {
   const { level, tags, alerts, recovered } = facts;
   const first = render(template, source, facts, alerts);
   if (alerts.length > 0 || (first.ok && first.value.trim() !== '')) return first;
@@ -61,7 +64,7 @@ function sliceOf(alerts: readonly GroupedAlert[]): GoSlice {
 function render(
   template: Template,
   source: string,
-  facts: GroupFacts,
+  facts: LinkedFacts,
   alerts: readonly GroupedAlert[],
 ): Result<string, string> {
   const data = goStruct('alert.groupMessageData', {
@@ -73,7 +76,7 @@ function render(
     Summary: summaryOf(facts),
     Alerts: sliceOf(alerts),
     Recovered: sliceOf(facts.recovered),
-  });
+  }).withExtra('Link', facts.link ?? '');
   try {
     return allow(messageWork, () => renderTemplate(template, data));
   } catch (thrown) {

@@ -104,6 +104,8 @@ test.for([
   [{ remind: '1h' }, 'remind'],
   [{ 'OK-wait': '0s' }, 'ok-wait'],
   [{ message: '{{ len .Recovered }}' }, 'message: .Recovered'],
+  [{ message: 'see {{.Link}}' }, 'message: .Link'],
+  [{ message: '{{ .Tags.Link }}' }, undefined],
   [{ message: '{{ .Level }}.Recovered', wait: '1s' }, undefined],
 ])('members of 0.3.0 lack this in %j: %s', ([options, name]) => {
   expect(newerOptionIn('group', options)).toBe(name);

@@ -2,6 +2,7 @@
 import { byteOrder } from '../../base/byte-order.ts';
 import { formatGoDuration } from '../../base/duration.ts';
 import { goQuote } from '../../base/go-quote.ts';
+import { alertLink } from '../../base/page-link.ts';
 import { err, ok } from '../../base/result.ts';
 import { handlerForm } from '../form.ts';
 import { internal, topicPattern, type HandlerKind } from '../handler-kind.ts';
@@ -25,14 +26,14 @@ const schema = {
 
 export const group: HandlerKind = {
   kind: 'group',
-  prepare: (spec) => {
+  prepare: (spec, { pageUrl = '' }) => {
     const options = readOptions('*alert.GroupHandlerConfig', schema, spec.options);
     if (!options.ok) return options;
     const problem = problemOf(spec.topic, options.value);
     if (problem !== null) return err(problem);
     const { topic, wait, interval, 'ok-wait': okWait, remind, message } = options.value;
     const by = [...new Set(options.value.by)].sort(byteOrder);
-    const texts = compileTexts(message || defaultMessage, spec.topic, by);
+    const texts = compileTexts(message || defaultMessage, spec.topic, by, (id) => alertLink(pageUrl, topic, id));
     if (!texts.ok) return texts;
     const [waitMs, intervalMs] = [Number(wait) / 1e6, Number(interval) / 1e6];
     const okWaitMs = okWait === null ? null : Number(okWait) / 1e6;
