@@ -294,6 +294,21 @@ describe('with logins', () => {
     await shows(sent.link.split('/on-call/')[1], 'accepted');
   });
 
+  test("a host's page says that its group's page was refused, and leads to the group", async () => {
+    const handler = (topic: string, id: string, kind: string, options: object) =>
+      api('POST', `alerts/topics/${topic}/handlers`, { id, kind, options });
+    await handler('rows', 'siren', 'post', { url: `${receiver.url}/${secret}` });
+    await handler('t', 'rows', 'group', { by: ['row'], topic: 'rows', wait: '0s', message: 'see {{ .Link }}' });
+    const place = await fire('web-09', ',row=9');
+    const { html } = await shows(place, 'siren: refused: status 400');
+    await api('DELETE', 'alerts/topics/t/handlers/rows');
+    const group = alertPlace('rows', 't:rows:row=9');
+    expect(html).toContain('class="tone CRITICAL">passed on to the group');
+    expect(html).toContain(`<a href="${group.replace('&', '&#38;')}">Open the group</a>`);
+    expect(html).not.toMatch(/s3cr3t|evil/);
+    expect((await get(group)).words).toContain(`see ${origin}/east/on-call/${group}`);
+  });
+
   test('markup in any text of an alert, a group, a silence or a form stays text', async () => {
     const options = { by: [markup], topic: 'g', wait: '0s', message: '{{ .Group }} {{ .Summary }}' };
     await api('POST', 'alerts/topics/t/handlers', { id: 'by', kind: 'group', options });

@@ -2,6 +2,7 @@
 import { hiddenText } from '../../../api/hidden.ts';
 import type { HandlerResult, HistoryChange, HistoryEntry, HistoryPage } from '../../../api/history.ts';
 import { actText, forwardingKinds, remarksOn, resultText } from '../../../api/history-text.ts';
+import { alertPlace } from '../../../base/page-link.ts';
 import { alertForms } from './alert-forms.ts';
 import type { AlertFacts, GroupFacts } from './facts.ts';
 import { framed, type Surroundings, type View } from './frame.ts';
@@ -23,7 +24,7 @@ const mostBytes = {
 const headlineBytes = 240;
 const mostEntries = 15;
 
-const tones: Partial<Record<HandlerResult['outcome'], string>> = {
+const tones: Partial<Record<HistoryChange['outcome'], string>> = {
   accepted: 'OK',
   refused: 'CRITICAL',
   'given-up': 'CRITICAL',
@@ -110,16 +111,28 @@ function handlerSection({ lastChange }: AlertFacts, level: string, nowMs: number
   const remarks = remarksOn(lastChange).join('; ');
   return [
     listOf(lastChange.handlers, mostBytes.handlers, (result) => {
-      const tone = tones[result.outcome];
+      const tone = toneOf(result);
       // That text names a permission, but no permission shows more here.
       const text = resultText(result).replaceAll(`: ${hiddenText}`, '');
       return markup`<div class="split"><b>${clipped(result.handler, 80)}</b>
           <small>${clipped(result.kind, 40)} · ${agoText(result.time, nowMs)}</small></div>
-        <span class="${tone !== undefined && `tone ${tone}`}">${clipped(text, 400)}</span>`;
+        <span class="${tone !== undefined && `tone ${tone}`}">${clipped(text, 400)}</span>
+        ${result.group && markup`<p><a href="${alertPlace(result.group.topic, result.group.id)}">Open the group</a></p>`}`;
     }),
     remarks !== '' &&
       markup`<p class="card"><small>${clipped(remarks.charAt(0).toUpperCase() + remarks.slice(1), 300)}.</small></p>`,
   ];
+}
+
+/** Green needs a receiver that has accepted the alert, or its group's message. */
+function toneOf({ kind, outcome, group }: HandlerResult): string | undefined {
+  if (outcome !== 'accepted' || !forwardingKinds.has(kind)) return tones[outcome];
+  const { outcome: worst = 'unknown', handlers = [] } = group?.message ?? {};
+  return worst === 'accepted' && !handlers.some(isSent) ? undefined : tones[worst];
+}
+
+function isSent({ kind, outcome }: HandlerResult): boolean {
+  return outcome === 'accepted' && !forwardingKinds.has(kind);
 }
 
 function tagSection({ topic, id, task, tags }: AlertFacts): Html {
@@ -164,7 +177,6 @@ function entryRow(entry: HistoryEntry, nowMs: number): Html {
 
 /** That a handler has passed a change on doesn't mean that anybody was told. */
 function outcomeText({ outcome, handlers }: HistoryChange, usual: string): string {
-  const isSent = handlers.some((one) => one.outcome === 'accepted' && !forwardingKinds.has(one.kind));
-  if (outcome === 'accepted') return isSent ? 'delivered' : 'passed on';
+  if (outcome === 'accepted') return handlers.some(isSent) ? 'delivered' : 'passed on';
   return outcome === 'held' ? 'held back' : outcome === 'unknown' ? 'delivery unknown' : usual;
 }
