@@ -6,6 +6,7 @@ import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { aConnection } from '../electron/contract/testing/states.ts';
+import { portOffset } from '../electron/lab/plan/port-offset.ts';
 import { hasInfluxd, startInfluxd } from '../member/daemon/testing/influxd-process.ts';
 import { freePorts } from '../member/shell/testing/free-ports.ts';
 import { removeHome } from './fixtures/app-host.ts';
@@ -67,6 +68,8 @@ function makeBusy(shell: GuideShell, api: string, host: string): Promise<void> {
 
 test('the guides about a lab print what they show', async ({ shell }) => {
   const [api = ''] = await startLab(shell, 'triangle-tue');
+  // A lab in the background must keep to its suite's ports too.
+  expect(Number(new URL(api).port)).toBeGreaterThan(19_000 + portOffset());
   // A terminal in the window has this variable and the samples.
   shell.variables['KAPACITOR_URL'] = api;
   symlinkSync(join(root, 'resources/samples'), join(shell.home, 'samples'));

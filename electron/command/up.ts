@@ -6,6 +6,7 @@ import { BrowserServer } from '../host/transport/browser-server.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import { openHost, type OpenedHost } from '../host/open-host.ts';
 import { PageHost } from '../host/page-host.ts';
+import { portOffset } from '../lab/plan/port-offset.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
 import { defaultFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
 import { foreignFolder, labFiles } from '../lab/folder/lab-files.ts';
@@ -257,5 +258,5 @@ export function startDetached(
 /** Environment variables that the background lab process needs, but that `childEnvironment` removes. */
 function ownEnvironment(): Record<string, string> {
   const home = process.env['KAPACITOR_LAB_HOME'];
-  return home === undefined ? {} : { KAPACITOR_LAB_HOME: home };
+  return { KAPACITOR_LAB_PORT_OFFSET: String(portOffset()), ...(home !== undefined && { KAPACITOR_LAB_HOME: home }) };
 }
