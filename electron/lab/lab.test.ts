@@ -347,7 +347,7 @@ describe('a lab with fake members', () => {
     expect(await lab.start()).toEqual({ ok: true, value: undefined });
     const moved = present(lab.plan.members[1], 'member').api;
     expect(moved).not.toBe(api);
-    expect(file()).toBe(changed.replace(`:${api}"`, `:${moved}"`).replace('redundancy = 2', 'redundancy = 1'));
+    expect(file()).toBe(changed.replaceAll(`:${api}"`, `:${moved}"`).replace('redundancy = 2', 'redundancy = 1'));
     await new Promise((resolve) => squatter.close(resolve));
   });
 
