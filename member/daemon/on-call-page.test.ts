@@ -39,7 +39,7 @@ describe('with logins', () => {
       body: payload,
     });
     const answer = await response.text();
-    expect(response.ok, answer).toBe(true);
+    if (!response.ok) throw new Error(`${method} ${path}: ${answer}`);
     return answer === '' ? undefined : JSON.parse(answer);
   };
   const get = (place: string, cookie = ada, headers = {}) => ask(port, `/on-call/${place}`, { cookie, ...headers });
