@@ -44,7 +44,8 @@ export class Player {
 
   /** Waits until the current step is complete. If it fails, the error says what was expected and what happened. */
   async expectFulfilled(title: string | RegExp, limitMs: number): Promise<void> {
-    await expect(this.card.getByRole('heading', { name: title })).toBeVisible();
+    // The step's title comes only after the lab has been put back, which may restart a member.
+    await expect(this.card.getByRole('heading')).toContainText([title], { ignoreCase: true, timeout: limitMs });
     await expect(this.next).not.toHaveAttribute('aria-disabled', 'true', { timeout: limitMs });
     await expect(this.card.getByRole('alert'), 'the step failed').toHaveCount(0);
   }
