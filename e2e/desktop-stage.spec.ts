@@ -100,6 +100,7 @@ test('a lesson works under a silence, and Space always means Next', async ({ sta
   await expect(inbox).toContainText(/^Inbox CRITICAL web-03once/);
 
   await page.getByRole('button', { name: /^kapacitor-3, / }).click();
+  await expect(page.getByRole('menu', { name: 'Faults for kapacitor-3' })).toBeVisible();
   press(app, 'x');
   await expect(player.card).toContainText('You changed the lab');
   await inbox.focus();
