@@ -18,6 +18,7 @@ import { checkFiles, filesBelow, type FoundFile } from '../shell/project/check-f
 import { projectFor } from '../shell/project/project-order.ts';
 import { ignoredLines } from '../api/ignored-lines.ts';
 import type { ProjectOrder } from '../api/project.ts';
+import { endWhenCutOff } from './client/cut-off.ts';
 
 // Editors add options of their own, such as --stdio.
 const { values, positionals } = parseArgs({
@@ -109,6 +110,7 @@ async function main(): Promise<number | undefined> {
   return undefined;
 }
 
+endWhenCutOff();
 main().then(
   (code) => (process.exitCode = code),
   (error: unknown) => {

@@ -31,6 +31,7 @@ import {
 } from '../shell/script-tests/test-folder.ts';
 import { withSentMessages } from '../tasks/script-tests/project-test.ts';
 import { withExpectedAlerts, type TestAlert } from '../tasks/script-tests/script-test.ts';
+import { endWhenCutOff } from './client/cut-off.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -175,6 +176,7 @@ function amount(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
+endWhenCutOff();
 main().then(
   (code) => (process.exitCode = code),
   (error: unknown) => {
