@@ -69,6 +69,7 @@ export type AlertsTable =
   | 'alert-leaps'
   | 'history-blocks'
   | 'history-names'
+  | 'history-steps'
   | 'history-summaries'
   | 'history-tail'
   | 'history-open';

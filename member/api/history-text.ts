@@ -1,10 +1,7 @@
 /** The history in words, for the command and the window. */
 import { lengthText } from '../base/duration.ts';
-import { personText } from '../base/history-words.ts';
+import { forwardingKinds, personText } from '../base/history-words.ts';
 import type { HandlerResult, HistoryAct, HistoryChange } from './history.ts';
-
-/** That one of these has accepted an event doesn't mean that anybody was told. */
-export const forwardingKinds: ReadonlySet<string> = new Set(['publish', 'group', 'aggregate']);
 
 /** Like `refused: status 400`. It names neither the handler, nor the time and the member. */
 export function resultText({ kind, outcome, error, reason, 'held-by': heldBy, group }: HandlerResult): string {

@@ -23,6 +23,9 @@ export const historyActs = [
   'sent-again',
 ] as const;
 
+/** That one of these has accepted an event doesn't mean that anybody was told. */
+export const forwardingKinds: ReadonlySet<string> = new Set(['publish', 'group', 'aggregate']);
+
 export const historyPageSize = 100;
 
 /** An alert flaps if this many of its incidents begin within an hour. */

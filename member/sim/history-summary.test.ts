@@ -105,6 +105,25 @@ describe.for([1, 3])('with %i members', (count) => {
   });
 });
 
+test('the stored steps of full blocks give the same figures as their notes', async () => {
+  const bench = await TaskBench.open(1, { t: threshold });
+  const hosts = (value: number) => Object.fromEntries(Array.from({ length: 100 }, (_, host) => [`h${host}`, value]));
+  await bench.feed(10, hosts(9));
+  bench.cluster.world.track(
+    bench.cluster.member(0).silences.acknowledge([{ topic: 'alerts', id: 'h7' }], ada),
+    () => undefined,
+  );
+  await bench.feed(10, hosts(9));
+  for (const value of [1, 4, 1]) await bench.feed(2, hosts(value));
+  const { rules } = await summaryOf(bench);
+  expect(rules).toMatchObject([
+    { incidents: 200, open: 0, pages: 100, sent: 400, 'median-ms': 11_000, acknowledged: 1 },
+  ]);
+  // A search by tag reads the notes.
+  expect((await summaryOf(bench, 0, { match: { ...anyAlert, tags: { h: '*' } } })).rules).toEqual(rules);
+  expect((await summaryOf(bench, 0, { match: { ...anyAlert, id: 'h7*' } })).rules).toMatchObject([{ incidents: 22 }]);
+});
+
 test('a history that has lost its oldest entries for lack of room says so', async () => {
   const bench = await TaskBench.open(1, { t: threshold }, { alertLimits: { historyBytes: 100_000 } });
   const fromMs = bench.cluster.member(0).history.wallMs();

@@ -3,7 +3,8 @@
  * returns. It counts once, although it may be noted in several topics, by several members, and before and after a silence.
  */
 import { flappingIncidents } from '../../base/history-words.ts';
-import { traits, type Rule, type RuleTally, type Step, type Tally } from './tally.ts';
+import { traits } from './steps.ts';
+import type { Rule, RuleTally, Step, Tally } from './tally.ts';
 
 export interface RuleFigures extends Rule {
   readonly incidents: number;
@@ -28,7 +29,7 @@ interface Incident {
 
 const hourMs = 3_600_000;
 /** About this many steps are looked at between two pauses. */
-const sliceSteps = 20_000;
+const sliceSteps = 5_000;
 
 /** Yields whenever it is time to let other work run. */
 export function* figuresByRule(tally: Tally): Generator<void, readonly RuleFigures[]> {

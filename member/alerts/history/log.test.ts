@@ -23,5 +23,5 @@ const change = (number: number) => ({
 test('a block counts in whole pages of the store, so larger pages leave room for fewer blocks', () => {
   const { log } = emptyHistory({ historyBytes: 200_000, statesBytesLimit: 1e6, storePageBytes: 16_384 });
   for (let number = 0; number < 20 * 128; number++) log.append(new Outgoing(), change(number));
-  expect(log.snapshot().blocks.map(({ bytes }) => Math.floor(bytes / 16_384))).toEqual(Array(9).fill(1));
+  expect(log.snapshot().blocks.map(({ bytes }) => Math.floor(bytes / 16_384))).toEqual(Array(8).fill(1));
 });

@@ -8,6 +8,7 @@ import type { Outgoing } from '../outgoing.ts';
 import { fromStoredBlock, toStoredBlock, type StoredBlock } from './block.ts';
 import { areNotes, isBlockSummary } from './note-reader.ts';
 import { isAboutSilence, mergeInto, type Note } from './notes.ts';
+import { stepsOf, type StoredSteps } from './steps.ts';
 import { namesOf, termsOf, type BlockNames } from './terms.ts';
 
 export const historyLastsMs = 30 * 86_400_000;
@@ -122,18 +123,20 @@ export class HistoryLog {
   #write(out: Outgoing, notes: readonly Note[], isCopied: boolean): void {
     const block = toStoredBlock(notes);
     const names = namesOf(notes);
+    const steps = stepsOf(notes);
     const times = notes.map(({ ms }) => ms);
     const summary: BlockSummary = {
       number: this.#nextBlock,
       oldestMs: Math.min(...times),
       newestMs: Math.max(...times),
-      bytes: storedBytes(block, this.#pageBytes) + storedBytes(names, this.#pageBytes),
+      bytes: [block, names, steps].reduce((sum, row) => sum + storedBytes(row, this.#pageBytes), 0),
       terms: termsOf(notes),
       hasSilence: notes.some(isAboutSilence),
       ...(isCopied && { isCopied }),
     };
     out.write('history-blocks', rowKey(summary.number), block);
     out.write('history-names', rowKey(summary.number), names);
+    out.write('history-steps', rowKey(summary.number), steps);
     out.write('history-summaries', rowKey(summary.number), summary);
     this.#addBlock(summary);
     this.#trim(out, () => false);
@@ -153,6 +156,7 @@ export class HistoryLog {
       this.#bytes -= oldest.bytes;
       out.write('history-blocks', rowKey(oldest.number), null);
       out.write('history-names', rowKey(oldest.number), null);
+      out.write('history-steps', rowKey(oldest.number), null);
       out.write('history-summaries', rowKey(oldest.number), null);
     }
   }
@@ -167,4 +171,10 @@ export function readBlock(readRow: ReadRow, { number }: BlockSummary): readonly 
 /** Undefined if the block has no such list, as after a full disk. A search must then read the block itself. */
 export function readNames(readRow: ReadRow, { number }: BlockSummary): BlockNames | undefined {
   return readRow('history-names', rowKey(number)) as BlockNames | undefined;
+}
+
+/** A block of 0.3.0 has no stored steps, and neither may one that was written while the disk was full. */
+export function readSteps(readRow: ReadRow, block: BlockSummary): StoredSteps {
+  const row = readRow('history-steps', rowKey(block.number)) as StoredSteps | undefined;
+  return row ?? stepsOf(readBlock(readRow, block));
 }

@@ -1,8 +1,8 @@
 /**
- * Collects the notes that a summary is made from, in any order and any number of times. A million changes must fit, so
+ * Collects the steps that a summary is made from, in any order and any number of times. A million changes must fit, so
  * each is a few numbers in one array, and points to the previous one of its alert.
  */
-import type { Change, Note } from './notes.ts';
+import { numbersPerStep, traits, type StoredSteps } from './steps.ts';
 
 /** A task's alerts are one rule, whichever topics they go to. Those that a handler makes have only their topic. */
 export type Rule = { readonly task: string; readonly topic: string };
@@ -28,30 +28,64 @@ export interface Step {
   readonly lastedMs: number;
 }
 
-export const traits = { opens: 1, ends: 2, isCritical: 4, isHeld: 8, isSent: 16 } as const;
-
 const stepLength = 7;
+
+/** Which steps count. */
+export interface Choice {
+  readonly fromMs: number;
+  readonly untilMs: number;
+  /** Null for all alerts. */
+  readonly isWanted: ((alert: Rule & { readonly id: string }) => boolean) | null;
+}
 
 export class Tally {
   readonly #tasks = new Map<string, RuleTally>();
   readonly #topics = new Map<string, RuleTally>();
   /** By member, and then by topic. */
   readonly #lanes = new Map<string, Map<string, number>>();
-  readonly #forwardingKinds: ReadonlySet<string>;
+  readonly #choice: Choice;
   #laneCount = 0;
   #numbers = new Float64Array(1_024 * stepLength);
   #end = 0;
 
-  /** A handler of one of the `forwardingKinds` tells nobody. */
-  constructor(forwardingKinds: ReadonlySet<string>) {
-    this.#forwardingKinds = forwardingKinds;
+  constructor(choice: Choice) {
+    this.#choice = choice;
   }
 
-  take(note: Note): void {
-    if (note.kind === 'change') return this.#takeChange(note);
-    if (note.kind !== 'acknowledged') return;
-    const { acknowledgedMs } = this.#ruleOf(note.match);
-    if (acknowledgedMs.get(note.match.id)?.push(note.ms) === undefined) acknowledgedMs.set(note.match.id, [note.ms]);
+  take({ sources, ids, numbers: given }: StoredSteps): void {
+    const { fromMs, untilMs, isWanted } = this.#choice;
+    const known = sources.map(([task, topic, member]) => ({
+      task,
+      topic,
+      rule: this.#ruleOf(task, topic),
+      lane: this.#laneOf(member, topic),
+    }));
+    const numbers = this.#withRoomFor(ids.length);
+    let [ms, placeMs] = [0, 0];
+    for (let index = 0, from = 0; index < ids.length; index++, from += numbersPerStep) {
+      const id = ids[index] ?? '';
+      const source = known[given[from] ?? 0];
+      const own = given[from + 1] ?? 0;
+      ms += given[from + 2] ?? 0;
+      placeMs += given[from + 3] ?? 0;
+      if (source === undefined || ms < fromMs || ms >= untilMs) continue;
+      if (isWanted?.({ task: source.task, topic: source.topic, id }) === false) continue;
+      const { lastSteps, acknowledgedMs } = source.rule;
+      if (own === traits.isAcknowledgement) {
+        if (acknowledgedMs.get(id)?.push(ms) === undefined) acknowledgedMs.set(id, [ms]);
+        continue;
+      }
+      const at = this.#end;
+      numbers[at] = lastSteps.get(id) ?? -1;
+      numbers[at + 1] = ms;
+      numbers[at + 2] = placeMs;
+      numbers[at + 3] = given[from + 4] ?? 0;
+      numbers[at + 4] = source.lane;
+      numbers[at + 5] = own;
+      numbers[at + 6] = given[from + 5] ?? -1;
+      lastSteps.set(id, at);
+      this.#end += stepLength;
+    }
   }
 
   rules(): readonly RuleTally[] {
@@ -74,35 +108,15 @@ export class Tally {
     return steps.reverse();
   }
 
-  #takeChange(change: Change): void {
-    if (this.#end === this.#numbers.length) {
-      const grown = new Float64Array(2 * this.#end);
-      grown.set(this.#numbers);
-      this.#numbers = grown;
-    }
-    const [numbers, at, { lastSteps }] = [this.#numbers, this.#end, this.#ruleOf(change)];
-    numbers[at] = lastSteps.get(change.event) ?? -1;
-    numbers[at + 1] = change.ms;
-    numbers[at + 2] = Number(change.placeNs.slice(0, -6)) || 0;
-    numbers[at + 3] = Number(change.placeNs.slice(-6));
-    numbers[at + 4] = this.#laneOf(change);
-    numbers[at + 5] = this.#traitsOf(change);
-    numbers[at + 6] = change.lastedMs ?? -1;
-    lastSteps.set(change.event, at);
-    this.#end += stepLength;
+  #withRoomFor(steps: number): Float64Array {
+    const needed = this.#end + steps * stepLength;
+    if (needed <= this.#numbers.length) return this.#numbers;
+    const grown = new Float64Array(2 * needed);
+    grown.set(this.#numbers);
+    return (this.#numbers = grown);
   }
 
-  #traitsOf({ level, previous, isHeld, results }: Change): number {
-    const isSent = results.some(({ outcome, kind }) => outcome === 'accepted' && !this.#forwardingKinds.has(kind));
-    return (
-      (level === 'OK' ? traits.ends : previous === 'OK' ? traits.opens : 0) |
-      (level === 'CRITICAL' ? traits.isCritical : 0) |
-      (isHeld ? traits.isHeld : 0) |
-      (isSent ? traits.isSent : 0)
-    );
-  }
-
-  #ruleOf({ task, topic }: Rule): RuleTally {
+  #ruleOf(task: string, topic: string): RuleTally {
     const rules = task === '' ? this.#topics : this.#tasks;
     const known = rules.get(task || topic);
     if (known !== undefined) return known;
@@ -111,7 +125,7 @@ export class Tally {
     return rule;
   }
 
-  #laneOf({ member, topic }: Change): number {
+  #laneOf(member: string, topic: string): number {
     const known = this.#lanes.get(member)?.get(topic);
     if (known !== undefined) return known;
     const lane = member === '' ? ++this.#laneCount : -++this.#laneCount;

@@ -5,14 +5,16 @@
 import { completeFromMs } from '../../alerts/history/copying.ts';
 import { noteFilter } from '../../alerts/history/filter.ts';
 import { figuresByRule, type RuleFigures } from '../../alerts/history/incidents.ts';
-import { historyLastsMs, readBlock } from '../../alerts/history/log.ts';
-import type { Note } from '../../alerts/history/notes.ts';
+import { historyLastsMs, readBlock, readSteps, type BlockSummary } from '../../alerts/history/log.ts';
 import type { Position } from '../../alerts/history/position.ts';
 import { historySnapshot, type Search } from '../../alerts/history/search.ts';
-import { Tally } from '../../alerts/history/tally.ts';
+import { stepsOf, type StoredSteps } from '../../alerts/history/steps.ts';
+import { Tally, type Choice } from '../../alerts/history/tally.ts';
+import { compileMatch } from '../../alerts/silences/matching.ts';
 import { unpackMatch } from '../../alerts/silences/packed-match.ts';
+import { tagTermsOf } from '../../alerts/silences/tag-terms.ts';
 import type { HistorySummary, RuleSummary } from '../../api/history-summary.ts';
-import { forwardingKinds } from '../../api/history-text.ts';
+import type { ReadRow } from '../../base/store.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { wallTime } from './firing.ts';
 import type { HistoryApi, HistoryPeers, Round } from './history-api.ts';
@@ -29,7 +31,7 @@ interface SummaryParts {
 }
 
 /** Reading these takes a few milliseconds. An alert waits that long at each of its steps. */
-const sliceBlocks = 8;
+const sliceBlocks = 16;
 /** Each round gets about 120 entries from each other member. */
 const mostRounds = 85;
 const mostFlappingNamed = 10;
@@ -44,7 +46,7 @@ export async function summarize(
   // The request was read a moment ago, so "30d" must not count as more than the history keeps.
   const search = { ...given, fromMs: Math.max(given.fromMs, history.wallMs() - historyLastsMs - 60_000) };
   const pause = (): Promise<void> => new Promise((resolve) => clock.afterPendingIo(resolve));
-  const tally = new Tally(forwardingKinds);
+  const tally = new Tally(choiceOf(search));
   const round = history.round((id) => id !== alerts.state.options.self);
   const [ownFromMs, compared] = await Promise.all([
     takeOwn(parts, search, tally, async () => (await pause(), !hasLeft())),
@@ -67,6 +69,12 @@ export async function summarize(
   };
 }
 
+function choiceOf({ match: { topic, id, task }, fromMs, before }: Search): Choice {
+  const matches = compileMatch({ topic, id, task, tags: {} });
+  const isWanted: Choice['isWanted'] = topic + id + task === '' ? null : (alert) => matches({ ...alert, tags: {} });
+  return { fromMs, untilMs: before.ms, isWanted };
+}
+
 interface OwnCover {
   /** The time of the oldest note, and from when none is missing for lack of a copy, or of room. */
   readonly oldestMs: number;
@@ -82,17 +90,19 @@ async function takeOwn(
 ): Promise<OwnCover> {
   const { blocks, tail } = historySnapshot(alerts.state, search);
   const { fromMs, before } = search;
-  const isWanted = noteFilter(unpackMatch(search.match));
-  const take = (notes: readonly Note[]): void => {
-    for (const note of notes) if (note.ms >= fromMs && note.ms < before.ms && isWanted(note)) tally.take(note);
-  };
+  const match = unpackMatch(search.match);
+  const isWanted = noteFilter(match);
+  const readRow: ReadRow = (table, key) => store.row(table, key);
+  // The stored steps have no tags.
+  const hasTags = tagTermsOf(match).length > 0;
+  const read = (block: BlockSummary): StoredSteps =>
+    hasTags ? stepsOf(readBlock(readRow, block).filter(isWanted)) : readSteps(readRow, block);
   // The newest blocks may still be on their way to the disk.
   await new Promise<void>((resolve) => store.commit({ durability: 'sync', writes: [] }, () => resolve()));
   const inTime = blocks.filter(({ oldestMs, newestMs }) => newestMs >= fromMs && oldestMs < before.ms);
   for (let at = 0; at < inTime.length && (await goesOn()); at += sliceBlocks)
-    for (const block of inTime.slice(at, at + sliceBlocks))
-      take(readBlock((table, key) => store.row(table, key), block));
-  take(tail);
+    for (const block of inTime.slice(at, at + sliceBlocks)) tally.take(read(block));
+  tally.take(stepsOf(tail.filter(isWanted)));
   const times = [...blocks.map(({ oldestMs }) => oldestMs), ...tail.map(({ ms }) => ms)];
   return {
     oldestMs: times.reduce((a, b) => Math.min(a, b), Infinity),
@@ -111,7 +121,7 @@ async function takeOthers(
   let before: Position | null = search.before;
   for (let count = 0; before !== null && count < mostRounds && !hasLeft(); count++) {
     const answers = await askAll({ ...search, before });
-    for (const { notes } of answers) for (const note of notes) tally.take(note);
+    for (const { notes } of answers) tally.take(stepsOf(notes));
     before = endOf(answers);
   }
   return before;

@@ -107,7 +107,8 @@ export class EnduringStore {
       const row = rowOf(write);
       if ((this.owed.get(row)?.batch ?? 0) > batch) continue;
       if (write.table === 'history-blocks' && write.value !== null && ++this.owedBlocks > mostOwedBlocks) continue;
-      if (write.table === 'history-names' && write.value !== null && this.owedBlocks > mostOwedBlocks) continue;
+      const isIndex = write.table === 'history-names' || write.table === 'history-steps';
+      if (isIndex && write.value !== null && this.owedBlocks > mostOwedBlocks) continue;
       // Drops rows that were created and deleted while the disk was full. Otherwise they would pile up in memory.
       if (write.value === null && this.underWay === 0 && !this.store.has(write.table, write.key)) this.owed.delete(row);
       else this.owed.set(row, { write, batch });

@@ -1,8 +1,9 @@
 /** The page of one alert. What is wrong comes first, then what can be done, and then the details. */
 import { hiddenText } from '../../../api/hidden.ts';
 import type { HandlerResult, HistoryChange, HistoryEntry, HistoryPage } from '../../../api/history.ts';
-import { actText, forwardingKinds, remarksOn, resultText } from '../../../api/history-text.ts';
+import { actText, remarksOn, resultText } from '../../../api/history-text.ts';
 import { alertPlace } from '../../../base/page-link.ts';
+import { forwardingKinds } from '../../../base/history-words.ts';
 import { alertForms } from './alert-forms.ts';
 import type { AlertFacts, GroupFacts } from './facts.ts';
 import { framed, type Surroundings, type View } from './frame.ts';

@@ -2,7 +2,7 @@
 import { Send, Snowflake } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { deliveryState, type Firing } from '../../../../member/api/firing-account.ts';
-import { forwardingKinds } from '../../../../member/api/history-text.ts';
+import { forwardingKinds } from '../../../../member/base/history-words.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';

@@ -2,10 +2,10 @@
 import { BellOff, Check, CircleHelp, CircleX, Hourglass, Minus, UserX, type LucideIcon } from 'lucide-react';
 import { lastResults } from '../../../../member/alerts/history/notes.ts';
 import { tagTermsOf } from '../../../../member/alerts/silences/tag-terms.ts';
-import { forwardingKinds, remarksOn, resultText } from '../../../../member/api/history-text.ts';
+import { remarksOn, resultText } from '../../../../member/api/history-text.ts';
 import type { HandlerResult, HistoryAct, HistoryChange, HistoryEntry } from '../../../../member/api/history.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
-import { historyOutcomes, type HistoryOutcome } from '../../../../member/base/history-words.ts';
+import { forwardingKinds, historyOutcomes, type HistoryOutcome } from '../../../../member/base/history-words.ts';
 import { capital, dayAndTime } from '../../../state/selectors/words.ts';
 
 const bad = 'font-[550] text-dead';

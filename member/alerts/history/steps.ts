@@ -1,0 +1,64 @@
+/**
+ * What a summary needs of a block's notes. It is stored beside the block, and is about a seventh of its size, so that a
+ * summary of a million changes doesn't have to parse their messages and tags.
+ */
+import { forwardingKinds } from '../../base/history-words.ts';
+import type { Change, Note } from './notes.ts';
+
+export const traits = { opens: 1, ends: 2, isCritical: 4, isHeld: 8, isSent: 16, isAcknowledgement: 32 } as const;
+
+export const numbersPerStep = 6;
+
+export type StoredSteps = {
+  /** `member` is empty, unless that member keeps the alerts for itself. */
+  readonly sources: readonly (readonly [task: string, topic: string, member: string])[];
+  /** The alert of each step. */
+  readonly ids: readonly string[];
+  /**
+   * For each step: the index of its source, its traits, its time, its place in milliseconds, the rest of its place in
+   * nanoseconds, and how long the alert has lasted, or -1. Time and place are the differences to the step before.
+   */
+  readonly numbers: readonly number[];
+};
+
+export function stepsOf(notes: readonly Note[]): StoredSteps {
+  const sources: [string, string, string][] = [];
+  const sourceOf = (task: string, topic: string, member: string): number => {
+    const at = sources.findLastIndex((one) => one[0] === task && one[1] === topic && one[2] === member);
+    return at >= 0 ? at : sources.push([task, topic, member]) - 1;
+  };
+  const [ids, numbers]: [string[], number[]] = [[], []];
+  let [lastMs, lastPlaceMs] = [0, 0];
+  for (const note of notes) {
+    if (note.kind === 'change') {
+      const { task, topic, member, placeNs } = note;
+      const [placeMs, restNs] = [Number(placeNs.slice(0, -6)) || 0, Number(placeNs.slice(-6))];
+      ids.push(note.event);
+      numbers.push(sourceOf(task, topic, member), traitsOf(note), note.ms - lastMs);
+      numbers.push(placeMs - lastPlaceMs, restNs, note.lastedMs ?? -1);
+      [lastMs, lastPlaceMs] = [note.ms, placeMs];
+    } else if (note.kind === 'acknowledged') {
+      ids.push(note.match.id);
+      numbers.push(
+        sourceOf(note.match.task, note.match.topic, ''),
+        traits.isAcknowledgement,
+        note.ms - lastMs,
+        0,
+        0,
+        -1,
+      );
+      lastMs = note.ms;
+    }
+  }
+  return { sources, ids, numbers };
+}
+
+function traitsOf({ level, previous, isHeld, results }: Change): number {
+  const isSent = results.some(({ outcome, kind }) => outcome === 'accepted' && !forwardingKinds.has(kind));
+  return (
+    (level === 'OK' ? traits.ends : previous === 'OK' ? traits.opens : 0) |
+    (level === 'CRITICAL' ? traits.isCritical : 0) |
+    (isHeld ? traits.isHeld : 0) |
+    (isSent ? traits.isSent : 0)
+  );
+}
