@@ -1,7 +1,6 @@
 /** One row for each rule, with bars for its incidents and its pages. All bars have the same scale. */
 import { History, List } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
-import { ruleName } from '../../../../member/api/history-summary-text.ts';
 import type { RuleSummary } from '../../../../member/api/history-summary.ts';
 import { lengthText } from '../../../../member/base/duration.ts';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
@@ -11,6 +10,7 @@ import { classes } from '../../../ui/class-names.ts';
 
 interface RuleChartProps {
   readonly rules: readonly RuleSummary[];
+  readonly nameOf: (rule: RuleSummary) => string;
   readonly onEntries: (rule: RuleSummary) => void;
   /** Null for a rule that is no task of this cluster. */
   readonly backtestOf: (rule: RuleSummary) => (() => void) | null;
@@ -18,7 +18,7 @@ interface RuleChartProps {
 
 /** In a narrow chart, the figures go on a second line, with their names. */
 const columns = classes(
-  '[--columns:minmax(0,2fr)_minmax(0,3fr)_84px_84px_132px_184px]',
+  '[--columns:minmax(0,2fr)_minmax(0,3fr)_84px_84px_148px_184px]',
   '@max-[900px]:[--columns:minmax(0,1fr)_minmax(0,1fr)_minmax(0,1.4fr)_60px]',
 );
 const figureCell =
@@ -26,7 +26,7 @@ const figureCell =
 const figureHead = 'text-end @max-[900px]:sr-only';
 const barsPlace = '@max-[900px]:col-span-2';
 
-export function RuleChart({ rules, onEntries, backtestOf }: RuleChartProps): ReactElement {
+export function RuleChart({ rules, nameOf, onEntries, backtestOf }: RuleChartProps): ReactElement {
   const [chosen, setChosen] = useState<string | null>(null);
   const rows = useMemo(() => rules.map((rule) => ({ ...rule, key: `${rule.task}\n${rule.topic}` })), [rules]);
   const most = rules.reduce((highest, { incidents, pages }) => Math.max(highest, incidents, pages), 1);
@@ -54,7 +54,15 @@ export function RuleChart({ rules, onEntries, backtestOf }: RuleChartProps): Rea
         onChoose={({ key }) => setChosen(key)}
         onKey={({ key }, row) => key === 'Enter' && row !== undefined && (onEntries(row), true)}
       >
-        {(rule) => <Cells rule={rule} most={most} onEntries={() => onEntries(rule)} onBacktest={backtestOf(rule)} />}
+        {(rule) => (
+          <Cells
+            rule={rule}
+            name={nameOf(rule)}
+            most={most}
+            onEntries={() => onEntries(rule)}
+            onBacktest={backtestOf(rule)}
+          />
+        )}
       </RowGrid>
     </div>
   );
@@ -62,6 +70,7 @@ export function RuleChart({ rules, onEntries, backtestOf }: RuleChartProps): Rea
 
 interface CellsProps {
   readonly rule: RuleSummary;
+  readonly name: string;
   readonly most: number;
   readonly onEntries: () => void;
   readonly onBacktest: (() => void) | null;
@@ -69,9 +78,8 @@ interface CellsProps {
 
 const length = (ms: number | null): string => (ms === null ? '–' : lengthText(ms));
 
-function Cells({ rule, most, onEntries, onBacktest }: CellsProps): ReactElement {
+function Cells({ rule, name, most, onEntries, onBacktest }: CellsProps): ReactElement {
   const { incidents, open, pages, acknowledged, flapping } = rule;
-  const name = ruleName(rule);
   const flaps = `${counted(flapping, 'alert flaps', 'alerts flap')}: ${rule['flapping-alerts'].map(({ id }) => id).join(', ')}`;
   const narrowOnly = 'hidden @max-[900px]:inline';
   const whyNoBacktest =

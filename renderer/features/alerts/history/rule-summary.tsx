@@ -1,7 +1,7 @@
 /** The history summed up by rule, with what it lacks. */
 import { ChartBar, Download, SearchX } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { summaryCsv, summaryGaps } from '../../../../member/api/history-summary-text.ts';
+import { ruleName, summaryCsv, summaryGaps } from '../../../../member/api/history-summary-text.ts';
 import type { HistorySummary, RuleSummary as Rule } from '../../../../member/api/history-summary.ts';
 import { summaryPath } from '../../../../member/api/paths.ts';
 import { useCatalog } from '../../../shared/api/catalog.ts';
@@ -10,6 +10,7 @@ import { useAddress } from '../../../shared/app/lab-context.tsx';
 import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
 import { download } from '../../../shared/files/download.ts';
 import { TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { factsOf, isFromChronograf } from '../../../shared/tasks/task-facts.ts';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { capital, counted, dayAndTime, fieldTime } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -47,6 +48,11 @@ export function RuleSummary({ members, filter, search, onAsk }: RuleSummaryProps
     const rule = task === '' ? { topic: quoted(topic) } : { task: quoted(task) };
     setHistoryFilter({ ...filter, ...rule, isSummary: false, outcome: null });
   };
+  // Only its script knows the name of a rule that Chronograf has made.
+  const shownName = (rule: Rule): string => {
+    const task = isFromChronograf(rule.task) ? tasks?.find(({ id }) => id === rule.task) : undefined;
+    return task === undefined ? ruleName(rule) : factsOf(task).name;
+  };
   const backtestOf = ({ task }: Rule): (() => void) | null =>
     tasks?.some(({ id }) => id === task) === true
       ? () => openBacktest({ subject: task, hours: hoursBackTo(summary.since) })
@@ -78,7 +84,7 @@ export function RuleSummary({ members, filter, search, onAsk }: RuleSummaryProps
         </div>
       ) : (
         <>
-          <RuleChart rules={summary.rules} onEntries={showEntries} backtestOf={backtestOf} />
+          <RuleChart rules={summary.rules} nameOf={shownName} onEntries={showEntries} backtestOf={backtestOf} />
           <Totals summary={summary} />
         </>
       )}
