@@ -8,7 +8,7 @@ import { beliefs, EventLines } from './event-lines.ts';
 import { dataCalls } from './data-command.ts';
 import { faultCalls, outcomeText } from './fault-command.ts';
 import { humanLine, membersTable } from './human.ts';
-import { helpText } from './usage.ts';
+import { helpText, labHelp } from './usage.ts';
 import { healthyLink } from '../../member/api/link-settings.ts';
 
 const parsed = (line: string) => parseCommand(line.split(' ').filter((word) => word !== ''));
@@ -155,6 +155,12 @@ describe('command line', () => {
     expect(helpText('fault')).toMatch(/^Usage: kapacitor-lab fault KIND … \[options\]\n/);
     expect(helpText('fault')).toContain('\n  delay A B MS [--jitter MS] [--one-way]');
     expect(helpText('import')).toContain('\n  --replace ');
+  });
+
+  test('lists each command once, under what it is for', () => {
+    const listed = helpText(null).match(/(?<=^ {2})\w+/gm);
+    expect(listed.toSorted()).toEqual(Object.keys(labHelp.commands).toSorted());
+    expect(helpText(null)).toContain('[options]\n\nRun a lab:\n  up [NAME] ');
   });
 
   const calls = (line: string) =>

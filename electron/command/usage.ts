@@ -1,4 +1,5 @@
 /** Defines the commands of `kapacitor-lab`, their options, and the help text. Has no side effects. */
+import { present } from '../../member/base/assert.ts';
 import {
   commandHelpText,
   type CommandHelp,
@@ -394,19 +395,40 @@ export const labHelp: ProgramHelp = {
   },
 };
 
+/** The commands by what the user wants to do, with the usual ones first. */
+const purposes: Readonly<Record<string, readonly (CommandName | 'completion' | 'help')[]>> = {
+  'Run a lab': ['up', 'window', 'status', 'logs', 'down', 'list'],
+  'Write and test alert rules': ['init', 'check', 'test', 'project', 'backtest', 'replay', 'fmt', 'lsp'],
+  'Deploy from git': ['export', 'plan', 'apply'],
+  'Break a lab, and see what happens': ['scenario', 'fault', 'data', 'inbox', 'stir', 'measure', 'mark'],
+  'Change, keep and share labs': ['config', 'align', 'save', 'open', 'rename', 'delete'],
+  "Try a cluster's definitions in a lab": ['copy', 'rollout', 'import'],
+  'Get help': ['help', 'completion'],
+};
+
+function commandList(): string {
+  const rows = Object.entries(purposes).flatMap(([purpose, names]) => [
+    ['', ''],
+    [`${purpose}:`, ''],
+    ...names.map((name) => {
+      const { words, text } = present(labHelp.commands[name], `the help for ${name}`);
+      return [`  ${name} ${words}`, text];
+    }),
+  ]);
+  return table([...rows, ['  --version', 'Print the version.']]);
+}
+
 /** The help text for one command, or for all commands. */
 export function helpText(name: CommandName | null): string {
   if (name !== null) {
     const command = helpFor(commands[name]);
     return commandHelpText(labHelp, name, { ...command, words: `${command.words} [options]`.trimStart() });
   }
-  const rows = Object.entries(labHelp.commands).map(([command, { words, text }]) => [`  ${command} ${words}`, text]);
   return [
     'Runs a cluster of Kapacitor members on this computer, and breaks it on purpose.',
     '',
     'Usage: kapacitor-lab COMMAND [options]',
-    '',
-    table([...rows, ['  --version', 'Print the version.']]),
+    commandList(),
     '',
     'Labs are kept in ~/.kapacitor-lab, or in the folder that KAPACITOR_LAB_HOME names.',
     'Commands use the lab that was used last. Choose another one with --lab NAME, or a lab in any other folder with --dir DIR.',
