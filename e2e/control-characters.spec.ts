@@ -11,7 +11,7 @@ test("no command passes on an alert's control characters, and JSON keeps their v
   try {
     const url = lab.ready.members[0]?.api ?? '';
     const api = new MemberApi(`${url}/kapacitor/v1`);
-    await api.post('/alerts/topics/t/handlers', { id: 'h', kind: 'post', options: { url: lab.ready.inbox } });
+    await api.post('/alerts/topics/t/handlers', { id: 'h', kind: 'post', options: { url: `${lab.ready.inbox}/t/t` } });
     await api.define({ id: 'hostile', script });
     await api.write(`m,h=${hostile} v=1`);
     const inbox = (...words: string[]) => run('lab/kapacitor-lab.js', ['inbox', ...words, '--dir', lab.dir]);
