@@ -110,8 +110,10 @@ export function stateText({ state, failure, silence, acknowledgement }: Firing, 
   if (state === 'given-up' && failure !== undefined) return `${failure.handler}: failed, no more retries`;
   if (state === 'failing' && failure !== undefined) return `${failure.handler}: retrying for ${age(failure.since)}`;
   if (state === 'silenced' && silence !== undefined) return `Silenced until ${minute(silence.until)}`;
-  if (state === 'acknowledged' && acknowledgement !== undefined)
-    return `Acknowledged by ${acknowledgement.author} at ${minute(acknowledgement.time)}${acknowledgement.until === undefined ? '' : `, until ${minute(acknowledgement.until)}`}`;
+  if (state === 'acknowledged' && acknowledgement !== undefined) {
+    const { author, time, until } = acknowledgement;
+    return `Acknowledged by ${author} at ${minute(time)}${until === undefined ? '' : `, until ${minute(until)}`}`;
+  }
   const words: Partial<Record<AlertState, string>> = {
     'no-owner': 'Waiting: no owner has it',
     stale: 'Stale: nothing can end it',

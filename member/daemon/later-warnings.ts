@@ -1,7 +1,8 @@
 /**
  * Gives a number to each warning that begins while another one lasts. The `warnings.tick` of 0.3.0, which servers may
- * still run, raises a separate alert for each number, because a receiver or an acknowledgement would swallow a repeat of the alert that is already open. The numbers
- * are a fixed set and all are always reported, so their alerts also end after a restart.
+ * still run, raises a separate alert for each number, because a receiver or an acknowledgement would swallow a
+ * repeat of the alert that is already open. The numbers are a fixed set and all are always reported, so their alerts
+ * also end after a restart.
  */
 import type { Statistic } from '../shell/statistics/statistics.ts';
 

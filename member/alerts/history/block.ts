@@ -73,7 +73,8 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
       const [timeNs, member] = [change.timeNs === placeNs ? '' : change.timeNs, numberOf(change.member)];
       const results = change.results.map((result) => storedResult(ms, result));
       // oxfmt-ignore
-      const stored = [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts, change.lastedMs ?? null] as const;
+      const stored = [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message,
+        member, isHeld, handlerCount, results, counts, change.lastedMs ?? null] as const;
       return change.reported?.length ? [...stored, change.reported] : stored;
     });
   return { members, changes, acts: notes.filter((note) => note.kind !== 'change') };
@@ -82,7 +83,8 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
 export function fromStoredBlock({ members, changes, acts }: StoredBlock): readonly Note[] {
   const changeOf = (stored: StoredChange): Change => {
     // oxfmt-ignore
-    const [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message, member, isHeld, handlerCount, results, counts, lastedMs = null, reported] = stored;
+    const [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message,
+      member, isHeld, handlerCount, results, counts, lastedMs = null, reported] = stored;
     return {
       kind: 'change',
       ms,
