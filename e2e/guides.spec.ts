@@ -53,10 +53,11 @@ async function editCpuHigh(api: string, from: string, to: string): Promise<void>
 }
 
 /** Gives the member the rules that `init` writes. Their handler posts to a port on which nothing listens. */
-async function deployRules(shell: GuideShell, api: string): Promise<void> {
+async function deployRules(shell: GuideShell, api: string, { hasGroups = true } = {}): Promise<void> {
   const [closed] = await freePorts(1);
   shell.variables['ALERT_URL'] = `http://127.0.0.1:${closed}/alerts`;
   await shell.prepare('kapacitor-lab init alert-rules');
+  if (!hasGroups) await shell.prepare('rm alert-rules/handlers/by_rack.yaml alert-rules/tasks/unreachable.tick');
   await shell.prepare(`kapacitor-lab apply alert-rules --env prod --to ${api} --yes --pause 0s`);
 }
 
@@ -167,7 +168,8 @@ test('on-call.md prints what it shows', async ({ shell, member }) => {
 test('moving.md prints what it shows', async ({ shell, member }) => {
   const [old, next] = await Promise.all([member(), member()]);
   shell.variables['KAPACITOR_URL'] = old.api;
-  await deployRules(shell, old.api);
+  // This member stands for an original Kapacitor.
+  await deployRules(shell, old.api, { hasGroups: false });
   const inline = `stream|from().measurement('disk')|alert().crit(lambda: "used" > 90.0).log('${old.dir}/disk.log')`;
   writeFileSync(join(shell.home, 'disk_full.tick'), inline);
   await shell.prepare('kapacitor define disk_full -tick disk_full.tick -dbrp telegraf.autogen');
