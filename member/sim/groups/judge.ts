@@ -222,6 +222,11 @@ class RackJudge {
       return 'no reminder has been sent';
     const gone = recovered.find((host) => names(last, host));
     if (gone !== undefined) return `the recovery of ${gone.id} has not been sent`;
+    // A member that has just started calls nothing stale. If it speaks at an expiry, that news takes another interval.
+    const isAtExpiry =
+      acknowledgements.length === 0 &&
+      this.#acknowledgements(0, second).some(({ until }) => Math.abs(until - (last?.at ?? 0)) <= this.#slack);
+    if (!this.#hasNoFaults && isAtExpiry && quietSeconds <= intervalSeconds) return null;
     const stale = lasting(settled + staleSeconds, (host) => isOpen(host) && host.isStale);
     return stale.length > 0 && recovered.length + stale.length === length && !isStaleOnly
       ? 'the message does not say that only stale alerts remain'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { runGroups } from './judge.ts';
 
-/** Each weather at least twice, and one that has failed. `npm run sim -- --groups` tries others. */
-const seeds = [...Array.from({ length: 12 }, (_, index) => index + 1), 70_049];
+/** Each weather at least twice, and those that have failed. `npm run sim -- --groups` tries others. */
+const seeds = [...Array.from({ length: 12 }, (_, index) => index + 1), 262, 70_049];
 
 test.for(seeds)(
   'with seed %i, the receiver of a group hears the truth, and no more often than it should',
