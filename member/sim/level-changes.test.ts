@@ -72,6 +72,48 @@ test('a returning owner sends a level change, even though the other owner sent a
   expect(told()).toEqual(['CRITICAL', 'OK', 'CRITICAL', 'CRITICAL']);
 });
 
+test('a correction that arrives after a newer level is corrected too', async () => {
+  const lab = await DeliveryLab.open();
+  const { world } = lab;
+  const [first, second, third] = lab.members();
+  const told = [];
+  lab.ledger.watchers.push({ onDelivery: ({ event }) => told.push(event.level) });
+  const change = async (level: Level): Promise<void> => {
+    lab.publish({ event: 'cpu', level, stateChangesOnly: true });
+    await world.run(10_000);
+  };
+  world.crash(first);
+  world.crash(third);
+  await change('CRITICAL');
+  world.crash(second);
+  world.start(first);
+  world.start(third);
+  await world.run(20_000);
+  await change('WARNING');
+  await change('OK');
+  // `second` has the OK sent again. `first`, which has sent it before, freezes and is cut off as it sends it.
+  let isFrozen = false;
+  const freezeOnce = (): void => {
+    if (isFrozen) return;
+    isFrozen = true;
+    first.process.freeze();
+    for (const { host } of [second, third]) {
+      world.network.cut(first.host, host);
+      world.network.cut(host, first.host);
+    }
+  };
+  lab.ledger.watchers.push({ onAttempt: freezeOnce });
+  world.start(second);
+  await world.run(20_000);
+  await change('CRITICAL');
+  expect(told).toEqual(['CRITICAL', 'WARNING', 'OK', 'OK', 'CRITICAL']);
+  first.process.thaw();
+  await world.run(5_000);
+  world.network.healAll();
+  await world.run(30_000);
+  expect(told.slice(5)).toEqual(['OK', 'CRITICAL']);
+});
+
 test('delivers the last level of each event ID, whatever fails meanwhile', { timeout: 120_000 }, async () => {
   const lost: string[] = [];
   for (const seed of seeds) lost.push(...(await lostLevels(seed)));

@@ -5,9 +5,12 @@ import type { Sends } from '../peers/messages.ts';
 
 export const noSends: Sends = {};
 
-/** A member ID has no spaces, so the handler's ID is whatever follows the first one. */
-function sendKey(member: MemberId, { line }: Delivery): string {
-  return `${member} ${line.queue.spec.id}`;
+/**
+ * A member ID has no spaces, so the handler's ID is whatever follows the first one. A correction has the place of the
+ * event that it repeats, so it needs its own key: to know of that event's send is not to know of this one.
+ */
+function sendKey(member: MemberId, { line, publication }: Delivery): string {
+  return `${member}${publication.kind === 'correction' ? '+' : ''} ${line.queue.spec.id}`;
 }
 
 /** The send of this delivery's event by one member. */
