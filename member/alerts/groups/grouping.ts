@@ -15,7 +15,7 @@ import { hasChanged, hasOnlyShrunk, hasRisen, levelOf } from './difference.ts';
 import { FirstWait } from './first-wait.ts';
 import { groupEvent, listedIn, wallMsOf, type Member } from './group-event.ts';
 import type { GroupHandler } from './group-handlers.ts';
-import { heldAlerts, openAlerts, sourceKey, type GroupName, type OpenAlert } from './open-alerts.ts';
+import { hasUnsentOk, heldAlerts, openAlerts, sourceKey, type GroupName, type OpenAlert } from './open-alerts.ts';
 import { isAbove, keyOf, liveAndWorstFirst, worstLevel, type Listed } from './roster.ts';
 import { isBehind, patienceMs, turnMs } from './turn.ts';
 
@@ -289,7 +289,7 @@ export class Grouping {
       (!isLast && !standing.isHeard) || (!isStale && listed === undefined && this.#isOrphan(alert, standing));
     const isSilenced = (name: string | null): boolean =>
       name !== null && silenceOf(state, { topic: name, event: id, task, tags }, state.wallMs) !== undefined;
-    const isHeld = isInDoubt || standing.isInhibited || isSilenced(topic) || isSilenced(via);
+    const isHeld = isInDoubt || standing.isInhibited || hasUnsentOk(state, alert) || [topic, via].some(isSilenced);
     return { key, id, level: seen.level, message: seen.message, tags, isStale, isHeld, seen };
   }
 

@@ -6,7 +6,7 @@ import { sourceOf } from '../event-key.ts';
 import { levelRank } from '../level.ts';
 import { fromWireValue, mapValues } from '../peers/wire.ts';
 import type { Publication } from '../publication.ts';
-import { heldIn } from '../silences/held.ts';
+import { findHeld, heldIn } from '../silences/held.ts';
 import { alertKey } from '../silences/records.ts';
 import type { AlertsState } from '../state.ts';
 import { heldStates, otherOpenSources, possiblyOpen, seenState, shownState, type SeenState } from '../topics/seen.ts';
@@ -72,6 +72,13 @@ export function openAlerts(state: AlertsState, handler: GroupHandler): readonly 
     }
   }
   return alerts.sort((a, b) => byteOrder(a.id, b.id));
+}
+
+/** Whether the alert has recovered while it was inhibited. Its task publishes that only at its next evaluation. */
+export function hasUnsentOk(state: AlertsState, { topic, id, seen: { origin, placeNs } }: OpenAlert): boolean {
+  if (origin === null) return false;
+  const held = findHeld(state, { ...origin, topic: origin.via ?? topic, event: id })?.publication;
+  return held?.level === 'OK' && held.recoverable && held.placeNs > placeNs;
 }
 
 /** The open alerts that are held back, also in the topics that forward their events to the source topic. */

@@ -94,6 +94,18 @@ describe.for([1, 3])('with %i members', (count) => {
     expect(await racks.within(12)).toEqual(['rack=r1 is CRITICAL: 1 alert (a)']);
   });
 
+  test('an alert that has recovered while it was inhibited opens no group when that ends', async () => {
+    const racks = await Racks.open(count);
+    await racks.set({ a: 9 });
+    await racks.set({ a: 9 }, { name: 'p' });
+    await racks.set({ a: 1 });
+    await racks.within(30);
+    await racks.set({ a: 1 }, { name: 'p' });
+    expect(await racks.within(30)).toEqual([]);
+    await racks.set({ a: 9 });
+    expect(await racks.within(12)).toEqual(['rack=r1 is CRITICAL: 1 alert (a)']);
+  });
+
   test('silencing the alerts of a group sends nothing, and their recovery ends it', async () => {
     const racks = await Racks.open(count);
     await racks.set({ a: 9 });
