@@ -11,7 +11,7 @@ import type { DrainReply } from './messages.ts';
  * Draining ends if the member that runs `member remove` has not polled for this long. This must be longer than the
  * pause between two polls plus the timeout of one poll.
  */
-const leaseMs = 5_000;
+export const leaseMs = 5_000;
 
 export class Drainer {
   readonly #context: ClusterContext;

@@ -2,6 +2,7 @@
  * Checks the invariants in cluster.md that apply to a whole run. Violations are reported with the
  * invariant's number.
  */
+import { leaseMs } from '../cluster/draining.ts';
 import { deliveriesBy, type Ledger, type LoggedEvent, type MembershipOperation } from './ledger.ts';
 import { goodLink } from './sim-network.ts';
 import type { SimMember, SimWorld } from './sim-world.ts';
@@ -83,7 +84,10 @@ function hasMembershipChange(
 ): boolean {
   const fromMs = publishedAtMs - delayMs;
   const toMs = Math.max(...deliveries.map(({ atMs }) => atMs)) + delayMs;
-  const hasOperation = operations.some((operation) => operation.fromMs <= toMs && (operation.toMs ?? toMs) >= fromMs);
+  // After a removal has been refused, its member owns topics again only when it has stopped draining.
+  const endOf = ({ kind, isDone, toMs: endMs }: MembershipOperation): number =>
+    (endMs ?? toMs) + (kind === 'remove' && !isDone ? leaseMs : 0);
+  const hasOperation = operations.some((operation) => operation.fromMs <= toMs && endOf(operation) >= fromMs);
   return hasOperation || departures.some(({ atMs }) => atMs >= fromMs && atMs <= toMs);
 }
 
