@@ -28,8 +28,10 @@ export class ReceiverJudge {
   readonly #durable = new Map<string, Set<Episode>>();
   /** Episodes that could no longer be sent in order, because an owner that could not get them went on to a later one. */
   readonly #overtaken = new Set<Episode>();
-  /** The episodes that a handler has given up on with good reason, as `handler ID number`. */
-  readonly #givenUp = new Set<string>();
+  /** When a handler has given up on an episode with good reason, by `handler ID number`. */
+  readonly #givenUp = new Map<string, number>();
+  /** Episodes that an owner has dropped, because it had just dealt with the same level. */
+  readonly #unchanged = new Set<Episode>();
   /** The members that got a 403, by handler and event key, and the number of each event's owners. */
   readonly #refused = new Map<string, Set<string>>();
   readonly #ownerCounts = new Map<string, number>();
@@ -65,10 +67,11 @@ export class ReceiverJudge {
     const episode = this.#changes.episodeOf(topic, event, parseRfc3339(observation.eventTime) ?? 0n);
     if (episode === undefined) return;
     if (observation.kind === 'publication-received') setOf(this.#known, name).add(episode);
-    else if (observation.kind === 'duplicate-dropped' && observation.reason === 'no-change')
+    else if (observation.kind === 'duplicate-dropped' && observation.reason === 'no-change') {
+      this.#unchanged.add(episode);
       this.#goesOn(name, topic, event, episode, atMs);
-    else if (observation.kind === 'delivery-dropped' && this.#mayGiveUp(observation, episode))
-      this.#givenUp.add(`${topic}/${observation.handler} ${event} ${episode.number}`);
+    } else if (observation.kind === 'delivery-dropped' && this.#mayGiveUp(observation, episode))
+      this.#givenUp.set(`${topic}/${observation.handler} ${event} ${episode.number}`, atMs);
     else if (observation.kind === 'published') this.#ownerCounts.set(observation.key, observation.owners.length);
     else if (observation.kind === 'handler-attempt' && observation.error === 'status 403')
       setOf(this.#refused, `${observation.handler} ${observation.key}`).add(name);
@@ -116,16 +119,35 @@ export class ReceiverJudge {
       }
   }
 
-  #missing({ id, episodes }: ChangingAlert, handler: string, accepted: readonly Delivery[]): string | null {
+  #missing(alert: ChangingAlert, handler: string, accepted: readonly Delivery[]): string | null {
+    const { id, episodes } = alert;
     let told: string | null = 'OK';
     for (const episode of episodes) {
       const { number, level } = episode;
       if (accepted.some((delivery) => numberOf(delivery) === number)) told = level;
       else if (this.#givenUp.has(`${handler} ${id} ${number}`)) told = level;
+      else if (this.#isSaidByOlder(alert, episode, handler, accepted)) told = level;
       else if (level !== told && this.#isOwed(episode) && !this.#overtaken.has(episode))
         return `change ${number} to ${level} at ${Math.round(episode.fromMs)} was never accepted`;
     }
     return null;
+  }
+
+  /**
+   * An owner that could not get the changes in between may send an older change to the same level, or give it up, after
+   * this one has happened. This one then has nothing to add.
+   */
+  #isSaidByOlder(alert: ChangingAlert, episode: Episode, handler: string, accepted: readonly Delivery[]): boolean {
+    const { number, level, fromMs } = episode;
+    if (!this.#unchanged.has(episode) || !this.#ledger.wasDisturbed(fromMs)) return false;
+    const isLate = (atMs: number | undefined): boolean => atMs !== undefined && atMs >= fromMs;
+    return alert.episodes
+      .filter((older) => older.number < number && older.level === level)
+      .some(
+        (older) =>
+          isLate(accepted.findLast((delivery) => numberOf(delivery) === older.number)?.atMs) ||
+          isLate(this.#givenUp.get(`${handler} ${alert.id} ${older.number}`)),
+      );
   }
 
   /** An event is owed once it is on a disk, unless a member has been removed with its data since. */
