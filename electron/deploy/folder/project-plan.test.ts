@@ -105,3 +105,12 @@ it('warns in version 2 only of a login that stays with the mark of an older expo
   expect(remarksFor('http://pager?token=removed')).toEqual([expect.stringContaining('keeps a login for pager')]);
   expect(remarksFor('http://pager?token=a')).toEqual([]);
 });
+
+it.each([
+  ['topic', handler('pager', 'http://pager', 'old'), 1],
+  ['ID', handler('old'), 1],
+  ['ID and URL', handler('old', 'http://chat'), 0],
+])('warns that a handler stays if only its name has changed: another %s', (_, deployed, count) => {
+  const [change] = plan(2, { 'handlers/pager.yaml': handlerFile('pager') }, [deployed]).changes;
+  expect(change.checks.filter(({ text }) => text.includes('stays, and goes on sending'))).toHaveLength(count);
+});

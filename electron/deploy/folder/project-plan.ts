@@ -5,7 +5,7 @@ import type { Project, ProjectFinding } from '../../../member/api/project.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
 import { changeName, namesOf, type DefinitionName, type RolloutCheck } from '../../contract/connections.ts';
 import { warning, withChecks, type Change } from '../change.ts';
-import { isTask, keyOfName, listOf, nameOf } from '../definition.ts';
+import { isSame, isTask, keyOfName, listOf, nameOf } from '../definition.ts';
 import { hostLackingLogin, hostsWithLogin } from '../lab/placeholders.ts';
 import { comparable } from './digests.ts';
 import { extrasOf, readInPart, type Extra } from './extras.ts';
@@ -116,10 +116,13 @@ function checkOf({ text, isWarning }: ProjectFinding): RolloutCheck {
   return { of: 'file', result: 'note', text, ...(isWarning ? { isWarning } : {}) };
 }
 
-/** A handler's topic is a part of its name, so a file with a changed topic adds a handler, and moves none. */
-function movedFrom({ kind, state, id }: Change, extras: readonly Extra[]): readonly RolloutCheck[] {
+/** A handler's name is its topic and ID, so a file in which one of them has changed adds a handler, and moves none. */
+function movedFrom({ kind, state, id, steps }: Change, extras: readonly Extra[]): readonly RolloutCheck[] {
+  const wanted = steps[0]?.wanted ?? null;
+  const isOldSelf = (extra: Extra): boolean =>
+    extra.id === id || extra.held.some(({ had }) => isSame({ ...had, id }, wanted));
   return extras
-    .filter((extra) => kind === 'handler' && state === 'new' && extra.kind === kind && extra.id === id)
+    .filter((extra) => kind === 'handler' && state === 'new' && extra.kind === kind && isOldSelf(extra))
     .map((extra) => warning(`The ${changeName(extra)} stays, and goes on sending. If you meant to move it, prune it.`));
 }
 
