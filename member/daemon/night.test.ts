@@ -25,11 +25,14 @@ async function wholeHistory(api) {
 /** The changes of level that the history says a service has answered, like `chat web-10 OK 200`. */
 function answersIn(history): string[] {
   const statuses = { accepted: 200, refused: 400 };
-  return history.flatMap(({ id, level, handlers }) =>
-    (handlers ?? [])
-      .filter(({ kind, outcome }) => kind === 'post' && outcome in statuses)
-      .map(({ handler, outcome }) => `${handler} ${id} ${level} ${statuses[outcome]}`),
-  );
+  const isUpdate = (entry) => entry.id.startsWith('hosts:') && entry.level === entry['previous-level'];
+  return history
+    .filter((entry) => !isUpdate(entry))
+    .flatMap(({ id, level, handlers }) =>
+      (handlers ?? [])
+        .filter(({ kind, outcome }) => kind === 'post' && outcome in statuses)
+        .map(({ handler, outcome }) => `${handler} ${id} ${level} ${statuses[outcome]}`),
+    );
 }
 
 async function startNight() {
@@ -38,7 +41,7 @@ async function startNight() {
   const receiver = await standIn(({ path, body }) => {
     const { id, level, previousLevel } = JSON.parse(body);
     const status = pager.isBroken && id === 'db-01' && path === '/pager' ? 400 : 200;
-    // The history counts the updates of a group, like all repeats.
+    // Only changes of level are compared. `sim/groups/history.test.ts` has a group's updates.
     if (level !== previousLevel) logged.push(`${path.slice(1)} ${id} ${level} ${status}`);
     return { status, body: status === 200 ? '' : 'invalid routing key' };
   });

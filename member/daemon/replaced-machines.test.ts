@@ -30,8 +30,12 @@ async function acceptedChanges(api): Promise<string[]> {
     const page = await api.get(`/alerts/history?outcome=accepted&before=${before}`);
     expect(page['complete-from']).toBeUndefined();
     const isSent = ({ kind, outcome }) => kind === 'post' && outcome === 'accepted';
+    const isUpdate = (entry) => entry.id.startsWith('hosts:') && entry.level === entry['previous-level'];
     changes.push(
-      ...page.entries.filter(({ handlers }) => handlers.some(isSent)).map(({ id, level }) => `${id} ${level}`),
+      ...page.entries
+        .filter((entry) => !isUpdate(entry))
+        .filter(({ handlers }) => handlers.some(isSent))
+        .map(({ id, level }) => `${id} ${level}`),
     );
     before = page.next;
   }
