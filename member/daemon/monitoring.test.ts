@@ -87,16 +87,18 @@ test('each cause is one alert that says what is wrong, however many members and 
   ]);
 }, 90_000);
 
-test('a problem that members share ends only when none of them has it', async () => {
+test('a shared problem is open while any member has it, even if another has ended it', async () => {
   const { apis, told } = await watched(2);
   for (const api of apis) await api.define({ id: 'typo', script: broken });
   for (const api of apis) await api.write(points);
   await told(1);
   await apis[0].delete('/tasks/typo');
   await afterWrites(apis[0], 20);
-  expect(await told(1)).toEqual([expect.stringMatching(/^WARNING 1 task is failing on every point on \S+: typo; /)]);
+  const last = async (): Promise<string> => (await told(1)).at(-1) ?? '';
+  await until(last, (line) => /^WARNING 1 task is failing on every point on \S+: typo; /.test(line));
   await apis[1].delete('/tasks/typo');
-  expect((await told(2))[1]).toMatch(/^OK this is over: 1 task is failing on every point/);
+  const ending = `OK this is over: 1 task is failing on every point on ${new URL(apis[1].url).host}: typo`;
+  expect(await until(last, (line) => line === ending)).toBe(ending);
 });
 
 test('a problem that a restart has repaired ends', async () => {

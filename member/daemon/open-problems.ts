@@ -7,7 +7,7 @@ import type { Problem } from './problems.ts';
 
 /** A problem is over once it has been missing from this many writes, so that one that comes and goes is one alert. */
 const quietWrites = 6;
-/** The end is written several times, because the cluster drops it while another member still has the problem. */
+/** While a member writes the end, another one that is a few writes behind can't raise the alert again (rule D33). */
 const endingWrites = 6;
 
 interface Open {
