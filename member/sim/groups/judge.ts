@@ -24,7 +24,9 @@ export async function runGroups(seed: number): Promise<TaskRunReport> {
     const found = judge.violations();
     return found.length === 0
       ? []
-      : [`${rack}, ${night.weather}, remind ${night.remind}, ok-wait ${night.okWait}: ${found[0]}\n${judge.story()}`];
+      : [
+          `${rack}, ${night.faultLevel}, remind ${night.remind}, ok-wait ${night.okWait}: ${found[0]}\n${judge.story()}`,
+        ];
   });
   return { deliveries: night.messages.length, violations };
 }
@@ -45,7 +47,7 @@ class RackJudge {
   constructor(night: Night, rack: string) {
     this.#night = night;
     this.#rack = rack;
-    this.#slack = slackIn[night.weather];
+    this.#slack = slackIn[night.faultLevel];
     this.#messages = night.messages.filter(({ event }) => event.id === groupOf(rack));
   }
 
@@ -96,7 +98,7 @@ class RackJudge {
   }
 
   get #hasNoFaults(): boolean {
-    return this.#night.weather === 'calm' || this.#night.weather === 'slow-receiver';
+    return this.#night.faultLevel === 'calm' || this.#night.faultLevel === 'slow-receiver';
   }
 
   /** Whether this host's task was deleted before the group opened, and the group has not named it up to this OK. */
@@ -108,7 +110,7 @@ class RackJudge {
     const wasStale = this.#hostsAt(Math.ceil(incident[0]?.at ?? 0)).some(
       ({ id, isStale }) => id === host.id && isStale,
     );
-    return wasStale && (this.#night.weather === 'splits' || !incident.some((one) => names(one, host)));
+    return wasStale && (this.#night.faultLevel === 'splits' || !incident.some((one) => names(one, host)));
   }
 
   #falseOk(message: Message): string | null {
@@ -134,14 +136,14 @@ class RackJudge {
 
   /** A message that was not owed, or not yet. */
   #noise(message: Message, before: Message | undefined): string | null {
-    const { weather, losses, remind, okWait } = this.#night;
+    const { faultLevel, losses, remind, okWait } = this.#night;
     const { at, event } = message;
     // One side of a split may not have heard the other side's OK, and goes on with the group that it knows.
-    if (weather === 'splits' && event.previousLevel !== 'OK' && before !== undefined) return null;
+    if (faultLevel === 'splits' && event.previousLevel !== 'OK' && before !== undefined) return null;
     if (rankOf(before) === 0 && rankOf(message) > 0) return this.#falseStart(message);
     if (before === undefined) return 'a group that was never sent is OK';
     const mayBeDoubled = losses.some((lost) => before.at - 0.1 <= lost && lost <= before.at + 0.1);
-    if (weather === 'splits' || mayBeDoubled) return null;
+    if (faultLevel === 'splits' || mayBeDoubled) return null;
     const since = this.#past(at, at - before.at + this.#slack);
     const hadQuiet = since.flat().some((host) => host.isHeld || host.isStale);
     const isSame =

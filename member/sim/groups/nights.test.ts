@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runGroups } from './judge.ts';
 
-/** Each weather at least twice, and those that have failed. `npm run sim -- --groups` tries others. */
+/** Each fault level at least twice, and those that have failed. `npm run sim -- --groups` tries others. */
 const seeds = [...Array.from({ length: 12 }, (_, index) => index + 1), 262, 70_049];
 
 test.for(seeds)(

@@ -19,8 +19,8 @@ const faultsIn = {
   'one-fault': ['lag', 'stop', 'crash', 'freeze', 'empty-disk'],
   splits: ['split', 'crash', 'lag'],
 } as const;
-export type Weather = keyof typeof faultsIn;
-type Fault = (typeof faultsIn)[Weather][number];
+export type FaultLevel = keyof typeof faultsIn;
+type Fault = (typeof faultsIn)[FaultLevel][number];
 
 export interface HostTruth {
   readonly id: string;
@@ -38,7 +38,7 @@ export interface Timing {
 }
 
 export interface Night extends Timing {
-  readonly weather: Weather;
+  readonly faultLevel: FaultLevel;
   /** The hosts in each second. All other times are in seconds since the first one. */
   readonly truth: readonly (readonly HostTruth[])[];
   readonly messages: readonly { readonly at: number; readonly event: Delivery['event'] }[];
@@ -84,11 +84,11 @@ export async function playNight(seed: number): Promise<Night> {
   cluster.define('m', `${alertOf('m', 'hosts')}.category('child')${seed % 5 === 0 ? '' : '.stateChangesOnly()'}`);
   cluster.define('old', `${alertOf('old', 'hosts')}.stateChangesOnly()`);
   await cluster.world.run(2_000);
-  const weathers: readonly Weather[] = ['slow-receiver', 'one-fault', 'splits', 'calm', 'one-fault', 'splits'];
-  const weather = weathers[seed % weathers.length] ?? 'calm';
+  const faultLevels: readonly FaultLevel[] = ['slow-receiver', 'one-fault', 'splits', 'calm', 'one-fault', 'splits'];
+  const faultLevel = faultLevels[seed % faultLevels.length] ?? 'calm';
   // An event then takes longer than the next owner of the source topic waits.
-  if (weather === 'slow-receiver') cluster.world.receiver.behaviour = { minMs: 3_000, jitterMs: 0, failureRate: 0 };
-  return { ...timing, ...(await new NightPlayer(cluster, weather, dice).play()) };
+  if (faultLevel === 'slow-receiver') cluster.world.receiver.behaviour = { minMs: 3_000, jitterMs: 0, failureRate: 0 };
+  return { ...timing, ...(await new NightPlayer(cluster, faultLevel, dice).play()) };
 }
 
 function pick(dice: Random, values: readonly (number | null)[]): number | null {
@@ -97,7 +97,7 @@ function pick(dice: Random, values: readonly (number | null)[]): number | null {
 
 class NightPlayer {
   readonly #cluster: TaskCluster;
-  readonly #weather: Weather;
+  readonly #faultLevel: FaultLevel;
   readonly #startMs: number;
   readonly #hosts: Host[];
   readonly #dice: Random;
@@ -110,11 +110,11 @@ class NightPlayer {
   #nextFaultAt = 10;
   #isOldDeleted = false;
 
-  constructor(cluster: TaskCluster, weather: Weather, dice: Random) {
+  constructor(cluster: TaskCluster, faultLevel: FaultLevel, dice: Random) {
     this.#dice = dice;
     this.#crashLoopAt = pick(dice, [null, null, 2, 200]);
     this.#cluster = cluster;
-    this.#weather = weather;
+    this.#faultLevel = faultLevel;
     this.#startMs = cluster.world.nowMs;
     const host = (id: string, rack: string, task: Host['task']): Host => {
       return { id, rack, task, rank: 0, silencedUntil: 0, inhibitedUntil: 0 };
@@ -142,7 +142,7 @@ class NightPlayer {
       await cluster.world.run(1000 * (second + 1 - this.#now) + 1);
     }
     const messages = cluster.deliveries.map(({ atMs, event }) => ({ at: (atMs - this.#startMs) / 1000, event }));
-    return { weather: this.#weather, truth, messages, acknowledged: this.#acknowledged, losses: this.#losses };
+    return { faultLevel: this.#faultLevel, truth, messages, acknowledged: this.#acknowledged, losses: this.#losses };
   }
 
   #truth(second: number): readonly HostTruth[] {
@@ -237,7 +237,7 @@ class NightPlayer {
       this.#nextFaultAt = this.#now + world.between(15, 40);
       return;
     }
-    const [kind, member] = [world.pick<Fault>(faultsIn[this.#weather]), world.pick(members) ?? 0];
+    const [kind, member] = [world.pick<Fault>(faultsIn[this.#faultLevel]), world.pick(members) ?? 0];
     if (kind === undefined || this.#now < this.#nextFaultAt || this.#now > stormSeconds) return;
     if (kind !== 'lag' && kind !== 'stop') this.#losses.push(this.#now);
     this.#fault = { kind, member, until: this.#now + (kind === 'empty-disk' ? 0 : world.between(3, 50)) };

@@ -16,11 +16,11 @@ export function checkDerived(plan: Plan, cluster: Outcome, reference: Outcome): 
     ...(plan.hasAggregate ? checkSummaries(plan, cluster) : []),
     ...(plan.hasGroup ? hosts.flatMap((host) => checkGroup(plan, host, cluster, reference)) : []),
     ...checkResends(plan, cluster),
-  ].map((problem) => `${plan.weather}: ${problem}`);
+  ].map((problem) => `${plan.faultLevel}: ${problem}`);
 }
 
 /** A summary's details are the messages of its events. Each event is in one, and without faults in only one. The exemptions are in oracle.md. */
-function checkSummaries({ weather, points }: Plan, cluster: Outcome): readonly string[] {
+function checkSummaries({ faultLevel, points }: Plan, cluster: Outcome): readonly string[] {
   const lines = to('sums/post', cluster).flatMap(({ event }) => event.details.split('\n'));
   const sent = to('alerts/post', cluster);
   const due = sent.filter(({ atMs }) => atMs < 1000 * (points.length - 12));
@@ -29,8 +29,8 @@ function checkSummaries({ weather, points }: Plan, cluster: Outcome): readonly s
     const distinct = new Set(own(due).map(({ event }) => event.timeNs)).size;
     const isUnaligned = message.startsWith('unaligned');
     const [least, most] = [
-      weather === 'any-fault' || isUnaligned ? Math.min(Number(!message.includes(' is OK')), distinct) : distinct,
-      weather === 'lag' && !isUnaligned ? own(sent).length : Infinity,
+      faultLevel === 'any-fault' || isUnaligned ? Math.min(Number(!message.includes(' is OK')), distinct) : distinct,
+      faultLevel === 'lag' && !isUnaligned ? own(sent).length : Infinity,
     ];
     const count = lines.filter((line) => line === message).length;
     return count < least || count > most
@@ -39,7 +39,12 @@ function checkSummaries({ weather, points }: Plan, cluster: Outcome): readonly s
   });
 }
 
-function checkGroup({ weather, actions }: Plan, host: string, cluster: Outcome, reference: Outcome): readonly string[] {
+function checkGroup(
+  { faultLevel, actions }: Plan,
+  host: string,
+  cluster: Outcome,
+  reference: Outcome,
+): readonly string[] {
   const of = (outcome: Outcome) => to('groups/post', outcome).filter(({ event }) => event.tags['h'] === host);
   const ids = groupedTasks.map((task) => idOf(task, host));
   const wasOpen = (atMs: number): boolean => {
@@ -51,7 +56,9 @@ function checkGroup({ weather, actions }: Plan, host: string, cluster: Outcome, 
   };
   // With the worst faults, members may have computed other levels than the standalone member has.
   const falseOk =
-    weather === 'any-fault' ? undefined : of(cluster).find(({ event, atMs }) => event.level === 'OK' && wasOpen(atMs));
+    faultLevel === 'any-fault'
+      ? undefined
+      : of(cluster).find(({ event, atMs }) => event.level === 'OK' && wasOpen(atMs));
   if (falseOk !== undefined) return [`the group of ${host} has a false OK at ${falseOk.atMs / 1000}`];
   // A deleted task's alerts stay on the level that each member had reached.
   if ([...actions.values()].some((one) => one.kind === 'delete' && one.task === 'changes')) return [];
@@ -60,11 +67,11 @@ function checkGroup({ weather, actions }: Plan, host: string, cluster: Outcome, 
 }
 
 /** Only a newer level may take the place of an alert that is sent again. */
-function checkResends({ weather }: Plan, cluster: Outcome): readonly string[] {
+function checkResends({ faultLevel }: Plan, cluster: Outcome): readonly string[] {
   const lost = cluster.resent.filter(({ id, atMs }) => {
     const near = to('alerts/post', cluster).filter((one) => one.event.id === id && one.atMs > atMs - 1_500);
     const hasChanged = near.some((one) => one.event.level !== one.event.previousLevel && one.atMs < atMs + 8_000);
     return !hasChanged && !to('alerts/again', cluster).some(({ event }) => event.id === id);
   });
-  return weather === 'any-fault' ? [] : lost.map(({ id }) => `${id} was not sent again`);
+  return faultLevel === 'any-fault' ? [] : lost.map(({ id }) => `${id} was not sent again`);
 }

@@ -1,6 +1,6 @@
 /** Adds to a plan what happens in the life of a fleet: more members, new machines, longer ways for alerts and sparse data. */
 import { Dice } from './dice.ts';
-import { drawPlan, storm, values, weatherOf, type Action, type Fault, type Plan, type Point } from './plan.ts';
+import { drawPlan, storm, values, faultLevelOf, type Action, type Fault, type Plan, type Point } from './plan.ts';
 import { hosts, type TaskName } from './scripts.ts';
 
 const clockStepsMs = [-7_200_000, -120_000, 120_000, 1_800_000];
@@ -10,7 +10,7 @@ const afterPause = { returns: 64, ends: 100 };
 export function drawFleetPlan(seed: number): Plan {
   const dice = new Dice(seed + 2 ** 30);
   const members = dice.chance(0.25) ? [0, 1, 2, 3, 4] : [0, 1, 2];
-  const base = drawPlan(seed, { members, isHealthy: weatherOf(seed) === 'lag' && dice.chance(0.4) });
+  const base = drawPlan(seed, { members, isHealthy: faultLevelOf(seed) === 'lag' && dice.chance(0.4) });
   const taskTopic = dice.pick(['alerts', 'alerts', 'raw'] as const);
   const more: readonly TaskName[] = [
     ...(dice.chance(0.5) ? (['sparse'] as const) : []),
@@ -29,12 +29,12 @@ export function drawFleetPlan(seed: number): Plan {
     actions: withResends(dice, base),
   };
   const withData = { ...plan, points: withSparseData(dice, plan) };
-  return base.weather === 'any-fault' && dice.chance(0.1) ? withPause(withData) : withData;
+  return base.faultLevel === 'any-fault' && dice.chance(0.1) ? withPause(withData) : withData;
 }
 
-function drawMachineFaults(dice: Dice, { faults, weather, good, members }: Plan): readonly Fault[] {
+function drawMachineFaults(dice: Dice, { faults, faultLevel, good, members }: Plan): readonly Fault[] {
   const drawn = faults.map((fault): Fault => {
-    if (weather === 'lag' || fault.member === good || dice.chance(0.6)) return fault;
+    if (faultLevel === 'lag' || fault.member === good || dice.chance(0.6)) return fault;
     const disk = dice.pick(['empty', 'installed', dice.between(2, fault.from)] as const);
     return dice.chance(0.25)
       ? { ...fault, kind: 'clock', stepMs: dice.pick(clockStepsMs) }
@@ -42,10 +42,10 @@ function drawMachineFaults(dice: Dice, { faults, weather, good, members }: Plan)
   });
   // An event is only safe while one of its owners keeps its disk, and machines are replaced one at a time.
   const isDown = ({ kind }: Fault): boolean => kind === 'stop' || kind === 'crash';
-  const isAlone = (one: Fault): boolean => one.disk !== undefined || (members.length > 3 && weather !== 'any-fault');
+  const isAlone = (one: Fault): boolean => one.disk !== undefined || (members.length > 3 && faultLevel !== 'any-fault');
   const clash = (a: Fault, b: Fault): boolean =>
     ((isAlone(a) && isDown(a)) || (isAlone(b) && isDown(b))) &&
-    (weather === 'any-fault' || a.member === b.member || (isDown(a) && isDown(b))) &&
+    (faultLevel === 'any-fault' || a.member === b.member || (isDown(a) && isDown(b))) &&
     a.from < b.to + 8 &&
     b.from < a.to + 8;
   const kept: Fault[] = [];
@@ -66,12 +66,12 @@ function withResends(dice: Dice, { actions, members, isStarved }: Plan): Plan['a
 }
 
 /** A host reports now and then, and never again after the storm. Its points may be late. */
-function withSparseData(dice: Dice, { points, actions, weather, isHealthy, tasks }: Plan): Plan['points'] {
+function withSparseData(dice: Dice, { points, actions, faultLevel, isHealthy, tasks }: Plan): Plan['points'] {
   if (!tasks.includes('sparse')) return points;
   return points.map((written, at) => {
     const isBeforeAction = [...actions.keys()].some((second) => at <= second && at >= second - 3);
     // With such faults, the only member that has a point may be lost.
-    const isRepeated = weather === 'any-fault' && at === storm.to + 10;
+    const isRepeated = faultLevel === 'any-fault' && at === storm.to + 10;
     const reporting = hosts.filter(
       () => isRepeated || (at >= storm.from && at < storm.to && !isBeforeAction && dice.chance(0.1)),
     );

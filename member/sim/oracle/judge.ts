@@ -1,6 +1,6 @@
 /**
  * The oracle (invariant 11). It compares what a cluster's receivers were told with what a standalone member has told
- * its own, for each handler and alert. The better the weather, the more must be alike.
+ * its own, for each handler and alert. The better the fault level, the more must be alike.
  */
 import type { AlertEvent } from '../../alerts/event.ts';
 import { farNs } from '../../alerts/publishing/place.ts';
@@ -38,7 +38,7 @@ const judged: ReadonlySet<string> = new Set([unfiltered, 'alerts/changed', 'aler
 const isShared = (task: string): boolean => task.startsWith('twin');
 const holdingActions: ReadonlySet<Action['kind']> = new Set(['silence', 'acknowledge']);
 
-const checks: Readonly<Record<Plan['weather'], readonly Check[]>> = {
+const checks: Readonly<Record<Plan['faultLevel'], readonly Check[]>> = {
   lag: [isExact, keepsOnePace, hasSameChanges, fitsItsWindow, wasComputed, hasLastingLevels, endsRight],
   'one-good-member': [hasSameChanges, fitsItsWindow, hasNoDuplicate, wasComputed, hasLastingLevels, endsRight],
   'any-fault': [hasNoSwappedRecovery, wasComputed, hasLastingLevels, endsRight],
@@ -51,13 +51,13 @@ export function runOracle(seed: number): Promise<TaskRunReport> {
 export async function judgePlan(plan: Plan): Promise<TaskRunReport> {
   const run = { plan, cluster: await play(plan, 'cluster'), reference: await play(plan, 'reference') };
   const violations = storiesOf(run).flatMap((story) => {
-    const weather = isRefilled(story, plan) ? 'any-fault' : plan.weather;
-    const problem = checks[weather].map((check) => check(story, run)).find((one) => one !== undefined);
+    const faultLevel = isRefilled(story, plan) ? 'any-fault' : plan.faultLevel;
+    const problem = checks[faultLevel].map((check) => check(story, run)).find((one) => one !== undefined);
     if (problem === undefined) return [];
     const alike = story.told.findIndex(({ event }, at) => !isTwin(event, story.expected[at]?.event));
     const from = Math.max(0, (alike < 0 ? story.told.length : alike) - 2);
     const [told, expected] = [story.told, story.expected].map((all) => all.slice(from).map(describe).join(', '));
-    return [`${plan.weather}: ${story.handler} ${story.id} ${problem}\n  told: ${told}\n  right: ${expected}`];
+    return [`${plan.faultLevel}: ${story.handler} ${story.id} ${problem}\n  told: ${told}\n  right: ${expected}`];
   });
   const others = [...checkDerived(plan, run.cluster, run.reference), ...checkHistory(plan, run.cluster)];
   return { violations: [...violations, ...others], deliveries: run.cluster.deliveries.length };
@@ -248,7 +248,7 @@ function endsRight(
   if (!isShared(task) && shown.some((one) => one !== level)) return `is shown as ${shown.join()} instead of ${level}`;
   const [last, right] = [told, expected].map((all) => all.at(-1)?.event.level ?? 'OK');
   // With the worst faults, only one of the two pagers may have got a CRITICAL. Each must be quiet, or on the true level.
-  const mayDiffer = handler === pager && plan.weather === 'any-fault' && right !== 'CRITICAL';
+  const mayDiffer = handler === pager && plan.faultLevel === 'any-fault' && right !== 'CRITICAL';
   if (mayDiffer && (last === 'OK' || last === level)) return undefined;
   return task === 'noRecoveries' || last === right ? undefined : 'ends on another level';
 }

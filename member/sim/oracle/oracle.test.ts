@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { judgePlan, runOracle } from './judge.ts';
 import { drawPlan } from './plan.ts';
 
-/** Ten of each weather. `npm run sim -- --oracle` tries others. */
+/** Ten of each fault level. `npm run sim -- --oracle` tries others. */
 const seeds = Array.from({ length: 30 }, (_, index) => index + 1);
 
 test.for(seeds)('with seed %i, a cluster tells what a standalone member tells', async (seed) => {

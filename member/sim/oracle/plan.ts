@@ -4,7 +4,7 @@ import { Dice } from './dice.ts';
 import { commonTasks, hosts, longestWindow, taskNames, type Host, type TaskName } from './scripts.ts';
 
 /** What a run allows, and so what the cluster must achieve (see `judge.ts`). Each includes the ones before it. */
-export type Weather = 'lag' | 'one-good-member' | 'any-fault';
+export type FaultLevel = 'lag' | 'one-good-member' | 'any-fault';
 
 export interface Point {
   /** `s` reports only when its value changes. */
@@ -43,7 +43,7 @@ export interface Fault {
 
 export interface Plan {
   readonly seed: number;
-  readonly weather: Weather;
+  readonly faultLevel: FaultLevel;
   /** Each second's points, in the order in which they are written. */
   readonly points: readonly (readonly Point[])[];
   readonly actions: ReadonlyMap<number, Action>;
@@ -52,7 +52,7 @@ export interface Plan {
   /** See `ScriptOptions`. */
   readonly stride: number;
   readonly redundancy: number;
-  /** The member on which people act. It gets every point, unless the weather is `any-fault`. */
+  /** The member on which people act. It gets every point, unless the fault level is `any-fault`. */
   readonly good: number;
   /** True if all members get little processor time during the storm, instead of having faults. */
   readonly isStarved: boolean;
@@ -74,17 +74,17 @@ export interface Plan {
 /** Values change, faults occur and people act only during the storm. Afterwards, the longest window fills again. */
 export const storm = { from: 8, to: 68 } as const;
 const seconds = storm.to + longestWindow + 26;
-const weathers = ['any-fault', 'lag', 'one-good-member'] as const;
+const faultLevels = ['any-fault', 'lag', 'one-good-member'] as const;
 export const values = [1, 1, 4, 6, 9];
 
-export function weatherOf(seed: number): Weather {
-  return present(weathers[seed % weathers.length], 'a weather');
+export function faultLevelOf(seed: number): FaultLevel {
+  return present(faultLevels[seed % faultLevels.length], 'a fault level');
 }
 
 /** The tasks, data, actions and faults of a cluster that keeps its machines. `fleet.ts` adds the rest. */
 export function drawPlan(seed: number, { members, isHealthy }: Pick<Plan, 'members' | 'isHealthy'>): Plan {
   const dice = new Dice(seed);
-  const weather = weatherOf(seed);
+  const faultLevel = faultLevelOf(seed);
   const drawn: TaskName[] = Array.from({ length: 8 }, () => dice.pick(commonTasks));
   if (drawn.includes('parent') || drawn.includes('child')) drawn.push('parent', 'child');
   const tasks = taskNames.filter((task) => drawn.includes(task));
@@ -93,12 +93,12 @@ export function drawPlan(seed: number, { members, isHealthy }: Pick<Plan, 'membe
     dice.pick(members.length > 3 ? [2] : [2, 3]),
     dice.pick(members),
   ];
-  const isStarved = weather === 'one-good-member' && dice.chance(0.1);
+  const isStarved = faultLevel === 'one-good-member' && dice.chance(0.1);
   const actions = isStarved
     ? new Map<number, Action>()
-    : drawActions(dice, weather === 'any-fault' || isHealthy, tasks);
-  const points = drawPoints(dice, { weather, stride, actions, isHealthy });
-  const faults = isStarved || isHealthy ? [] : drawFaults(dice, weather, good, members);
+    : drawActions(dice, faultLevel === 'any-fault' || isHealthy, tasks);
+  const points = drawPoints(dice, { faultLevel, stride, actions, isHealthy });
+  const faults = isStarved || isHealthy ? [] : drawFaults(dice, faultLevel, good, members);
   const plain = {
     taskTopic: 'alerts',
     quietTopic: 'alerts',
@@ -109,7 +109,7 @@ export function drawPlan(seed: number, { members, isHealthy }: Pick<Plan, 'membe
   } as const;
   return {
     seed,
-    weather,
+    faultLevel,
     points,
     actions,
     faults,
@@ -126,11 +126,11 @@ export function drawPlan(seed: number, { members, isHealthy }: Pick<Plan, 'membe
 
 function drawPoints(
   dice: Dice,
-  { weather, stride, actions, isHealthy }: Pick<Plan, 'weather' | 'stride' | 'actions' | 'isHealthy'>,
+  { faultLevel, stride, actions, isHealthy }: Pick<Plan, 'faultLevel' | 'stride' | 'actions' | 'isHealthy'>,
 ): readonly (readonly Point[])[] {
   // A cluster may need a delay for a change, and an action in that time would find another level.
   const isBeforeAction = (at: number): boolean =>
-    weather !== 'any-fault' && [...actions.keys()].some((second) => at <= second && at >= second - 3);
+    faultLevel !== 'any-fault' && [...actions.keys()].some((second) => at <= second && at >= second - 3);
   const current = hosts.flatMap((host) => (['p', 'm'] as const).map((name) => ({ name, host, value: 1 })));
   const [changeRate, oddRate] = [dice.pick([0.05, 0.2]), dice.pick([0, 0.1])];
   // People like to clear the alerts of a host that has just been retired.
@@ -145,8 +145,8 @@ function drawPoints(
     const isMute = at >= muteFrom && at < muteTo;
     const points = current.filter(({ host }) => !isMute || host !== 'mute').map((one) => ({ ...one, at }));
     if (!isStorm || !dice.chance(oddRate)) return points;
-    const odd = oddPoint(dice, weather === 'any-fault' || isHealthy, at, stride);
-    if (weather === 'any-fault') return [...points, odd];
+    const odd = oddPoint(dice, faultLevel === 'any-fault' || isHealthy, at, stride);
+    if (faultLevel === 'any-fault') return [...points, odd];
     // While a member lags or is down, a point from before a restart or a clear can't be told from a backlog.
     const since = [...actions].filter(([second]) => odd.at <= second && second < at);
     if (!isHealthy && since.some(([, { kind }]) => kind === 'clear' || kind === 'edit')) return points;
@@ -183,11 +183,11 @@ function drawActions(dice: Dice, mayChangeLimit: boolean, tasks: readonly TaskNa
   return actions;
 }
 
-function drawFaults(dice: Dice, weather: Weather, good: number, members: readonly number[]): readonly Fault[] {
+function drawFaults(dice: Dice, faultLevel: FaultLevel, good: number, members: readonly number[]): readonly Fault[] {
   const kindsOf = (member: number): readonly Fault['kind'][] => {
-    const ofLinks = weather === 'any-fault' ? (['split', 'freeze', 'receiver-down'] as const) : [];
+    const ofLinks = faultLevel === 'any-fault' ? (['split', 'freeze', 'receiver-down'] as const) : [];
     if (member === good) return ofLinks.length > 0 && dice.chance(0.3) ? ['crash', ...ofLinks] : ofLinks;
-    if (weather === 'lag') return ['lag'];
+    if (faultLevel === 'lag') return ['lag'];
     return ['lag', 'gap', 'stop', 'crash', ...ofLinks, ...(ofLinks.length > 0 ? (['swap', 'ahead'] as const) : [])];
   };
   const faults: Fault[] = [];

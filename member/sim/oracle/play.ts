@@ -129,8 +129,8 @@ class Player {
   }
 
   #script(task: TaskName, limit = 5): string {
-    const { stride, weather, taskTopic: topic } = this.#plan;
-    return scriptOf(task, { stride, limit, topic, hasSoundWindows: weather !== 'lag' || task === 'unaligned' });
+    const { stride, faultLevel, taskTopic: topic } = this.#plan;
+    return scriptOf(task, { stride, limit, topic, hasSoundWindows: faultLevel !== 'lag' || task === 'unaligned' });
   }
 
   #faultOf(member: number): Fault['kind'] | undefined {
