@@ -1,6 +1,6 @@
 /**
  * The oracle (invariant 11). It compares what a cluster's receivers were told with what a standalone member has told
- * its own, for each handler and alert. The better the fault level, the more must be alike.
+ * its own, for each handler and alert. The milder the faults, the more must be alike.
  */
 import type { AlertEvent } from '../../alerts/event.ts';
 import { farNs } from '../../alerts/publishing/place.ts';
