@@ -119,7 +119,10 @@ const users: Readonly<Record<string, { readonly permissions: string; readonly op
     permissions: 'KapacitorPlan',
     opens: ['ping', ...reading, 'GET /kapacitor/v1/cluster/tasks/', 'GET /kapacitor/v1/cluster/handler-checks'],
   },
-  silencer: { permissions: 'KapacitorSilence', opens: ['ping', ...reading, ...silencing] },
+  silencer: {
+    permissions: 'KapacitorSilence',
+    opens: ['ping', ...reading, ...silencing, 'POST /kapacitor/v1/alerts/send-again'],
+  },
 };
 
 const basic = (name: string, password: string): Record<string, string> => ({
