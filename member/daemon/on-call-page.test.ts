@@ -88,7 +88,7 @@ describe('with logins', () => {
     ])
       await api('POST', 'alerts/topics/t/handlers', { id, kind: 'post', options: { url: receiver.url + path } });
     const levels = '.warn(lambda: "v" > 0).crit(lambda: "v" > 1).stateChangesOnly()';
-    const texts = `.id('{{ index .Tags "id" }}').message('{{ .ID }} is {{ .Level }}').details('${'<evil>'}')`;
+    const texts = `.id('{{ index .Tags "id" }}').message('{{ .ID }} is {{ .Level }}').details('<evil>')`;
     await define('k', `stream|from().measurement('m').groupBy(*)|alert()${texts}${levels}.topic('t')`);
   });
   afterAll(() => receiver.close());
@@ -346,7 +346,7 @@ describe('with logins', () => {
   });
 
   test('each page stays under 50 kB, whatever the alerts hold', async () => {
-    const long = (seed: unknown, length: number) => `${seed}${'<😀&'.repeat(length / 4)}`;
+    const long = (seed: number | string, length: number) => `${seed}${'<😀&'.repeat(length / 4)}`;
     const tags = (i: number) =>
       `,rack=big${Array.from({ length: 20 }, (_, tag) => `,${long(tag, 100)}=${long(i, 200)}`).join('')}`;
     await api('POST', 'alerts/topics/t/handlers', {
