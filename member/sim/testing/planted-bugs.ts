@@ -250,7 +250,7 @@ export const groupBugs: readonly PlantedBug[] = [
   {
     name: 'a silenced alert opens a group',
     file: 'alerts/groups/grouping.ts',
-    right: ' || isSilenced(topic) || isSilenced(via)',
+    right: ' || [topic, via].some(isSilenced)',
     wrong: '',
     seed: 8,
   },
