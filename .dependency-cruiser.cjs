@@ -119,9 +119,9 @@ module.exports = {
       to: { dependencyTypes: ['core', 'npm', 'npm-dev', 'unknown'], pathNot: 'node_modules/zod/' },
     },
     only(
-      'clusters-imports',
-      '^electron/clusters/',
-      '^(electron/(clusters|contract)|member/(api|base))/',
+      'watch-imports',
+      '^electron/watch/',
+      '^(electron/(watch|contract)|member/(api|base))/',
       'a cluster is watched by its addresses alone, whoever runs it',
     ),
     only(

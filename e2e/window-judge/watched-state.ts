@@ -1,6 +1,6 @@
 /** Builds the window's state from a simulated cluster, with the code that `ClusterWatch` uses for a real one. */
-import { AlertLog, levelOf } from '../../electron/clusters/alert-log.ts';
-import { topicsOf, withClusterView, withObservation } from '../../electron/clusters/member-views.ts';
+import { AlertLog, levelOf } from '../../electron/watch/alert-log.ts';
+import { topicsOf, withClusterView, withObservation } from '../../electron/watch/member-views.ts';
 import { applyChanges } from '../../electron/contract/apply-change.ts';
 import type { ActiveFault, HostState, LabMember } from '../../electron/contract/state.ts';
 import { aConnection, aHost, aLab, aMember, aPlan } from '../../electron/contract/testing/states.ts';

@@ -1,7 +1,7 @@
 /** Formats events as human-readable text instead of JSON. Has no side effects. */
 import { busyPorts } from '../contract/busy-ports.ts';
 import type { HostState } from '../contract/state.ts';
-import { spanText } from '../clusters/instant.ts';
+import { spanText } from '../watch/instant.ts';
 import { beliefs, type EventLine } from './event-lines.ts';
 
 /** Null for events that are not worth printing to a terminal. */

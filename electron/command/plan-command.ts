@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { StateStore } from '../clusters/state-store.ts';
+import { StateStore } from '../watch/state-store.ts';
 import { canRollOut, isSameName, namesOf, oldFileName, type RolloutCheck } from '../contract/connections.ts';
 import type { Audit } from '../deploy/server/kapacitor-api.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';

@@ -2,8 +2,8 @@
  * The streams that the page can subscribe to in a lab: state, terminals, logs and observations. Frequent messages are
  * sent in batches.
  */
-import type { Noticed } from '../clusters/cluster-watch.ts';
-import type { StateStore } from '../clusters/state-store.ts';
+import type { Noticed } from '../watch/cluster-watch.ts';
+import type { StateStore } from '../watch/state-store.ts';
 import type { LogLine, ObservationNotice } from '../contract/notices.ts';
 import { followFilm } from '../lab/folder/film.ts';
 import type { Lab } from '../lab/lab.ts';

@@ -2,8 +2,8 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { tomlChanges, tomlEntries, tomlEntry } from '../../member/base/toml-text.ts';
 import { explainConfig, optionAt, withOverrides } from '../../member/config/config.ts';
-import { jsonOf } from '../clusters/http-call.ts';
-import { memberState } from '../clusters/member-state.ts';
+import { jsonOf } from '../watch/http-call.ts';
+import { memberState } from '../watch/member-state.ts';
 import { configCommand } from '../contract/config-command.ts';
 import type { AppliedConfig, ConfigCheck, MemberConfigFile } from '../contract/configuration.ts';
 import { labFiles, savePlan, writeWhole } from './folder/lab-files.ts';

@@ -8,11 +8,11 @@ import type { FaultBook } from './faults/fault-book.ts';
 import type { WatchdogLink } from './processes/watchdog-link.ts';
 import type { Journal } from './folder/journal.ts';
 import type { LabError } from './lab-error.ts';
-import { memberState } from '../clusters/member-state.ts';
-import { MemberClient } from '../clusters/member-client.ts';
+import { memberState } from '../watch/member-state.ts';
+import { MemberClient } from '../watch/member-client.ts';
 import type { Plan, PlannedMember } from './plan/plan.ts';
 import type { Programs } from './processes/programs.ts';
-import type { StateStore } from '../clusters/state-store.ts';
+import type { StateStore } from '../watch/state-store.ts';
 import type { Supervisor } from './processes/supervisor.ts';
 
 export interface LabContext {

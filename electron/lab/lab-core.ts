@@ -1,5 +1,5 @@
 import type { Result } from '../../member/base/result.ts';
-import type { StateStore } from '../clusters/state-store.ts';
+import type { StateStore } from '../watch/state-store.ts';
 import type { LabError } from './lab-error.ts';
 import type { Plan } from './plan/plan.ts';
 import type { RunningLab } from './running-lab.ts';

@@ -2,8 +2,8 @@
 import type { ScenarioResult } from '../contract/state.ts';
 import type { LogLine } from '../contract/notices.ts';
 import { labFiles } from './folder/lab-files.ts';
-import type { InboxDelivery } from '../clusters/alert-log.ts';
-import type { Noticed } from '../clusters/cluster-watch.ts';
+import type { InboxDelivery } from '../watch/alert-log.ts';
+import type { Noticed } from '../watch/cluster-watch.ts';
 import { logLine } from './processes/log-level.ts';
 import type { KeptLine } from './processes/log-file.ts';
 import type { FilmListeners } from './folder/film.ts';

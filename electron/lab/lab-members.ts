@@ -5,8 +5,8 @@ import { clientOf } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
 import { memberOnFreePorts } from './plan/port-probe.ts';
 import type { RunningLab } from './running-lab.ts';
-import { type HttpAnswer, type HttpCall, jsonOf } from '../clusters/http-call.ts';
-import { memberState } from '../clusters/member-state.ts';
+import { type HttpAnswer, type HttpCall, jsonOf } from '../watch/http-call.ts';
+import { memberState } from '../watch/member-state.ts';
 import type { LabCore } from './lab-core.ts';
 
 export class LabMembers {

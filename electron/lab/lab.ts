@@ -13,7 +13,7 @@ import { withoutPorts, type Plan, type PlanOptions } from './plan/plan.ts';
 import { soundPlan } from './plan/sound-plan.ts';
 import type { Programs } from './processes/programs.ts';
 import { RunningLab } from './running-lab.ts';
-import { StateStore } from '../clusters/state-store.ts';
+import { StateStore } from '../watch/state-store.ts';
 import type { LabSetup, Release } from './lab-setup.ts';
 import { LabInbox } from './alerts/lab-inbox.ts';
 import { LabFaults } from './faults/lab-faults.ts';

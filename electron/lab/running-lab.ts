@@ -37,9 +37,9 @@ import {
 import { LabData } from './data/lab-data.ts';
 import { failure, type LabError } from './lab-error.ts';
 import { labFiles, savePlan, writeWhole } from './folder/lab-files.ts';
-import { ClusterWatch, type Noticed } from '../clusters/cluster-watch.ts';
-import type { InboxDelivery } from '../clusters/alert-log.ts';
-import { memberState, nameOf, updateMember } from '../clusters/member-state.ts';
+import { ClusterWatch, type Noticed } from '../watch/cluster-watch.ts';
+import type { InboxDelivery } from '../watch/alert-log.ts';
+import { memberState, nameOf, updateMember } from '../watch/member-state.ts';
 import { alertRedirect, influxUrl } from './plan/member-config.ts';
 import {
   foreignControl,
@@ -57,7 +57,7 @@ import { releasePorts, reservePorts } from './plan/port-book.ts';
 import type { Programs } from './processes/programs.ts';
 import { applyProfile } from './profile/apply-profile.ts';
 import { defineHandlers, defineTasks, readSamples } from './data/samples.ts';
-import type { StateStore } from '../clusters/state-store.ts';
+import type { StateStore } from '../watch/state-store.ts';
 import { Supervisor, type ProcessEvent } from './processes/supervisor.ts';
 import type { KeptLine } from './processes/log-file.ts';
 

@@ -1,8 +1,8 @@
 /** Connection and authentication settings for requests to a member: certificates, credentials and tunnel routing. */
 import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
-import { systemAuthorities } from '../clusters/authorities.ts';
-import type { Access } from '../clusters/http-call.ts';
+import { systemAuthorities } from '../watch/authorities.ts';
+import type { Access } from '../watch/http-call.ts';
 import { loginUrlsOf, type ConnectionSecrets, type ConnectionSettings } from '../contract/connections.ts';
 
 /** Where to connect instead of the member's own address. Null means a direct connection. */

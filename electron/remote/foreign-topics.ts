@@ -4,9 +4,9 @@
  * each.
  */
 import { z } from 'zod';
-import { levelOf } from '../clusters/alert-log.ts';
-import { jsonOf } from '../clusters/http-call.ts';
-import type { MemberClient } from '../clusters/member-client.ts';
+import { levelOf } from '../watch/alert-log.ts';
+import { jsonOf } from '../watch/http-call.ts';
+import type { MemberClient } from '../watch/member-client.ts';
 import type { LevelName, TopicOwners } from '../contract/state.ts';
 
 const topics = z.object({ topics: z.array(z.object({ id: z.string(), level: z.string() })) });

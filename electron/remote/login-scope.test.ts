@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { StateStore } from '../clusters/state-store.ts';
+import { StateStore } from '../watch/state-store.ts';
 import { aConnection } from '../contract/testing/states.ts';
 import { fakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';

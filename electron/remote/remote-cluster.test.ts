@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { StateStore } from '../clusters/state-store.ts';
+import { StateStore } from '../watch/state-store.ts';
 import type { HostState } from '../contract/state.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { realNetwork } from './probe/probe-network.ts';

@@ -5,12 +5,12 @@
  */
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import type { Result } from '../../member/base/result.ts';
-import { ClusterWatch, type Noticed } from '../clusters/cluster-watch.ts';
-import type { Access } from '../clusters/http-call.ts';
-import { MemberClient } from '../clusters/member-client.ts';
-import { memberState, nameOf, updateMember } from '../clusters/member-state.ts';
-import { withClusterView } from '../clusters/member-views.ts';
-import type { StateStore } from '../clusters/state-store.ts';
+import { ClusterWatch, type Noticed } from '../watch/cluster-watch.ts';
+import type { Access } from '../watch/http-call.ts';
+import { MemberClient } from '../watch/member-client.ts';
+import { memberState, nameOf, updateMember } from '../watch/member-state.ts';
+import { withClusterView } from '../watch/member-views.ts';
+import type { StateStore } from '../watch/state-store.ts';
 import type { ConnectionSecrets, ConnectionSettings, ProbeReport } from '../contract/connections.ts';
 import type { ConnectionState, LabMember } from '../contract/state.ts';
 import { KapacitorApi, type Audit } from '../deploy/server/kapacitor-api.ts';

@@ -2,8 +2,8 @@
  * Reads a remote cluster's logs while a page shows them. Members stream only new lines, so the latest lines are kept
  * for pages that open later.
  */
-import { LineStream } from '../clusters/line-stream.ts';
-import type { MemberClient } from '../clusters/member-client.ts';
+import { LineStream } from '../watch/line-stream.ts';
+import type { MemberClient } from '../watch/member-client.ts';
 import type { LogLine } from '../contract/notices.ts';
 import { logLevel } from '../lab/processes/log-level.ts';
 

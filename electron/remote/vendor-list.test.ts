@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { MemberClient } from '../clusters/member-client.ts';
+import { MemberClient } from '../watch/member-client.ts';
 import { someMember } from './testing/some-member.ts';
 import { readMemberList, vendorList } from './vendor-list.ts';
 

@@ -10,7 +10,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
-import type { MemberClient } from '../clusters/member-client.ts';
+import type { MemberClient } from '../watch/member-client.ts';
 
 const limitMs = 5_000;
 const api = '/kapacitor/v1';

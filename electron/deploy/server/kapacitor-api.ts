@@ -4,7 +4,7 @@
 import type { ZodType } from 'zod';
 import { hideSecrets } from '../../../member/base/hide-secrets.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { httpCall, jsonOf, type Access, type HttpCall } from '../../clusters/http-call.ts';
+import { httpCall, jsonOf, type Access, type HttpCall } from '../../watch/http-call.ts';
 import { placeholder } from '../../../member/base/find-secrets.ts';
 
 export type Query = Readonly<Record<string, string | readonly string[]>>;

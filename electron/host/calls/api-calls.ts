@@ -2,7 +2,7 @@
  * Lets the page use the members' HTTP API directly, so that the contract does not need a separate call for each
  * endpoint.
  */
-import type { HttpAnswer } from '../../clusters/http-call.ts';
+import type { HttpAnswer } from '../../watch/http-call.ts';
 import type { ApiAnswer } from '../../contract/requests.ts';
 import type { Lab } from '../../lab/lab.ts';
 import type { CallGroup } from './call-group.ts';

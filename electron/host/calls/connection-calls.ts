@@ -6,7 +6,7 @@ import { accountName } from '../../remote/change-log.ts';
 import { readConnections, type ConnectionBook } from '../../remote/connection-book.ts';
 import { realNetwork, type ProbeNetwork } from '../../remote/probe/probe-network.ts';
 import { RemoteCluster } from '../../remote/remote-cluster.ts';
-import { StateStore } from '../../clusters/state-store.ts';
+import { StateStore } from '../../watch/state-store.ts';
 import type { LabFolder } from '../../lab/folder/lab-folder.ts';
 import { chosenOf, contentsOf, copyIntoLab } from '../../remote/copy-to-lab.ts';
 import { readConnection, readDeployedTask, type ClusterSetup, type LongWork } from '../../remote/read-connection.ts';

@@ -4,9 +4,9 @@
  */
 import { dirname } from 'node:path';
 import { parseJson } from '../../../member/base/text-checks.ts';
-import type { Noticed } from '../../clusters/cluster-watch.ts';
-import { jsonOf } from '../../clusters/http-call.ts';
-import { StateStore } from '../../clusters/state-store.ts';
+import type { Noticed } from '../../watch/cluster-watch.ts';
+import { jsonOf } from '../../watch/http-call.ts';
+import { StateStore } from '../../watch/state-store.ts';
 import { needsConfirmation, type ConnectionSecrets, type ConnectionSettings } from '../../contract/connections.ts';
 import { requests, type ClusterCalls, type RequestInput, type RequestOutput } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';

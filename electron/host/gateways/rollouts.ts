@@ -2,7 +2,7 @@
  * Manages rollouts for one connection. Compares a lab with the connected cluster, runs one rollout at a time, and
  * reports its progress.
  */
-import type { StateStore } from '../../clusters/state-store.ts';
+import type { StateStore } from '../../watch/state-store.ts';
 import type { RolloutState } from '../../contract/connections.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import type { LabFolder } from '../../lab/folder/lab-folder.ts';

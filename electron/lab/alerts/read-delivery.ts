@@ -5,8 +5,8 @@
 import type { IncomingMessage } from 'node:http';
 import { z } from 'zod';
 import { caughtRequest } from '../../../member/api/caught-request.ts';
-import type { InboxDelivery as EventDelivery } from '../../clusters/alert-log.ts';
-import { instantMs } from '../../clusters/instant.ts';
+import type { InboxDelivery as EventDelivery } from '../../watch/alert-log.ts';
+import { instantMs } from '../../watch/instant.ts';
 import type { InboxDelivery } from '../../contract/inbox.ts';
 import { level } from '../../contract/state.ts';
 

@@ -5,7 +5,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { MemberClient } from '../../clusters/member-client.ts';
+import type { MemberClient } from '../../watch/member-client.ts';
 
 export async function sendTestAlert(
   client: MemberClient,

@@ -17,7 +17,7 @@ import {
   type Shape,
   type Span,
 } from '../../contract/sample-data.ts';
-import { httpCall } from '../../clusters/http-call.ts';
+import { httpCall } from '../../watch/http-call.ts';
 
 /** A receiver of the sample data: a member or an InfluxDB server. */
 export interface DataTarget {

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { decodeFile } from '../../../member/base/text-decoding.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
-import { httpCall } from '../../clusters/http-call.ts';
+import { httpCall } from '../../watch/http-call.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import { apiOf } from '../lab-context.ts';
 import type { Lab } from '../lab.ts';

@@ -1,11 +1,11 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
 import { ok } from '../../../member/base/result.ts';
-import { jsonCall } from '../../clusters/http-call.ts';
-import { MemberClient } from '../../clusters/member-client.ts';
+import { jsonCall } from '../../watch/http-call.ts';
+import { MemberClient } from '../../watch/member-client.ts';
 import { defineHandlers, readSamples } from './samples.ts';
 
-vi.mock('../../clusters/http-call.ts');
+vi.mock('../../watch/http-call.ts');
 
 /**
  * Simulates a member whose stored copy of the sample handler is `handler`. Returns the changes that the lab sends to

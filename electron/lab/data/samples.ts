@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
-import type { HandlerDefinition, MemberClient, TaskDefinition } from '../../clusters/member-client.ts';
+import type { HandlerDefinition, MemberClient, TaskDefinition } from '../../watch/member-client.ts';
 
 const samplesFile = z.strictObject({
   tasks: z.array(

@@ -9,7 +9,7 @@ import { linkCommands, processAfter, restoredText, type Direction, type ProcessF
 import { causeFault } from './process-faults.ts';
 import { clientOf, showFaults } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
-import { memberState } from '../../clusters/member-state.ts';
+import { memberState } from '../../watch/member-state.ts';
 import { sendTestAlert } from '../alerts/test-alert.ts';
 import type { LabCore } from '../lab-core.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { StampedObservation } from '../../../member/base/observation.ts';
 import { Film } from '../../../renderer/state/film.ts';
-import { StateStore } from '../../clusters/state-store.ts';
+import { StateStore } from '../../watch/state-store.ts';
 import type { HostState } from '../../contract/state.ts';
 import { aHost, aLab, aMember, anAlert, aStep, aView, memberName } from '../../contract/testing/states.ts';
 import { readFilm } from './film.ts';

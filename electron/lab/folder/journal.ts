@@ -6,9 +6,9 @@
 import type { StampedObservation } from '../../../member/base/observation.ts';
 import { differenceOf, type Difference } from '../../contract/difference.ts';
 import type { ActiveFault, AlertRecord, HostState, LinkFaultState, ScenarioResult } from '../../contract/state.ts';
-import { isEventObservation } from '../../clusters/alert-log.ts';
-import type { Noticed } from '../../clusters/cluster-watch.ts';
-import type { StateStore } from '../../clusters/state-store.ts';
+import { isEventObservation } from '../../watch/alert-log.ts';
+import type { Noticed } from '../../watch/cluster-watch.ts';
+import type { StateStore } from '../../watch/state-store.ts';
 import { BoundedFile } from './bounded-file.ts';
 import type { ProcessInfo } from '../processes/supervisor.ts';
 import type { Mark } from '../../contract/marks.ts';

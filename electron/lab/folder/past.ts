@@ -13,12 +13,12 @@ import type {
   ProcessState,
   ScenarioResult,
 } from '../../contract/state.ts';
-import { asWrittenToday } from '../../clusters/alert-log.ts';
+import { asWrittenToday } from '../../watch/alert-log.ts';
 import { FaultBook, type ProcessFault } from '../faults/fault-book.ts';
 import type { JournalEntry } from './journal.ts';
 import { eachLine, openPart } from './read-lines.ts';
 import { emptyMember } from '../lab-context.ts';
-import { withObservation } from '../../clusters/member-views.ts';
+import { withObservation } from '../../watch/member-views.ts';
 
 export interface Past {
   /** Newest first. */

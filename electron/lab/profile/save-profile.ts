@@ -4,7 +4,7 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import { explainConfig } from '../../../member/config/config.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
 import type { DataSource, ProcessState } from '../../contract/state.ts';
-import { memberState } from '../../clusters/member-state.ts';
+import { memberState } from '../../watch/member-state.ts';
 import { definitionsOf } from '../comparison.ts';
 import { readConfig } from '../configuration.ts';
 import { isInboxFault } from '../../contract/inbox-faults.ts';

@@ -9,7 +9,7 @@ import { historyPath, silencesPath } from '../../../member/api/paths.ts';
 import { silenceList, type SilenceRequest, type SilenceView } from '../../../member/api/silences.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
-import { jsonOf } from '../../clusters/http-call.ts';
+import { jsonOf } from '../../watch/http-call.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import type { Lab } from '../lab.ts';

@@ -1,7 +1,7 @@
 /** Checks whether the lab's state meets a scenario's condition, and if not, explains why. Has no side effects. */
 import { accountOf, eventAccounts, isCorrection, obstacleOf, type AlertAccount } from '../../contract/alert-account.ts';
 import type { AlertRecord, HostState, LabMember } from '../../contract/state.ts';
-import { spanText } from '../../clusters/instant.ts';
+import { spanText } from '../../watch/instant.ts';
 import type { Condition } from './scenario-file.ts';
 import { fillNames, type Names } from './scenario-names.ts';
 

@@ -7,7 +7,7 @@
  * is repeated, the machine first restores that state.
  */
 import type { HostState, ScenarioResult, ScenarioRun } from '../../contract/state.ts';
-import { spanText } from '../../clusters/instant.ts';
+import { spanText } from '../../watch/instant.ts';
 import { unmet } from './scenario-condition.ts';
 import type { Scenario, ScenarioAction, ScenarioItem } from './scenario-file.ts';
 import { fillNames, namesOf, type Names } from './scenario-names.ts';

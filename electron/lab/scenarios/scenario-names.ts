@@ -3,7 +3,7 @@
  * first the owners of the scenario's topic, in rank order, then the other members. `{newest}` is the member that joined
  * last. This module has no side effects.
  */
-import { spanText } from '../../clusters/instant.ts';
+import { spanText } from '../../watch/instant.ts';
 import type { HostState } from '../../contract/state.ts';
 import type { placeholders } from './scenario-file.ts';
 

@@ -1,9 +1,9 @@
 /** Stirs a lab: applies the faults that a seed has drawn, heals them, waits for the members to settle, and judges. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { InboxDelivery } from '../../clusters/alert-log.ts';
-import type { Noticed } from '../../clusters/cluster-watch.ts';
-import { nameOf } from '../../clusters/member-state.ts';
+import type { InboxDelivery } from '../../watch/alert-log.ts';
+import type { Noticed } from '../../watch/cluster-watch.ts';
+import { nameOf } from '../../watch/member-state.ts';
 import { changeSentence, type FaultChange } from '../../contract/fault-changes.ts';
 import { stirMs, stirTopic, type StirRun, type StirVerdict } from '../../contract/stir.ts';
 import { membersAgree, type LabContext } from '../lab-context.ts';

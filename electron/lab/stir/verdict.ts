@@ -4,9 +4,9 @@
  */
 import { ReceiverJudge, unsavedMs } from '../../../member/base/invariants/check-receiver.ts';
 import { disturbs, type Changes, type Delivery, type Fault } from '../../../member/base/invariants/judged-run.ts';
-import type { InboxDelivery } from '../../clusters/alert-log.ts';
-import type { Noticed } from '../../clusters/cluster-watch.ts';
-import { instantNs } from '../../clusters/instant.ts';
+import type { InboxDelivery } from '../../watch/alert-log.ts';
+import type { Noticed } from '../../watch/cluster-watch.ts';
+import { instantNs } from '../../watch/instant.ts';
 import type { FaultSpan } from '../../contract/fault-spans.ts';
 import { isInboxFault } from '../../contract/inbox-faults.ts';
 import type { AlertRecord } from '../../contract/state.ts';

@@ -1,8 +1,8 @@
 /** The alerts of a stir: a task on every member, a topic that posts to the inbox, and the data that drives them. */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { jsonOf } from '../../clusters/http-call.ts';
-import type { MemberClient } from '../../clusters/member-client.ts';
+import { jsonOf } from '../../watch/http-call.ts';
+import type { MemberClient } from '../../watch/member-client.ts';
 import { stirTopic } from '../../contract/stir.ts';
 import { clientOf, membersAgree, runningMembers, type LabContext } from '../lab-context.ts';
 import { inboxUrl } from '../plan/member-config.ts';

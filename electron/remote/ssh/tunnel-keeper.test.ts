@@ -4,7 +4,7 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { err } from '../../../member/base/result.ts';
-import { StateStore } from '../../clusters/state-store.ts';
+import { StateStore } from '../../watch/state-store.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
 import { aConnection } from '../../contract/testing/states.ts';
 import { connectionHost } from '../../host/gateways/connection-gateway.ts';
