@@ -20,7 +20,7 @@ export function testFiles(folder = ''): readonly string[] {
 const alsoSystem = new Set([
   // The product starts other programs.
   'electron/host/terminals.test.ts',
-  'electron/remote/vendor-list.test.ts',
+  'electron/connections/vendor-list.test.ts',
   'member/shell/outgoing/outgoing.test.ts',
   // Needs Unix file modes.
   'electron/host/control/control.test.ts',

@@ -5,7 +5,7 @@
  * computer.
  */
 import { createServer, type AddressInfo } from 'node:net';
-import { someMember, type SomeMember } from '../../electron/remote/testing/some-member.ts';
+import { someMember, type SomeMember } from '../../electron/connections/testing/some-member.ts';
 import { described, measure } from '../fixtures/frames.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { connect as connectTls, createServer, type Server } from 'node:tls';
-import { testAuthority } from '../../electron/remote/testing/certificates.contract.ts';
+import { testAuthority } from '../../electron/connections/testing/certificates.contract.ts';
 import { leakingFiles, secretsIn, watchProcesses } from '../fixtures/leaks.ts';
 import { startSecured, type SecuredMember } from '../fixtures/secured-member.ts';
 import { expect, test } from '../fixtures/window-test.ts';

@@ -1,5 +1,5 @@
 /** Tests connections to production-like clusters that use authentication, TLS and a private CA. */
-import { testAuthority } from '../../electron/remote/testing/certificates.contract.ts';
+import { testAuthority } from '../../electron/connections/testing/certificates.contract.ts';
 import { originalKapacitord, startSecured, withoutOriginal, type SecuredMember } from '../fixtures/secured-member.ts';
 import { expect, test as base } from '../fixtures/window-test.ts';
 import { connect } from '../pages/connect-wizard.ts';

@@ -20,7 +20,7 @@ import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { followBacktest } from '../host/backtests.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { readProjectOnce } from '../deploy/folder/project-reader.ts';
-import { readTaskVersion } from '../remote/read-connection.ts';
+import { readTaskVersion } from '../connections/read-connection.ts';
 import { taskOfConnection } from './connection-commands.ts';
 import { readGivenFile } from './given-file.ts';
 import { table } from './human.ts';

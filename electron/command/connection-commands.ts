@@ -22,9 +22,9 @@ import { HostFailure } from '../host/host-failure.ts';
 import { serveContract } from '../host/transport/serve-contract.ts';
 import { newFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
 import type { Programs } from '../lab/processes/programs.ts';
-import { ConnectionBook } from '../remote/connection-book.ts';
-import { desktopSecrets } from '../remote/secrets/desktop-secrets.ts';
-import { memorySecrets } from '../remote/secrets/memory-secrets.ts';
+import { ConnectionBook } from '../connections/connection-book.ts';
+import { desktopSecrets } from '../connections/secrets/desktop-secrets.ts';
+import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import type { CopyCommand, RolloutCommand } from './arguments.ts';
 import { tellList, tellSummary } from './import-command.ts';
 import { refuse, showProgress, type Output } from './output.ts';
@@ -32,7 +32,7 @@ import { ask } from './questions.ts';
 import { chosenChanges, tellChange } from './rollout-review.ts';
 import { startDetached } from './up.ts';
 import type { Definitions } from '../deploy/server/definitions.ts';
-import { readConnection, readDeployedTask } from '../remote/read-connection.ts';
+import { readConnection, readDeployedTask } from '../connections/read-connection.ts';
 
 interface Surroundings {
   readonly home: string;

@@ -10,7 +10,7 @@ import { readDefinitions, type Definitions } from '../deploy/server/definitions.
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { withoutSecrets } from '../deploy/secrets.ts';
 import type { ImportTarget } from '../contract/requests.ts';
-import { leftBehind, readServices, usedIn } from '../remote/alert-services.ts';
+import { leftBehind, readServices, usedIn } from '../connections/alert-services.ts';
 import type { ImportCommand } from './arguments.ts';
 import { labDir, type ClientSurroundings } from './clients.ts';
 import { table } from './human.ts';

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Result } from '../../member/base/result.ts';
 import type { CopyResult } from '../contract/connections.ts';
 import { failed, type Target } from '../deploy/write/copy.ts';
-import { copyService, leftBehind, usedIn, type Services } from '../remote/alert-services.ts';
+import { copyService, leftBehind, usedIn, type Services } from '../connections/alert-services.ts';
 
 export interface ImportedServices {
   readonly items: CopyResult['items'];

@@ -9,15 +9,15 @@ import { canRollOut, isSameName, namesOf, oldFileName, type RolloutCheck } from 
 import type { Audit } from '../deploy/server/kapacitor-api.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import type { Programs } from '../lab/processes/programs.ts';
-import { reachAllMembers, type AllMembers } from '../remote/all-members.ts';
-import { changeLog } from '../remote/change-log.ts';
+import { reachAllMembers, type AllMembers } from '../connections/all-members.ts';
+import { changeLog } from '../connections/change-log.ts';
 import { asSent } from '../deploy/definition.ts';
 import type { Change } from '../deploy/change.ts';
 import type { PlanSource } from '../deploy/folder/project-plan.ts';
 import { comparePlan, preparePlan, readPlanSource, type Plan } from '../deploy/plan.ts';
 import { onlyPlans, onlyReads } from '../deploy/server/definitions.ts';
 import { shownChange } from '../deploy/review.ts';
-import type { LongWork } from '../remote/read-connection.ts';
+import type { LongWork } from '../connections/read-connection.ts';
 import { handlerNeeds } from '../deploy/write/hold-back.ts';
 import { Rollout } from '../deploy/write/rollout.ts';
 import { refuse, showProgress, type Output } from './output.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { connectionName, type ConnectionSecrets, type ConnectionSettings } from '../contract/connections.ts';
-import { readAddress, type Address } from '../remote/address.ts';
+import { readAddress, type Address } from '../connections/address.ts';
 import { openBook } from './connection-commands.ts';
 import type { PlanCommand } from './plan-arguments.ts';
 import { ask } from './questions.ts';

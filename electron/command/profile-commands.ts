@@ -4,8 +4,8 @@ import { errorText } from '../../member/base/error-text.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
 import { writeWhole } from '../lab/folder/lab-files.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
-import { ConnectionBook } from '../remote/connection-book.ts';
-import { memorySecrets } from '../remote/secrets/memory-secrets.ts';
+import { ConnectionBook } from '../connections/connection-book.ts';
+import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import { readGivenFile } from './given-file.ts';
 import { refuse, type Output } from './output.ts';
 

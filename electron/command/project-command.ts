@@ -5,7 +5,7 @@ import type { ExportResult, ProjectState } from '../contract/project.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import { exportProject } from '../deploy/folder/export-project.ts';
 import type { Definitions } from '../deploy/server/definitions.ts';
-import { readConnection } from '../remote/read-connection.ts';
+import { readConnection } from '../connections/read-connection.ts';
 import { labDir, type ClientSurroundings } from './clients.ts';
 import { definitionsOfConnection } from './connection-commands.ts';
 import { refuse, type Output } from './output.ts';

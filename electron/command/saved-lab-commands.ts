@@ -1,8 +1,8 @@
 /** `kapacitor-lab rename` and `kapacitor-lab delete`. Both return the exit code. */
 import { join } from 'node:path';
 import { deleteLab, obstacleFor, renameLab } from '../host/saved-labs.ts';
-import { ConnectionBook } from '../remote/connection-book.ts';
-import { memorySecrets } from '../remote/secrets/memory-secrets.ts';
+import { ConnectionBook } from '../connections/connection-book.ts';
+import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import { refuse, type Output } from './output.ts';
 import { ask } from './questions.ts';
 

@@ -2,10 +2,10 @@
 import { join } from 'node:path';
 import { safeStorage } from 'electron';
 import { labHome } from '../lab/folder/lab-files.ts';
-import { encryptedSecrets } from '../remote/secrets/encrypted-secrets.ts';
-import { keyStoreOf } from '../remote/secrets/key-store.ts';
-import { onDemandSecrets } from '../remote/secrets/on-demand-secrets.ts';
-import type { SecretStore } from '../remote/secrets/secret-store.ts';
+import { encryptedSecrets } from '../connections/secrets/encrypted-secrets.ts';
+import { keyStoreOf } from '../connections/secrets/key-store.ts';
+import { onDemandSecrets } from '../connections/secrets/on-demand-secrets.ts';
+import type { SecretStore } from '../connections/secrets/secret-store.ts';
 
 /** Call this when the app is ready. */
 export function systemSecrets(): SecretStore {

@@ -1,7 +1,7 @@
 /** Names the recent series whose alerts a changed `match` would no longer select. */
 import { z } from 'zod';
 import type { RolloutCheck } from '../../contract/connections.ts';
-import { recentElsewhere } from '../../remote/recent-data.ts';
+import { recentElsewhere } from '../../connections/recent-data.ts';
 import { note, type Change } from '../change.ts';
 import { isHandler } from '../definition.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';

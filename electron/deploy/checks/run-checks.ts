@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
 import { matchChecks } from './match-checks.ts';
 import { sendingChecks } from './sending-checks.ts';
-import { influxOf, recentElsewhere } from '../../remote/recent-data.ts';
+import { influxOf, recentElsewhere } from '../../connections/recent-data.ts';
 import { runChecker } from './checker.ts';
 import { OpenAlerts } from './open-alerts.ts';
 import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
@@ -17,8 +17,8 @@ import { healthOf } from '../write/health.ts';
 import { withReplacement } from '../write/writer.ts';
 import { hiddenRefusal, type Definitions } from '../server/definitions.ts';
 import type { Programs } from '../../lab/processes/programs.ts';
-import { readMember, type LongWork } from '../../remote/read-connection.ts';
-import type { ReachedMember } from '../../remote/remote-comparison.ts';
+import { readMember, type LongWork } from '../../connections/read-connection.ts';
+import type { ReachedMember } from '../../connections/remote-comparison.ts';
 import { riskOf } from '../write/requests.ts';
 
 export interface CheckedRollout {

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { aConnection } from '../../contract/testing/states.ts';
 import { fakeKapacitor } from '../../deploy/testing/fake-kapacitor.ts';
-import { ConnectionBook } from '../../remote/connection-book.ts';
-import { memorySecrets } from '../../remote/secrets/memory-secrets.ts';
+import { ConnectionBook } from '../../connections/connection-book.ts';
+import { memorySecrets } from '../../connections/secrets/memory-secrets.ts';
 import { connectionCalls } from './connection-calls.ts';
 import { serveContract } from '../transport/serve-contract.ts';
 

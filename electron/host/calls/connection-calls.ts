@@ -1,15 +1,20 @@
 import type { Result } from '../../../member/base/result.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../../contract/connections.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
-import { readAddress } from '../../remote/address.ts';
-import { accountName } from '../../remote/change-log.ts';
-import { readConnections, type ConnectionBook } from '../../remote/connection-book.ts';
-import { realNetwork, type ProbeNetwork } from '../../remote/probe/probe-network.ts';
-import { RemoteCluster } from '../../remote/remote-cluster.ts';
+import { readAddress } from '../../connections/address.ts';
+import { accountName } from '../../connections/change-log.ts';
+import { readConnections, type ConnectionBook } from '../../connections/connection-book.ts';
+import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
+import { RemoteCluster } from '../../connections/remote-cluster.ts';
 import { StateStore } from '../../watch/state-store.ts';
 import type { LabFolder } from '../../lab/folder/lab-folder.ts';
-import { chosenOf, contentsOf, copyIntoLab } from '../../remote/copy-to-lab.ts';
-import { readConnection, readDeployedTask, type ClusterSetup, type LongWork } from '../../remote/read-connection.ts';
+import { chosenOf, contentsOf, copyIntoLab } from '../../connections/copy-to-lab.ts';
+import {
+  readConnection,
+  readDeployedTask,
+  type ClusterSetup,
+  type LongWork,
+} from '../../connections/read-connection.ts';
 import type { CallGroup } from './call-group.ts';
 import { connectionHost } from '../gateways/connection-gateway.ts';
 import { HostFailure } from '../host-failure.ts';

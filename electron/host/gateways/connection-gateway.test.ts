@@ -10,12 +10,12 @@ import { requests } from '../../contract/requests.ts';
 import { aConnection } from '../../contract/testing/states.ts';
 import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
 import { fakeKapacitor } from '../../deploy/testing/fake-kapacitor.ts';
-import { readMember } from '../../remote/read-connection.ts';
+import { readMember } from '../../connections/read-connection.ts';
 import { healthOf } from '../../deploy/write/health.ts';
 import { changesOf } from '../../deploy/lab/merge.ts';
 import { prepareRollout } from '../../deploy/prepare.ts';
 import { shownChange } from '../../deploy/review.ts';
-import { someMember, type SomeMember } from '../../remote/testing/some-member.ts';
+import { someMember, type SomeMember } from '../../connections/testing/some-member.ts';
 import { ConnectionGateway } from './connection-gateway.ts';
 
 // Tests replace `prepareRollout`, because the real one needs a running lab.
