@@ -6,7 +6,7 @@ import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { aConnection } from '../electron/contract/testing/states.ts';
-import { portOffset } from '../electron/lab/plan/port-offset.ts';
+import { portOffset } from '../electron/lab/provisioning/port-offset.ts';
 import { hasInfluxd, startInfluxd } from '../member/daemon/testing/influxd-process.ts';
 import { freePorts } from '../member/shell/testing/free-ports.ts';
 import { removeHome } from './fixtures/app-host.ts';

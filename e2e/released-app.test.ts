@@ -10,7 +10,7 @@ import { Journal } from '../electron/lab/folder/journal.ts';
 import { readPlan } from '../electron/lab/folder/lab-files.ts';
 import { readPast } from '../electron/lab/folder/past.ts';
 import { pastMeasurements } from '../electron/lab/measurement.ts';
-import { type Plan, storedPlan } from '../electron/lab/plan/plan.ts';
+import { type Plan, storedPlan } from '../electron/lab/provisioning/plan.ts';
 import { readProfile } from '../electron/lab/profile/profile-file.ts';
 import { readScenario } from '../electron/lab/scenarios/scenario-file.ts';
 import { ConnectionBook } from '../electron/connections/connection-book.ts';

@@ -12,7 +12,7 @@ import { readSamples, type Samples } from '../lab/data/samples.ts';
 import { ownerUrl } from '../lab/lab-context.ts';
 import { readPlan } from '../lab/folder/lab-files.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
-import { inboxUrl } from '../lab/plan/member-config.ts';
+import { inboxUrl } from '../lab/provisioning/member-config.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { readMember, type LongWork } from '../connections/read-connection.ts';
 import type { ReachedMember } from '../connections/remote-comparison.ts';

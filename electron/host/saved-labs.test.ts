@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { noProject, saveProjectRecord } from '../deploy/folder/project-record.ts';
 import { lastLab, readPlan, rememberLab, savePlan } from '../lab/folder/lab-files.ts';
-import { makePlan } from '../lab/plan/plan.ts';
+import { makePlan } from '../lab/provisioning/plan.ts';
 import { deleteLab, renameLab } from './saved-labs.ts';
 
 let home = '';

@@ -8,7 +8,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { apiOf, clientOf, membersAgree, runningMembers, type LabContext } from './lab-context.ts';
 import { memberState } from '../watch/member-state.ts';
 import { foreignControl } from './processes/member-processes.ts';
-import type { Plan, PlannedMember } from './plan/plan.ts';
+import type { Plan, PlannedMember } from './provisioning/plan.ts';
 import type { ClusterWatch } from '../watch/cluster-watch.ts';
 
 const agreeLimitMs = 30_000;

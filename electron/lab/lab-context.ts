@@ -10,7 +10,7 @@ import type { Journal } from './folder/journal.ts';
 import type { LabError } from './lab-error.ts';
 import { memberState } from '../watch/member-state.ts';
 import { MemberClient } from '../watch/member-client.ts';
-import type { Plan, PlannedMember } from './plan/plan.ts';
+import type { Plan, PlannedMember } from './provisioning/plan.ts';
 import type { Programs } from './processes/programs.ts';
 import type { StateStore } from '../watch/state-store.ts';
 import type { Supervisor } from './processes/supervisor.ts';

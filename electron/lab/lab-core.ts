@@ -1,7 +1,7 @@
 import type { Result } from '../../member/base/result.ts';
 import type { StateStore } from '../watch/state-store.ts';
 import type { LabError } from './lab-error.ts';
-import type { Plan } from './plan/plan.ts';
+import type { Plan } from './provisioning/plan.ts';
 import type { RunningLab } from './running-lab.ts';
 
 /** What the parts of a lab, such as its faults and its inbox, need from it. */

@@ -3,7 +3,7 @@ import type { Result } from '../../member/base/result.ts';
 import type { LeftSubscription } from '../contract/requests.ts';
 import { clientOf } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
-import { memberOnFreePorts } from './plan/port-probe.ts';
+import { memberOnFreePorts } from './provisioning/port-probe.ts';
 import type { RunningLab } from './running-lab.ts';
 import { type HttpAnswer, type HttpCall, jsonOf } from '../watch/http-call.ts';
 import { memberState } from '../watch/member-state.ts';

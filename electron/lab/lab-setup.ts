@@ -1,7 +1,7 @@
 /** What a host provides when it creates a lab. */
 import type { Result } from '../../member/base/result.ts';
 import type { HostState } from '../contract/state.ts';
-import type { PlanOptions } from './plan/plan.ts';
+import type { PlanOptions } from './provisioning/plan.ts';
 import type { Programs } from './processes/programs.ts';
 
 export interface LabSetup {

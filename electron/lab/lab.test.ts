@@ -12,7 +12,7 @@ import { dropSubscriptions, readSubscriptions } from './data/influx-subscription
 import { savePlan } from './folder/lab-files.ts';
 import { apiOf } from './lab-context.ts';
 import { Lab } from './lab.ts';
-import type { PlanOptions } from './plan/plan.ts';
+import type { PlanOptions } from './provisioning/plan.ts';
 import { processLetter } from './processes/process-start.ts';
 import type { Programs } from './processes/programs.ts';
 import { bundled } from './testing/bundle.ts';

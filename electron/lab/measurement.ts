@@ -20,7 +20,7 @@ import { writeWhole } from './folder/lab-files.ts';
 import { savedJson } from './folder/saved-file.ts';
 import { clientOf, membersAgree, runningMembers, type LabContext } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
-import type { Plan, PlannedMember } from './plan/plan.ts';
+import type { Plan, PlannedMember } from './provisioning/plan.ts';
 import type { RunningLab } from './running-lab.ts';
 
 /** The time to detect a crash varies randomly, so several crashes are measured and the median is used. */

@@ -40,7 +40,7 @@ import { labFiles, savePlan, writeWhole } from './folder/lab-files.ts';
 import { ClusterWatch, type Noticed } from '../watch/cluster-watch.ts';
 import type { InboxDelivery } from '../watch/alert-log.ts';
 import { memberState, nameOf, updateMember } from '../watch/member-state.ts';
-import { alertRedirect, influxUrl } from './plan/member-config.ts';
+import { alertRedirect, influxUrl } from './provisioning/member-config.ts';
 import {
   foreignControl,
   memberSpec,
@@ -50,10 +50,10 @@ import {
   writeMemberFiles,
 } from './processes/member-processes.ts';
 import { readEnvironment } from './processes/member-environment.ts';
-import { planSteps, portsDetail, stepIds } from './plan/plan-steps.ts';
+import { planSteps, portsDetail, stepIds } from './provisioning/plan-steps.ts';
 import { ProcessMeter } from './processes/process-meter.ts';
-import { portsOf, removeMember, type Plan, type PlannedMember } from './plan/plan.ts';
-import { releasePorts, reservePorts } from './plan/port-book.ts';
+import { portsOf, removeMember, type Plan, type PlannedMember } from './provisioning/plan.ts';
+import { releasePorts, reservePorts } from './provisioning/port-book.ts';
 import type { Programs } from './processes/programs.ts';
 import { applyProfile } from './profile/apply-profile.ts';
 import { defineHandlers, defineTasks, readSamples } from './data/samples.ts';

@@ -11,7 +11,7 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, extname, join, normalize, sep } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
-import { portOffset } from '../../lab/plan/port-offset.ts';
+import { portOffset } from '../../lab/provisioning/port-offset.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { writeWhole } from '../../lab/folder/lab-files.ts';
 import { isOwnCall } from '../../lab/access/own-call.ts';

@@ -5,7 +5,7 @@ import type { InboxPage } from '../../contract/inbox.ts';
 import type { ImportTarget } from '../../contract/requests.ts';
 import { ownerUrl } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
-import { foreignEngineCatchesNothing, foreignEngineSends } from '../plan/plan.ts';
+import { foreignEngineCatchesNothing, foreignEngineSends } from '../provisioning/plan.ts';
 import type { LabCore } from '../lab-core.ts';
 
 export class LabInbox {

@@ -5,9 +5,9 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import { httpCall } from '../../watch/http-call.ts';
 import { writeWhole } from '../folder/lab-files.ts';
 import { failure, type LabError } from '../lab-error.ts';
-import { firstInfluxPort, portsOf, type Plan } from '../plan/plan.ts';
-import { portOffset } from '../plan/port-offset.ts';
-import { isPortFree } from '../plan/port-probe.ts';
+import { firstInfluxPort, portsOf, type Plan } from '../provisioning/plan.ts';
+import { portOffset } from '../provisioning/port-offset.ts';
+import { isPortFree } from '../provisioning/port-probe.ts';
 import type { RunningLab } from '../running-lab.ts';
 import { createDatabase, findInfluxd, influxConfigText, influxSpec, type InfluxPorts } from './influx-process.ts';
 

@@ -9,8 +9,8 @@ import { apiOf } from '../lab-context.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { labFiles } from '../folder/lab-files.ts';
-import { influxUrl } from '../plan/member-config.ts';
-import type { Plan } from '../plan/plan.ts';
+import { influxUrl } from '../provisioning/member-config.ts';
+import type { Plan } from '../provisioning/plan.ts';
 import { isSameAddress, judgeSubscriptions, type Surroundings } from './subscription-states.ts';
 import {
   createStatement,

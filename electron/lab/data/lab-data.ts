@@ -11,8 +11,8 @@ import { apiOf, clientOf, planShown, updateLab, type LabContext } from '../lab-c
 import { memberState } from '../../watch/member-state.ts';
 import { RecentData } from './recent-data.ts';
 import { failure, type LabError } from '../lab-error.ts';
-import { influxUrl } from '../plan/member-config.ts';
-import type { Plan } from '../plan/plan.ts';
+import { influxUrl } from '../provisioning/member-config.ts';
+import type { Plan } from '../provisioning/plan.ts';
 
 const titles = {
   generator: 'CPU of six hosts',

@@ -2,7 +2,7 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import { apiOf } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
-import { influxUrl } from '../plan/member-config.ts';
+import { influxUrl } from '../provisioning/member-config.ts';
 import { dropStatement, dropSubscription, subscriptionsTo } from './subscriptions.ts';
 import type { LabCore } from '../lab-core.ts';
 

@@ -6,7 +6,7 @@ import { filmLine, filmMs, type FilmEntry } from '../../contract/film.ts';
 import type { LogLine } from '../../contract/notices.ts';
 import type { HostState } from '../../contract/state.ts';
 import { textWithoutSecrets } from '../../../member/base/find-secrets.ts';
-import type { Plan } from '../plan/plan.ts';
+import type { Plan } from '../provisioning/plan.ts';
 import { labFiles } from './lab-files.ts';
 import { logLevel } from '../processes/log-level.ts';
 import { eachLine, openPart } from './read-lines.ts';

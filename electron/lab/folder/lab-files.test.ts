@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { canBeOtherUser } from '../../../member/shell/testing/other-user.ts';
 import { readControlFile } from '../../host/control/control-file.ts';
 import { labFiles, lastLab, readPlan, rememberLab, savePlan } from './lab-files.ts';
-import { makePlan } from '../plan/plan.ts';
+import { makePlan } from '../provisioning/plan.ts';
 
 let home = '';
 beforeEach(() => {

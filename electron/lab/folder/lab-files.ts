@@ -6,7 +6,7 @@ import { homedir, tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { labHomeFolder, labHomeVariable, memberUrlsFile } from '../../../member/api/lab-home.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { storedPlan, storedPlanSchema, type Plan } from '../plan/plan.ts';
+import { storedPlan, storedPlanSchema, type Plan } from '../provisioning/plan.ts';
 import { rename } from './rename.ts';
 import { newerLines, savedJson } from './saved-file.ts';
 

@@ -5,8 +5,8 @@
 import { join } from 'node:path';
 import { variableOf } from '../../../member/config/config.ts';
 import { savedText } from '../folder/saved-file.ts';
-import { lockedValues, memberDir } from '../plan/member-config.ts';
-import type { Plan, PlannedMember } from '../plan/plan.ts';
+import { lockedValues, memberDir } from '../provisioning/member-config.ts';
+import type { Plan, PlannedMember } from '../provisioning/plan.ts';
 
 export interface EnvironmentFile {
   readonly variables: Record<string, string>;

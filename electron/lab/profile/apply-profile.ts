@@ -11,8 +11,8 @@ import { labFiles, writeWhole } from '../folder/lab-files.ts';
 import { copyDefinitions } from '../../deploy/write/copy.ts';
 import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
 import { ownerUrl } from '../lab-context.ts';
-import { inboxUrl } from '../plan/member-config.ts';
-import type { Plan } from '../plan/plan.ts';
+import { inboxUrl } from '../provisioning/member-config.ts';
+import type { Plan } from '../provisioning/plan.ts';
 import type { RunningLab } from '../running-lab.ts';
 import { inboxPlaceholder, profileText, readProfile, withReplaced, type Profile } from './profile-file.ts';
 

@@ -7,7 +7,7 @@ import { parseYamlWith } from '../../../member/base/text-checks.ts';
 import { hosts, incident } from '../../contract/sample-data.ts';
 import { linkFault } from '../../contract/state.ts';
 import { handlerSchema, issueOf, taskSchema, templateSchema } from '../../deploy/server/definitions.ts';
-import { planSchema } from '../plan/plan.ts';
+import { planSchema } from '../provisioning/plan.ts';
 import { readScenario } from '../scenarios/scenario-file.ts';
 
 const { redundancy, delayPerMemberMs } = planSchema.shape;

@@ -13,7 +13,7 @@ import type { Definitions } from '../../deploy/server/definitions.ts';
 import { withoutSecrets } from '../../deploy/secrets.ts';
 import { runningMembers } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
-import { inboxUrl, memberConfig } from '../plan/member-config.ts';
+import { inboxUrl, memberConfig } from '../provisioning/member-config.ts';
 import type { RunningLab } from '../running-lab.ts';
 import { readOwnScenarios } from '../scenarios/own-scenarios.ts';
 import { readScenario } from '../scenarios/scenario-file.ts';

@@ -13,7 +13,7 @@ import { jsonOf } from '../../watch/http-call.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import type { Lab } from '../lab.ts';
-import { inboxUrl } from '../plan/member-config.ts';
+import { inboxUrl } from '../provisioning/member-config.ts';
 import type { ScenarioItem } from './scenario-file.ts';
 
 export type Done<T = unknown> = Promise<Result<T, LabError>>;

@@ -5,7 +5,7 @@ import { jsonOf } from '../../watch/http-call.ts';
 import type { MemberClient } from '../../watch/member-client.ts';
 import { stirTopic } from '../../contract/stir.ts';
 import { clientOf, membersAgree, runningMembers, type LabContext } from '../lab-context.ts';
-import { inboxUrl } from '../plan/member-config.ts';
+import { inboxUrl } from '../provisioning/member-config.ts';
 import { levels, type HostLevels } from './draw.ts';
 import { alertId, stirHandler, type Violation } from './verdict.ts';
 
