@@ -11,7 +11,7 @@ import { errorStack } from '../member/base/error-text.ts';
 import { BrowserServer } from './host/transport/browser-server.ts';
 import { filmAsked } from './host/film-file.ts';
 import { PageHost } from './host/page-host.ts';
-import { labHome, writeWhole } from './lab/folder/lab-files.ts';
+import { labHome, writeWhole } from './lab/storage/lab-files.ts';
 import { findPrograms } from './lab/processes/programs.ts';
 
 function say(text: string): void {

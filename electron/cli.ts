@@ -22,7 +22,7 @@ import { runProject } from './command/project-command.ts';
 import { runReplay } from './command/replay-command.ts';
 import { up } from './command/up.ts';
 import { helpText, isCommand, labHelp } from './command/usage.ts';
-import { labHome } from './lab/folder/lab-files.ts';
+import { labHome } from './lab/storage/lab-files.ts';
 import { findPrograms } from './lab/processes/programs.ts';
 import { openWindow } from './start/open-window.ts';
 import { readFromConsole } from './start/windows-console.ts';

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { app, dialog, powerMonitor } from 'electron';
 import { filmAsked } from './host/film-file.ts';
 import { PageHost } from './host/page-host.ts';
-import { labHome } from './lab/folder/lab-files.ts';
+import { labHome } from './lab/storage/lab-files.ts';
 import { findPrograms } from './lab/processes/programs.ts';
 import { registerAppScheme, servePage } from './window/app-scheme.ts';
 import { DesktopSettings } from './window/desktop-settings.ts';

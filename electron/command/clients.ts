@@ -9,7 +9,7 @@ import { clusterIdOf, type HostState } from '../contract/state.ts';
 import { itemName } from '../contract/alignment.ts';
 import { readSetting } from '../contract/config-command.ts';
 import { connectControl, type ControlClient } from '../host/control/control-client.ts';
-import { labFiles, lastLab, readPlan } from '../lab/folder/lab-files.ts';
+import { labFiles, lastLab, readPlan } from '../lab/storage/lab-files.ts';
 import { logLevel } from '../lab/processes/log-level.ts';
 import type { ClientCommand } from './arguments.ts';
 import { beliefs, labFacts } from './event-lines.ts';

@@ -20,7 +20,7 @@ import { ConnectionGateway } from '../host/gateways/connection-gateway.ts';
 import { supervisorOf } from '../host/control/control-client.ts';
 import { HostFailure } from '../host/host-failure.ts';
 import { serveContract } from '../host/transport/serve-contract.ts';
-import { newFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
+import { newFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { ConnectionBook } from '../connections/connection-book.ts';
 import { desktopSecrets } from '../connections/secrets/desktop-secrets.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
-import { writeWhole } from '../lab/folder/lab-files.ts';
+import { writeWhole } from '../lab/storage/lab-files.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { ConnectionBook } from '../connections/connection-book.ts';
 import { memorySecrets } from '../connections/secrets/memory-secrets.ts';

@@ -8,8 +8,8 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { lookAlikeWarnings, parseJson, withWarnings } from '../../member/base/text-checks.ts';
 import { connectionSecrets, connectionSettings } from '../contract/connections.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
-import { writeWhole } from '../lab/folder/lab-files.ts';
-import { savedText } from '../lab/folder/saved-file.ts';
+import { writeWhole } from '../lab/storage/lab-files.ts';
+import { savedText } from '../lab/storage/saved-file.ts';
 import type { SecretStore } from './secrets/secret-store.ts';
 
 const bookSchema = z.object({

@@ -7,12 +7,12 @@ import type { ClusterContents, CopyName, CopyResult } from '../contract/connecti
 import type { LabPlan } from '../contract/state.ts';
 import type { TaskDefinition } from '../deploy/server/definitions.ts';
 import { samplePlace } from '../lab/data/generator.ts';
-import { readPlan } from '../lab/folder/lab-files.ts';
+import { readPlan } from '../lab/storage/lab-files.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import { copyDefinitions, type Target } from '../deploy/write/copy.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { withoutSecrets } from '../deploy/secrets.ts';
-import type { LabFolder } from '../lab/folder/lab-folder.ts';
+import type { LabFolder } from '../lab/storage/lab-folder.ts';
 import { copyService, leftBehind, usedIn, type AlertService } from './alert-services.ts';
 import type { ClusterSetup, LongWork } from './read-connection.ts';
 import { recordCopy } from '../deploy/lab/copy-record.ts';

@@ -5,8 +5,8 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ClusterList, ClusterSummary } from '../contract/state.ts';
-import { labFiles, readPlan } from '../lab/folder/lab-files.ts';
-import type { LabFolder } from '../lab/folder/lab-folder.ts';
+import { labFiles, readPlan } from '../lab/storage/lab-files.ts';
+import type { LabFolder } from '../lab/storage/lab-folder.ts';
 import { supervisorOf } from './control/control-client.ts';
 import type { LabGateway } from './gateways/lab-gateway.ts';
 

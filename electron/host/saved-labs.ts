@@ -14,9 +14,9 @@ import {
   rememberLab,
   savePlan,
   writeWhole,
-} from '../lab/folder/lab-files.ts';
-import { isLabName } from '../lab/folder/lab-folder.ts';
-import { rename } from '../lab/folder/rename.ts';
+} from '../lab/storage/lab-files.ts';
+import { isLabName } from '../lab/storage/lab-folder.ts';
+import { rename } from '../lab/storage/rename.ts';
 import { supervisorOf } from './control/control-client.ts';
 
 export const isSavedLab = (home: string, name: string): boolean =>

@@ -5,7 +5,7 @@
 import type { Noticed } from '../watch/cluster-watch.ts';
 import type { StateStore } from '../watch/state-store.ts';
 import type { LogLine, ObservationNotice } from '../contract/notices.ts';
-import { followFilm } from '../lab/folder/film.ts';
+import { followFilm } from '../lab/storage/film.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { StreamSources } from './transport/serve-contract.ts';
 import type { Terminals } from './terminals.ts';

@@ -6,7 +6,7 @@ import { jsonOf } from '../watch/http-call.ts';
 import { memberState } from '../watch/member-state.ts';
 import { configCommand } from '../contract/config-command.ts';
 import type { AppliedConfig, ConfigCheck, MemberConfigFile } from '../contract/configuration.ts';
-import { labFiles, savePlan, writeWhole } from './folder/lab-files.ts';
+import { labFiles, savePlan, writeWhole } from './storage/lab-files.ts';
 import { readSections } from '../deploy/server/overrides.ts';
 import { clientOf, clusterSettingsIn, showPlan, type LabContext } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';

@@ -6,7 +6,7 @@ import type { Change } from '../contract/notices.ts';
 import type { Lab as LabState, LabMember, LabPlan, PlanStep } from '../contract/state.ts';
 import type { FaultBook } from './faults/fault-book.ts';
 import type { WatchdogLink } from './processes/watchdog-link.ts';
-import type { Journal } from './folder/journal.ts';
+import type { Journal } from './storage/journal.ts';
 import type { LabError } from './lab-error.ts';
 import { memberState } from '../watch/member-state.ts';
 import { MemberClient } from '../watch/member-client.ts';

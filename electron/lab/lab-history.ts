@@ -1,13 +1,13 @@
 /** What happens in a lab and what has happened: its journal, logs and observations. */
 import type { ScenarioResult } from '../contract/state.ts';
 import type { LogLine } from '../contract/notices.ts';
-import { labFiles } from './folder/lab-files.ts';
+import { labFiles } from './storage/lab-files.ts';
 import type { InboxDelivery } from '../watch/alert-log.ts';
 import type { Noticed } from '../watch/cluster-watch.ts';
 import { logLine } from './processes/log-level.ts';
 import type { KeptLine } from './processes/log-file.ts';
-import type { FilmListeners } from './folder/film.ts';
-import { type Past, readPast } from './folder/past.ts';
+import type { FilmListeners } from './storage/film.ts';
+import { type Past, readPast } from './storage/past.ts';
 import type { LabCore } from './lab-core.ts';
 
 export class LabHistory {

@@ -9,7 +9,7 @@ import { httpCall } from '../watch/http-call.ts';
 import { memberState } from '../watch/member-state.ts';
 import { hasInfluxd, startInfluxd } from '../../member/daemon/testing/influxd-process.ts';
 import { dropSubscriptions, readSubscriptions } from './data/influx-subscriptions.ts';
-import { savePlan } from './folder/lab-files.ts';
+import { savePlan } from './storage/lab-files.ts';
 import { apiOf } from './lab-context.ts';
 import { Lab } from './lab.ts';
 import type { PlanOptions } from './provisioning/plan.ts';

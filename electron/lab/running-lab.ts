@@ -17,7 +17,7 @@ import { addToCluster, formCluster } from './formation.ts';
 import { WatchdogLink } from './processes/watchdog-link.ts';
 import { DeliveryStore } from './alerts/delivery-store.ts';
 import { Inbox } from './alerts/inbox.ts';
-import { Journal } from './folder/journal.ts';
+import { Journal } from './storage/journal.ts';
 import {
   anotherMember,
   apiOf,
@@ -36,7 +36,7 @@ import {
 } from './lab-context.ts';
 import { LabData } from './data/lab-data.ts';
 import { failure, type LabError } from './lab-error.ts';
-import { labFiles, savePlan, writeWhole } from './folder/lab-files.ts';
+import { labFiles, savePlan, writeWhole } from './storage/lab-files.ts';
 import { ClusterWatch, type Noticed } from '../watch/cluster-watch.ts';
 import type { InboxDelivery } from '../watch/alert-log.ts';
 import { memberState, nameOf, updateMember } from '../watch/member-state.ts';

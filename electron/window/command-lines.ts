@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { writeWhole } from '../lab/folder/lab-files.ts';
+import { writeWhole } from '../lab/storage/lab-files.ts';
 import { isLauncher, type Launcher } from '../lab/processes/launchers.ts';
 
 /** Returns the folder for the command-line programs. It is normally on the user's PATH, except on macOS. */

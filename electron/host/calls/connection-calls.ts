@@ -7,7 +7,7 @@ import { readConnections, type ConnectionBook } from '../../connections/connecti
 import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
 import { RemoteCluster } from '../../connections/remote-cluster.ts';
 import { StateStore } from '../../watch/state-store.ts';
-import type { LabFolder } from '../../lab/folder/lab-folder.ts';
+import type { LabFolder } from '../../lab/storage/lab-folder.ts';
 import { chosenOf, contentsOf, copyIntoLab } from '../../connections/copy-to-lab.ts';
 import {
   readConnection,

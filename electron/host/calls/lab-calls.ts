@@ -2,7 +2,7 @@ import { ok } from '../../../member/base/result.ts';
 import { markCommand, withMark } from '../../contract/marks.ts';
 import { commandLine } from '../../contract/shell-word.ts';
 import type { Lab } from '../../lab/lab.ts';
-import { folderFor } from '../../lab/folder/lab-folder.ts';
+import { folderFor } from '../../lab/storage/lab-folder.ts';
 import type { PlanOptions } from '../../lab/provisioning/plan.ts';
 import { saveProfile } from '../../lab/profile/save-profile.ts';
 import type { CallGroup } from './call-group.ts';

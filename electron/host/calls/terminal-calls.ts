@@ -1,6 +1,6 @@
 import type { Lab } from '../../lab/lab.ts';
 import { shownUrl } from '../../lab/lab-context.ts';
-import { labFiles } from '../../lab/folder/lab-files.ts';
+import { labFiles } from '../../lab/storage/lab-files.ts';
 import type { CallGroup } from './call-group.ts';
 import { HostFailure } from '../host-failure.ts';
 import type { Terminals } from '../terminals.ts';

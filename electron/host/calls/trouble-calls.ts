@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { writeWhole } from '../../lab/folder/lab-files.ts';
+import { writeWhole } from '../../lab/storage/lab-files.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { readTrouble, writeReport } from '../../lab/troubleshooting/trouble.ts';
 import type { CallGroup } from './call-group.ts';

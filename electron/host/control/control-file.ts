@@ -5,8 +5,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { link, readFile, rm, writeFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { foreignFolder, labFiles } from '../../lab/folder/lab-files.ts';
-import { rename } from '../../lab/folder/rename.ts';
+import { foreignFolder, labFiles } from '../../lab/storage/lab-files.ts';
+import { rename } from '../../lab/storage/rename.ts';
 
 const controlFile = z.object({
   pid: z.number(),

@@ -7,7 +7,7 @@ import { chmodSync, mkdirSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { Answer } from '../../contract/bridge.ts';
-import { controlAddress } from '../../lab/folder/lab-files.ts';
+import { controlAddress } from '../../lab/storage/lab-files.ts';
 import { isSupervised } from './control-client.ts';
 import { claimControlFile, type ControlFile, removeControlFile } from './control-file.ts';
 import type { Host } from '../host.ts';

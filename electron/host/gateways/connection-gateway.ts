@@ -10,7 +10,7 @@ import { StateStore } from '../../watch/state-store.ts';
 import { needsConfirmation, type ConnectionSecrets, type ConnectionSettings } from '../../contract/connections.ts';
 import { requests, type ClusterCalls, type RequestInput, type RequestOutput } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
-import type { LabFolder } from '../../lab/folder/lab-folder.ts';
+import type { LabFolder } from '../../lab/storage/lab-folder.ts';
 import { changeLog } from '../../connections/change-log.ts';
 import { ReadBudget } from '../../connections/read-budget.ts';
 import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';

@@ -3,7 +3,7 @@
  * pages are connected to that process. After that process exits, the user can start the lab from this one.
  */
 import { ok, type Result } from '../../../member/base/result.ts';
-import type { LabFolder } from '../../lab/folder/lab-folder.ts';
+import type { LabFolder } from '../../lab/storage/lab-folder.ts';
 import { attach, supervisorOf } from '../control/control-client.ts';
 import type { OpenedHost } from '../open-host.ts';
 import type { WireConnection, WireServer } from '../transport/wire-server.ts';

@@ -5,7 +5,7 @@
 import type { StateStore } from '../../watch/state-store.ts';
 import type { RolloutState } from '../../contract/connections.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
-import type { LabFolder } from '../../lab/folder/lab-folder.ts';
+import type { LabFolder } from '../../lab/storage/lab-folder.ts';
 import type { Programs } from '../../lab/processes/programs.ts';
 import type { LongWork } from '../../connections/read-connection.ts';
 import type { RemoteMembers } from '../../connections/remote-comparison.ts';

@@ -13,7 +13,7 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { portOffset } from '../../lab/provisioning/port-offset.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { writeWhole } from '../../lab/folder/lab-files.ts';
+import { writeWhole } from '../../lab/storage/lab-files.ts';
 import { isOwnCall } from '../../lab/access/own-call.ts';
 import { freshSecret, isSameSecret } from '../../lab/access/secret.ts';
 import type { WireServer } from './wire-server.ts';

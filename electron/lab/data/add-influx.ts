@@ -3,7 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { httpCall } from '../../watch/http-call.ts';
-import { writeWhole } from '../folder/lab-files.ts';
+import { writeWhole } from '../storage/lab-files.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { firstInfluxPort, portsOf, type Plan } from '../provisioning/plan.ts';
 import { portOffset } from '../provisioning/port-offset.ts';

@@ -8,7 +8,7 @@ import { shellWord } from '../../contract/shell-word.ts';
 import { apiOf } from '../lab-context.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
-import { labFiles } from '../folder/lab-files.ts';
+import { labFiles } from '../storage/lab-files.ts';
 import { influxUrl } from '../provisioning/member-config.ts';
 import type { Plan } from '../provisioning/plan.ts';
 import { isSameAddress, judgeSubscriptions, type Surroundings } from './subscription-states.ts';

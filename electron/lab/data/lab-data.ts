@@ -6,7 +6,7 @@ import { hosts, type Incident, type Shape } from '../../contract/sample-data.ts'
 import { Generator, queueLimit, samplePlace, type DataTarget } from './generator.ts';
 import { createDatabase, findInfluxd, influxSpec } from './influx-process.ts';
 import { httpCall } from '../../watch/http-call.ts';
-import { savePlan } from '../folder/lab-files.ts';
+import { savePlan } from '../storage/lab-files.ts';
 import { apiOf, clientOf, planShown, updateLab, type LabContext } from '../lab-context.ts';
 import { memberState } from '../../watch/member-state.ts';
 import { RecentData } from './recent-data.ts';

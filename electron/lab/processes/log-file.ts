@@ -3,7 +3,7 @@
  * memory, and each line is forwarded as it arrives. Long lines are truncated, so that a misbehaving process can't
  * exhaust memory.
  */
-import { BoundedFile } from '../folder/bounded-file.ts';
+import { BoundedFile } from '../storage/bounded-file.ts';
 
 export interface KeptLine {
   /** The line's sequence number. Starts at 1 each time the lab starts. */

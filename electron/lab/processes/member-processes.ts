@@ -3,17 +3,17 @@ import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { savedText } from '../folder/saved-file.ts';
+import { savedText } from '../storage/saved-file.ts';
 import { childEnvironment } from './child-environment.ts';
 import { influxConfigText } from '../data/influx-process.ts';
 import { clientOf } from '../lab-context.ts';
-import { labFiles, readPlan, savePlan, writeWhole } from '../folder/lab-files.ts';
+import { labFiles, readPlan, savePlan, writeWhole } from '../storage/lab-files.ts';
 import { configToStartWith, memberDir } from '../provisioning/member-config.ts';
 import type { Plan, PlannedMember } from '../provisioning/plan.ts';
 import { launchersFor } from './launchers.ts';
 import type { Programs } from './programs.ts';
 import type { ProcessSpec } from './supervisor.ts';
-import { rename } from '../folder/rename.ts';
+import { rename } from '../storage/rename.ts';
 
 /** Writes the lab's files. If any member's configuration is invalid, nothing is written. */
 export async function writeLabFiles(plan: Plan, programs: Programs): Promise<Result<void, string>> {

@@ -7,7 +7,7 @@ import { rm } from 'node:fs/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
 import { causeFault } from '../faults/process-faults.ts';
-import { labFiles, writeWhole } from '../folder/lab-files.ts';
+import { labFiles, writeWhole } from '../storage/lab-files.ts';
 import { copyDefinitions } from '../../deploy/write/copy.ts';
 import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
 import { ownerUrl } from '../lab-context.ts';

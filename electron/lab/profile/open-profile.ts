@@ -5,8 +5,8 @@
 import { mkdir } from 'node:fs/promises';
 import { parse } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { labFiles, savePlan, writeWhole } from '../folder/lab-files.ts';
-import { newFolder, type LabFolder } from '../folder/lab-folder.ts';
+import { labFiles, savePlan, writeWhole } from '../storage/lab-files.ts';
+import { newFolder, type LabFolder } from '../storage/lab-folder.ts';
 import { inboxUrl, memberConfig, memberDir } from '../provisioning/member-config.ts';
 import { soundPlan } from '../provisioning/sound-plan.ts';
 import { keepOwnScenario } from '../scenarios/own-scenarios.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { explainConfig } from '../../../member/config/config.ts';
-import { readPlan } from '../folder/lab-files.ts';
+import { readPlan } from '../storage/lab-files.ts';
 import { readOwnScenarios } from '../scenarios/own-scenarios.ts';
 import { openProfile } from './open-profile.ts';
 import { changedOptions, withOptions } from './profile-options.ts';
