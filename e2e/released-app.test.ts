@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { settingsCalls } from '../electron/host/calls/settings-calls.ts';
-import { DeliveryStore } from '../electron/lab/alerts/delivery-store.ts';
+import { DeliveryStore } from '../electron/lab/inbox/delivery-store.ts';
 import { Journal } from '../electron/lab/storage/journal.ts';
 import { readPlan } from '../electron/lab/storage/lab-files.ts';
 import { readPast } from '../electron/lab/storage/past.ts';

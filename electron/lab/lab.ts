@@ -15,7 +15,7 @@ import type { Programs } from './processes/programs.ts';
 import { RunningLab } from './running-lab.ts';
 import { StateStore } from '../watch/state-store.ts';
 import type { LabSetup, Release } from './lab-setup.ts';
-import { LabInbox } from './alerts/lab-inbox.ts';
+import { LabInbox } from './inbox/lab-inbox.ts';
 import { LabFaults } from './faults/lab-faults.ts';
 import { LabConfig } from './lab-config.ts';
 import type { LabCore } from './lab-core.ts';

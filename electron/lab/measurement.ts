@@ -14,7 +14,7 @@ import { withTomlChange, type TomlChange } from '../../member/base/toml-text.ts'
 import { jsonOf } from '../watch/http-call.ts';
 import { memberState } from '../watch/member-state.ts';
 import { measurement, type Measurement } from '../contract/configuration.ts';
-import { sendTestAlert } from './alerts/test-alert.ts';
+import { sendTestAlert } from './test-alert.ts';
 import { applyConfig, readConfig } from './configuration.ts';
 import { writeWhole } from './storage/lab-files.ts';
 import { savedJson } from './storage/saved-file.ts';

@@ -15,8 +15,8 @@ import { FaultBook } from './faults/fault-book.ts';
 import { linksOf } from './faults/member-links.ts';
 import { addToCluster, formCluster } from './formation.ts';
 import { WatchdogLink } from './processes/watchdog-link.ts';
-import { DeliveryStore } from './alerts/delivery-store.ts';
-import { Inbox } from './alerts/inbox.ts';
+import { DeliveryStore } from './inbox/delivery-store.ts';
+import { Inbox } from './inbox/inbox.ts';
 import { Journal } from './storage/journal.ts';
 import {
   anotherMember,

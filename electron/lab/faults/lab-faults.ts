@@ -10,7 +10,7 @@ import { causeFault } from './process-faults.ts';
 import { clientOf, showFaults } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { memberState } from '../../watch/member-state.ts';
-import { sendTestAlert } from '../alerts/test-alert.ts';
+import { sendTestAlert } from '../test-alert.ts';
 import type { LabCore } from '../lab-core.ts';
 
 export class LabFaults {

@@ -4,8 +4,8 @@
  * any other.
  */
 import { randomBytes } from 'node:crypto';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { MemberClient } from '../../watch/member-client.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import type { MemberClient } from '../watch/member-client.ts';
 
 export async function sendTestAlert(
   client: MemberClient,
