@@ -34,7 +34,7 @@ import { incident, shape } from './sample-data.ts';
 import { connectionState } from './state.ts';
 import { mark } from './marks.ts';
 import { stirRun, stirSeed } from './stir.ts';
-import { backtestEstimate, backtestJob, historySample, sampleJob, scriptVersion } from '../../member/api/backtest.ts';
+import { backtestEstimate, backtestJob, backtestSample, sampleJob, scriptVersion } from '../../member/api/backtest.ts';
 import { currentScripts, exportResult, fileText, folderListing, folderPath, projectState } from './project.ts';
 
 const nothing = z.null();
@@ -436,7 +436,7 @@ export const requests = {
   /** Writes the cluster's definitions to a folder. The cluster is only read. */
   'project.export': call(z.object({ dir: folderPath, withTests: z.boolean() }), exportResult, false),
   /** Reads the data that a script would have got from InfluxDB in a short time. */
-  'backtest.sample': call(sampleJob, historySample, false),
+  'backtest.sample': call(sampleJob, backtestSample, false),
   /** Says what a backtest would read. It only asks InfluxDB for a few counts. */
   'backtest.estimate': call(backtestJob, backtestEstimate, false),
   'terminal.open': call(

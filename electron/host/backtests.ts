@@ -5,7 +5,7 @@ import type { z } from 'zod';
 import {
   backtestEstimate,
   backtestNotice,
-  historySample,
+  backtestSample,
   type BacktestJob,
   type BacktestNotice,
   type ProjectJob,
@@ -48,7 +48,7 @@ export function followBacktest(
 
 export function backtestCalls(program: string): CallGroup<'backtest'> {
   return {
-    'backtest.sample': (job) => answerOf([program], job, historySample),
+    'backtest.sample': (job) => answerOf([program], job, backtestSample),
     'backtest.estimate': (job) => answerOf([program, '--estimate'], job, backtestEstimate),
   };
 }

@@ -38,7 +38,7 @@ const handlerFigures = z.object({
   paged: z.array(z.object({ at: z.number(), id: z.string() })),
 });
 
-export const historySample = z.object({
+export const backtestSample = z.object({
   writes: z.array(z.object({ db: z.string(), rp: z.string(), lines: z.string() })),
   /** For a batch script: the answers to each query, one batch per line. */
   queries: z.array(z.string()),
@@ -91,6 +91,6 @@ export type BacktestEstimate = z.infer<typeof backtestEstimate>;
 export type ProjectJob = z.infer<typeof projectJob>;
 export type HandlerFigures = z.infer<typeof handlerFigures>;
 export type SampleJob = z.infer<typeof sampleJob>;
-export type HistorySample = z.infer<typeof historySample>;
+export type BacktestSample = z.infer<typeof backtestSample>;
 export type LevelChange = z.infer<typeof levelChange>;
 export type BacktestNotice = z.infer<typeof backtestNotice>;

@@ -10,8 +10,8 @@ import type { BacktestJob, ProjectJob, SampleJob } from '../api/backtest.ts';
 import { errorText } from '../base/error-text.ts';
 import { backtestProject } from '../daemon/project-run/backtest-project.ts';
 import { tryQueries } from '../shell/backtest/query-trial.ts';
-import { backtest, estimate, historySample } from '../shell/backtest/backtest.ts';
-import { InfluxHistory } from '../shell/backtest/influx-history.ts';
+import { backtest, estimate, backtestSample } from '../shell/backtest/backtest.ts';
+import { InfluxReader } from '../shell/backtest/influx-reader.ts';
 import { systemAuthorities } from '../shell/outgoing/authorities.ts';
 
 function print(value: unknown): void {
@@ -20,13 +20,11 @@ function print(value: unknown): void {
 
 async function main(): Promise<void> {
   const job = JSON.parse(await text(process.stdin)) as BacktestJob | SampleJob | ProjectJob;
-  const influx = new InfluxHistory(job.influx, () =>
-    systemAuthorities.addedTo({ rejectUnauthorized: !job.skipVerify }),
-  );
+  const influx = new InfluxReader(job.influx, () => systemAuthorities.addedTo({ rejectUnauthorized: !job.skipVerify }));
   try {
     if ('folder' in job) for await (const notice of backtestProject(job, influx)) print(notice);
     else if (process.argv.includes('--trial')) print(await tryQueries(job, influx));
-    else if ('tags' in job) print(await historySample(job, influx));
+    else if ('tags' in job) print(await backtestSample(job, influx));
     else if (process.argv.includes('--estimate')) print(await estimate(job, influx));
     else for await (const notice of backtest(job, influx)) print(notice);
   } finally {

@@ -3,11 +3,11 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readJsonHistory, readPackedHistory } from '../influx/history-answer.ts';
-import { HistoryColumns } from '../influx/history-columns.ts';
+import { readJsonPoints, readPackedPoints } from '../influx/select-answer.ts';
+import { PointColumns } from '../influx/point-columns.ts';
 import { formatRow } from '../influx/line-protocol/write.ts';
-import { backtest, estimate, historySample } from '../shell/backtest/backtest.ts';
-import { InfluxHistory } from '../shell/backtest/influx-history.ts';
+import { backtest, estimate, backtestSample } from '../shell/backtest/backtest.ts';
+import { InfluxReader } from '../shell/backtest/influx-reader.ts';
 import { until } from '../shell/testing/until.ts';
 import { hasInfluxd, startInfluxd } from './testing/influxd-process.ts';
 import { useMembers } from './testing/use-members.ts';
@@ -41,7 +41,7 @@ const scripts = {
 describe.skipIf(!hasInfluxd)('a backtest', () => {
   let influxd;
   let address;
-  const history = (url = address) => new InfluxHistory(url, () => ({}));
+  const history = (url = address) => new InfluxReader(url, () => ({}));
   const jobOf = (script, more = {}) => ({
     influx: address,
     skipVerify: false,
@@ -169,9 +169,9 @@ describe.skipIf(!hasInfluxd)('a backtest', () => {
     const [{ fields }] = await influx.measurements({ db: 'd', rp: 'autogen' }, ['cpu']);
     const linesOf = async (isPacked) => {
       const { body } = await influx.query('SELECT idle, procs, state, up FROM cpu GROUP BY * LIMIT 100', 'd', isPacked);
-      const columns = new HistoryColumns();
-      if (isPacked) readPackedHistory(body, columns);
-      else readJsonHistory(body.toString(), fields, columns);
+      const columns = new PointColumns();
+      if (isPacked) readPackedPoints(body, columns);
+      else readJsonPoints(body.toString(), fields, columns);
       const block = columns.take({ database: 'd', retentionPolicy: 'autogen', name: 'cpu' });
       return Array.from({ length: block.length }, (_, row) => formatRow(block, row));
     };
@@ -183,7 +183,10 @@ describe.skipIf(!hasInfluxd)('a backtest', () => {
 
   it('gives the points of one host as a sample', async () => {
     const influx = history();
-    const { writes } = await historySample(jobOf(scripts.join, { toMs: fromMs + 10_000, tags: { host: 'a' } }), influx);
+    const { writes } = await backtestSample(
+      jobOf(scripts.join, { toMs: fromMs + 10_000, tags: { host: 'a' } }),
+      influx,
+    );
     expect(writes).toEqual([
       {
         db: 'd',

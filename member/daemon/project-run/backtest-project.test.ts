@@ -1,7 +1,7 @@
 /** A project's backtest, and a plan's trial of a query, on a real InfluxDB. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { InfluxHistory } from '../../shell/backtest/influx-history.ts';
+import { InfluxReader } from '../../shell/backtest/influx-reader.ts';
 import { tryQueries } from '../../shell/backtest/query-trial.ts';
 import { projectFolder } from '../../shell/testing/project-folder.ts';
 import { hasInfluxd, startInfluxd } from '../testing/influxd-process.ts';
@@ -15,7 +15,7 @@ const select = 'SELECT max("loss") AS "v" FROM "d"."autogen"."ping"';
 
 describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twice', () => {
   let influxd;
-  let influx: InfluxHistory;
+  let influx: InfluxReader;
 
   beforeAll(async () => {
     influxd = await startInfluxd();
@@ -27,7 +27,7 @@ describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twi
       }),
     );
     await influxd.write('d', lines.flat().join('\n'));
-    influx = new InfluxHistory(influxd.url, () => ({}));
+    influx = new InfluxReader(influxd.url, () => ({}));
   }, 120_000);
 
   afterAll(async () => {

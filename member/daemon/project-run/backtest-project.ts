@@ -1,16 +1,16 @@
-/** Runs a whole project on the history in InfluxDB, and counts what each handler would have sent (backtest.md). */
+/** Runs a whole project on the data in InfluxDB, and counts what each handler would have sent (backtest.md). */
 import type { BacktestNotice, HandlerFigures, ProjectJob } from '../../api/backtest.ts';
 import { Gaps, hours } from '../../shell/backtest/backtest.ts';
-import { BatchQueries, streamPieces, streamSources } from '../../shell/backtest/history-pieces.ts';
-import type { InfluxHistory } from '../../shell/backtest/influx-history.ts';
+import { BatchQueries, streamPieces, streamSources } from '../../shell/backtest/data-pieces.ts';
+import type { InfluxReader } from '../../shell/backtest/influx-reader.ts';
 import { projectOf } from '../../shell/project/project-root.ts';
 import { runnableProject, type RunnableProject } from '../../shell/project/runnable-project.ts';
-import { backtestRefusal, inTimeOrder } from '../../tasks/backtest/history-run.ts';
+import { backtestRefusal, inTimeOrder } from '../../tasks/backtest/script-run.ts';
 import { ProjectRun, type Sent } from './project-run.ts';
 import { sendingHandlers } from './run-project-test.ts';
 
 /** @throws if the project can't run or InfluxDB fails. The notices before that remain valid. */
-export async function* backtestProject(job: ProjectJob, influx: InfluxHistory): AsyncGenerator<BacktestNotice> {
+export async function* backtestProject(job: ProjectJob, influx: InfluxReader): AsyncGenerator<BacktestNotice> {
   const project = readOnlyProject(job);
   const streams = project.tasks.filter(({ definition }) => definition.type === 'stream');
   const batches = project.tasks

@@ -1,9 +1,9 @@
-/** Runs one or two versions of a script on the history in InfluxDB (backtest.md). It only reads. */
+/** Runs one or two versions of a script on the data in InfluxDB (backtest.md). It only reads. */
 import type {
   BacktestEstimate,
   BacktestJob,
   BacktestNotice,
-  HistorySample,
+  BacktestSample,
   LevelChange,
   SampleJob,
 } from '../../api/backtest.ts';
@@ -11,11 +11,11 @@ import { localZone } from '../../base/time-zone.ts';
 import { formatBatch } from '../../influx/batch-json.ts';
 import type { Block } from '../../influx/block.ts';
 import { formatRow } from '../../influx/line-protocol/write.ts';
-import { HistoryRun } from '../../tasks/backtest/history-run.ts';
+import { ScriptRun } from '../../tasks/backtest/script-run.ts';
 import { projectOf } from '../project/project-root.ts';
 import { projectSideload, type ProjectSideload } from '../project/project-sideload.ts';
-import { BatchQueries, estimatePoints, nsOf, streamPieces, streamSources, type TimeRange } from './history-pieces.ts';
-import type { InfluxHistory } from './influx-history.ts';
+import { BatchQueries, estimatePoints, nsOf, streamPieces, streamSources, type TimeRange } from './data-pieces.ts';
+import type { InfluxReader } from './influx-reader.ts';
 
 const hourMs = 3_600_000;
 /** A shorter silence is not reported as a gap in the data. */
@@ -26,14 +26,14 @@ function sideloadOf(job: BacktestJob, version: LevelChange['version']): ProjectS
   return projectSideload(job.project && projectOf(job.project).dir, script, vars);
 }
 
-function start(job: BacktestJob, version: LevelChange['version']): HistoryRun {
+function start(job: BacktestJob, version: LevelChange['version']): ScriptRun {
   const script = { ...(job[version] ?? job.draft), sideload: sideloadOf(job, version).folders };
-  const run = HistoryRun.start(script, nsOf(job.fromMs), localZone());
+  const run = ScriptRun.start(script, nsOf(job.fromMs), localZone());
   if (run.ok) return run.value;
   throw new Error(`the ${version === 'draft' ? 'script' : 'deployed script'} can't run: ${run.error}`);
 }
 
-async function prepare(job: BacktestJob, influx: InfluxHistory) {
+async function prepare(job: BacktestJob, influx: InfluxReader) {
   const versions = (job.deployed === null ? (['draft'] as const) : (['draft', 'deployed'] as const)).map((version) => ({
     version,
     run: start(job, version),
@@ -54,7 +54,7 @@ async function prepare(job: BacktestJob, influx: InfluxHistory) {
 }
 
 /** @throws if a script can't run or InfluxDB fails. */
-export async function estimate(job: BacktestJob, influx: InfluxHistory): Promise<BacktestEstimate> {
+export async function estimate(job: BacktestJob, influx: InfluxReader): Promise<BacktestEstimate> {
   const { batches, sources, statements } = await prepare(job, influx);
   return {
     queries: statements,
@@ -64,7 +64,7 @@ export async function estimate(job: BacktestJob, influx: InfluxHistory): Promise
 }
 
 /** @throws if a script can't run or InfluxDB fails. The notices before that remain valid. */
-export async function* backtest(job: BacktestJob, influx: InfluxHistory): AsyncGenerator<BacktestNotice> {
+export async function* backtest(job: BacktestJob, influx: InfluxReader): AsyncGenerator<BacktestNotice> {
   const { versions, runs, streams, batches, sources, statements } = await prepare(job, influx);
   yield { kind: 'started', queries: statements };
   const gaps = new Gaps(job.fromMs);
@@ -113,7 +113,7 @@ function changesOf({
   run,
 }: {
   readonly version: LevelChange['version'];
-  readonly run: HistoryRun;
+  readonly run: ScriptRun;
 }): LevelChange[] {
   const changes = run.takeChanges();
   if (!changes.ok) throw new Error(`in the ${version}, ${changes.error}`);
@@ -159,7 +159,7 @@ export class Gaps {
 const sampleLimit = 3_000_000;
 
 /** The data that the draft would have got, in the form that tests and *Try* take. */
-export async function historySample(job: SampleJob, influx: InfluxHistory): Promise<HistorySample> {
+export async function backtestSample(job: SampleJob, influx: InfluxReader): Promise<BacktestSample> {
   const run = start(job, 'draft');
   let size = 0;
   const counted = (text: string): string => {
@@ -178,7 +178,7 @@ export async function historySample(job: SampleJob, influx: InfluxHistory): Prom
     return { writes: [], queries };
   }
   const both = job.deployed === null ? [run] : [run, start(job, 'deployed')];
-  const writes: HistorySample['writes'] = [];
+  const writes: BacktestSample['writes'] = [];
   for await (const { blocks } of streamPieces(influx, await streamSources(influx, both, job.tags), job)) {
     const rows = blocks.flatMap((block) =>
       Array.from({ length: block.length }, (_, row) => ({ block, row, line: counted(`${formatRow(block, row)}\n`) })),

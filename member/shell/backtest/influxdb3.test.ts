@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { answerAsInfluxdb3 } from '../testing/influxdb3.ts';
 import { backtest, estimate } from './backtest.ts';
-import { InfluxHistory } from './influx-history.ts';
+import { InfluxReader } from './influx-reader.ts';
 
 const fromMs = Date.UTC(2026, 2, 2);
 /** Only the third minute of ten has a point, so most answers are empty. */
@@ -21,12 +21,12 @@ function seriesFor(statement: string) {
   return ['a', 'b'].map((host) => ({ name: 'cpu', tags: { host }, columns: ['time', 'v'], values: [[pointAt, 99.5]] }));
 }
 
-async function historyAt(answer) {
+async function readerAt(answer) {
   const server = createServer(
     (request, response) => void text(request).then((body) => answer(request, body, response)),
   );
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const influx = new InfluxHistory(`http://127.0.0.1:${server.address().port}`, () => ({}));
+  const influx = new InfluxReader(`http://127.0.0.1:${server.address().port}`, () => ({}));
   onTestFinished(() => {
     influx.close();
     server.close();
@@ -44,7 +44,7 @@ function jobOf(script: string, rp = 'autogen') {
   return { influx: '', skipVerify: false, fromMs, toMs: fromMs + 600_000, draft, deployed: null };
 }
 
-async function pagesOf(job, influx: InfluxHistory) {
+async function pagesOf(job, influx: InfluxReader) {
   const pages: string[] = [];
   for await (const { changes = [] } of backtest(job, influx))
     pages.push(...changes.map(({ id, level }) => `${id} ${level}`));
@@ -58,19 +58,19 @@ describe.each([
   { version: '3.9.0', database: 'd/week', rp: 'week' },
   { version: '3.9.0', database: 'd', rp: 'autogen', refusesPing: true },
 ])('InfluxDB %j', ({ rp, ...server }) => {
-  const history = () => historyAt((...call) => answerAsInfluxdb3({ ...server, seriesFor }, ...call));
+  const reader = () => readerAt((...call) => answerAsInfluxdb3({ ...server, seriesFor }, ...call));
 
   test.each([stream, batch(rp)])('gives both pages of %s', async (script) => {
-    expect(await pagesOf(jobOf(script, rp), await history())).toEqual(['a CRITICAL', 'b CRITICAL']);
+    expect(await pagesOf(jobOf(script, rp), await reader())).toEqual(['a CRITICAL', 'b CRITICAL']);
   });
 
   test('gives an estimate', async () => {
-    expect((await estimate(jobOf(stream, rp), await history())).points).toBeGreaterThan(0);
+    expect((await estimate(jobOf(stream, rp), await reader())).points).toBeGreaterThan(0);
   });
 });
 
 test.each([stream, batch('autogen')])('an answer that is not understood is an error for %s', async (script) => {
-  const influx = await historyAt((request, body, response) =>
+  const influx = await readerAt((request, body, response) =>
     body.includes('SELECT')
       ? response.writeHead(200, { 'Content-Type': 'application/json' }).end('[{"host":"a","v":99.5}]')
       : answerAsInfluxdb3({ version: '3.9.0', database: 'd', seriesFor }, request, body, response),

@@ -6,15 +6,15 @@ import { nearest } from '../../config/nearest.ts';
 import { parseSelect } from '../../influx/influxql/parse.ts';
 import { isSubquery, operandsOf, type Expression } from '../../influx/influxql/tree.ts';
 import { QueryNode } from '../../pipeline/nodes/query/query.ts';
-import { HistoryRun } from '../../tasks/backtest/history-run.ts';
+import { ScriptRun } from '../../tasks/backtest/script-run.ts';
 import type { ScriptCheck } from '../../tasks/script-check.ts';
-import { BatchQueries, nsOf } from './history-pieces.ts';
-import type { InfluxHistory } from './influx-history.ts';
+import { BatchQueries, nsOf } from './data-pieces.ts';
+import type { InfluxReader } from './influx-reader.ts';
 
 const doubt = (text: string): ScriptCheck => ({ result: 'unknown', text, isWarning: true });
 
 /** Each query runs for the last times at which it was due before `toMs`. */
-export async function tryQueries({ draft, deployed, toMs }: BacktestJob, influx: InfluxHistory): Promise<ScriptCheck> {
+export async function tryQueries({ draft, deployed, toMs }: BacktestJob, influx: InfluxReader): Promise<ScriptCheck> {
   try {
     const fresh = await tried(draft, toMs, influx);
     const unknown = await unknownName(fresh.run, influx);
@@ -39,8 +39,8 @@ export async function tryQueries({ draft, deployed, toMs }: BacktestJob, influx:
   }
 }
 
-async function tried(version: ScriptVersion, toMs: number, influx: InfluxHistory) {
-  const started = HistoryRun.start(version, nsOf(toMs), localZone());
+async function tried(version: ScriptVersion, toMs: number, influx: InfluxReader) {
+  const started = ScriptRun.start(version, nsOf(toMs), localZone());
   if (!started.ok) throw new Error(started.error);
   const run = started.value;
   const nodes = run.definition.nodes.filter((node) => node instanceof QueryNode);
@@ -74,7 +74,7 @@ function lostSeries(before: ReadonlySet<string> | undefined, after: ReadonlySet<
 const mostQueries = 20;
 
 /** InfluxDB answers a query for a field that doesn't exist with nothing, and without an error. */
-async function unknownName({ definition, dbrps }: HistoryRun, influx: InfluxHistory): Promise<string | undefined> {
+async function unknownName({ definition, dbrps }: ScriptRun, influx: InfluxReader): Promise<string | undefined> {
   for (const node of definition.nodes.filter((one) => one instanceof QueryNode)) {
     const select = parseSelect(node.query);
     const [source, ...others] = select.ok ? select.value.sources : [];

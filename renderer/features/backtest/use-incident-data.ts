@@ -1,7 +1,7 @@
 /** Reads the points around one incident again, and runs both versions on them to get the values that they check. */
 import { useEffect, useState } from 'react';
 import type { Incident } from '../../../electron/contract/backtest-summary.ts';
-import type { BacktestJob, HistorySample, SampleJob, ScriptVersion } from '../../../member/api/backtest.ts';
+import type { BacktestJob, BacktestSample, SampleJob, ScriptVersion } from '../../../member/api/backtest.ts';
 import { longestWindow } from '../../../member/tasks/recordings/compare-alerts.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
@@ -10,7 +10,7 @@ import { tryScript } from '../../shared/try/try-script.ts';
 import { useStable } from '../../ui/use-stable.ts';
 
 export interface IncidentData {
-  readonly sample: HistorySample;
+  readonly sample: BacktestSample;
   readonly draft: TryChart | null;
   readonly deployed: TryChart | null;
 }
@@ -66,7 +66,7 @@ export function useIncidentData(job: BacktestJob, incident: Incident): IncidentD
 
 async function chartOf(
   { task, script, dbrps, vars }: ScriptVersion,
-  { writes, queries }: HistorySample,
+  { writes, queries }: BacktestSample,
 ): Promise<TryChart | null> {
   const { outcome } = await tryScript({
     script,

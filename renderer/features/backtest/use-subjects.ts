@@ -1,4 +1,4 @@
-/** What can be backtested, and where its history is. */
+/** What can be backtested, and where its data is. */
 import { z } from 'zod';
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';

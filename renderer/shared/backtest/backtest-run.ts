@@ -28,7 +28,7 @@ export interface BacktestChoice {
 export interface BacktestRun {
   readonly job: BacktestJob;
   readonly report: BacktestReport;
-  /** When the run began or was resumed, and where in the history. */
+  /** When the run began or was resumed, and where in the data. */
   readonly began: { readonly at: number; readonly fromMs: number };
   readonly cancel: () => void;
 }

@@ -1,5 +1,5 @@
 /**
- * Runs one script on history, with the member's engine and a clock that follows the data. Nothing is sent. Only the
+ * Runs one script on past data, with the member's engine and a clock that follows the data. Nothing is sent. Only the
  * changes of level are kept, so memory does not grow with the number of points.
  */
 import { err, ok, type Result } from '../../base/result.ts';
@@ -28,7 +28,7 @@ import type { PipelineRun } from '../../pipeline/run.ts';
 import { jsonVars } from '../json-vars.ts';
 import { testLimits } from '../script-tests/run-test.ts';
 
-export interface HistoryScript {
+export interface BacktestScript {
   readonly task: string;
   readonly script: string;
   readonly dbrps: readonly Dbrp[];
@@ -39,7 +39,7 @@ export interface HistoryScript {
 const limits = { ...testLimits, timeMs: Infinity, work: Infinity, alerts: Infinity };
 const sliceRows = 4_096;
 
-export class HistoryRun {
+export class ScriptRun {
   readonly definition: PipelineDefinition;
   readonly dbrps: readonly Dbrp[];
   /** The number of events so far, including repeats of the same level. */
@@ -51,7 +51,7 @@ export class HistoryRun {
   private changes: PreviewAlert[] = [];
 
   private constructor(
-    parts: Pick<HistoryRun, 'definition' | 'dbrps'>,
+    parts: Pick<ScriptRun, 'definition' | 'dbrps'>,
     world: PreviewWorld,
     watcher: Watcher,
     run: PipelineRun,
@@ -65,10 +65,10 @@ export class HistoryRun {
   }
 
   static start(
-    { task, script, dbrps: given, vars: json, sideload }: HistoryScript,
+    { task, script, dbrps: given, vars: json, sideload }: BacktestScript,
     startNs: bigint,
     zone: TimeZone,
-  ): Result<HistoryRun, string> {
+  ): Result<ScriptRun, string> {
     const vars = jsonVars(json as WireValue);
     if (!vars.ok) return vars;
     const defined = definePipeline(script, { vars: vars.value, wallNs: startNs, zone });
@@ -102,10 +102,10 @@ export class HistoryRun {
       dbrps,
       watch: { environmentOf, rows: () => {}, batch: () => {} },
     });
-    return run.ok ? ok(new HistoryRun({ definition, dbrps }, world, watcher, run.value)) : run;
+    return run.ok ? ok(new ScriptRun({ definition, dbrps }, world, watcher, run.value)) : run;
   }
 
-  /** Plays one piece of history. Each block is sorted by time. */
+  /** Plays one piece of data. Each block is sorted by time. */
   write(blocks: readonly Block[]): void {
     for (const { atNs, body } of inTimeOrder(blocks, this.isTimed)) {
       this.advanceTo(atNs);

@@ -1,12 +1,12 @@
 /**
- * Turns stored history back into the stream that it once was. InfluxDB answers series by series, but a task needs all
+ * Turns stored points back into the stream that they once were. InfluxDB answers series by series, but a task needs all
  * series in the order of time. Rows are collected in columns, and then sorted without comparing them.
  */
 import { byteOrder } from '../base/byte-order.ts';
 import type { Block, Field, FieldType, FieldValue } from './block.ts';
 import { TagTable } from './tag-table.ts';
 
-export class HistoryColumn {
+export class PointColumn {
   type: FieldType = 'float';
   numbers: Float64Array;
   present: Uint8Array;
@@ -26,14 +26,14 @@ export class HistoryColumn {
   }
 }
 
-/** Collects one piece of a measurement's history at a time. Its arrays are reused for the next piece. */
-export class HistoryColumns {
+/** Collects one piece of a measurement's points at a time. Its arrays are reused for the next piece. */
+export class PointColumns {
   readonly tagTable = new TagTable();
   length = 0;
   seconds = new Float64Array(0);
   nanos = new Int32Array(0);
   tagIds = new Uint32Array(0);
-  private readonly columns = new Map<string, HistoryColumn>();
+  private readonly columns = new Map<string, PointColumn>();
 
   /** InfluxDB gives an empty value for a tag that a series doesn't have. */
   seriesId(tags: Readonly<Record<string, string>>): number {
@@ -46,8 +46,8 @@ export class HistoryColumns {
     );
   }
 
-  column(name: string): HistoryColumn {
-    const column = this.columns.get(name) ?? new HistoryColumn(this.seconds.length);
+  column(name: string): PointColumn {
+    const column = this.columns.get(name) ?? new PointColumn(this.seconds.length);
     this.columns.set(name, column);
     return column;
   }
@@ -137,7 +137,7 @@ function sortedByKey(order: Int32Array, keys: Int32Array, limit: number): Int32A
   return sorted;
 }
 
-function fieldOf(name: string, { type, numbers, present, others }: HistoryColumn, order: Int32Array): readonly Field[] {
+function fieldOf(name: string, { type, numbers, present, others }: PointColumn, order: Int32Array): readonly Field[] {
   const used = present.subarray(0, order.length);
   if (!used.includes(1)) return [];
   const sorted = new Float64Array(order.length);

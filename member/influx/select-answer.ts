@@ -8,7 +8,7 @@ import { isObject } from '../base/shape.ts';
 import { decodeUtf8 } from '../base/utf8.ts';
 import { withDocumentLines } from './answer-documents.ts';
 import { nanosOf, secondsOf, type FieldType } from './block.ts';
-import type { HistoryColumn, HistoryColumns } from './history-columns.ts';
+import type { PointColumn, PointColumns } from './point-columns.ts';
 import { listOf, parseObject, tagsOf, textOf, type JsonObject } from './json-object.ts';
 
 /**
@@ -29,7 +29,7 @@ export function* seriesIn(answer: string): Generator<JsonObject> {
 }
 
 /** JSON writes 1.0 as 1, so `types` must say which fields are integers. */
-export function readJsonHistory(answer: string, types: ReadonlyMap<string, FieldType>, into: HistoryColumns): void {
+export function readJsonPoints(answer: string, types: ReadonlyMap<string, FieldType>, into: PointColumns): void {
   for (const series of seriesIn(answer)) {
     const names = listOf(series['columns']).map(textOf);
     const rows = listOf(series['values']);
@@ -49,7 +49,7 @@ export function readJsonHistory(answer: string, types: ReadonlyMap<string, Field
 }
 
 /** @throws InfluxDB's error, or a RangeError if the answer is cut off. */
-export function readPackedHistory(answer: Uint8Array, into: HistoryColumns): void {
+export function readPackedPoints(answer: Uint8Array, into: PointColumns): void {
   const reader = new PackedReader(answer, into);
   while (!reader.isAtEnd) {
     const document = reader.value();
@@ -66,9 +66,9 @@ class PackedReader {
   private at = 0;
   private readonly bytes: Uint8Array;
   private readonly view: DataView;
-  private readonly into: HistoryColumns;
+  private readonly into: PointColumns;
 
-  constructor(bytes: Uint8Array, into: HistoryColumns) {
+  constructor(bytes: Uint8Array, into: PointColumns) {
     this.bytes = bytes;
     this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     this.into = into;
@@ -158,7 +158,7 @@ class PackedReader {
   }
 
   /** Reads a value that is not a float. Returns where the next value starts. */
-  private cell(at: number, column: HistoryColumn, row: number): number {
+  private cell(at: number, column: PointColumn, row: number): number {
     this.at = at;
     const value = this.value();
     if (typeof value === 'number' || typeof value === 'bigint') column.set(row, 'int', value);

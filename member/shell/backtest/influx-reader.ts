@@ -4,18 +4,18 @@ import { Agent as HttpsAgent, type AgentOptions } from 'node:https';
 import { errorText } from '../../base/error-text.ts';
 import { isInfluxdb3, mayBeEmpty } from '../../influx/answer-documents.ts';
 import type { FieldType } from '../../influx/block.ts';
-import { seriesIn } from '../../influx/history-answer.ts';
+import { seriesIn } from '../../influx/select-answer.ts';
 import { listOf, parseObject, textOf } from '../../influx/json-object.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
-import { quoted, type StoredMeasurement } from '../../tasks/backtest/wanted-history.ts';
+import { quoted, type StoredMeasurement } from '../../tasks/backtest/stream-query.ts';
 
-export interface HistoryAnswer {
+export interface RawAnswer {
   readonly isPacked: boolean;
   readonly body: Buffer;
 }
 
 /** The answer has exceeded its limit. A query for a shorter time may work. */
-export class TooMuchHistory extends Error {}
+export class AnswerTooLarge extends Error {}
 
 const answerLimitBytes = 64 << 20;
 const silenceLimitMs = 120_000;
@@ -27,7 +27,7 @@ const fieldTypes: Readonly<Record<string, FieldType>> = {
   boolean: 'bool',
 };
 
-export class InfluxHistory {
+export class InfluxReader {
   private readonly url: URL;
   private readonly pingUrl: URL;
   private readonly agent: Agent;
@@ -103,7 +103,7 @@ export class InfluxHistory {
     }));
   }
 
-  async query(statement: string, db: string, mayPack: boolean): Promise<HistoryAnswer> {
+  async query(statement: string, db: string, mayPack: boolean): Promise<RawAnswer> {
     const isVersion3 = await this.isVersion3();
     // Every statement names its database. Up to 3.6, InfluxDB 3 refuses a `db` that differs from `DB/RP`.
     const form = new URLSearchParams(isVersion3 ? { q: statement } : { db, q: statement });
@@ -151,7 +151,7 @@ export class InfluxHistory {
         chunks.push(chunk);
         length += chunk.length;
         if (length <= answerLimitBytes) return;
-        reject(new TooMuchHistory(`one answer from InfluxDB has more than ${answerLimitBytes >> 20} MiB`));
+        reject(new AnswerTooLarge(`one answer from InfluxDB has more than ${answerLimitBytes >> 20} MiB`));
         response.destroy();
       });
       response.on('error', (error) => reject(this.unreachable(error)));

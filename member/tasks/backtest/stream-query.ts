@@ -38,7 +38,7 @@ export function sourcesIn({ nodes, dbrps }: Reader, { db, rp }: Dbrp): readonly 
  * The start of a query for what these scripts need from a measurement, up to its time range. Null if they need nothing.
  * `only` restricts it to the series with these tags.
  */
-export function historyQuery(
+export function streamQuery(
   readers: readonly Reader[],
   stored: StoredMeasurement,
   only: Readonly<Record<string, string>> = {},

@@ -1,16 +1,16 @@
-/** Reads history piece by piece: the points that stream scripts would have got, or the answers to a batch script. */
+/** Reads past data piece by piece: the points that stream scripts would have got, or the answers to a batch script. */
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import { withDocumentLines } from '../../influx/answer-documents.ts';
 import { AnswerReader } from '../../influx/answer-reader.ts';
 import type { Block } from '../../influx/block.ts';
-import { readJsonHistory, readPackedHistory, seriesIn } from '../../influx/history-answer.ts';
-import { HistoryColumns } from '../../influx/history-columns.ts';
+import { readJsonPoints, readPackedPoints, seriesIn } from '../../influx/select-answer.ts';
+import { PointColumns } from '../../influx/point-columns.ts';
 import { listOf } from '../../influx/json-object.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
 import type { QueryPlan, QueryRange } from '../../pipeline/definition.ts';
-import type { HistoryRun } from '../../tasks/backtest/history-run.ts';
-import { historyQuery, sourcesIn, type StoredMeasurement } from '../../tasks/backtest/wanted-history.ts';
-import { TooMuchHistory, type HistoryAnswer, type InfluxHistory } from './influx-history.ts';
+import type { ScriptRun } from '../../tasks/backtest/script-run.ts';
+import { streamQuery, sourcesIn, type StoredMeasurement } from '../../tasks/backtest/stream-query.ts';
+import { AnswerTooLarge, type RawAnswer, type InfluxReader } from './influx-reader.ts';
 
 export interface TimeRange {
   readonly fromMs: number;
@@ -20,7 +20,7 @@ export interface TimeRange {
 export interface StreamSource {
   readonly stored: StoredMeasurement;
   readonly query: string;
-  readonly columns: HistoryColumns;
+  readonly columns: PointColumns;
 }
 
 export const nsOf = (ms: number): bigint => BigInt(ms) * 1_000_000n;
@@ -29,8 +29,8 @@ const during = ({ fromMs, toMs }: TimeRange): string =>
   `time >= '${formatRfc3339(nsOf(fromMs))}' AND time < '${formatRfc3339(nsOf(toMs))}'`;
 
 export async function streamSources(
-  influx: InfluxHistory,
-  runs: readonly Pick<HistoryRun, 'definition' | 'dbrps'>[],
+  influx: InfluxReader,
+  runs: readonly Pick<ScriptRun, 'definition' | 'dbrps'>[],
   only?: Readonly<Record<string, string>>,
   otherTexts = '',
 ): Promise<readonly StreamSource[]> {
@@ -40,8 +40,8 @@ export async function streamSources(
   for (const place of places.values()) {
     const names = readers.flatMap((reader) => sourcesIn(reader, place)).map(({ measurement }) => measurement);
     for (const stored of names.length === 0 ? [] : await influx.measurements(place, names)) {
-      const query = historyQuery(readers, stored, only);
-      if (query !== null) sources.push({ stored, query, columns: new HistoryColumns() });
+      const query = streamQuery(readers, stored, only);
+      if (query !== null) sources.push({ stored, query, columns: new PointColumns() });
     }
   }
   return sources;
@@ -54,7 +54,7 @@ const pieceBytes = 3 << 20;
 
 /** Each piece is sized by the one before it, and is at most a day long. */
 export async function* streamPieces(
-  influx: InfluxHistory,
+  influx: InfluxReader,
   sources: readonly StreamSource[],
   range: TimeRange,
 ): AsyncGenerator<{ readonly toMs: number; readonly blocks: readonly Block[] }> {
@@ -74,7 +74,7 @@ export async function* streamPieces(
         blocks.push(blockOf(source, answer));
       }
     } catch (error) {
-      if (!(error instanceof TooMuchHistory) || lengthMs <= 1) throw error;
+      if (!(error instanceof AnswerTooLarge) || lengthMs <= 1) throw error;
       lengthMs = Math.ceil(lengthMs / 16);
       continue;
     }
@@ -88,7 +88,7 @@ const sampleCount = 6;
 
 /** Counts the points in a few pieces that are spread over the range, and extrapolates. The last piece is the newest data. */
 export async function estimatePoints(
-  influx: InfluxHistory,
+  influx: InfluxReader,
   sources: readonly StreamSource[],
   { fromMs, toMs }: TimeRange,
 ): Promise<number> {
@@ -108,9 +108,9 @@ export async function estimatePoints(
   return lengthMs === 0 ? 0 : Math.round((points * stepMs) / lengthMs);
 }
 
-function blockOf({ stored, columns }: StreamSource, { isPacked, body }: HistoryAnswer): Block {
-  if (isPacked) readPackedHistory(body, columns);
-  else readJsonHistory(body.toString(), stored.fields, columns);
+function blockOf({ stored, columns }: StreamSource, { isPacked, body }: RawAnswer): Block {
+  if (isPacked) readPackedPoints(body, columns);
+  else readJsonPoints(body.toString(), stored.fields, columns);
   return columns.take({ database: stored.db, retentionPolicy: stored.rp, name: stored.name });
 }
 
@@ -125,7 +125,7 @@ type Asked = QueryRange & { readonly query: number; readonly plan: QueryPlan };
 
 /** Runs the queries that a batch task would have run, in their order. Several of them share a request. */
 export class BatchQueries {
-  private readonly influx: InfluxHistory;
+  private readonly influx: InfluxReader;
   private readonly db: string;
   private readonly waiting: {
     readonly plan: QueryPlan;
@@ -136,8 +136,8 @@ export class BatchQueries {
 
   /** @throws if the script's queries are not valid. */
   constructor(
-    influx: InfluxHistory,
-    { definition, dbrps }: Pick<HistoryRun, 'definition' | 'dbrps'>,
+    influx: InfluxReader,
+    { definition, dbrps }: Pick<ScriptRun, 'definition' | 'dbrps'>,
     { fromMs, toMs }: TimeRange,
   ) {
     const plans = definition.planQueries({
@@ -190,7 +190,7 @@ export class BatchQueries {
   private async ask(asked: readonly Asked[]): Promise<readonly Answered[]> {
     const statements = asked.flatMap(selectIn).join(';');
     const answer = await this.influx.query(statements, this.db, false).catch((error: unknown) => {
-      if (error instanceof TooMuchHistory && asked.length > 1) return null;
+      if (error instanceof AnswerTooLarge && asked.length > 1) return null;
       throw error;
     });
     if (answer === null) {
@@ -212,7 +212,7 @@ export class BatchQueries {
   }
 }
 
-/** A backtest runs no Flux (see `HistoryRun.start`). */
+/** A backtest runs no Flux (see `ScriptRun.start`). */
 function selectIn(range: QueryRange | undefined): readonly string[] {
   return typeof range?.statement === 'string' ? [range.statement] : [];
 }
