@@ -18,7 +18,7 @@ import type {
   WireHeld,
   WireRegister,
 } from './peers/messages.ts';
-import { emptyHistory, type History } from './history/history.ts';
+import { emptyStatusLog, type History } from './history/history.ts';
 import type { Note } from './history/notes.ts';
 import type { Level, Publication } from './publication.ts';
 import { noSilences, type SilencesState } from './silences/records.ts';
@@ -474,7 +474,7 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     announced: new Map(),
     held: new Map(),
     silences: noSilences(),
-    history: emptyHistory(options),
+    history: emptyStatusLog(options),
     handlers: new Map(),
     drainingQueues: new Map(),
     changedLines: new Set(),

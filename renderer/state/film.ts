@@ -87,10 +87,10 @@ export class Film {
       ? from
       : this.firstMoment(from, to, ({ host }) => host?.lab.status === 'running');
     if (running === null) return from;
-    const { history, host } = this.worldAt(to);
+    const { statusLog, host } = this.worldAt(to);
     const firstOf = (times: readonly number[]): number | undefined =>
       times.filter((at) => at >= running).toSorted((a, b) => a - b)[0];
-    const first = firstOf(history.faults.map((fault) => fault.from)) ?? firstOf(host?.alerts.map(publishedAt) ?? []);
+    const first = firstOf(statusLog.faults.map((fault) => fault.from)) ?? firstOf(host?.alerts.map(publishedAt) ?? []);
     const early = (first ?? running) - leadMs;
     return this.isRecordedAt(early) ? Math.max(running, early) : (first ?? running);
   }

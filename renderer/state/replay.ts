@@ -84,7 +84,7 @@ export class Replay {
     const { film, live, now } = this.options;
     if (film !== undefined) return { from: film.from ?? 0, to: film.to ?? 0 };
     const to = now();
-    return { from: this.read?.from ?? Math.min(to, live.getState().history.since ?? to), to };
+    return { from: this.read?.from ?? Math.min(to, live.getState().statusLog.since ?? to), to };
   }
 
   goTo(at: number): void {

@@ -36,7 +36,7 @@ test('a page that opens late learns what happened before, and again when another
   answers[1]?.([crashed('other')]);
   answers[0]?.([crashed('first')]);
   await settle();
-  expect(feed.store.getState().history.faults.map(({ id }) => id)).toEqual(['other']);
+  expect(feed.store.getState().statusLog.faults.map(({ id }) => id)).toEqual(['other']);
 });
 
 test('a hidden page follows only starts and stops, and catches up when it is shown', () => {

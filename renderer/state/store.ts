@@ -51,7 +51,7 @@ export function feedWorld(bridge: LabBridge, now: () => number): Feed {
   }
 
   /**
-   * Loads the earlier history. If this fails, the history starts at the snapshot, and the next snapshot triggers a
+   * Loads the earlier changes. If this fails, the status log starts at the snapshot, and the next snapshot triggers a
    * retry.
    */
   async function readPast(seenSince: number): Promise<void> {

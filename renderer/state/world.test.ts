@@ -151,5 +151,5 @@ describe('when the host of a running lab ends', () => {
 test('unchanged parts keep their reference, so nothing is drawn again', () => {
   const changed = after(start, { part: 'topics', value: [] });
   expect(changed.host?.members).toBe(start.host?.members);
-  expect(changed.history.statuses).toBe(start.history.statuses);
+  expect(changed.statusLog.statuses).toBe(start.statusLog.statuses);
 });

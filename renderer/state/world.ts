@@ -1,13 +1,13 @@
 /**
  * The page's copy of the lab: the host's last state, the health of the links, the reasons for suspicions, and the
- * history. The functions here are pure. They take the old copy, a notice from the host and the time, and return the new
+ * status log. The functions here are pure. They take the old copy, a notice from the host and the time, and return the new
  * copy.
  */
 import type { HostState } from '../../electron/contract/state.ts';
 import { applyChanges } from '../../electron/contract/apply-change.ts';
 import type { ObservationNotice, PastChange, StateNotice } from '../../electron/contract/notices.ts';
 import { emptyFacts, observe, type GossipFacts } from './gossip-facts.ts';
-import { emptyHistory, recordState, withPast, type History } from './history.ts';
+import { emptyStatusLog, recordState, withPast, type StatusLog } from './status-log.ts';
 
 /** While the connection status is `lost`, the last known state stays on screen, labelled with its age. */
 export type Connection = 'connecting' | 'live' | 'lost';
@@ -31,7 +31,7 @@ export interface World {
    */
   readonly seenSince: number;
   readonly facts: GossipFacts;
-  readonly history: History;
+  readonly statusLog: StatusLog;
 }
 
 export const emptyWorld: World = {
@@ -42,7 +42,7 @@ export const emptyWorld: World = {
   seq: 0,
   seenSince: 0,
   facts: emptyFacts,
-  history: emptyHistory,
+  statusLog: emptyStatusLog,
 };
 
 /** If `gap` is true, a notice was missed. The state is then unchanged, and the caller must request a new snapshot. */
@@ -63,10 +63,10 @@ export function takeObservations(world: World, notices: readonly ObservationNoti
   return facts === world.facts ? world : { ...world, facts };
 }
 
-/** Adds earlier changes from the lab's journal to the history. They come from the `lab.past` request. */
+/** Adds earlier changes from the lab's journal to the status log. They come from the `lab.past` request. */
 export function takePast(world: World, changes: readonly PastChange[]): World {
-  const { host, history, seenSince } = world;
-  return host === null ? world : { ...world, history: withPast(history, host, changes, seenSince) };
+  const { host, statusLog, seenSince } = world;
+  return host === null ? world : { ...world, statusLog: withPast(statusLog, host, changes, seenSince) };
 }
 
 export function takeLoss(world: World, at: number): World {
@@ -95,6 +95,6 @@ function withHost(world: World, host: HostState, seq: number, at: number): World
     host,
     latest: host,
     seq,
-    history: recordState(world.history, world.host, host, at),
+    statusLog: recordState(world.statusLog, world.host, host, at),
   };
 }

@@ -17,7 +17,7 @@ export interface History {
 /** About what an open change takes in memory. Together, they may take a quarter of what the topics' states may. */
 const openBytes = 600;
 
-export function emptyHistory(limits: {
+export function emptyStatusLog(limits: {
   readonly historyBytes: number;
   readonly storePageBytes: number;
   readonly statesBytesLimit: number;

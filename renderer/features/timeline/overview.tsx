@@ -1,5 +1,5 @@
 /**
- * An overview of the last hour, below the history timeline. It shows the range that the timeline covers, and what
+ * An overview of the last hour, below the timeline of the past. It shows the range that the timeline covers, and what
  * happened before and after.
  */
 import type { ReactElement } from 'react';
@@ -21,7 +21,7 @@ const rightPx = 20;
 export function Overview({ width }: { readonly width: number }): ReactElement {
   const { replay } = useLab().feed;
   const at = useMoment((moment) => moment.at) ?? 0;
-  const faults = useWorldNow((world) => world.history.faults);
+  const faults = useWorldNow((world) => world.statusLog.faults);
   const alerts = useWorldNow((world) => world.host?.alerts);
   const present = usePresent();
   const { range, from } = useStore(rangeStore);

@@ -17,7 +17,7 @@ export function PastLanes({ width, least }: { readonly width: number; readonly l
   const { replay } = useLab().feed;
   const at = useMoment((moment) => moment.at) ?? 0;
   const host = useWorldNow((world) => world.host);
-  const history = useWorldNow((world) => world.history);
+  const statusLog = useWorldNow((world) => world.statusLog);
   const wanted = useSession((state) => state.topic);
   const present = usePresent();
   const view = useStore(rangeStore);
@@ -28,8 +28,8 @@ export function PastLanes({ width, least }: { readonly width: number; readonly l
   const frame = useMemo<TimelineFrame>(() => ({ anchor: from, pxPerMs, fromMs: 0, toMs: ms }), [from, pxPerMs, ms]);
   const topic = host === null ? null : (shownTopic(host, wanted)?.topic ?? null);
   const scene = useMemo(
-    () => (host === null ? null : timelineScene(host, history, topic, frame, present)),
-    [host, history, topic, frame, present],
+    () => (host === null ? null : timelineScene(host, statusLog, topic, frame, present)),
+    [host, statusLog, topic, frame, present],
   );
   const scrub = useScrub(width, (x) => from + (x - labelColumn) / pxPerMs);
   if (scene === null) return null;

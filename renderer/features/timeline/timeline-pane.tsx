@@ -51,7 +51,7 @@ export function TimelinePane(): ReactElement {
 
 function Drawn({ width, least }: { readonly width: number; readonly least: number }): ReactElement | null {
   const host = useWorld((world) => world.host);
-  const history = useWorld((world) => world.history);
+  const statusLog = useWorld((world) => world.statusLog);
   const wanted = useSession((state) => state.topic);
   const { ms, aheadPart } = ranges[useRange()];
   const plot = width - labelColumn;
@@ -67,8 +67,8 @@ function Drawn({ width, least }: { readonly width: number; readonly least: numbe
   const topic = host === null ? null : (shownTopic(host, wanted)?.topic ?? null);
   const lostSince = useWorld((world) => (world.connection === 'lost' ? world.connectionSince : null));
   const scene = useMemo(
-    () => (host === null ? null : timelineScene(host, history, topic, frame, now)),
-    [host, history, topic, frame, now],
+    () => (host === null ? null : timelineScene(host, statusLog, topic, frame, now)),
+    [host, statusLog, topic, frame, now],
   );
   const scrub = useScrub(width, (x) => wallNow() + (x - nowX) / pxPerMs);
   const moving = useRef<SVGGElement>(null);

@@ -55,10 +55,10 @@ function Lines({ hasRoutine }: { readonly hasRoutine: boolean }): ReactElement {
   const { film } = useLab().feed.replay;
   const at = useMoment((moment) => moment.at) ?? 0;
   const host = useWorldNow((world) => world.host);
-  const history = useWorldNow((world) => world.history);
+  const statusLog = useWorldNow((world) => world.statusLog);
   const lines = useMemo(
-    () => (film === null || host === null ? [] : journalAround({ film, host, history }, at, hasRoutine)),
-    [film, host, history, at, hasRoutine],
+    () => (film === null || host === null ? [] : journalAround({ film, host, statusLog }, at, hasRoutine)),
+    [film, host, statusLog, at, hasRoutine],
   );
   const place = lines.findIndex((line) => line.at > at);
   const before = place < 0 ? lines : lines.slice(0, place);

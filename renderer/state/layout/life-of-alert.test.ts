@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { aHandledAlert, aHost, anAlert, aStep, idOf, memberName } from '../../../electron/contract/testing/states.ts';
 import { takenOver } from '../../testing/scenes.ts';
-import { emptyHistory, type History } from '../history.ts';
+import { emptyStatusLog, type StatusLog } from '../status-log.ts';
 import { lifeOfAlert, type LifePicture } from './life-of-alert.ts';
 
 const event = 100_000;
 const [two, three] = [memberName(2), memberName(3)];
-const history: History = {
+const statusLog: StatusLog = {
   since: 0,
   statuses: {
     [memberName(1)]: [{ status: 'alive', from: 0, to: null }],
@@ -26,7 +26,7 @@ const bars = (picture: LifePicture, look: string) =>
   picture.marks.flatMap((mark) => (mark.kind === 'bar' && mark.look === look ? [mark] : []));
 
 describe('an owner took over', () => {
-  const picture = lifeOfAlert(aHost(), history, takenOver(event), 858, event + 60_000);
+  const picture = lifeOfAlert(aHost(), statusLog, takenOver(event), 858, event + 60_000);
 
   test('has a row for the data, each publisher, the owners by rank, and the inbox', () => {
     expect(picture.rows.map((row) => `${row.title}${row.sub === null ? '' : `, ${row.sub}`}`)).toEqual([
@@ -61,7 +61,7 @@ describe('an owner took over', () => {
 });
 
 test('an event that was handled at once has no cross and one tick', () => {
-  const picture = lifeOfAlert(aHost(), emptyHistory, aHandledAlert(event), 858, event + 60_000);
+  const picture = lifeOfAlert(aHost(), emptyStatusLog, aHandledAlert(event), 858, event + 60_000);
   expect([drawn(picture, 'cross'), drawn(picture, 'tick')].map((marks) => marks.length)).toEqual([0, 1]);
   expect(texts(picture)).toContain('delivered once, +38 ms');
 });
@@ -75,14 +75,14 @@ test('inline handlers have one tick per member', () => {
     deliveries: [1, 2, 3].map((number) => ({ member: idOf(number), at: event + 30, path: '/' })),
     steps: [1, 2, 3].map((number) => aStep('inline', memberName(number), event + 30)),
   });
-  const picture = lifeOfAlert(aHost(), emptyHistory, inline, 858, event + 60_000);
+  const picture = lifeOfAlert(aHost(), emptyStatusLog, inline, 858, event + 60_000);
   expect(drawn(picture, 'tick')).toHaveLength(3);
   expect(picture.rows.map((row) => row.sub)).toEqual([null, 'runs the task', 'runs the task', 'runs the task', null]);
 });
 
 test('nothing is drawn outside the picture', () => {
   for (const alert of [takenOver(event), aHandledAlert(event), anAlert({ at: event })]) {
-    const picture = lifeOfAlert(aHost(), history, alert, 600, event + 1_000);
+    const picture = lifeOfAlert(aHost(), statusLog, alert, 600, event + 1_000);
     for (const mark of picture.marks) {
       const xs = mark.kind === 'bar' ? [mark.x1, mark.x2] : 'x' in mark ? [mark.x] : [];
       for (const x of xs) expect(x).toBeGreaterThanOrEqual(100);
@@ -124,7 +124,7 @@ describe('labels cover neither each other nor a line', () => {
   for (const [name, alert] of Object.entries({ alone, lonely, takenOver: takenOver(event) }))
     for (const width of [480, 640, 858, 1_400])
       test(`${name}, ${width} px wide`, () => {
-        const { marks } = lifeOfAlert(aHost(), history, alert, width, event + 60_000);
+        const { marks } = lifeOfAlert(aHost(), statusLog, alert, width, event + 60_000);
         const boxes = marks.flatMap((mark) => {
           if (mark.kind !== 'text') return [];
           const [length, isEnd] = [mark.text.length * 6, mark.isEnd === true];
@@ -179,7 +179,7 @@ test('the label of a wait is beside the copies that were dropped meanwhile, and 
       aStep('told', three, event + 167, { rank: 1 }),
     ],
   });
-  const picture = lifeOfAlert(aHost(), emptyHistory, quick, 858, event + 60_000);
+  const picture = lifeOfAlert(aHost(), emptyStatusLog, quick, 858, event + 60_000);
   const [wait] = bars(picture, 'wait');
   const half = ((wait?.label?.length ?? 0) * 6) / 2;
   const middle = wait?.labelX ?? 0;
@@ -191,7 +191,7 @@ test('the label of a wait is beside the copies that were dropped meanwhile, and 
 test('a wait that ends early shows its delay as a limit', () => {
   const steps = [aStep('waiting', three, event + 14, { rank: 1 }), aStep('told', three, event + 40, { rank: 1 })];
   const alert = anAlert({ at: event, owners: [two, three], outcome: 'once', steps });
-  const picture = lifeOfAlert(aHost(), emptyHistory, alert, 858, event + 60_000);
+  const picture = lifeOfAlert(aHost(), emptyStatusLog, alert, 858, event + 60_000);
   expect(bars(picture, 'wait').map((bar) => bar.label)).toEqual(['waits up to 2 s']);
 });
 
@@ -201,7 +201,7 @@ test('a duplicate from another publisher does not end a wait', () => {
   const dropped = aStep('dropped', second, at + 66, { rank: 1, note: 'from kapacitor-1: the same event' });
   const picture = lifeOfAlert(
     aHost(),
-    history,
+    statusLog,
     { ...alert, steps: [...alert.steps.slice(0, 3), dropped, ...alert.steps.slice(3)] },
     858,
     at + 60_000,

@@ -6,7 +6,7 @@ import { startOf } from '../../../electron/contract/alert-times.ts';
 import type { AlertRecord, AlertStep, HostState, LevelName } from '../../../electron/contract/state.ts';
 import { hasFailed, rankOf, silentOwnersOf, waitText } from '../selectors/alerts.ts';
 import { placeLabels, type Box, type Label } from './life-labels.ts';
-import { isProcessFault, type History, type ProcessFaultSpan } from '../history.ts';
+import { isProcessFault, type StatusLog, type ProcessFaultSpan } from '../status-log.ts';
 import { plannedWaitMs } from '../../../electron/contract/alert-turns.ts';
 import { nameOf } from '../selectors/names.ts';
 import { ticksOf, timeScale, type LifeTimes, type Tick, type TimeScale } from './time-scale.ts';
@@ -72,7 +72,7 @@ const rowHeight = { data: 56, member: 60, tall: 70, inbox: 54 } as const;
 
 interface Layout {
   readonly host: HostState;
-  readonly history: History;
+  readonly statusLog: StatusLog;
   readonly alert: AlertRecord;
   readonly scale: TimeScale;
   readonly now: number;
@@ -83,14 +83,14 @@ interface Layout {
 
 export function lifeOfAlert(
   host: HostState,
-  history: History,
+  statusLog: StatusLog,
   alert: AlertRecord,
   width: number,
   now: number,
 ): LifePicture {
   const steps = alert.steps.map((step) => ({ ...step, member: nameOf(host.members, step.member) }));
   const scale = timeScale(lifeTimes({ ...alert, steps }, now), labelColumn, width - rightEdge);
-  const rows = layRows(host, history, alert, scale);
+  const rows = layRows(host, statusLog, alert, scale);
   const lines = new Map(
     rows.map(
       (row) =>
@@ -102,7 +102,7 @@ export function lifeOfAlert(
   );
   const layout: Layout = {
     host,
-    history,
+    statusLog,
     scale,
     now,
     alert: { ...alert, steps },
@@ -210,7 +210,7 @@ function lifeTimes(alert: AlertRecord, now: number): LifeTimes {
   };
 }
 
-function layRows(host: HostState, history: History, alert: AlertRecord, scale: TimeScale): readonly LifeRow[] {
+function layRows(host: HostState, statusLog: StatusLog, alert: AlertRecord, scale: TimeScale): readonly LifeRow[] {
   const names = [
     ...new Set([
       ...host.members.map((member) => member.name),
@@ -227,7 +227,7 @@ function layRows(host: HostState, history: History, alert: AlertRecord, scale: T
     return made;
   };
   const member = (name: string): LifeRow => {
-    const isTall = faultsOf(history, name, scale).length > 0;
+    const isTall = faultsOf(statusLog, name, scale).length > 0;
     const rank = rankOf(alert, name);
     // The owners are unknown if the app started recording the alert only after it was published.
     const other = alert.owners.length === 0 ? null : 'publishes only';
@@ -241,8 +241,8 @@ function layRows(host: HostState, history: History, alert: AlertRecord, scale: T
   ];
 }
 
-function faultsOf(history: History, member: string, { main }: TimeScale) {
-  return history.faults.filter(
+function faultsOf(statusLog: StatusLog, member: string, { main }: TimeScale) {
+  return statusLog.faults.filter(
     (fault): fault is ProcessFaultSpan =>
       isProcessFault(fault) &&
       fault.members.includes(member) &&
@@ -261,7 +261,7 @@ const faultWords = {
  * Draws two rows of bars for a member. The upper one shows its status as seen by the other members. The lower one shows
  * any process fault, such as a crash.
  */
-function memberBars({ history, scale, now, lineOf }: Layout, row: LifeRow): readonly LifeMark[] {
+function memberBars({ statusLog, scale, now, lineOf }: Layout, row: LifeRow): readonly LifeMark[] {
   const y = lineOf(row.key);
   const { from, to } = scale.main;
   const end = Math.min(to, now);
@@ -269,7 +269,7 @@ function memberBars({ history, scale, now, lineOf }: Layout, row: LifeRow): read
     scale.x(Math.max(a, from)),
     scale.x(Math.min(b ?? end, end)),
   ];
-  const spans = (history.statuses[row.key] ?? []).filter(
+  const spans = (statusLog.statuses[row.key] ?? []).filter(
     (span) => span.from < end && (span.to === null || span.to > from),
   );
   const marks: LifeMark[] = [];
@@ -293,7 +293,7 @@ function memberBars({ history, scale, now, lineOf }: Layout, row: LifeRow): read
       label: label !== null && x2 - x1 > label.length * 6.4 + 12 ? label : null,
     });
   }
-  for (const fault of faultsOf(history, row.key, scale)) {
+  for (const fault of faultsOf(statusLog, row.key, scale)) {
     const [x1, x2] = clip(fault.from, fault.to);
     if (x1 > scale.main.left + 4)
       marks.push({
@@ -503,14 +503,14 @@ function waitBar(layout: Layout, step: AlertStep): readonly LifeMark[] {
 
 /** Draws a dashed line ending in a cross for each owner that did not respond. */
 function silentMarks(layout: Layout): readonly LifeMark[] {
-  const { host, history, alert, scale, lineOf } = layout;
+  const { host, statusLog, alert, scale, lineOf } = layout;
   const from = toldPublication(layout);
   if (from === undefined) return [];
   const x1 = publishedX(layout).get(from.member) ?? scale.x(from.at);
   return silentOwnersOf(host, alert).flatMap(({ name }): readonly LifeMark[] => {
     const [y1, x2, y2] = [lineOf(from.member), x1 + 51, lineOf(name)];
     // The cross must not cover the text in the member's row. There are two lines of text if the member had a fault.
-    const under = faultsOf(history, name, scale).length > 0 ? 40 : 18;
+    const under = faultsOf(statusLog, name, scale).length > 0 ? 40 : 18;
     const end = y2 > y1 ? y2 - 18 : y2 + under;
     const turn = y2 > y1 ? 6 : -6;
     return [

@@ -10,13 +10,13 @@ import {
   memberName,
 } from '../../../electron/contract/testing/states.ts';
 import type { AlertRecord } from '../../../electron/contract/state.ts';
-import { emptyHistory, type History } from '../history.ts';
+import { emptyStatusLog, type StatusLog } from '../status-log.ts';
 import { axisTicks, timelineScene, type TimelineFrame } from './timeline.ts';
 
 const anchor = 100_000;
 const frame: TimelineFrame = { anchor, pxPerMs: 0.1, fromMs: -10_000, toMs: 3_000 };
-const history: History = {
-  ...emptyHistory,
+const statusLog: StatusLog = {
+  ...emptyStatusLog,
   since: 0,
   statuses: {
     [memberName(2)]: [
@@ -32,7 +32,7 @@ const history: History = {
 };
 
 test('has lanes for faults, members and the topic', () => {
-  expect(timelineScene(aHost(), history, 'cpu-alerts', frame, anchor).lanes.map((lane) => lane.title)).toEqual([
+  expect(timelineScene(aHost(), statusLog, 'cpu-alerts', frame, anchor).lanes.map((lane) => lane.title)).toEqual([
     'Faults',
     'kapacitor-1',
     'kapacitor-2',
@@ -43,7 +43,7 @@ test('has lanes for faults, members and the topic', () => {
 
 test('with many members, those with news have their own lane, owners of the topic first; the rest share one', () => {
   const host = aHost({ members: agreeingMembers(9), topics: [aTopic({ owners: [idOf(8), idOf(5)] })] });
-  const scene = timelineScene(host, history, 'cpu-alerts', frame, anchor);
+  const scene = timelineScene(host, statusLog, 'cpu-alerts', frame, anchor);
   expect(scene.lanes.map((lane) => lane.title)).toEqual([
     'Faults',
     'kapacitor-8',
@@ -62,11 +62,11 @@ test('alerts stay visible however many faults there are', () => {
     from: anchor - 5_000 + index * 100,
     to: null,
   }));
-  expect(timelineScene(aHost(), { ...history, faults }, 'cpu-alerts', frame, anchor).height).toBeLessThanOrEqual(176);
+  expect(timelineScene(aHost(), { ...statusLog, faults }, 'cpu-alerts', frame, anchor).height).toBeLessThanOrEqual(176);
 });
 
 test('overlapping faults are drawn below each other, and hidden ones are not drawn', () => {
-  const faults = timelineScene(aHost(), history, null, frame, anchor).past.flatMap((mark) =>
+  const faults = timelineScene(aHost(), statusLog, null, frame, anchor).past.flatMap((mark) =>
     mark.kind === 'span' && mark.look === 'fault' ? [mark] : [],
   );
   expect(faults.map((mark) => mark.label)).toEqual(['cut 1–3', 'crash kapacitor-2']);
@@ -85,7 +85,7 @@ test('a third fault at the same time joins the bar in the second row instead of 
     from: anchor - 3_000,
     to: anchor - 2_000,
   };
-  const scene = timelineScene(aHost(), { ...history, faults: [...history.faults, third] }, null, frame, anchor);
+  const scene = timelineScene(aHost(), { ...statusLog, faults: [...statusLog.faults, third] }, null, frame, anchor);
   const bars = scene.past.flatMap((mark) => (mark.kind === 'span' && mark.look === 'fault' ? [mark] : []));
   expect(bars.map(({ label, x1, seenTo }) => [label, x1, seenTo])).toEqual([
     ['cut 1–3', -500, 0],
@@ -95,7 +95,7 @@ test('a third fault at the same time joins the bar in the second row instead of 
 
 test('if labels of alerts are too close, the later one wins', () => {
   const alerts = [anchor - 1_000, anchor - 1_100, anchor - 6_000].map((at) => aHandledAlert(at));
-  const marks = timelineScene(aHost({ alerts }), history, 'cpu-alerts', frame, anchor).past.flatMap((mark) =>
+  const marks = timelineScene(aHost({ alerts }), statusLog, 'cpu-alerts', frame, anchor).past.flatMap((mark) =>
     mark.kind === 'alert' ? [[mark.x, mark.label]] : [],
   );
   expect(marks).toEqual([
@@ -113,7 +113,7 @@ test('an owner that delivers after another owner is labelled "delivered too"', (
       deliveries: deliverers.map((number, index) => ({ member: idOf(number), at: anchor - 3_990 + index, path: '/' })),
       steps: [aStep('took-over', memberName(3), anchor - 4_000, { rank: 1 })],
     });
-    const { past } = timelineScene(aHost({ alerts: [alert] }), history, 'cpu-alerts', frame, anchor);
+    const { past } = timelineScene(aHost({ alerts: [alert] }), statusLog, 'cpu-alerts', frame, anchor);
     return past.flatMap((mark) => (mark.kind === 'takeover' ? [mark.label] : []));
   };
   expect(labelsOf([2, 3])).toEqual(['delivered too']);
@@ -129,7 +129,7 @@ test('takeovers close together have one label, and so does a takeover just befor
       steps: [aStep('took-over', memberName(3), anchor - ago, { rank: 1 })],
     });
   const labelsOf = (alerts: readonly AlertRecord[]) => {
-    const { past, ahead } = timelineScene(aHost({ alerts: [...alerts] }), history, 'cpu-alerts', frame, anchor);
+    const { past, ahead } = timelineScene(aHost({ alerts: [...alerts] }), statusLog, 'cpu-alerts', frame, anchor);
     return [...past, ...ahead].flatMap((mark) => (mark.kind.startsWith('takeover') ? [mark.label] : []));
   };
   expect(labelsOf([takeover(400), takeover(450), takeover(4_000)])).toEqual(['took over', null, 'took over']);
@@ -147,7 +147,7 @@ test('shows deadlines right of the current time', () => {
         : view,
     ),
   }));
-  const ahead = timelineScene(aHost({ members, alerts: [held] }), history, 'cpu-alerts', frame, anchor).ahead;
+  const ahead = timelineScene(aHost({ members, alerts: [held] }), statusLog, 'cpu-alerts', frame, anchor).ahead;
   expect(ahead.flatMap((mark) => (mark.kind === 'span' ? [] : [[mark.kind, mark.label]]))).toEqual([
     ['dead-ahead', 'dead, in 2.2 s'],
     ['takeover-ahead', 'takes over, in 0.6 s'],
@@ -172,7 +172,7 @@ test("a fault's label ends before the next fault in its row", () => {
     to,
   });
   const two = {
-    ...history,
+    ...statusLog,
     faults: [fault('a', anchor - 6_000, anchor - 5_500), fault('b', anchor - 5_000, anchor - 4_500)],
   };
   const labels = timelineScene(aHost(), two, null, frame, anchor).past.flatMap((mark) =>
@@ -191,7 +191,7 @@ test('the label before a fault that has not ended does not cover an earlier faul
   });
   const labelsAfter = (ended: number) => {
     const faults = [fault('a', ended + 200, anchor - ended), fault('b', 300, null)];
-    return timelineScene(aHost(), { ...history, faults }, null, frame, anchor).past.flatMap((mark) =>
+    return timelineScene(aHost(), { ...statusLog, faults }, null, frame, anchor).past.flatMap((mark) =>
       mark.kind === 'span' && mark.look === 'fault' ? [mark.label] : [],
     );
   };
@@ -207,7 +207,7 @@ test("draws nothing before a member's first start, and hatches the time before t
       from: anchor - 5_000 + index * 500,
       to: index === statuses.length - 1 ? null : anchor - 4_500 + index * 500,
     }));
-    const recorded: History = { ...emptyHistory, since: anchor - 5_000, statuses: { [memberName(1)]: spans } };
+    const recorded: StatusLog = { ...emptyStatusLog, since: anchor - 5_000, statuses: { [memberName(1)]: spans } };
     return timelineScene(aHost(), recorded, null, frame, anchor).past.flatMap((mark) =>
       mark.kind === 'span' ? [mark.look] : [],
     );
@@ -225,7 +225,7 @@ test('a member elsewhere that does not answer is not said to be down, and someth
   });
   const alive = Object.fromEntries(rest.map((other) => [other, [{ status: 'alive' as const, from: 0, to: null }]]));
   const seen = {
-    ...emptyHistory,
+    ...emptyStatusLog,
     since: 0,
     statuses: { ...alive, [name]: [{ status: 'unknown' as const, from: 0, to: null }] },
   };
@@ -240,7 +240,7 @@ test('draws a backlog of a thousand alerts with a few marks', () => {
     const at = anchor - index / 10;
     return anAlert({ key: String(index), at, steps: [aStep('waiting', memberName(3), at, { rank: 1 })] });
   });
-  const { past, ahead } = timelineScene(aHost({ alerts }), history, 'cpu-alerts', frame, anchor + 500);
+  const { past, ahead } = timelineScene(aHost({ alerts }), statusLog, 'cpu-alerts', frame, anchor + 500);
   expect(past.length).toBeLessThan(20);
   expect(ahead).toMatchObject([{ kind: 'takeover-ahead', x: expect.closeTo(190.01) }]);
 });

@@ -6,7 +6,7 @@
 import type { AlertRecord, AlertStep, HostState } from '../../../electron/contract/state.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import { faultGroups, inRows, type FaultGroup } from '../selectors/fault-groups.ts';
-import type { History, StatusSpan } from '../history.ts';
+import type { StatusLog, StatusSpan } from '../status-log.ts';
 import { allMembers } from '../selectors/members.ts';
 import { statusWord } from '../selectors/member-words.ts';
 import { nameOf } from '../selectors/names.ts';
@@ -86,7 +86,7 @@ const farMs = 2 * 3_600_000;
 
 export function timelineScene(
   host: HostState,
-  history: History,
+  statusLog: StatusLog,
   topic: string | null,
   frame: TimelineFrame,
   now: number,
@@ -95,19 +95,19 @@ export function timelineScene(
   const [from, to] = [frame.anchor + frame.fromMs, frame.anchor + frame.toMs];
   const isSeen = (a: number, b: number): boolean => b >= from && a <= to;
   const groups = faultGroups(
-    history.faults.map((fault) => ({ ...fault, members: fault.members.map((name) => nameOf(host.members, name)) })),
+    statusLog.faults.map((fault) => ({ ...fault, members: fault.members.map((name) => nameOf(host.members, name)) })),
     host.members.map((member) => member.name),
   );
   const rows = inRows(groups.filter((fault) => (fault.to ?? Infinity) >= from));
   const waits = waitSpans(host, from, now);
-  const shown = membersWithNews(host, history, topic, { from, waits });
+  const shown = membersWithNews(host, statusLog, topic, { from, waits });
   const named = (host.marks ?? []).filter(({ at }) => isSeen(at, at));
   const lanes = layLanes(host, shown, topic, { rows: Math.max(1, rows.length), hasMarks: named.length > 0 });
   const laneY = (key: string): number => {
     const lane = lanes.find((each) => each.key === key) ?? lanes.find((each) => each.key === 'others');
     return lane === undefined ? 0 : lane.top + lane.height / 2;
   };
-  const draw: Draw = { host, history, shown, x, from, isSeen, now, frame, laneY };
+  const draw: Draw = { host, statusLog, shown, x, from, isSeen, now, frame, laneY };
   const past = [
     ...named.map(({ at, name }): TimelineMark => ({ kind: 'named', x: x(at), y: laneY('marks'), label: name })),
     ...rows.flatMap((row, index) => faultMarks(draw, row, index, rows.length)),
@@ -124,7 +124,7 @@ export function timelineScene(
     past: marks.slice(0, past.length),
     ahead: marks.slice(past.length),
     isEmpty:
-      history.faults.length === 0 &&
+      statusLog.faults.length === 0 &&
       host.alerts.length === 0 &&
       past.every((mark) => mark.kind === 'span' && (thinLooks.has(mark.look) || mark.look === 'unrecorded')),
   };
@@ -132,7 +132,7 @@ export function timelineScene(
 
 interface Draw {
   readonly host: HostState;
-  readonly history: History;
+  readonly statusLog: StatusLog;
   /** Members with their own lane. */
   readonly shown: readonly string[];
   readonly x: (at: number) => number;
@@ -149,7 +149,7 @@ const fewMembers = 4;
 /** The members that get their own lane: first the topic's owners, then any members with faults or other activity. */
 function membersWithNews(
   host: HostState,
-  history: History,
+  statusLog: StatusLog,
   topic: string | null,
   { from, waits }: { readonly from: number; readonly waits: readonly WaitSpan[] },
 ): readonly string[] {
@@ -166,8 +166,8 @@ function membersWithNews(
   const hasNews = (name: string): boolean =>
     acted.has(name) ||
     waits.some(({ member }) => member === name) ||
-    history.apart.some(({ member, to }) => member === name && (to ?? Infinity) >= from) ||
-    (history.statuses[name] ?? []).some((span) => span.status !== 'alive' && (span.to === null || span.to >= from));
+    statusLog.apart.some(({ member, to }) => member === name && (to ?? Infinity) >= from) ||
+    (statusLog.statuses[name] ?? []).some((span) => span.status !== 'alive' && (span.to === null || span.to >= from));
   const shown = names
     .filter((name) => ranks[name] !== undefined || hasNews(name))
     .toSorted((a, b) => (ranks[a] ?? names.length) - (ranks[b] ?? names.length));
@@ -255,8 +255,8 @@ function faultMarks(
 }
 
 /** Labels a member's lane with who was on its side of a split, such as `with 2` (for kapacitor-2) or `alone`. */
-function sideMarks({ history, shown, x, isSeen, frame, now, laneY }: Draw): readonly TimelineMark[] {
-  return history.apart
+function sideMarks({ statusLog, shown, x, isSeen, frame, now, laneY }: Draw): readonly TimelineMark[] {
+  return statusLog.apart
     .filter(({ member, from, to }) => shown.includes(member) && isSeen(from, to ?? Infinity))
     .map(({ member, others, from, to }): TimelineMark => {
       const words = others.length === 0 ? 'alone' : `with ${listed(others.map(numberOf))}`;
@@ -271,16 +271,16 @@ function isYetToRun(status: StatusSpan['status']): boolean {
   return status === 'unknown' || status === 'starting';
 }
 
-function memberMarks({ host, history, shown, x, isSeen, frame, laneY, from, now }: Draw): readonly TimelineMark[] {
-  // Members that are not in `shown` share one lane, which shows only the first one's history.
+function memberMarks({ host, statusLog, shown, x, isSeen, frame, laneY, from, now }: Draw): readonly TimelineMark[] {
+  // Members that are not in `shown` share one lane, which shows only the first one's status log.
   const other = host.members.find((member) => !shown.includes(member.name))?.name;
   return [...shown, ...(other === undefined ? [] : [other])].flatMap((name): TimelineMark[] => {
     const y = laneY(`member:${name}`);
     const member = host.members.find((each) => each.name === name);
-    const spans = history.statuses[name] ?? [];
-    const recorded = Math.max(history.since ?? frame.anchor, 0);
+    const spans = statusLog.statuses[name] ?? [];
+    const recorded = Math.max(statusLog.since ?? frame.anchor, 0);
     const begun = Math.min(spans[0]?.from ?? recorded, recorded);
-    // Mark the time before the history began as "unrecorded", but only if the member was already running by then.
+    // Mark the time before the status log began as "unrecorded", but only if the member was already running by then.
     const ranBefore = spans[0] !== undefined && spans[0].from <= recorded && !isYetToRun(spans[0].status);
     const marks: TimelineMark[] =
       begun > from && host.lab.status === 'running' && ranBefore

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { aHost, anAlert, aStep, aTopic, idOf, memberName } from '../../../electron/contract/testing/states.ts';
 import { alertRows, alertSentence, handledBy, hasFailed, outcomeText, silentOwnersOf } from './alerts.ts';
 import type { AlertRecord } from '../../../electron/contract/state.ts';
-import { emptyHistory } from '../history.ts';
+import { emptyStatusLog } from '../status-log.ts';
 import { lifeOfAlert } from '../layout/life-of-alert.ts';
 
 const [first, second, third] = [memberName(1), memberName(2), memberName(3)];
@@ -29,11 +29,11 @@ const takenOver = anAlert({
 
 test('an owner that did not respond stays silent, even if it learns of the event later', () => {
   expect(silentOwnersOf(host, takenOver)).toEqual([{ name: first, rank: 0 }]);
-  const history = {
-    ...emptyHistory,
+  const statusLog = {
+    ...emptyStatusLog,
     faults: [{ id: 'f', kind: 'crash' as const, members: [first], from: -3_000, to: 5_000 }],
   };
-  const sentence = alertSentence(host, history, takenOver).map((part) =>
+  const sentence = alertSentence(host, statusLog, takenOver).map((part) =>
     typeof part === 'string' ? part : part.strong,
   );
   expect(sentence.join('')).toBe(
@@ -43,7 +43,7 @@ test('an owner that did not respond stays silent, even if it learns of the event
 
 describe('lists what each member did', () => {
   test('names who reported the event and whose copy was dropped', () => {
-    const rows = alertRows(host, emptyHistory, takenOver).map(({ member, did }) => [member, did]);
+    const rows = alertRows(host, emptyStatusLog, takenOver).map(({ member, did }) => [member, did]);
     expect(rows).toEqual([
       [third, `Published the event to ${first}, ${second}`],
       [second, 'Published the event and began a 2 s wait'],
@@ -68,7 +68,7 @@ describe('lists what each member did', () => {
         aStep('failed', second, 9, { note: 'post: post, connection refused' }),
       ],
     });
-    expect(alertRows(host, emptyHistory, inline).map(({ member, outcome }) => [member, outcome])).toEqual([
+    expect(alertRows(host, emptyStatusLog, inline).map(({ member, outcome }) => [member, outcome])).toEqual([
       [first, 'delivered'],
       [second, 'queued'],
       [second, 'failed'],
@@ -93,7 +93,7 @@ test('an owner that handled the event was not silent, even if it reported late',
 });
 
 const sentenceOf = (alert: AlertRecord, state = host): string =>
-  alertSentence(state, emptyHistory, alert)
+  alertSentence(state, emptyStatusLog, alert)
     .map((part) => (typeof part === 'string' ? part : part.strong))
     .join('')
     .trim();
@@ -137,8 +137,8 @@ test('an event from old data counts from when it was published', () => {
   expect(sentenceOf(old)).toBe(
     'Delivered once, by kapacitor-1, 38 ms after it was published. The data that raised it is from 14 Mar 2024, 09:15:00.',
   );
-  expect(alertRows(host, emptyHistory, old).map(({ after }) => after)).toEqual(['0 ms', '20 ms']);
-  const picture = lifeOfAlert(host, emptyHistory, old, 858, now + 60_000);
+  expect(alertRows(host, emptyStatusLog, old).map(({ after }) => after)).toEqual(['0 ms', '20 ms']);
+  const picture = lifeOfAlert(host, emptyStatusLog, old, 858, now + 60_000);
   expect(Math.max(...picture.ticks.map(({ offsetMs }) => Math.abs(offsetMs)))).toBeLessThan(1_000);
 });
 
@@ -150,7 +150,7 @@ describe('a receiver that fails', () => {
     aStep('took-over', second, 2_010, { rank: 1, note: `after 2 s, ${first} did not get through`, unable: [first] }),
   ];
   const sentence = (alert: AlertRecord): string =>
-    alertSentence(host, emptyHistory, alert)
+    alertSentence(host, emptyStatusLog, alert)
       .map((part) => (typeof part === 'string' ? part : part.strong))
       .join('');
 
@@ -160,8 +160,8 @@ describe('a receiver that fails', () => {
       `Not delivered yet. ${first} did not get through, so ${second} took over. Handler pager has failed 48 times and will be retried. Last error: 503.`,
     );
     expect([outcomeText(alert), silentOwnersOf(host, alert)]).toEqual(['retrying', []]);
-    expect(alertRows(host, emptyHistory, alert)[1]?.did).toMatch(/^Handler pager failed 48 times in .*: 503$/);
-    const { marks } = lifeOfAlert(host, emptyHistory, alert, 900, 60_500);
+    expect(alertRows(host, emptyStatusLog, alert)[1]?.did).toMatch(/^Handler pager failed 48 times in .*: 503$/);
+    const { marks } = lifeOfAlert(host, emptyStatusLog, alert, 900, 60_500);
     expect(marks).toContainEqual(expect.objectContaining({ text: '48 failed attempts' }));
   });
 
@@ -177,7 +177,7 @@ describe('a receiver that fails', () => {
     );
     expect(handledBy(host, alert)).toEqual({ member: null, text: 'pager: after 48 failed attempts' });
     expect(
-      lifeOfAlert(host, emptyHistory, alert, 900, 60_500).marks.filter(({ kind }) => kind === 'tick'),
+      lifeOfAlert(host, emptyStatusLog, alert, 900, 60_500).marks.filter(({ kind }) => kind === 'tick'),
     ).toHaveLength(2);
   });
 
@@ -191,7 +191,7 @@ describe('a receiver that fails', () => {
       'Not delivered. Handler pager gave up after 48 failed attempts: the time for retries ran out. Last error: 503.',
     );
     expect(
-      alertRows(host, emptyHistory, alert)
+      alertRows(host, emptyStatusLog, alert)
         .slice(-2)
         .map(({ outcome }) => outcome),
     ).toEqual(['given up', 'closed']);

@@ -11,7 +11,7 @@ import {
 } from '../../../electron/contract/alert-account.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import type { AlertRecord, AlertStep, HostState } from '../../../electron/contract/state.ts';
-import { processFaultAt, statusAt, type ProcessFaultSpan, type History } from '../history.ts';
+import { processFaultAt, statusAt, type ProcessFaultSpan, type StatusLog } from '../status-log.ts';
 import { nameOf } from './names.ts';
 import type { StoryPart } from './story-parts.ts';
 import { plannedWaitMs } from '../../../electron/contract/alert-turns.ts';
@@ -76,12 +76,12 @@ export function outcomeText(alert: AlertRecord): string {
 }
 
 /** The one or two sentences above the alert's lifecycle diagram. */
-export function alertSentence(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
+export function alertSentence(host: HostState, statusLog: StatusLog, alert: AlertRecord): readonly StoryPart[] {
   const account = accountOf(host, alert);
   const retries = retrySentences(alert);
   const { fate, wait, senders } = account;
   const isCaused = fate === 'waiting' || (fate === 'delivered' && account.times === 1);
-  const silent = isCaused && wait?.for !== 'owners' ? silentOwners(host, history, alert) : [];
+  const silent = isCaused && wait?.for !== 'owners' ? silentOwners(host, statusLog, alert) : [];
   // The sentences about retries give the handler's reason in full.
   const isTold = retries !== '' && (fate === 'failed' || fate === 'partial' || wait?.for === 'receiver');
   const head =
@@ -111,7 +111,7 @@ function deliveredSentence({ alert, senders, times }: AlertAccount): readonly St
   return [...head, `${after}.${old}${times > 1 ? doubled : ''}`];
 }
 
-function silentOwners(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
+function silentOwners(host: HostState, statusLog: StatusLog, alert: AlertRecord): readonly StoryPart[] {
   const { takenOverBy, fate } = accountOf(host, alert);
   if (takenOverBy === null && fate !== 'waiting') return [];
   const first = silentOwnersOf(host, alert)[0];
@@ -124,7 +124,7 @@ function silentOwners(host: HostState, history: History, alert: AlertRecord): re
   if (first === undefined) return [];
   const rank = first.rank === 0 ? 'The first owner' : 'An earlier owner';
   const start = startOf(alert);
-  const fault = processFaultAt(history, first.name, start);
+  const fault = processFaultAt(statusLog, first.name, start);
   const why = fault === null ? '' : `: you ${faultVerb[fault.kind]} it ${earlier(start - fault.from)}`;
   return [`${rank}, `, { strong: first.name }, `, did not respond${why}.`];
 }
@@ -180,7 +180,7 @@ export interface AlertRow {
 }
 
 /** The table *What each member did*: all steps in chronological order, and the owners that did not respond. */
-export function alertRows(host: HostState, history: History, alert: AlertRecord): readonly AlertRow[] {
+export function alertRows(host: HostState, statusLog: StatusLog, alert: AlertRecord): readonly AlertRow[] {
   const rows = mergedSteps(alert.steps).map(({ step, waits }, index) => ({
     at: step.at,
     row: stepRow(host, alert, step, waits, index),
@@ -193,7 +193,7 @@ export function alertRows(host: HostState, history: History, alert: AlertRecord)
     .reduce((latest, step) => Math.max(latest, step.at), first);
   const silent = silentOwnersOf(host, alert).map(({ name, rank }) => ({
     at: askedAt,
-    row: silentRow(history, alert, name, rank, askedAt),
+    row: silentRow(statusLog, alert, name, rank, askedAt),
   }));
   return [...rows, ...silent].toSorted((a, b) => a.at - b.at).map(({ row }) => row);
 }
@@ -353,9 +353,9 @@ function droppedText(note: string): string {
   return `Dropped ${copy}${reason === '' ? ' as a duplicate' : `: ${reason}`}`;
 }
 
-function silentRow(history: History, alert: AlertRecord, name: string, rank: number, at: number): AlertRow {
-  const fault = processFaultAt(history, name, at) ?? processFaultAt(history, name, startOf(alert));
-  const status = statusAt(history, name, at)?.status ?? null;
+function silentRow(statusLog: StatusLog, alert: AlertRecord, name: string, rank: number, at: number): AlertRow {
+  const fault = processFaultAt(statusLog, name, at) ?? processFaultAt(statusLog, name, startOf(alert));
+  const status = statusAt(statusLog, name, at)?.status ?? null;
   const row = {
     key: `silent-${name}`,
     after: afterText(at - startOf(alert)),
@@ -371,12 +371,12 @@ function silentRow(history: History, alert: AlertRecord, name: string, rank: num
  * The plain text for the *Copy as text* action: the alert's summary sentence, its deliveries, and the table of what
  * each member did.
  */
-export function alertAsText(host: HostState, history: History, alert: AlertRecord): string {
-  const sentence = alertSentence(host, history, alert)
+export function alertAsText(host: HostState, statusLog: StatusLog, alert: AlertRecord): string {
+  const sentence = alertSentence(host, statusLog, alert)
     .map((part) => (typeof part === 'string' ? part : part.strong))
     .join('')
     .trim();
-  const rows = alertRows(host, history, alert).map((row) => [row.after, row.member, row.role, row.did, row.outcome]);
+  const rows = alertRows(host, statusLog, alert).map((row) => [row.after, row.member, row.role, row.did, row.outcome]);
   const table = [['After', 'Member', 'Role', 'Action', 'Outcome'], ...rows];
   const widths = [0, 1, 2, 3].map((column) => Math.max(...table.map((row) => (row[column] ?? '').length)) + 2);
   const lines = table.map((row) =>

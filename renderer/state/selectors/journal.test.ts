@@ -37,9 +37,9 @@ test('tells a crash in few lines: faults, what members noticed, and what arrived
       seen(8_900, 3, { kind: 'owner-took-over', event: 'cpu:web-03', level: 'CRITICAL' }),
   );
   const crash = { id: 'f', kind: 'crash' as const, members: [memberName(2)], from: 2_000, to: 10_000 };
-  const history = { since: 0, statuses: {}, faults: [crash] };
+  const statusLog = { since: 0, statuses: {}, faults: [crash] };
   const told = (hasRoutine: boolean) =>
-    journalAround({ film, host, history }, 5_000, hasRoutine).map(({ at, text }) => `${at} ${text}`);
+    journalAround({ film, host, statusLog }, 5_000, hasRoutine).map(({ at, text }) => `${at} ${text}`);
   expect(told(false)).toEqual([
     '2000 Crash kapacitor-2',
     '3000 No reply from kapacitor-2; asks 3 to probe it',
@@ -62,7 +62,7 @@ test('tells of retries, a handover and giving up', () => {
       seen(2_000, 3, { ...about, kind: 'owner-took-over', unable: [idOf(1)] }) +
       seen(3_000, 3, { ...about, kind: 'delivery-dropped', reason: 'expired' }),
   );
-  const lines = journalAround({ film, host, history: { since: 0, statuses: {}, faults: [] } }, 2_000, false);
+  const lines = journalAround({ film, host, statusLog: { since: 0, statuses: {}, faults: [] } }, 2_000, false);
   expect(lines.slice(0, 3).map(({ text }) => text)).toEqual([
     'Handler pager failed on CRITICAL web-03 and retries in 2 s: 503',
     'Takes over CRITICAL web-03, because 1 did not get through',

@@ -6,7 +6,7 @@ import type { ObservationNotice } from '../../../electron/contract/notices.ts';
 import type { ActiveFault, HostState, LabMember } from '../../../electron/contract/state.ts';
 import { countUntil, type Film } from '../film.ts';
 import { faultGroups } from './fault-groups.ts';
-import type { History } from '../history.ts';
+import type { StatusLog } from '../status-log.ts';
 import { nameOf } from './names.ts';
 import { readNumber, readText, readTexts } from '../observation-fields.ts';
 import { shortEvent } from './topics.ts';
@@ -148,7 +148,7 @@ export interface JournalSources {
   readonly film: Film;
   /** The latest state, which contains all alerts. */
   readonly host: HostState;
-  readonly history: History;
+  readonly statusLog: StatusLog;
 }
 
 const linesBefore = 60;
@@ -199,9 +199,9 @@ function isNear(at: number): (line: JournalLine, index: number, all: readonly Jo
   };
 }
 
-function faultLines({ history, host }: JournalSources): readonly JournalLine[] {
+function faultLines({ statusLog, host }: JournalSources): readonly JournalLine[] {
   const names = host.members.map((member) => member.name);
-  return faultGroups(history.faults, names).flatMap(({ key, kind, from, to, words }): JournalLine[] => {
+  return faultGroups(statusLog.faults, names).flatMap(({ key, kind, from, to, words }): JournalLine[] => {
     const begun: JournalLine = {
       key: `fault ${key}`,
       at: from,

@@ -12,7 +12,7 @@ import {
   aView,
   memberName,
 } from '../../../electron/contract/testing/states.ts';
-import { emptyHistory, recordState } from '../history.ts';
+import { emptyStatusLog, recordState } from '../status-log.ts';
 import { timelineScene } from '../layout/timeline.ts';
 import { emptyWorld, takeStateNotice } from '../world.ts';
 import { alertAsText } from './alerts.ts';
@@ -82,17 +82,17 @@ describe('2 is isolated, later 3 crashes, later 1', () => {
       [now - 35_000, withoutThree],
       [now - 6_000, withoutOne],
     ] as const;
-    const history = states.reduce(
+    const statusLog = states.reduce(
       (known, [at, host], index) => recordState(known, states[index - 1]?.[1] ?? null, host, at),
-      emptyHistory,
+      emptyStatusLog,
     );
-    expect(history.statuses[one]).toEqual([
+    expect(statusLog.statuses[one]).toEqual([
       { status: 'alive', from: 0, to: now - 6_000 },
       { status: 'dead', from: now - 6_000, to: null },
     ]);
     const { past } = timelineScene(
       withoutOne,
-      history,
+      statusLog,
       null,
       { anchor: now, pxPerMs: 1, fromMs: -70_000, toMs: 0 },
       now,
@@ -221,7 +221,7 @@ describe('an alert is not delivered', () => {
   test("a remote cluster's waiting events and deliveries are not given as exact numbers", () => {
     const alerts = ['a', 'b'].map((key) => ({ ...retried, key, isRemote: true }));
     expect(storyText(story(aHost({ alerts })))).toMatch(/^At least 2 events have not got through/);
-    expect(alertAsText(aHost({ alerts }), emptyHistory, alerts[0])).toContain('deliveries unknown');
+    expect(alertAsText(aHost({ alerts }), emptyStatusLog, alerts[0])).toContain('deliveries unknown');
   });
 
   test('the map shows the fault of the inbox, the backlog and the retries', () => {

@@ -29,14 +29,14 @@ export function LifePicture({ alert }: { readonly alert: AlertRecord }): ReactEl
 
 function Drawn({ alert, width }: { readonly alert: AlertRecord; readonly width: number }): ReactElement | null {
   const host = useWorld((world) => world.host);
-  const history = useWorld((world) => world.history);
+  const statusLog = useWorld((world) => world.statusLog);
   const tick = useNow(alert.outcome === 'pending' ? 100 : 1000);
   // Only a pending alert is redrawn as time passes.
-  const end = Math.max(startOf(alert) + 60_000, history.since ?? 0, ...alert.steps.map(lastTimeOf));
+  const end = Math.max(startOf(alert) + 60_000, statusLog.since ?? 0, ...alert.steps.map(lastTimeOf));
   const now = alert.outcome === 'pending' ? tick : end;
   const picture = useMemo(
-    () => (host === null ? null : lifeOfAlert(host, history, alert, width, now)),
-    [host, history, alert, width, now],
+    () => (host === null ? null : lifeOfAlert(host, statusLog, alert, width, now)),
+    [host, statusLog, alert, width, now],
   );
   if (picture === null) return null;
   return (

@@ -23,11 +23,11 @@ import { LifePicture } from './life-picture.tsx';
 import { classes } from '../../../ui/class-names.ts';
 
 export function Trace({ alert }: { readonly alert: AlertRecord }): ReactElement {
-  const [host, history] = [useHost((state) => state), useWorld((world) => world.history)];
+  const [host, statusLog] = [useHost((state) => state), useWorld((world) => world.statusLog)];
   return (
     <section aria-label="Trace" className="shrink-0 border-b border-line-1">
       <p role="status" aria-label="What happened to this alert" className="px-4 py-3 text-md">
-        <Sentence parts={alertSentence(host, history, alert)} />
+        <Sentence parts={alertSentence(host, statusLog, alert)} />
         {alert.inline && (
           <Chip tone="suspect" className="ml-2">
             inline handler, one per member
@@ -35,17 +35,17 @@ export function Trace({ alert }: { readonly alert: AlertRecord }): ReactElement 
         )}
       </p>
       <LifePicture alert={alert} />
-      <DidTable rows={alertRows(host, history, alert)} />
+      <DidTable rows={alertRows(host, statusLog, alert)} />
     </section>
   );
 }
 
 export function TraceActions({ alert }: { readonly alert: AlertRecord }): ReactElement {
-  const [host, history] = [useHost((state) => state), useWorld((world) => world.history)];
+  const [host, statusLog] = [useHost((state) => state), useWorld((world) => world.statusLog)];
   return (
     <>
       {host.connection === null && <ShowMoment alert={alert} />}
-      <CopyAsText text={() => alertAsText(host, history, alert)} />
+      <CopyAsText text={() => alertAsText(host, statusLog, alert)} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 /**
  * Records how each member's status changed over time, and when each fault was active, for the timeline and the alert
- * diagrams. The page builds this history from the states that it receives. Anything from before the page was opened
+ * diagrams. The page builds this status log from the states that it receives. Anything from before the page was opened
  * comes from the lab's journal. What has been recorded never changes: a span begins when the page learns of it.
  */
 import { applyChange } from '../../electron/contract/apply-change.ts';
@@ -29,7 +29,7 @@ export interface ApartSpan {
 /** A fault in a member's process, not on one of its links. */
 export type ProcessFaultSpan = FaultSpan & { readonly kind: 'crash' | 'freeze' | 'stop' };
 
-export interface History {
+export interface StatusLog {
   /** When recording began. Null until the page has received its first state from the host. */
   readonly since: number | null;
   /** Each member's status spans, oldest first, keyed by member name. */
@@ -38,11 +38,11 @@ export interface History {
   readonly apart: readonly ApartSpan[];
 }
 
-export const emptyHistory: History = { since: null, statuses: {}, faults: [], apart: [] };
+export const emptyStatusLog: StatusLog = { since: null, statuses: {}, faults: [], apart: [] };
 
-export function recordState(history: History, before: HostState | null, host: HostState, at: number): History {
+export function recordState(statusLog: StatusLog, before: HostState | null, host: HostState, at: number): StatusLog {
   const isSameLab = before === null || before.lab.plan.dir === host.lab.plan.dir;
-  const base = isSameLab ? history : emptyHistory;
+  const base = isSameLab ? statusLog : emptyStatusLog;
   return {
     since: base.since ?? at,
     statuses: before?.members === host.members && isSameLab ? base.statuses : recordStatuses(base, host, at),
@@ -51,14 +51,14 @@ export function recordState(history: History, before: HostState | null, host: Ho
   };
 }
 
-function recordStatuses(history: History, host: HostState, at: number): History['statuses'] {
+function recordStatuses(statusLog: StatusLog, host: HostState, at: number): StatusLog['statuses'] {
   const statuses: Record<string, readonly StatusSpan[]> = {};
   const names = new Set(host.members.map((member) => member.name));
-  for (const [name, spans] of Object.entries(history.statuses))
+  for (const [name, spans] of Object.entries(statusLog.statuses))
     if (!names.has(name)) statuses[name] = closed(spans, at);
   for (const member of host.members) {
     const facts = memberFacts(host, member);
-    statuses[member.name] = withStatus(history.statuses[member.name] ?? [], facts.status, facts.since, at);
+    statuses[member.name] = withStatus(statusLog.statuses[member.name] ?? [], facts.status, facts.since, at);
   }
   return statuses;
 }
@@ -80,7 +80,7 @@ function closed(spans: readonly StatusSpan[], at: number): readonly StatusSpan[]
 }
 
 /** If one side of a split is larger than all the others, its members don't count as apart. */
-function recordApart({ apart: known, since }: History, host: HostState, at: number): readonly ApartSpan[] {
+function recordApart({ apart: known, since }: StatusLog, host: HostState, at: number): readonly ApartSpan[] {
   // A page that opens during a split has drawn nothing yet that it would have to take back.
   const from = since === null ? (splitSince(host) ?? at) : at;
   const { sides } = clusterSides(host);
@@ -97,23 +97,28 @@ function recordApart({ apart: known, since }: History, host: HostState, at: numb
   return [...kept, ...current.filter((now) => !known.some((span) => goesOn(span, now)))].slice(-spanLimit);
 }
 
-/** Builds a history from past changes, processing them exactly like live ones. */
-function replayed(host: HostState, changes: readonly PastChange[]): History {
+/** Builds a status log from past changes, processing them exactly like live ones. */
+function replayed(host: HostState, changes: readonly PastChange[]): StatusLog {
   let state: HostState = { ...host, members: [], faults: [] };
-  let history = emptyHistory;
+  let statusLog = emptyStatusLog;
   for (const { at, change } of changes) {
     const next = applyChange(state, change);
-    history = recordState(history, state, next, at);
+    statusLog = recordState(statusLog, state, next, at);
     state = next;
   }
-  return history;
+  return statusLog;
 }
 
 /**
- * Extends the live history backwards with `changes` from the lab's journal. `seenSince` is when the page received a
- * full state. The journal is used before that time, and the live history after it.
+ * Extends the live status log backwards with `changes` from the lab's journal. `seenSince` is when the page received a
+ * full state. The journal is used before that time, and the live status log after it.
  */
-export function withPast(live: History, host: HostState, changes: readonly PastChange[], seenSince: number): History {
+export function withPast(
+  live: StatusLog,
+  host: HostState,
+  changes: readonly PastChange[],
+  seenSince: number,
+): StatusLog {
   const past = replayed(
     host,
     changes.filter(({ at }) => at < seenSince),
@@ -157,8 +162,8 @@ function joined(before: readonly StatusSpan[], live: readonly StatusSpan[], seen
 }
 
 /** The fault affecting a member's process at the given time. */
-export function processFaultAt(history: History, member: string, at: number): ProcessFaultSpan | null {
-  const found = history.faults.findLast(
+export function processFaultAt(statusLog: StatusLog, member: string, at: number): ProcessFaultSpan | null {
+  const found = statusLog.faults.findLast(
     (fault): fault is ProcessFaultSpan =>
       isProcessFault(fault) &&
       fault.members.includes(member) &&
@@ -173,6 +178,6 @@ export function isProcessFault(fault: FaultSpan): fault is ProcessFaultSpan {
 }
 
 /** A member's status at the given time; null if nothing was recorded. */
-export function statusAt(history: History, member: string, at: number): StatusSpan | null {
-  return history.statuses[member]?.findLast((span) => span.from <= at && (span.to === null || span.to > at)) ?? null;
+export function statusAt(statusLog: StatusLog, member: string, at: number): StatusSpan | null {
+  return statusLog.statuses[member]?.findLast((span) => span.from <= at && (span.to === null || span.to > at)) ?? null;
 }
