@@ -45,8 +45,8 @@ export function labStreams(lab: Lab, terminals: Terminals): Omit<StreamSources, 
   return {
     ...clusterStreams(
       lab.store,
-      (listener) => lab.history.followObservations(listener),
-      (member, listener) => lab.history.followLog(member, listener),
+      (listener) => lab.activity.followObservations(listener),
+      (member, listener) => lab.activity.followLog(member, listener),
     ),
     project: (_nothing, listener) => lab.project.follow(listener),
     backtest: (job, listener) =>
@@ -55,7 +55,7 @@ export function labStreams(lab: Lab, terminals: Terminals): Omit<StreamSources, 
     film: (_nothing, listener) => {
       const batch = new Batch<string>((texts) => listener(texts.join('')));
       return batch.endedWith(
-        followFilm({ plan: lab.plan, listeners: lab.history.listeners }, (text) => batch.add(text)),
+        followFilm({ plan: lab.plan, listeners: lab.activity.listeners }, (text) => batch.add(text)),
       );
     },
   };

@@ -203,7 +203,7 @@ describe('a lab with fake members', () => {
     await lab.start();
     expect(outcomes()).toEqual(before);
     expect(lab.store.state.lab.deliveries).toBe(before.reduce((sum, [, , sent]) => sum + sent.length, 0));
-    const faults = (await lab.history.past()).changes.flatMap(({ change }) =>
+    const faults = (await lab.activity.past()).changes.flatMap(({ change }) =>
       change.part === 'faults' ? change.value : [],
     );
     expect(faults).toMatchObject([{ kind: 'crash', members: [owners[0]] }]);
@@ -212,7 +212,7 @@ describe('a lab with fake members', () => {
   test('link faults reach the member that sends, survive its restart, and are healed together', async () => {
     await lab.start();
     const lines: string[] = [];
-    lab.history.followLog('kapacitor-1', ({ text }) => lines.push(text));
+    lab.activity.followLog('kapacitor-1', ({ text }) => lines.push(text));
     const cut = { ...healthyLink, cut: true };
     const both = [
       { from: 'kapacitor-1', to: 'kapacitor-2' },
@@ -237,7 +237,7 @@ describe('a lab with fake members', () => {
   test('once prepared for an import, a lab keeps alerts inside the lab, even after a restart or a change of ports', async () => {
     await lab.start();
     const lines: string[] = [];
-    lab.history.followLog('kapacitor-2', ({ text }) => lines.push(text));
+    lab.activity.followLog('kapacitor-2', ({ text }) => lines.push(text));
     await lab.faults.stopMember('kapacitor-1');
     expect(await lab.inbox.prepareImport('http://h:9092')).toMatchObject({
       ok: false,
@@ -387,7 +387,7 @@ describe('a lab with fake members', () => {
   test('the inbox switch applies to running members and survives a restart', async () => {
     await lab.start();
     const lines: string[] = [];
-    lab.history.followLog('kapacitor-2', ({ text }) => lines.push(text));
+    lab.activity.followLog('kapacitor-2', ({ text }) => lines.push(text));
     const config = () => readFileSync(join(dir, 'kapacitor-2', 'kapacitor.conf'), 'utf8');
     expect([lab.plan.redirectsOutsideAlerts, config().includes('redirect-only-outside = true')]).toEqual([true, true]);
     expect(await lab.inbox.redirectOutsideAlerts(false)).toEqual({ ok: true, value: undefined });

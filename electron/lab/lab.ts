@@ -19,7 +19,7 @@ import { LabInbox } from './inbox/lab-inbox.ts';
 import { LabFaults } from './faults/lab-faults.ts';
 import { LabConfig } from './lab-config.ts';
 import type { LabCore } from './lab-core.ts';
-import { LabHistory } from './lab-history.ts';
+import { LabActivity } from './lab-activity.ts';
 import { LabMembers } from './lab-members.ts';
 import { LabStir } from './stir/lab-stir.ts';
 import { LabProject } from '../deploy/folder/lab-project.ts';
@@ -34,7 +34,7 @@ export class Lab implements LabCore {
   readonly stir = new LabStir(this);
   readonly config = new LabConfig(this);
   readonly inbox = new LabInbox(this);
-  readonly history = new LabHistory(this);
+  readonly activity = new LabActivity(this);
   readonly project: LabProject;
   private readonly setup: LabSetup;
   private options: PlanOptions;
@@ -147,7 +147,7 @@ export class Lab implements LabCore {
     if (!release.ok) return release;
     this.release = release.value;
     if (this.setup.home !== null) await rememberLab(this.setup.home, this.current.dir);
-    this.store.change(...restoring(await this.history.past(), this.store.state));
+    this.store.change(...restoring(await this.activity.past(), this.store.state));
     let result = await this.startOnce();
     // Another program may grab a port between checking and binding it. If so, retry with a plan that avoids that port.
     for (let again = 0; again < portRetries && !result.ok && result.error.code === 'port-taken'; again++)
@@ -164,10 +164,10 @@ export class Lab implements LabCore {
       plan: this.current,
       store: this.store,
       programs: this.programs,
-      onNoticed: (noticed) => this.history.noticed(noticed),
-      onDelivery: (delivery) => this.history.delivered(delivery),
-      onLog: (name, line) => this.history.logged(name, line),
-      onJournal: (line) => this.history.journaled(line),
+      onNoticed: (noticed) => this.activity.noticed(noticed),
+      onDelivery: (delivery) => this.activity.delivered(delivery),
+      onLog: (name, line) => this.activity.logged(name, line),
+      onJournal: (line) => this.activity.journaled(line),
     });
     this.run = running;
     if (await running.bringUp()) return ok(undefined);

@@ -24,7 +24,7 @@ export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
       valueOf(await lab.replan(options, freshPorts ?? false));
       return null;
     },
-    'lab.past': async () => [...(await lab.history.past()).changes],
+    'lab.past': async () => [...(await lab.activity.past()).changes],
     'lab.start': async () => {
       // No need to await: a startup error is reported in the state, along with the step that failed.
       void lab.start();

@@ -249,7 +249,7 @@ export class ScenarioPlayer {
     this.playing = null;
     this.show();
     const { machine, startedAt } = playing;
-    this.lab.history.scenarioEnded(machine.scenario.name, {
+    this.lab.activity.scenarioEnded(machine.scenario.name, {
       at: Date.now(),
       ...scenarioEnd(machine),
       tookMs: Date.now() - startedAt,

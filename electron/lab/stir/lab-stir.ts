@@ -104,8 +104,8 @@ class Stirring {
     const timer = setInterval(() => this.workload.write(levels, startedAt, Date.now()), pointEveryMs);
     const undos = [
       () => clearInterval(timer),
-      this.lab.history.followObservations((noticed) => this.noticed.push(...noticed.filter(isJudged))),
-      this.lab.history.followDeliveries((delivery) => {
+      this.lab.activity.followObservations((noticed) => this.noticed.push(...noticed.filter(isJudged))),
+      this.lab.activity.followDeliveries((delivery) => {
         const member = delivery.member === null ? null : nameOf(this.context)(delivery.member);
         if (delivery.topic === stirTopic) this.deliveries.push({ ...delivery, member });
       }),

@@ -47,7 +47,7 @@ export async function readTrouble(lab: Lab): Promise<TroubleFacts> {
 
 /** Errors that members logged, commands that failed, and processes that exited or restarted. */
 async function lastEvents(lab: Lab): Promise<Event[]> {
-  const { changes } = await lab.history.past();
+  const { changes } = await lab.activity.past();
   const states = new Map<string, string>();
   const exits: Event[] = [];
   for (const { at, change } of changes) {
@@ -76,7 +76,7 @@ async function lastEvents(lab: Lab): Promise<Event[]> {
 
 function logLines(lab: Lab): readonly { readonly at: number; readonly member: string; readonly text: string }[] {
   return [...lab.plan.members.map(({ name }) => name), 'influxd'].flatMap((member) =>
-    lab.history.recentLog(member).map(({ at, text }) => ({ at, member, text })),
+    lab.activity.recentLog(member).map(({ at, text }) => ({ at, member, text })),
   );
 }
 

@@ -10,7 +10,7 @@ import type { FilmListeners } from './storage/film.ts';
 import { type Past, readPast } from './storage/past.ts';
 import type { LabCore } from './lab-core.ts';
 
-export class LabHistory {
+export class LabActivity {
   private readonly lab: LabCore;
   readonly listeners: FilmListeners = { journal: new Set(), log: new Set() };
   private readonly noticeListeners = new Set<(noticed: readonly Noticed[]) => void>();
@@ -20,7 +20,7 @@ export class LabHistory {
     this.lab = lab;
   }
 
-  /** Reads the history of this lab's earlier runs from the journal. */
+  /** Reads what happened in this lab's earlier runs from the journal. */
   past(): Promise<Past> {
     return readPast(labFiles.journal(this.lab.plan.dir));
   }
