@@ -1,6 +1,6 @@
 /**
- * A lab's history as text, with one JSON value per line: first a complete state, then the changes to it, along with the
- * members' observations and log lines. The lab's journal, the `film` stream and saved history files (`.kapfilm`) all
+ * A film is a lab's past as text, with one JSON value per line: first a complete state, then the changes to it, along with the
+ * members' observations and log lines. The lab's journal, the `film` stream and saved films all
  * use this format.
  */
 import { z } from 'zod';
@@ -21,7 +21,7 @@ const sharedMoment = z.object({
   ]),
 });
 
-/** The first line of a saved history file (`.kapfilm`). */
+/** The first line of a saved film (`.kapfilm`). */
 export const filmTitle = z.object({
   kind: z.literal('film'),
   format: z.literal(formatVersions.film),
@@ -37,13 +37,13 @@ export type FilmEntry = { readonly at: number } & (
   | { readonly kind: 'change'; readonly change: Difference }
   | { readonly kind: 'observation'; readonly member: string; readonly observation: Readonly<Record<string, unknown>> }
   | { readonly kind: 'log'; readonly line: LogLine }
-  /** Start of the recorded history. The history is resent after a reconnect. */
+  /** Start of the film. The film is resent after a reconnect. */
   | { readonly kind: 'past' }
-  /** End of the recorded history. Everything after this is live. */
+  /** End of the film. Everything after this is live. */
   | { readonly kind: 'now' }
 );
 
-/** How far back the lab's recorded history goes. */
+/** How far back the lab's film goes. */
 export const filmMs = 3_600_000;
 
 export function filmLine(entry: FilmEntry | FilmTitle): string {

@@ -1,6 +1,6 @@
 /**
- * A mark is a point in time that the user has named. Marks appear on the timeline and are included in saved history
- * files (`.kapfilm`).
+ * A mark is a point in time that the user has named. Marks appear on the timeline and are included in saved
+ * films.
  */
 import { z } from 'zod';
 import { shellWord } from './shell-word.ts';

@@ -105,8 +105,8 @@ export const streams = {
   log: { parameter: z.string(), notice: z.array(logLine) },
   observations: { parameter: z.null(), notice: z.array(observationNotice) },
   /**
-   * Streams the last hour of the lab's history and then live changes, in the text format defined in film.ts. On the
-   * app-wide connection (`windowLink`), it instead streams the history file (`.kapfilm`) that the user opened. An empty
+   * Streams the lab's last hour and then live changes, in the text format defined in film.ts. On the
+   * app-wide connection (`windowLink`), it instead streams the saved film that the user opened. An empty
    * string marks the end of that file.
    */
   film: { parameter: z.null(), notice: z.string() },

@@ -366,7 +366,7 @@ export const hostState = z.object({
   commands: z.array(commandLine),
   /**
    * Points in time that the user has named. Missing for remote connections, for labs that have not started, and in
-   * history files (`.kapfilm`) saved by older versions.
+   * films saved by older versions.
    */
   marks: z.array(mark).exactOptional(),
   /** The stir that is running, or the last one until the user closes it. */
@@ -389,7 +389,7 @@ export const clusterList = z.object({
   /** The cluster that a page shows initially. */
   first: z.string(),
   clusters: z.array(clusterSummary),
-  /** The saved history file (`.kapfilm`) that the user has opened with the app. Null if there is none. */
+  /** The saved film that the user has opened with the app. Null if there is none. */
   film: z.string().nullable(),
 });
 

@@ -39,7 +39,7 @@ export interface PageHostOptions {
   /** Where connection secrets are stored. Defaults to the desktop's secret service, or to memory if there is none. */
   readonly secrets?: SecretStore;
   readonly onTrouble: (message: string) => void;
-  /** A saved history file (`.kapfilm`) to show immediately. */
+  /** A saved film to show immediately. */
   readonly film?: string | null;
 }
 
@@ -107,7 +107,7 @@ export class PageHost implements WireServer {
     return this.wire.connect(send, hangUp);
   }
 
-  /** Sets the saved history file (`.kapfilm`) that pages are given when they ask for one. */
+  /** Sets the saved film that pages are given when they ask for one. */
   showFilm(file: string): void {
     this.film = file;
   }

@@ -470,7 +470,7 @@ const causes = {
   'membership-change': 'the membership changed within one delay',
 } as const;
 
-/** Converts an observation to a step in the alert's history. Returns null for observations that are not shown there. */
+/** Converts an observation to a step in the alert's record. Returns null for observations that are not shown there. */
 function stepOf(observation: EventObservation, nameOf: (id: string) => string): AlertStep | null {
   const step = (did: AlertStep['did'], note: string, rank: number | null = null): AlertStep => ({
     at: observation.at,

@@ -13,7 +13,7 @@ import { dockLimits, session, setPane, useSession, type DockTab } from '../share
 import { dockTabsFor } from './places.tsx';
 
 /**
- * The dock's minimum height while the timeline shows history. It leaves room for the overview of the last hour below
+ * The dock's minimum height while the timeline shows the past. It leaves room for the overview of the last hour below
  * the timeline.
  */
 const pastPx = 300;
@@ -140,7 +140,7 @@ function DockTabs({ isOpen, active }: { readonly isOpen: boolean; readonly activ
             )}
           >
             <Icon of={icon} size={14} className="text-ink-3" />
-            {/* Logs and the history view have more tools, so a narrow dock hides tab names, the active one last. */}
+            {/* Logs and playback have more tools, so a narrow dock hides tab names, the active one last. */}
             <span
               className={classes(
                 isPast && isOpen && (isOn ? '@max-[800px]:sr-only' : '@max-[1080px]:sr-only'),

@@ -19,7 +19,7 @@ test('a film opens in a read-only tab, at the moment that was shared with it', a
   expect(Number(slider().getAttribute('aria-valuenow'))).toBe(moment.at);
   expect(screen.getByRole('link', { name: /^kapacitor-2, suspect/ })).toBeTruthy();
   const before = asked().length;
-  // A saved history file (`.kapfilm`) has no live view to return to, and no lab to query.
+  // A saved film has no live view to return to, and no lab to query.
   await user.keyboard('{Escape}{Control>}{Shift>}h{/Shift}{/Control}');
   expect(screen.queryByRole('button', { name: 'Return to live' })).toBeNull();
   slider().focus();

@@ -8,16 +8,16 @@ import { clearNotes } from '../ui/toasts.tsx';
 import { Dock } from './dock.tsx';
 import { bodyOf, screensFor, viewTabsOf, withUsableViews } from './places.tsx';
 import { classes } from '../ui/class-names.ts';
-import { ReturnToLive } from '../shared/history/past-actions.tsx';
+import { ReturnToLive } from '../shared/playback/past-actions.tsx';
 import { ScreenHeader, ViewsContext } from '../shared/screen/screen-header.tsx';
 import { useHost, useIsLab, useIsPast, useLab, useLacks } from '../shared/app/lab-context.tsx';
 
 /**
- * The screens that can show history. The rest get their data from the members, which report only their current state.
+ * The screens that can show the past. The rest get their data from the members, which report only their current state.
  */
 const withPast: readonly Screen[] = ['topology', 'alerts', 'settings'];
 
-/** A coloured border around everything that shows history. */
+/** A coloured border around everything that shows the past. */
 const pastFrame =
   'relative after:pointer-events-none after:absolute after:inset-0 after:z-30 after:border-2 after:border-focus';
 
@@ -30,7 +30,7 @@ export function LabFrame(): ReactElement {
   const isPast = useIsPast();
   const isLab = useIsLab();
   const isShown = !isPast || withPast.includes(shown);
-  // While history is shown, leave out the lab-only screens, because they can show only live data.
+  // While the past is shown, leave out the lab-only screens, because they can show only live data.
   const places = screensFor(isLab && !(isPast && isShown));
   // If the previously open screen is not available for this cluster, fall back to the first screen.
   const place = places.find(({ id }) => id === shown) ?? places[0];

@@ -4,7 +4,7 @@ import type { Place } from '../../electron/contract/app-link.ts';
 import type { Desktop } from '../../electron/contract/desktop.ts';
 import type { ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import { goTo, isScreen, openAlert, select } from '../shared/app/session.ts';
-import { showMoment } from '../shared/history/show-moment.ts';
+import { showMoment } from '../shared/playback/show-moment.ts';
 import { showNote } from '../ui/toasts.tsx';
 
 /**
@@ -44,7 +44,7 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
 
 /**
  * The tab to open for a link. If the linked lab is not on this computer (a colleague's, say), looks for an open tab
- * that plays its saved history file (`.kapfilm`). Null if there is none.
+ * that plays its saved film. Null if there is none.
  */
 function tabFor(tabs: ClusterTabs, cluster: string): string | null {
   const { list, tabs: open } = tabs.store.getState();

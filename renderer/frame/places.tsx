@@ -77,9 +77,9 @@ export interface ScreenView {
   readonly name: string;
   readonly body: ReactElement;
   readonly only?: ClusterKind;
-  /** True if the view is left out while history is shown. */
+  /** True if the view is left out while the past is shown. */
   readonly isLive?: boolean;
-  /** True if the view is left out for InfluxData's Kapacitor, except while history is shown. */
+  /** True if the view is left out for InfluxData's Kapacitor, except while the past is shown. */
   readonly needsOurs?: boolean;
   /** True for a source of *Try* that needs the whole screen. It has no tab. */
   readonly isPartOfTry?: boolean;

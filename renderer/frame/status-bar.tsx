@@ -22,7 +22,7 @@ import {
   useWorldNow,
   useWorldParts,
 } from '../shared/app/lab-context.tsx';
-import { usePresent } from '../shared/history/use-present.ts';
+import { usePresent } from '../shared/playback/use-present.ts';
 import { openDock, useSession } from '../shared/app/session.ts';
 import { classes } from '../ui/class-names.ts';
 
@@ -58,7 +58,7 @@ export function StatusBar({ isLabOpen }: { readonly isLabOpen: boolean }): React
   );
 }
 
-/** The status bar in history view. It includes the live status, because the cluster keeps running. */
+/** The status bar during playback. It includes the live status, because the cluster keeps running. */
 function PastFacts(): ReactElement {
   const at = useMoment((moment) => moment.at) ?? 0;
   const { replay } = useLab().feed;

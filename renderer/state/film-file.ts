@@ -1,4 +1,4 @@
-/** Saves a lab's history as one compressed file that can be opened without the lab, and reads such files. */
+/** Saves a lab's film as one compressed file that can be opened without the lab, and reads such files. */
 import { filmLine, filmTitle, type FilmTitle } from '../../electron/contract/film.ts';
 import { hostState } from '../../electron/contract/state.ts';
 import { newerFile } from '../../member/base/format-version.ts';
@@ -22,7 +22,7 @@ export interface OpenedFilm {
 }
 
 /**
- * What to leave out of a saved history file (`.kapfilm`) if it would be too large. The entries are tried in order until
+ * What to leave out of a saved film if it would be too large. The entries are tried in order until
  * the file fits. The first entry leaves out nothing.
  */
 const savings: readonly (readonly [without: string | null, line: RegExp | null])[] = [
@@ -31,7 +31,7 @@ const savings: readonly (readonly [without: string | null, line: RegExp | null])
   ['probes and log lines', /"kind":"probe-(?:started|acked)"|^\{"at":\d+,"kind":"log"/],
 ];
 
-/** Builds the compressed history file (`.kapfilm`). `text` is everything that the `film` stream has sent. */
+/** Builds the compressed file (`.kapfilm`). `text` is everything that the `film` stream has sent. */
 export async function savedFilm(
   title: FilmTitle,
   text: string,
@@ -68,7 +68,7 @@ export async function openFilm(file: Blob): Promise<Result<OpenedFilm, string>> 
   return unpacked.end();
 }
 
-/** Reads the text of a saved history file (`.kapfilm`) in chunks of any length, and stops at the first real problem. */
+/** Reads the text of a saved film in chunks of any length, and stops at the first real problem. */
 export class FilmReader {
   private readonly film = new Film();
   /** The line that has not ended yet. */
@@ -95,7 +95,7 @@ export class FilmReader {
     return this.problem === null;
   }
 
-  /** Validates the recorded history, because the file is untrusted. */
+  /** Validates the film, because the file is untrusted. */
   end(): Result<OpenedFilm, string> {
     // A last line without a line break counts if it is complete.
     if (this.title !== null && this.problem === null) this.film.append(this.rest);

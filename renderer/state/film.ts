@@ -1,6 +1,6 @@
 /**
- * The UI's copy of a lab's history. It parses the format defined in contract/film.ts and returns the lab's state (a
- * `World`) at a given time, so any screen that draws this state can also draw history. The result must always equal the
+ * The UI's copy of a lab's film. It parses the format defined in contract/film.ts and returns the lab's state (a
+ * `World`) at a given time, so any screen that draws this state can also draw the past. The result must always equal the
  * live state that the UI had at that time.
  */
 import { publishedAt } from '../../electron/contract/alert-times.ts';
@@ -36,13 +36,13 @@ export class Film {
   readonly lines: LogLine[] = [];
   /** All the members' observations, oldest first. */
   readonly notices: ObservationNotice[] = [];
-  /** True once the full history has loaded. */
+  /** True once the full film has loaded. */
   isWhole = false;
   private readonly entries: Recorded[] = [];
   private readonly kept: Kept[] = [];
   private last: Kept = nothing;
 
-  /** The earliest time that can be shown. Null while the recorded history is empty. */
+  /** The earliest time that can be shown. Null while the film is empty. */
   get from(): number | null {
     return this.entries[0]?.at ?? null;
   }

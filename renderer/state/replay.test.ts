@@ -27,7 +27,7 @@ const filmText = states
   })
   .join('');
 
-/** A fake lab that sends its history only when the test triggers it. */
+/** A fake lab that sends its film only when the test triggers it. */
 function openFeed() {
   const sent: { state?: (notice: StateNotice) => void; film?: (text: string) => void } = {};
   let filmsRead = 0;
@@ -63,7 +63,7 @@ test('shows the world of the chosen moment once the past has been read, and then
   // Seek to a time before the recording began.
   replay.goTo(0);
   expect([replay.moment.getState().at, process()]).toEqual([start, 'running']);
-  // After a lost connection, the host resends the history.
+  // After a lost connection, the host resends the film.
   sendPast();
   replay.goTo(start + 1_000);
   expect([replay.film?.to, process()]).toEqual([start + 3_000, 'frozen']);

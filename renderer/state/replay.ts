@@ -1,6 +1,6 @@
 /**
  * Controls which point in time the app shows. The app starts in the live view. When the user picks a time, it loads the
- * lab's history and shows the state at that time until the user returns to the live view. A saved history file
+ * lab's film and shows the state at that time until the user returns to the live view. A saved film
  * (`.kapfilm`) has no live view.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -20,7 +20,7 @@ export interface Moment {
   readonly at: number | null;
   readonly isPlaying: boolean;
   readonly speed: Speed;
-  /** Whether the history is still loading. Meanwhile, the UI shows the last known state. */
+  /** Whether the film is still loading. Meanwhile, the UI shows the last known state. */
   readonly isReading: boolean;
 }
 
@@ -32,7 +32,7 @@ export interface ReplayOptions {
   readonly onWorld: (world: World | null) => void;
   /** Called with the members' observations during playback. */
   readonly onNotices: (notices: readonly ObservationNotice[]) => void;
-  /** A history loaded from a saved file, to show instead of a running lab. */
+  /** A film loaded from a saved file, to show instead of a running lab. */
   readonly film?: Film;
 }
 
@@ -51,7 +51,7 @@ export class Replay {
   private read: Film | null;
   private stopReading: (() => void) | null = null;
   private timer: ReturnType<typeof setInterval> | null = null;
-  /** An action that the user requested while the history was still loading. */
+  /** An action that the user requested while the film was still loading. */
   private waiting: (() => void) | null = null;
   private shown: { readonly past: World; readonly world: World } | null = null;
 
@@ -62,7 +62,7 @@ export class Replay {
     if (this.isFilm) this.setSpeed(1);
   }
 
-  /** The loaded history. Null in the live view. */
+  /** The loaded film. Null in the live view. */
   get film(): Film | null {
     return this.read;
   }
@@ -72,7 +72,7 @@ export class Replay {
   }
 
   /**
-   * Whether the history comes from a saved file (`.kapfilm`) rather than a running lab. If so, there is no live view to
+   * Whether the film comes from a saved file (`.kapfilm`) rather than a running lab. If so, there is no live view to
    * return to.
    */
   get isFilm(): boolean {
@@ -88,10 +88,10 @@ export class Replay {
   }
 
   goTo(at: number): void {
-    // A remote cluster has no journal, and therefore no history to show.
+    // A remote cluster has no journal, and therefore no film to show.
     if ((this.options.live.getState().host?.connection ?? null) !== null) return;
     if (this.read === null) this.open();
-    // While the history is loading, its time range is unknown, so `at` can't be clamped to it yet.
+    // While the film is loading, its time range is unknown, so `at` can't be clamped to it yet.
     this.moment.setState(({ isReading }) => ({ at: isReading ? at : this.recorded(at) }));
     this.show();
   }
@@ -117,7 +117,7 @@ export class Replay {
     this.goTo((this.moment.getState().at ?? this.options.now()) + ms);
   }
 
-  /** Returns to the live view. A saved history file (`.kapfilm`) has no live view, so this jumps to its end instead. */
+  /** Returns to the live view. A saved film has no live view, so this jumps to its end instead. */
   leave(): void {
     this.pause();
     if (this.isFilm) return this.goTo(this.range().to);
@@ -132,7 +132,7 @@ export class Replay {
   play(): void {
     const { at } = this.moment.getState();
     if (at === null || this.timer !== null) return;
-    // If a saved history file (`.kapfilm`) has been played to the end, playback restarts from the beginning.
+    // If a saved film has been played to the end, playback restarts from the beginning.
     if (this.isFilm && at >= this.range().to) this.goTo(this.range().from);
     this.moment.setState({ isPlaying: true });
     let before = this.options.now();
@@ -174,7 +174,7 @@ export class Replay {
     this.stopReading?.();
   }
 
-  /** Clamps a time to the range that the history covers. */
+  /** Clamps a time to the range that the film covers. */
   private recorded(at: number): number {
     const { from, to } = this.range();
     return Math.min(to, Math.max(from, at));
@@ -200,7 +200,7 @@ export class Replay {
     this.stopReading = this.options.bridge.subscribe('film', null, (text) => {
       film.append(text);
       if (!film.isWhole || !this.moment.getState().isReading) return;
-      // If there is no journal, for example because the disk is full, there is no history to show.
+      // If there is no journal, for example because the disk is full, there is no film to show.
       if (film.from === null) return this.leave();
       const at = this.recorded(this.moment.getState().at ?? this.options.now());
       this.moment.setState({ isReading: false, at });
@@ -218,7 +218,7 @@ export class Replay {
     if (this.shown?.past === past && isRecorded === (this.shown.world.host?.lab.status === 'running')) return;
     const { host } = past;
     // The journal doesn't record the command list, so take it from the live state. Clear the scenario and the stir, because
-    // they can't be controlled while the user is viewing history.
+    // they can't be controlled while the user is viewing the past.
     const commands = this.options.live.getState().host?.commands.filter((command) => command.at <= at) ?? [];
     const status = isRecorded ? host.lab.status : 'stopped';
     const world = { ...past, host: { ...host, commands, scenario: null, stir: null, lab: { ...host.lab, status } } };

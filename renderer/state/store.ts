@@ -81,7 +81,7 @@ export function feedWorld(bridge: LabBridge, now: () => number): Feed {
   };
 }
 
-/** Shows a saved history file (`.kapfilm`) instead of a lab, starting at the given time or else where it has something to show. */
+/** Shows a saved film instead of a lab, starting at the given time or else where it has something to show. */
 export function feedFilm(bridge: LabBridge, film: Film, now: () => number, at: number | null): Feed {
   const end = film.worldAt(film.to ?? 0);
   const shown = showMoments(

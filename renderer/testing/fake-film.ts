@@ -1,4 +1,4 @@
-/** Records the fake cluster as a lab's journal would, so that the app can show the cluster's history. */
+/** Records the fake cluster as a lab's journal would, so that the app can show the cluster's past. */
 import { differenceOf } from '../../electron/contract/difference.ts';
 import { filmLine, type FilmEntry } from '../../electron/contract/film.ts';
 import type { HostState } from '../../electron/contract/state.ts';

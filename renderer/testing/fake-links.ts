@@ -10,7 +10,7 @@ export class FakeLinks implements HostLinks {
   readonly subscribe: HostLinks['subscribe'];
   /** The clusters whose tabs have been closed. */
   readonly left: string[] = [];
-  /** The contents of a saved history file (`.kapfilm`) that was opened with the app. */
+  /** The contents of a saved film that was opened with the app. */
   film: string | null = null;
   private readonly hosts: Map<string, FakeHost>;
   private readonly now: () => number;

@@ -52,7 +52,7 @@ export function useWallNow(stepMs: 100 | 250 | 1000): number {
   return useSyncExternalStore(ticker.subscribe, ticker.look);
 }
 
-/** The time that the UI shows in history view. `at` is null in the live view. */
+/** The time that the UI shows during playback. `at` is null in the live view. */
 export interface HeldTime {
   readonly subscribe: (listener: () => void) => () => void;
   readonly getState: () => { readonly at: number | null };
@@ -61,19 +61,19 @@ export interface HeldTime {
 const never: HeldTime = { subscribe: () => () => undefined, getState: () => ({ at: null }) };
 
 /**
- * Provides the time selected in history view. Components inside this context use that time instead of the wall clock.
+ * Provides the time selected during playback. Components inside this context use that time instead of the wall clock.
  */
 export const HeldTimeContext = createContext<HeldTime>(never);
 
-/** The time shown in history view, or null. */
+/** The time shown during playback, or null. */
 export function useHeldTime(): number | null {
   const held = useContext(HeldTimeContext);
   return useSyncExternalStore(held.subscribe, () => held.getState().at);
 }
 
 /**
- * The time that the UI should treat as now: the wall clock, updated at fixed intervals, or the time selected in history
- * view.
+ * The time that the UI should treat as now: the wall clock, updated at fixed intervals, or the time selected during
+ * playback.
  */
 export function useNow(stepMs: 100 | 250 | 1000): number {
   const now = useWallNow(stepMs);

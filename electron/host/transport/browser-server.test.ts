@@ -160,7 +160,7 @@ describe('a page with a backlog', () => {
   const megabytes = 64;
   afterEach(() => void vi.useRealTimers());
 
-  /** Connects a page and sends it a large burst of data, as the host does with a busy lab's history. */
+  /** Connects a page and sends it a large burst of data, as the host does with a busy lab's film. */
   async function floodedPage(): Promise<WebSocket> {
     const url = `${server.origin.replace('http', 'ws')}/wire?${await session()}`;
     const socket = new WebSocket(url, { headers: { Origin: server.origin } });

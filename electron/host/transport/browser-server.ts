@@ -67,7 +67,7 @@ const firstPort = 19_070;
 const portsTried = 10;
 /**
  * A page is disconnected if its backlog stays above `bytes` for `forMs`, or ever exceeds `maxBytes`. It gets a new
- * snapshot when it reconnects. A large backlog is allowed for a while, because the host reads a busy lab's history from
+ * snapshot when it reconnects. A large backlog is allowed for a while, because the host reads a busy lab's film from
  * disk faster than a page can process it.
  */
 const backlogLimit = { bytes: 16 * 1024 * 1024, forMs: 60_000, maxBytes: 512 * 1024 * 1024 };

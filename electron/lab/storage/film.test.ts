@@ -66,7 +66,7 @@ test('the state read from the journal for any moment matches the live state at t
   // Check the moments newest first, so that the `Film` can't simply continue from the state it computed last.
   for (const { at, state } of covered.toReversed()) expect(film.worldAt(at).host).toEqual({ ...state, commands: [] });
 
-  // If the history is read from a later start time, it begins with the state at that time.
+  // If the film is read from a later start time, it begins with the state at that time.
   const [from] = covered.slice(-20);
   const part = await filmSince(from?.at ?? 0);
   expect(part.from).toBe(from?.at);

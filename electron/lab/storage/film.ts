@@ -1,5 +1,5 @@
 /**
- * Reads the last hour of history from a lab's journal and its members' logs, in the format defined in contract/film.ts.
+ * Reads the last hour from a lab's journal and its members' logs, in the format defined in contract/film.ts.
  */
 import { withDifference } from '../../contract/difference.ts';
 import { filmLine, filmMs, type FilmEntry } from '../../contract/film.ts';
@@ -22,7 +22,7 @@ export interface FilmListeners {
   readonly log: Set<(line: LogLine) => void>;
 }
 
-/** Sends the last hour of the lab's history, then new events as they happen. Returns an unsubscribe function. */
+/** Sends the lab's last hour, then new events as they happen. Returns an unsubscribe function. */
 export function followFilm(
   {
     plan: { dir, members },
@@ -31,7 +31,7 @@ export function followFilm(
   listener: (text: string) => void,
 ): () => void {
   const logs = members.map(({ name }) => ({ member: name, file: labFiles.memberLog(dir, name) }));
-  /** New lines that arrive while the history is still loading. */
+  /** New lines that arrive while the film is still loading. */
   const now: string[] = [];
   let isRead = false;
   let isFollowed = true;
@@ -60,19 +60,19 @@ export function followFilm(
 
 const chunkLength = 256 * 1024;
 /**
- * Matches the journal lines that belong in the recorded history. Excludes observations about incoming data, which make
+ * Matches the journal lines that belong in the film. Excludes observations about incoming data, which make
  * up most of what busy members report.
  */
 const shown = /^\{"at":(\d+),"kind":"(?:state|change|observation)"(?!.*"kind":"data-received")/;
 const stateful = /^\{"at":\d+,"kind":"(?:state|change)"/;
 
-/** The journal line as it appears in the recorded history, with secrets removed. Null if it does not belong there. */
+/** The journal line as it appears in the film, with secrets removed. Null if it does not belong there. */
 function filmPart(journalLine: string): string | null {
   return shown.test(journalLine) ? textWithoutSecrets(journalLine) : null;
 }
 
 /**
- * Passes the history recorded so far to `onText`. To avoid missing later lines, the caller must start following the
+ * Passes the film recorded so far to `onText`. To avoid missing later lines, the caller must start following the
  * journal at the same time as it calls this function.
  */
 export async function readFilm(sources: FilmSources, since: number, onText: (text: string) => void): Promise<void> {
@@ -102,7 +102,7 @@ export async function readFilm(sources: FilmSources, since: number, onText: (tex
 }
 
 /**
- * Replays older journal lines to find the state at `since`, where the recorded history (the last hour) begins. Then
+ * Replays older journal lines to find the state at `since`, where the film (the last hour) begins. Then
  * passes every later line to `add`.
  */
 class JournalReader {

@@ -1,6 +1,6 @@
 /**
  * The lab's journal, which records everything that happens as JSON lines. The file has a size limit, and one rotated
- * file is kept. A restarted lab or a newly opened page reads its history from the journal (past.ts). Pages also use the
+ * file is kept. A restarted lab or a newly opened page reads its past from the journal (past.ts). Pages also use the
  * journal to reconstruct earlier moments (film.ts).
  */
 import type { StampedObservation } from '../../../member/base/observation.ts';
@@ -32,11 +32,11 @@ export type JournalEntry =
   | { readonly kind: 'change'; readonly change: Difference };
 
 export const journalLimitBytes = 32 * 1024 * 1024;
-/** The time resolution of the recorded history. A shorter interval would write more data with no visible benefit. */
+/** The time resolution of the film. A shorter interval would write more data with no visible benefit. */
 const stateEveryMs = 100;
 /**
  * At most this many alert-related observations are written per second. Without a limit, a flood of alerts would fill
- * half of the journal and push out older history. Each alert's record still lists all of its steps.
+ * half of the journal and push out older entries. Each alert's record still lists all of its steps.
  */
 const alertLinesPerSecond = 200;
 
@@ -59,7 +59,7 @@ export class Journal {
 
   constructor(options: JournalOptions) {
     this.options = options;
-    // If the journal can't be written, only the timeline's history is lost, so the lab silently ignores the error.
+    // If the journal can't be written, only the timeline's past is lost, so the lab silently ignores the error.
     this.file = new BoundedFile(
       options.file,
       options.limitBytes ?? journalLimitBytes,

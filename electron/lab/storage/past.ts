@@ -1,5 +1,5 @@
 /**
- * Reads a lab's history from its journal: its alerts, and how members and faults changed. The journal is streamed and
+ * Reads a lab's past from its journal: its alerts, and how members and faults changed. The journal is streamed and
  * only the newest records are kept, so a long journal takes more time but not more memory.
  */
 import { keptAlerts, newestFirst } from '../../contract/apply-change.ts';
@@ -41,7 +41,7 @@ const repeatMs = 100;
 const wanted =
   /^\{"at":\d+,"kind":"(?:lab|process|links|inbox|alert|scenario|mark)"|"kind":"(?:status|suspected|suspicion-confirmed|forgotten)"/;
 
-/** Reads the current journal file and the previous, rotated one. Unreadable parts are omitted from the history. */
+/** Reads the current journal file and the previous, rotated one. Unreadable parts are omitted. */
 export async function readPast(journal: string): Promise<Past> {
   const alerts = new Map<string, AlertRecord>();
   const scenarios = new Map<string, ScenarioResult>();

@@ -51,7 +51,7 @@ export function formatLine(format: Format): string {
 
 /** The reason to leave a file of JSON lines alone, or undefined if its first line names no newer version. */
 export async function newerLines(file: string, format: Format): Promise<string | undefined> {
-  // Only history is lost if the file is missing or unreadable, and its own reader copes with both.
+  // Only the past is lost if the file is missing or unreadable, and its own reader copes with both.
   const head = await text(fs.createReadStream(file, { end: 1023 })).catch(() => '');
   const first = parseJson(head.split('\n')[0] ?? '');
   const newer = first.ok ? newerFile(format, first.value) : undefined;

@@ -19,7 +19,7 @@ import { ConnectWizard } from './connect-wizard.tsx';
 import { ConnectionDetail } from './connection-detail.tsx';
 import { LabActions } from '../../shared/connections/lab-actions.tsx';
 import { SafetyChips } from '../../shared/connections/safety-chips.tsx';
-import { OpenFilm } from '../../shared/history/open-film.tsx';
+import { OpenFilm } from '../../shared/playback/open-film.tsx';
 import { OpenProfile } from '../../shared/files/open-profile.tsx';
 import { Transfer } from './transfer.tsx';
 

@@ -12,7 +12,7 @@ import { useHost } from '../../shared/app/lab-context.tsx';
 import { connectTo, session } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { capital, duration, inWords } from '../../state/selectors/words.ts';
-import { OpenFilm } from '../../shared/history/open-film.tsx';
+import { OpenFilm } from '../../shared/playback/open-film.tsx';
 import { OpenProfile } from '../../shared/files/open-profile.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';

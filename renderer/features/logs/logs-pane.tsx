@@ -105,7 +105,7 @@ function Choice({
   );
 }
 
-/** The live log or, in history view, the full log for the last hour. */
+/** The live log or, during playback, the full log for the last hour. */
 function useLines(): LogState {
   const { bridge, feed } = useLab();
   const live = useStore(logsOf(bridge));
@@ -159,7 +159,7 @@ export function LogsPane(): ReactElement {
 
 /**
  * Lists the log lines and auto-scrolls to the newest. Scrolling up pauses auto-scroll and shows a count of new lines.
- * In history view, the list scrolls to the lines logged at the time being viewed.
+ * During playback, the list scrolls to the lines logged at the time being viewed.
  */
 function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement {
   const at = useMoment((moment) => moment.at);
@@ -268,7 +268,7 @@ const inks: Readonly<Record<LogLine['level'], string>> = {
 
 interface LineProps {
   readonly line: LogLine;
-  /** In history view: true if the line was logged after the time being viewed. Such lines are dimmed. */
+  /** During playback: true if the line was logged after the time being viewed. Such lines are dimmed. */
   readonly isLater: boolean;
 }
 

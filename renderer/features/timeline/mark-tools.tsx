@@ -4,7 +4,7 @@ import { useState, type FormEvent, type ReactElement } from 'react';
 import { filmMs } from '../../../electron/contract/film.ts';
 import { markCommand, markNameLength } from '../../../electron/contract/marks.ts';
 import { useLab, useWorldNow } from '../../shared/app/lab-context.tsx';
-import { usePresent } from '../../shared/history/use-present.ts';
+import { usePresent } from '../../shared/playback/use-present.ts';
 import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
@@ -64,7 +64,7 @@ function MarkDialog({ at, onClose }: { readonly at: number; readonly onClose: ()
 }
 
 /**
- * A menu for jumping to a marked moment. It lists only the last hour's marks, because the history goes back no further.
+ * A menu for jumping to a marked moment. It lists only the last hour's marks, because the film goes back no further.
  */
 export function MarkMenu(): ReactElement | null {
   const { replay } = useLab().feed;

@@ -1,9 +1,9 @@
-/** The timeline in history view, where the lanes stay still and the playhead moves. */
+/** The timeline during playback, where the lanes stay still and the playhead moves. */
 import { useEffect, useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { useLab, useMoment, useWorldNow } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
-import { usePresent } from '../../shared/history/use-present.ts';
+import { usePresent } from '../../shared/playback/use-present.ts';
 import { timelineScene, type TimelineFrame } from '../../state/layout/timeline.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { clock, span } from '../../state/selectors/words.ts';

@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import type { Replay } from '../../state/replay.ts';
 
-/** Handles keyboard navigation through the history, whichever part of the timeline has focus. */
+/** Handles keyboard navigation through the film, whichever part of the timeline has focus. */
 export function movePlayhead(replay: Replay, event: KeyboardEvent): void {
   if (!replay.isPast || event.ctrlKey || event.altKey || event.metaKey) return;
   const { shiftKey } = event;

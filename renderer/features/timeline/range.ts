@@ -15,7 +15,7 @@ export const rangeNames = Object.keys(ranges) as readonly RangeName[];
 
 export interface View {
   readonly range: RangeName;
-  /** The time at the left edge in history view. It stays fixed as long as the selected time is visible. */
+  /** The time at the left edge during playback. It stays fixed as long as the selected time is visible. */
   readonly from: number;
 }
 

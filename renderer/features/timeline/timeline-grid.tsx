@@ -1,4 +1,4 @@
-/** The parts shared by the live and history timelines: the time axis and the lane names. */
+/** The parts shared by the timelines of the present and the past: the time axis and the lane names. */
 import type { ReactElement } from 'react';
 import { axisTicks, type TimelineFrame, type TimelineScene } from '../../state/layout/timeline.ts';
 import { clock, hourMinute } from '../../state/selectors/words.ts';

@@ -26,7 +26,7 @@ test('Pause shows the past: the map of each moment, the journal, and nothing tha
   screen.getByRole('slider', { name: 'Moment' }).focus();
   await user.keyboard('{Home}');
   expect(nameOf('kapacitor-2')).toMatch(/suspect, dead in \d\.\d s/);
-  // In history view, shortcuts that change the lab are disabled too.
+  // During playback, shortcuts that change the lab are disabled too.
   await user.keyboard('{Control>}z{/Control}');
   expect(asked()).not.toContain('faults.undo');
   await user.keyboard('{Escape}');

@@ -1,7 +1,7 @@
 import { Film, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useIsLab, useIsPast, useLab, useMoment } from '../../shared/app/lab-context.tsx';
-import { useFilmSaver } from '../../shared/history/save-film.ts';
+import { useFilmSaver } from '../../shared/playback/save-film.ts';
 import type { Speed } from '../../state/replay.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
@@ -31,7 +31,7 @@ export function TimelineTools(): ReactElement {
     if (!replay.isPast) replay.goTo(wallNow());
     replay.step(direction);
   };
-  /** Pausing in the live view switches to the history view, with playback paused at the current time. */
+  /** Pausing in the live view starts playback, paused at the current time. */
   const toggle = (): void => {
     if (!replay.isPast) replay.goTo(wallNow());
     else if (isRunning) replay.pause();
@@ -48,7 +48,7 @@ export function TimelineTools(): ReactElement {
       className={small}
     />
   );
-  // A remote cluster has no recorded history to replay, so it gets no playback buttons.
+  // A remote cluster has no film to replay, so it gets no playback buttons.
   if (!isLab) return ranges;
   return (
     <>

@@ -26,7 +26,7 @@ export function useScrub(width: number, timeAt: (x: number) => number): (event: 
   };
 }
 
-/** Ctrl+wheel changes the range. In history view, the time under the pointer stays in place. */
+/** Ctrl+wheel changes the range. During playback, the time under the pointer stays in place. */
 export function useWheelZoom(box: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = box.current;

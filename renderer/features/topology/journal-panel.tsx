@@ -1,5 +1,5 @@
 /**
- * In history view, the inspector becomes a journal: what happened around the selected time, and what each member
+ * During playback, the inspector becomes a journal: what happened around the selected time, and what each member
  * believed then.
  */
 import { Flag, Inbox, ListFilter, Undo2 } from 'lucide-react';

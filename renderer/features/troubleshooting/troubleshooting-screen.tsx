@@ -6,7 +6,7 @@ import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost, useLab } from '../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { goTo, openLog } from '../../shared/app/session.ts';
-import { showMoment } from '../../shared/history/show-moment.ts';
+import { showMoment } from '../../shared/playback/show-moment.ts';
 import { Time } from '../../shared/text/time.tsx';
 import { age, bytes, clock, duration, figure, finePercent } from '../../state/selectors/words.ts';
 import { Bar } from '../../ui/bar.tsx';

@@ -152,7 +152,7 @@ export function paletteEntries(sources: Sources): readonly PaletteEntry[] {
   ];
 }
 
-/** The entries offered in history view: only the read-only ones. */
+/** The entries offered during playback: only the read-only ones. */
 function pastEntries(sources: Sources): readonly PaletteEntry[] {
   const { replay } = sources;
   const back: PaletteEntry = {

@@ -12,9 +12,9 @@ import { assert } from '../../../member/base/assert.ts';
 import { FilmReader, type OpenedFilm } from '../../state/film-file.ts';
 import { feedFilm, feedWorld } from '../../state/store.ts';
 import { showNote } from '../../ui/toasts.tsx';
-import { filmBridge, noteFilmRefused } from '../history/film-tab.ts';
+import { filmBridge, noteFilmRefused } from '../playback/film-tab.ts';
 import type { LabHandle } from './lab-context.tsx';
-import { presentOnly } from '../history/present-only.ts';
+import { presentOnly } from '../playback/present-only.ts';
 import { freshTab, goTo, isScreen, session, tabPart, type TabPart } from './session.ts';
 
 export interface ClusterTab {
@@ -22,7 +22,7 @@ export interface ClusterTab {
   readonly handle: LabHandle;
   /** An index into the list of colours. Tabs share a colour only if there are more tabs than colours. */
   readonly hue: number;
-  /** Whether the tab shows a saved history file (`.kapfilm`) instead of a lab. */
+  /** Whether the tab shows a saved film instead of a lab. */
   readonly isFilm: boolean;
 }
 
@@ -79,7 +79,7 @@ export class ClusterTabs {
   }
 
   /**
-   * The tabs to save, except those that play a saved history file (`.kapfilm`). Null if only the default tab is open,
+   * The tabs to save, except those that play a saved film. Null if only the default tab is open,
    * because the app always opens that one.
    */
   get saved(): SavedTabs | null {
@@ -97,7 +97,7 @@ export class ClusterTabs {
     const known = new Set(saved.open.filter((name) => list.clusters.some((cluster) => cluster.name === name)));
     for (const name of known) if (tabs.every((tab) => tab.name !== name)) this.add(name);
     // If `kapacitor-lab up` has started a lab since the tabs were saved, that lab's tab stays active. The same applies
-    // to a saved history file (`.kapfilm`) that has just been opened.
+    // to a saved film that has just been opened.
     const isJustStarted = list.clusters.some(
       ({ name, status, usedAt }) => name === list.first && status !== 'stopped' && (usedAt ?? 0) > savedAt,
     );
@@ -162,7 +162,7 @@ export class ClusterTabs {
   }
 
   /**
-   * Opens a saved history file (`.kapfilm`) in its own tab. If the file was saved to share a particular moment, the tab
+   * Opens a saved film in its own tab. If the file was saved to share a particular moment, the tab
    * shows that moment.
    */
   showFilm({ title, film }: OpenedFilm): void {
@@ -249,7 +249,7 @@ export class ClusterTabs {
     this.store.setState({ tabs: [...tabs, { name, handle, hue, isFilm }] });
   }
 
-  /** Reads the saved history file (`.kapfilm`) that the app was launched with. */
+  /** Reads the saved film that the app was launched with. */
   private readFilm(file: string): void {
     const reader = new FilmReader();
     const stop = this.window.subscribe('film', null, (text) => {

@@ -44,7 +44,7 @@ export function useWorld<T>(select: (world: World) => T): T {
   return useStore(useLab().feed.store, select);
 }
 
-/** Selects from the live lab state, even in history view. */
+/** Selects from the live lab state, even during playback. */
 export function useWorldNow<T>(select: (world: World) => T): T {
   return useStore(useLab().feed.live, select);
 }
@@ -54,7 +54,7 @@ export function useMoment<T>(select: (moment: Moment) => T): T {
   return useStore(useLab().feed.replay.moment, select);
 }
 
-/** Whether the app is in history view. That view is read-only, so controls that make changes are hidden there. */
+/** Whether the app plays back the past. Playback is read-only, so controls that make changes are hidden there. */
 export function useIsPast(): boolean {
   return useMoment(({ at }) => at !== null);
 }

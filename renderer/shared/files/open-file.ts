@@ -4,10 +4,10 @@ import { openFilm } from '../../state/film-file.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import type { ClusterTabs } from '../app/cluster-tabs.ts';
 import { goTo, session } from '../app/session.ts';
-import { noteFilmRefused } from '../history/film-tab.ts';
+import { noteFilmRefused } from '../playback/film-tab.ts';
 import { readChosenFile } from './chosen-file.ts';
 
-/** Opens a saved history file (`.kapfilm`) in its own tab. This works on any computer and needs no lab. */
+/** Opens a saved film in its own tab. This works on any computer and needs no lab. */
 export async function openFilmFile(tabs: ClusterTabs, file: File): Promise<void> {
   const opened = await openFilm(file);
   if (opened.ok) tabs.showFilm(opened.value);

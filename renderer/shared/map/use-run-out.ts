@@ -6,7 +6,7 @@ import { useHeldTime } from '../../ui/use-now.ts';
 /**
  * Lets the browser animate a countdown arc between two timestamps, so that React doesn't have to redraw it. The
  * deadline may move, for example when another member confirms a suspicion. The animation then restarts with the time
- * that is left. With reduced motion, the arc moves once a second. In history view it follows the selected time.
+ * that is left. With reduced motion, the arc moves once a second. During playback it follows the selected time.
  */
 export function useRunOut(ref: RefObject<SVGCircleElement | null>, radius: number, from: number, until: number): void {
   const held = useHeldTime();

@@ -17,7 +17,7 @@ import { useIsPast, useMoment, useWorld } from '../app/lab-context.tsx';
 import { FolderBanner, StartAgain } from './lost-banner.tsx';
 import { Sentence } from '../text/sentence.tsx';
 import { useSession } from '../app/session.ts';
-import { usePresent } from '../history/use-present.ts';
+import { usePresent } from '../playback/use-present.ts';
 
 export function useStory(isShort: boolean): Story {
   const world = useWorld((each) => each);
@@ -56,7 +56,7 @@ export function StoryLine(): ReactElement {
   );
 }
 
-/** Shows the time selected in history view, such as `14:32:10.4, 1 min 52 s ago.` */
+/** Shows the time selected during playback, such as `14:32:10.4, 1 min 52 s ago.` */
 function PastMoment(): ReactElement {
   const at = useMoment((moment) => moment.at) ?? 0;
   const isReading = useMoment((moment) => moment.isReading);

@@ -1,5 +1,5 @@
 /**
- * The journal shown beside the map in history view. It lists what members observed around the selected time, which
+ * The journal shown beside the map during playback. It lists what members observed around the selected time, which
  * faults the user injected, and what arrived in the inbox.
  */
 import type { ObservationNotice } from '../../../electron/contract/notices.ts';

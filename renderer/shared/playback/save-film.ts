@@ -10,7 +10,7 @@ import { presentHost, useLab } from '../app/lab-context.tsx';
 import { session } from '../app/session.ts';
 
 /**
- * Saves the lab's last hour as a history file (`.kapfilm`). If `isMomentShared` is true, the file opens at the time
+ * Saves the lab's last hour as a film (`.kapfilm`). If `isMomentShared` is true, the file opens at the time
  * currently shown.
  */
 export function useFilmSaver(): (isMomentShared?: boolean) => Promise<void> {
@@ -41,7 +41,7 @@ function wholeFilm(bridge: LabBridge): Promise<string> {
   return new Promise((resolve) => {
     let texts: string[] = [];
     const stop = bridge.subscribe('film', null, (text) => {
-      // After a reconnect, the history is resent from the beginning.
+      // After a reconnect, the film is resent from the beginning.
       if (text.includes('"kind":"past"}\n')) texts = [];
       texts.push(text);
       if (!text.includes('"kind":"now"}\n')) return;

@@ -2,7 +2,7 @@ import { CircleX } from 'lucide-react';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import { showNote } from '../../ui/toasts.tsx';
 
-/** A saved history file (`.kapfilm`) has no running lab behind it, so every request fails. */
+/** A saved film has no running lab behind it, so every request fails. */
 export const filmBridge: LabBridge = {
   request: async () => ({
     ok: false,

@@ -2,14 +2,14 @@ import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import { requests } from '../../../electron/contract/requests.ts';
 
 /**
- * Screens are read-only in history view. This bridge rejects any changes that are requested anyway, for example by a
+ * Screens are read-only during playback. This bridge rejects any changes that are requested anyway, for example by a
  * shortcut.
  */
 export function presentOnly(bridge: LabBridge, isPast: () => boolean): LabBridge {
   return {
     subscribe: (stream, parameter, listener) => bridge.subscribe(stream, parameter, listener),
     request: async (name, input) => {
-      // Two kinds of change are allowed in history view: terminal requests, because terminals stay open, and adding a
+      // Two kinds of change are allowed during playback: terminal requests, because terminals stay open, and adding a
       // mark to the timeline.
       const isAllowed = !requests[name].changes || name.startsWith('terminal.') || name === 'lab.mark';
       if (!isPast() || isAllowed) return bridge.request(name, input);

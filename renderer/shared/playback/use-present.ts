@@ -1,7 +1,7 @@
 import { useWallNow } from '../../ui/use-now.ts';
 import { useLab } from '../app/lab-context.tsx';
 
-/** The current time, even in history view. For a saved history file (`.kapfilm`), returns the time at which it ends. */
+/** The current time, even during playback. For a saved film, returns the time at which it ends. */
 export function usePresent(): number {
   const { replay } = useLab().feed;
   const now = useWallNow(1000);

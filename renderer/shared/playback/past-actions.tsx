@@ -1,5 +1,5 @@
 /**
- * The header's actions in history view: share the selected moment, or return to the live view. They replace each
+ * The header's actions during playback: share the selected moment, or return to the live view. They replace each
  * screen's editing actions.
  */
 import { Link2, Radio } from 'lucide-react';

@@ -2,7 +2,7 @@ import { Link2Off } from 'lucide-react';
 import type { Replay } from '../../state/replay.ts';
 import { showNote } from '../../ui/toasts.tsx';
 
-/** Shows the lab at the given time. If that time is outside the recorded history, a toast tells the user. */
+/** Shows the lab at the given time. If that time is outside the film, a toast tells the user. */
 export function showMoment(replay: Replay, cluster: string, at: number): void {
   replay.goTo(at);
   const check = (): void => {
