@@ -7,7 +7,7 @@ import { grouped } from '../../../../member/base/grouped.ts';
 import type { HistoryOutcome } from '../../../../member/base/history-words.ts';
 import { coarseAge, timesWord } from '../../../state/selectors/words.ts';
 import { hasGivenUp, resultWords } from '../history/entry-words.ts';
-import { isCurrent, type Change } from './level-history.ts';
+import { isCurrent, type Change } from './level-spans.ts';
 
 export interface HandlerReport {
   readonly id: string;

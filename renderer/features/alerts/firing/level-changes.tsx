@@ -10,7 +10,7 @@ import { classes } from '../../../ui/class-names.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { openHistoryOf } from '../history/open-history.ts';
-import { levelSpans, type LevelSpan } from './level-history.ts';
+import { levelSpans, type LevelSpan } from './level-spans.ts';
 import { longAge } from './state-words.ts';
 import type { AlertPast } from './use-alert-past.ts';
 

@@ -6,7 +6,7 @@ import type { HandlerSpec } from '../../../../member/alerts/event.ts';
 import type { HandlerResult } from '../../../../member/api/history.ts';
 import { contextOf, matcherOf } from '../../../shared/alerts/handler-match.ts';
 import { dropReasonText } from '../../../state/selectors/retries.ts';
-import type { Change } from './level-history.ts';
+import type { Change } from './level-spans.ts';
 
 /** Oldest first. A repeat is listed as a change to the same level. */
 export function seenChanges(

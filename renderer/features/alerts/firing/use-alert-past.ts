@@ -6,7 +6,7 @@ import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { pathOf } from '../history/history-filter.ts';
 import { useHistory, useNameOf } from '../history/use-history.ts';
-import { isCurrent, type Change } from './level-history.ts';
+import { isCurrent, type Change } from './level-spans.ts';
 import { seenChanges } from './seen-changes.ts';
 
 /** These reads share the member's budget with the list of alerts. Handlers rarely change. */

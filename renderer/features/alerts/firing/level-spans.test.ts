@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { anAlert } from '../../../../electron/contract/testing/states.ts';
-import { levelSpans } from './level-history.ts';
+import { levelSpans } from './level-spans.ts';
 import { seenChanges } from './seen-changes.ts';
 
 const spansOf = (sinceMs: number, ...changes: object[]) =>
