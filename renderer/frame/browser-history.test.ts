@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { afterEach, expect, test } from 'vitest';
-import { followHistory } from './browser-history.ts';
+import { followBrowserHistory } from './browser-history.ts';
 import { freshSession, goTo, select, session } from '../shared/app/session.ts';
 
 afterEach(() => session.setState(freshSession, true));
@@ -9,7 +9,7 @@ const returned = () => new Promise((resolve) => window.addEventListener('popstat
 
 test("the browser's Back button returns to the previous screen, and leaves presenter mode", async () => {
   session.setState({ cluster: 'triangle-mon', screen: 'alerts' });
-  const stop = followHistory(window, { open: () => undefined });
+  const stop = followBrowserHistory(window, { open: () => undefined });
   goTo('topology');
   session.setState({ isPresenting: true });
   const shown = (): unknown[] => [session.getState().screen, session.getState().isPresenting];

@@ -20,7 +20,7 @@ export function shownBefore(history: Pick<History, 'state'>): string | null {
 }
 
 /** Keeps the browser history in sync with the current screen. Returns a function that stops the syncing. */
-export function followHistory(
+export function followBrowserHistory(
   page: Pick<Window, 'history' | 'addEventListener' | 'removeEventListener'>,
   tabs: Pick<ClusterTabs, 'open'>,
 ): () => void {

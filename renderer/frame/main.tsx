@@ -7,7 +7,7 @@ import { ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import { notesKey } from '../shared/player/notes-button.tsx';
 import { wallNow } from '../ui/clock.ts';
 import { App } from './app.tsx';
-import { followHistory, shownBefore } from './browser-history.ts';
+import { followBrowserHistory, shownBefore } from './browser-history.ts';
 import { persistSettings } from './saved-settings.ts';
 import { openNotes } from './notes/open-notes.tsx';
 import { followPlaces } from './open-place.ts';
@@ -33,7 +33,7 @@ function content(): ReactElement {
     void persistDrafts(tabs.window, newTaskDrafts);
     // Load the settings first, so that the browser history starts with the screen that was open last time.
     void persistSettings(tabs).then(() => {
-      followHistory(window, tabs);
+      followBrowserHistory(window, tabs);
       followPlaces(window.desktop, tabs);
     });
   });
