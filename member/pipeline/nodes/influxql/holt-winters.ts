@@ -34,12 +34,12 @@ const guesses: readonly number[] = [0.3, 0.3 + 0.4];
 /** Damped Holt-Winters with multiplicative seasonality, fitted by least squares, as in InfluxDB 1.1. */
 export function holtWinters(options: HoltWintersOptions): SteppedAggregate {
   return stepped(toFloat, (values, into) => {
-    const history = historyOf(values, options);
-    return { size: history.ok ? (history.value?.series.length ?? 0) : 0, steps: forecast(history, into, options) };
+    const observed = observedIn(values, options);
+    return { size: observed.ok ? (observed.value?.series.length ?? 0) : 0, steps: forecast(observed, into, options) };
   });
 }
 
-interface History {
+interface Observed {
   /** One value per interval. */
   readonly series: readonly number[];
   /** The times of the first and the last point. */
@@ -48,7 +48,7 @@ interface History {
 }
 
 /** Returns null if there is nothing to forecast. */
-function historyOf(values: FieldValues, options: HoltWintersOptions): Result<History | null, string> {
+function observedIn(values: FieldValues, options: HoltWintersOptions): Result<Observed | null, string> {
   const { forecasts, season, intervalNs } = options;
   const length = values.count;
   if (length < 2 || length < season || forecasts <= 0 || intervalNs <= 0n) return ok(null);
@@ -68,13 +68,13 @@ function historyOf(values: FieldValues, options: HoltWintersOptions): Result<His
 }
 
 function* forecast(
-  history: Result<History | null, string>,
+  observed: Result<Observed | null, string>,
   into: Reduced,
   { forecasts, season, intervalNs, includesFit }: HoltWintersOptions,
 ): Generator<number, void> {
-  if (!history.ok) into.failure = history.error;
-  if (!history.ok || history.value === null) return;
-  const { series, start, stop } = history.value;
+  if (!observed.ok) into.failure = observed.error;
+  if (!observed.ok || observed.value === null) return;
+  const { series, start, stop } = observed.value;
   const model = new Model(series, season >= 2 ? season : 0, forecasts);
   const forecasted = model.forecast(forecasts, yield* model.fit());
   forecasted.forEach((value, index) => {
