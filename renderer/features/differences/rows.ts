@@ -3,7 +3,7 @@ import { cellsOf, itemsToAlign, type Cell } from '../../../electron/contract/ali
 import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
 import { commandLine, curl, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
-import { defineCommand } from '../../shared/api/define-command.ts';
+import { defineCommand } from './define-command.ts';
 import { optionSecrets } from '../../shared/text/secrets.ts';
 import { listed } from '../../state/selectors/words.ts';
 
