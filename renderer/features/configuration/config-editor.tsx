@@ -6,7 +6,7 @@ import type { ConfigCheck, MemberConfigFile } from '../../../electron/contract/c
 import { tomlEntries, valueText, type TomlEntry } from '../../../member/base/toml-text.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import { hasMod } from '../../shared/app/keys.ts';
-import type { Configs } from '../../shared/api/use-configs.ts';
+import type { Configs } from './use-configs.ts';
 import { useCursorWords } from '../../shared/app/editing.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useInspectorOpen } from '../../shared/app/use-inspector.ts';

@@ -3,7 +3,7 @@ import { ListChecks, PanelRightOpen, RotateCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
-import { configFile, useConfigs, type Configs } from '../../shared/api/use-configs.ts';
+import { configFile, useConfigs, type Configs } from './use-configs.ts';
 import { useDraft } from '../../shared/app/drafts.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useMemberNames } from '../../shared/app/lab-context.tsx';

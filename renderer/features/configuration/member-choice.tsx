@@ -1,6 +1,6 @@
 import { ChevronDown, CircleX } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { configFile, type Configs } from '../../shared/api/use-configs.ts';
+import { configFile, type Configs } from './use-configs.ts';
 import { useDraft } from '../../shared/app/drafts.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost, useWorld } from '../../shared/app/lab-context.tsx';

@@ -6,7 +6,7 @@ import type { MemberConfigFile } from '../../../electron/contract/configuration.
 import { valueText, type TomlEntry } from '../../../member/base/toml-text.ts';
 import { variableOf } from '../../../member/config/environment.ts';
 import { isSectionName, optionAt, sections } from '../../../member/config/schema.ts';
-import type { Configs } from '../../shared/api/use-configs.ts';
+import type { Configs } from './use-configs.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { optionSecrets } from '../../shared/text/secrets.ts';
 import { goTo } from '../../shared/app/session.ts';

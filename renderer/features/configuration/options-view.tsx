@@ -8,7 +8,7 @@ import type { ConfigValue } from '../../../electron/contract/configuration.ts';
 import { optionAt, sections } from '../../../member/config/schema.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
-import { useConfigs } from '../../shared/api/use-configs.ts';
+import { useConfigs } from './use-configs.ts';
 import { useAddress, useCanChange, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { postCommand } from '../../state/selectors/commands.ts';

@@ -4,7 +4,7 @@
 import { CircleX, RotateCw } from 'lucide-react';
 import { useState } from 'react';
 import { tomlChanges, withTomlChange } from '../../../member/base/toml-text.ts';
-import { configFile } from '../../shared/api/use-configs.ts';
+import { configFile } from './use-configs.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { draftSaved } from '../../shared/app/drafts.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';

@@ -8,7 +8,7 @@ import type { Measurement } from '../../../../electron/contract/configuration.ts
 import { measureCommand } from '../../../../electron/contract/config-command.ts';
 import { withTomlChange, type TomlChange } from '../../../../member/base/toml-text.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
-import { configFile, useConfigs } from '../../../shared/api/use-configs.ts';
+import { configFile, useConfigs } from '../use-configs.ts';
 import { changeDraft } from '../../../shared/app/drafts.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useCanChange, useLab, useMemberNames } from '../../../shared/app/lab-context.tsx';

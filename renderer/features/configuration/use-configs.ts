@@ -2,9 +2,9 @@
 import { useEffect, useState } from 'react';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { useLab } from '../app/lab-context.tsx';
-import { onChange } from './read-again.ts';
-import type { Live } from './use-live.ts';
+import { useLab } from '../../shared/app/lab-context.tsx';
+import { onChange } from '../../shared/api/read-again.ts';
+import type { Live } from '../../shared/api/use-live.ts';
 
 export type Configs = ReadonlyMap<string, Live<MemberConfigFile>>;
 
