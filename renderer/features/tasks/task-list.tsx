@@ -1,6 +1,6 @@
 import { useRef, type KeyboardEvent, type ReactElement } from 'react';
 import { counted, numberOf } from '../../state/selectors/words.ts';
-import { taskFigures } from '../../shared/api/task-figures.ts';
+import { taskFigures } from './task-figures.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useValues } from '../../shared/api/use-source.ts';
 import { templateKey } from '../../shared/app/session.ts';

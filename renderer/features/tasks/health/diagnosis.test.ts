@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nextFigures } from '../../../shared/api/task-figures.ts';
+import { nextFigures } from '../task-figures.ts';
 import { aTask } from '../../../testing/fake-tasks.ts';
 import { diagnose } from './diagnosis.ts';
 

@@ -1,5 +1,5 @@
 /** Says in one sentence what is wrong with a task. This module has no side effects. */
-import type { TaskFigures } from '../../../shared/api/task-figures.ts';
+import type { TaskFigures } from '../task-figures.ts';
 import type { TaskFacts } from '../../../shared/tasks/task-facts.ts';
 import { age, counted, dayAndTime, listed } from '../../../state/selectors/words.ts';
 import type { TaskRow } from '../task-rows.ts';
