@@ -2,7 +2,7 @@ import { ChevronDown, Undo2, WandSparkles } from 'lucide-react';
 import type { ComponentProps, ReactElement, ReactNode } from 'react';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
-import { LoadNotice } from '../../shared/tasks/load-notice.tsx';
+import { LoadNotice } from './load-notice.tsx';
 import type { TaskContent } from '../../shared/tasks/task-changes.ts';
 import { useDefine } from '../../shared/tasks/use-define.tsx';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';

@@ -6,7 +6,7 @@ import { belongsAt } from '../../../../member/base/placement.ts';
 import { firingLists, useFiring } from '../../../shared/alerts/use-firing.ts';
 import { backlogReport, backlogRows } from '../../../shared/api/backlogs.ts';
 import { catalogs as catalogLists, useCatalogs, type Catalog } from '../../../shared/api/catalog.ts';
-import { loadedDefinitions, notReported } from '../../../shared/api/loaded.ts';
+import { loadedDefinitions, notReported } from '../loaded-definitions.ts';
 import { taskFigures, type TaskFigures } from '../task-figures.ts';
 import { taskDetail, taskPath, type ListedTask } from '../../../shared/api/tasks.ts';
 import { topicList, topicsPath } from '../../../shared/api/topics.ts';

@@ -2,7 +2,7 @@
 import { loadedList, type LoadedDefinition } from '../../../member/api/loaded.ts';
 import { loadedPath } from '../../../member/api/paths.ts';
 import { ok } from '../../../member/base/result.ts';
-import { SharedSource } from './use-source.ts';
+import { SharedSource } from '../../shared/api/use-source.ts';
 
 /** The value for a member that has no such list. It is asked again only rarely. */
 export const notReported: readonly LoadedDefinition[] = [];

@@ -2,11 +2,11 @@ import { Download, TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { loadedDefinitions } from '../api/loaded.ts';
-import { useValues } from '../api/use-source.ts';
-import { useLacks } from '../app/lab-context.tsx';
-import { download } from '../files/download.ts';
-import type { TaskContent } from './task-changes.ts';
+import { loadedDefinitions } from './loaded-definitions.ts';
+import { useValues } from '../../shared/api/use-source.ts';
+import { useLacks } from '../../shared/app/lab-context.tsx';
+import { download } from '../../shared/files/download.ts';
+import type { TaskContent } from '../../shared/tasks/task-changes.ts';
 
 interface LoadNoticeProps {
   readonly content: TaskContent;
