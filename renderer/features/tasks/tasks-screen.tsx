@@ -13,7 +13,7 @@ import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { openNewTask } from '../../shared/rules/new-task.ts';
 import { goTo, session, templateKey, useSession } from '../../shared/app/session.ts';
 import { TableToggle, useIsTaskTable } from '../../shared/tasks/table-toggle.tsx';
-import { RunTests } from '../../shared/try/run-tests.tsx';
+import { RunTests } from './project/run-tests.tsx';
 import { figure } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -12,7 +12,7 @@ import { setInspector, useInspectorOpen } from '../../../shared/app/use-inspecto
 import { chooseFolder, idOfFile } from '../../../shared/project/use-project.ts';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { TableToggle } from '../../../shared/tasks/table-toggle.tsx';
-import { RunTests, useCurrentResults } from '../../../shared/try/run-tests.tsx';
+import { RunTests, useCurrentResults } from './run-tests.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';

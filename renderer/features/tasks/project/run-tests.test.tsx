@@ -1,10 +1,10 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
-import { aHost } from '../../../electron/contract/testing/states.ts';
-import { feedWorld } from '../../state/store.ts';
-import { FakeHost } from '../../testing/fake-host.ts';
-import { wallNow } from '../../ui/clock.ts';
-import { LabProvider } from '../app/lab-context.tsx';
+import { aHost } from '../../../../electron/contract/testing/states.ts';
+import { feedWorld } from '../../../state/store.ts';
+import { FakeHost } from '../../../testing/fake-host.ts';
+import { wallNow } from '../../../ui/clock.ts';
+import { LabProvider } from '../../../shared/app/lab-context.tsx';
 import { RunTests } from './run-tests.tsx';
 
 afterEach(cleanup);

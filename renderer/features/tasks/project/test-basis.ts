@@ -1,4 +1,4 @@
-import type { ProjectState } from '../../../electron/contract/project.ts';
+import type { ProjectState } from '../../../../electron/contract/project.ts';
 
 export const testNameOf = (path: string): string => path.replaceAll('\\', '/').replace(/\.test\.ya?ml$/i, '');
 
