@@ -1,5 +1,8 @@
 // Which folders may import from which. This table defines the architecture, so do not relax a rule to make a build
 // pass.
+const { readdirSync } = require('node:fs');
+const { join } = require('node:path');
+
 /** Each core, and the other cores that it may import. */
 const arrows = {
   gossip: [],
@@ -65,6 +68,18 @@ const only = (name, from, allowed, comment) => ({
   from: { path: from, ...noTests },
   to: { path: '^(member|electron|renderer|e2e)/', pathNot: allowed },
 });
+
+/** One rule for each folder in `parent`: no file in `common` is imported from that folder alone. Tests don't count. */
+const usedBySeveral = (common, parent, exempt) =>
+  readdirSync(join(__dirname, parent), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && `${parent}/${entry.name}` !== common)
+    .map(({ name }) => ({
+      name: `used-only-by-${parent.replaceAll('/', '-')}-${name}`,
+      comment: `${common} is for what several folders use: move this file to its only user`,
+      severity: 'error',
+      from: { path: '^(member|electron|renderer)/', pathNot: [`^${parent}/${name}/`, tests] },
+      module: { path: `^${common}/`, pathNot: [exempt, tests], numberOfDependentsLessThan: 1 },
+    }));
 
 module.exports = {
   forbidden: [
@@ -173,6 +188,9 @@ module.exports = {
       from: { path: '^renderer/features/([^/]+)/' },
       to: { path: '^renderer/features/([^/]+)/', pathNot: '^renderer/features/$1/' },
     },
+    // Nothing imports a worker or a file of declarations.
+    ...usedBySeveral('renderer/shared', 'renderer/features', '-worker\\.ts$'),
+    ...usedBySeveral('member/base', 'member', '\\.d\\.ts$'),
   ],
   options: {
     doNotFollow: { path: 'node_modules' },
