@@ -1,10 +1,26 @@
-import type { ChannelOptions } from '@grpc/grpc-js';
+import type { ChannelOptions, Server } from '@grpc/grpc-js';
+import type { Http2Server } from 'node:http2';
 
 /**
  * Maximum message size. It is high because an invitation to join a cluster contains all of the cluster's handlers, and
  * a single alert event can take several megabytes (see alerts/size.ts).
  */
 const maxMessageBytes = 16 * 1024 * 1024;
+
+/**
+ * How much may be on its way before the sender must wait. HTTP/2's default of 64 kB costs a turn of both event loops for
+ * each part. On a busy member, a large call then takes many seconds, and all other calls wait behind it.
+ */
+const windowBytes = 4 * 1024 * 1024;
+
+/** grpc-js has an option for the window of a client, but none for that of a server. Call this before any connection. */
+export function widenWindows(server: Server): void {
+  const inner: ReadonlyMap<Http2Server, unknown> = server['http2Servers'];
+  for (const http2 of inner.keys()) {
+    http2.updateSettings({ initialWindowSize: windowBytes });
+    http2.on('session', (session) => session.setLocalWindowSize(windowBytes));
+  }
+}
 
 export const serverOptions: ChannelOptions = {
   'grpc.max_receive_message_length': maxMessageBytes,
@@ -18,6 +34,7 @@ export const serverOptions: ChannelOptions = {
 
 export const channelOptions: ChannelOptions = {
   ...serverOptions,
+  'grpc-node.flow_control_window': windowBytes,
   'grpc.keepalive_permit_without_calls': 1,
   // A restarted member must be reachable again within a second.
   'grpc.initial_reconnect_backoff_ms': 100,

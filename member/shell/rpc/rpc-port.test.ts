@@ -1,5 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import dns from 'node:dns';
+import { connect } from 'node:http2';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { seededRandom } from '../../base/random.ts';
 import { rpcPortContract, type RpcPair } from '../../daemon/compose/rpc-port.contract.ts';
@@ -65,6 +66,17 @@ test("members with the user's certificates refuse members without them or with c
       expect(end).toMatchObject({ ok: false });
     }
   await Promise.all(services.map(close));
+});
+
+test('lets a caller send megabytes without waiting for the member', async () => {
+  const service = await open();
+  const session = connect(`http://127.0.0.1:${service.port}`);
+  onTestFinished(async () => {
+    session.destroy();
+    await close(service);
+  });
+  const windows = () => [session.remoteSettings.initialWindowSize, session.state.remoteWindowSize];
+  await expect.poll(windows, { timeout: 10_000 }).toEqual([4 * 1024 * 1024, 4 * 1024 * 1024]);
 });
 
 test('reaches a member soon after its name gets a new address', { timeout: 30_000 }, async () => {

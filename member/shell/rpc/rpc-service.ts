@@ -22,7 +22,7 @@ import { callerAddress, credentialsOf, earlierVersion, proofIn, refusedStatus } 
 import { LinkGate } from './link-gate.ts';
 import { RpcClient } from './rpc-client.ts';
 import { allMethods, definitionOf, type MemberRequest, type MemberResponse, type RpcMethod } from './rpc-methods.ts';
-import { serverOptions } from './rpc-options.ts';
+import { serverOptions, widenWindows } from './rpc-options.ts';
 import { SecureListener } from './secure-listener.ts';
 import { TlsIdentities, type OwnCertificates } from './tls-identity.ts';
 
@@ -85,6 +85,7 @@ class GrpcService implements RpcService {
     this.#gate = new LinkGate(random);
     this.#client = new RpcClient(this.#gate, identities, () => this.#address);
     const injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
+    widenWindows(this.#server);
     this.#listener = new SecureListener({
       identityOf: (serverName) => this.#callers.identityOf(serverName),
       onConnection: (socket, serverName) => {
