@@ -25,14 +25,21 @@ import { waitMs } from './batching.ts';
 import type { Completion, CompletionsRequest, EventProgress, PeerRequest, PublicationCopy } from './messages.ts';
 import { toHandlerProgress, toWireCopy, toWireHeld } from './wire.ts';
 
-/**
- * Limits for one call: the number of entries and their total size in bytes. An entry that exceeds the size limit is
- * sent on its own.
- */
+/** Limits for one call. An entry that exceeds the size limit is sent on its own. */
+interface BatchLimit {
+  readonly entries: number;
+  readonly bytes: number;
+}
+
 const batchLimit = 200;
-const batchBytes = 1_000_000;
-/** An event has a note for each handler. */
-const noteBatchLimit = 5 * batchLimit;
+const usualBatch: BatchLimit = { entries: batchLimit, bytes: 1_000_000 };
+/**
+ * A busy owner completes a thousand events a second, and its calls take seconds. If one call could not carry all that
+ * was completed during the one before, the other owners would fall ever further behind, and take over (rule D18).
+ */
+const completionsBatch: BatchLimit = { entries: 4_000, bytes: 4_000_000 };
+/** The size of a completion without its alert's texts. */
+const completionBytes = 700;
 const askCallLimit = 4;
 const askBatchLimit = 1_000;
 /**
@@ -43,7 +50,8 @@ const tellLimit = 10_000;
 const firstBackoffMs = 100;
 /** The slowest supported network speed between members: 200 kB/s. */
 const slowestBytesPerMs = 200;
-const mostHalvings = 8;
+/** Enough to bring the largest batch down to one entry. */
+const mostHalvings = 11;
 const startingMs = 10_000;
 
 export function newPeer(id: MemberId, nowMs: Millis): Peer {
@@ -174,14 +182,14 @@ function takeBatch<Entry>(
   { halvings }: Peer,
   queue: Entry[],
   bytesOf: (entry: Entry) => number,
-  limit = batchLimit,
+  limit = usualBatch,
 ): { readonly entries: readonly Entry[]; readonly bytes: number } {
-  const mostEntries = Math.min(queue.length, Math.max(1, limit >> halvings));
+  const mostEntries = Math.min(queue.length, Math.max(1, limit.entries >> halvings));
   let bytes = 0;
   let count = 0;
   for (; count < mostEntries; count++) {
     const more = bytesOf(queue[count] as Entry);
-    if (count > 0 && bytes + more > batchBytes >> halvings) break;
+    if (count > 0 && bytes + more > limit.bytes >> halvings) break;
     bytes += more;
   }
   return { entries: queue.splice(0, count), bytes };
@@ -219,10 +227,11 @@ function timeoutMs(state: AlertsState, { halvings }: Peer, bytes: number): Milli
 
 function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
   const held = takeHeld(state, peer);
-  const { entries, bytes } = takeBatch(peer, peer.held.size > 0 ? [] : peer.tells, (key) => {
+  const bytesOf = (key: string): number => {
     const texts = state.pending.get(key)?.publication ?? registerOfCompleted(state, state.completed.get(key));
-    return texts === null ? 0 : texts.message.length + texts.details.length;
-  });
+    return completionBytes + (texts === null ? 0 : texts.message.length + texts.details.length);
+  };
+  const { entries, bytes } = takeBatch(peer, peer.held.size > 0 ? [] : peer.tells, bytesOf, completionsBatch);
   const keys = [...new Set(entries)];
   const completions: CompletionsRequest['completions'][number][] = [];
   const progress: EventProgress[] = [];
@@ -235,7 +244,7 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
       completions.push({ ...completion, register: register === null ? null : toWireRegister(topic, event, register) });
     } else if (pending !== undefined) progress.push(progressOf(state, pending, peer));
   }
-  const notes = takeBatch(peer, peer.notes, noteBytes, noteBatchLimit);
+  const notes = takeBatch(peer, peer.notes, noteBytes, completionsBatch);
   if (!hasNews(peer)) peer.tellAtMs = never;
   if (completions.length + progress.length + notes.entries.length + held.entries.length === 0) return;
   peer.isTelling = true;
