@@ -28,3 +28,18 @@ test('one call carries all that was completed during the call before', () => {
   );
   expect(second.message.completions.length).toBe(999);
 });
+
+test('a completion that is known already does not make the waiting events look passed over', () => {
+  const topic = topicOwnedBy(B, A);
+  const [owner, bench] = [joined(B, topic), joined(A, topic)];
+  publish(owner, topic, 'first');
+  const [{ message }] = completionsFor(A, owner.endAttempts());
+  for (const event of ['first', 'second']) publish(bench, topic, event);
+  const outputs = [1, 2, 3].flatMap((token) => [
+    ...bench.step({ kind: 'request', from: B, token, message }),
+    ...bench.pass(900),
+  ]);
+  const asks = (all) => sends(all).filter((call) => call.message.kind === 'ask');
+  expect(asks(outputs)).toEqual([]);
+  expect(asks(bench.pass(200)).length).toBe(1);
+});

@@ -29,8 +29,11 @@ export function isSteady({ handlers, nowMs, view }: AlertsState, topic: string):
 
 /** Call this before the event leaves `pending`. */
 export function noteHeadway(state: AlertsState, by: MemberId, topic: string, key: string, wasSteady: boolean): void {
-  const { headways, pending, nowMs } = state;
-  if (wasSteady) headways.set(topic, { by, atMs: nowMs, reachedMs: pending.get(key)?.receivedMs ?? nowMs });
+  const { headways, pending, completed, nowMs } = state;
+  // An answer or a sync may have brought the completion already. It then says nothing about how far the owner is.
+  const reachedMs =
+    pending.get(key)?.receivedMs ?? (completed.has(key) ? (headways.get(topic)?.reachedMs ?? 0) : nowMs);
+  if (wasSteady) headways.set(topic, { by, atMs: nowMs, reachedMs });
   else headways.delete(topic);
 }
 
