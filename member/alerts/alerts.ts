@@ -46,9 +46,9 @@ import type { StepContext } from './context.ts';
 import { endInterval } from './delivery/aggregating.ts';
 import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts';
 import { dispatch, localFollowers, localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
+import { sendAgain } from './delivery/sending-again.ts';
 import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
 import { eventFacts, eventKey, eventRef } from './event-key.ts';
-import { sendAgain } from './delivery/sending-again.ts';
 import { takeCopied } from './history/copying.ts';
 import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
 import { recordDelivery } from './history/recording.ts';
@@ -58,6 +58,7 @@ import { askAgain, askAnswered, askFailed, doubtAll } from './ownership/asking.t
 import { advanceCatchUp, beginCatchUp, hearBacklog } from './ownership/catching-up.ts';
 import { completedKeptMs, pruneCompleted } from './ownership/completed-events.ts';
 import { receiveCompletion } from './ownership/completing.ts';
+import { takeCorrections } from './ownership/corrections.ts';
 import { noteHeadway } from './ownership/headway.ts';
 import { begin, pendingDue, receiveCopy, receiveOwn } from './ownership/owning.ts';
 import { persistPending } from './ownership/pending.ts';
@@ -147,13 +148,20 @@ function step(
   runDueTimers(context);
   take(context, input);
   do runQueues(context);
-  while (receiveOwn(context));
+  while (publishCorrections(context) || receiveOwn(context));
   if (state.changedPending.size > 0) persistPending(state, out);
   state.history.log.save(out);
   flushPeers(state, out);
   boundStates(state, out);
   state.shelf.tidy(state.nowMs);
   return out.finish();
+}
+
+/** Returns true if there was one. */
+function publishCorrections(context: StepContext): boolean {
+  const corrections = takeCorrections(context.state);
+  for (const { publication, origin } of corrections) publish(context, publication, origin);
+  return corrections.length > 0;
 }
 
 function contextOf(state: AlertsState, out: Outgoing): StepContext {

@@ -103,6 +103,8 @@ export interface AlertsState {
    * other member may have handled the event since then.
    */
   readonly disclaimed: Map<string, Millis>;
+  /** The corrections that this step has yet to publish (see `corrections.ts`). */
+  readonly corrections: Unsent[];
   /** By topic. */
   readonly headways: Map<string, Headway>;
   readonly completed: Map<string, Completion>;
@@ -226,11 +228,15 @@ export interface Origin {
 /** The origin of an event that comes directly from a task. */
 export const ofTask: Origin = { trail: { ordinal: '0', via: [], cause: 'first-owner' }, previousLevel: 'OK' };
 
-/** The newest event of one source that was not published. */
-export interface Held {
+/** An event that has not been published in its topic. */
+export interface Unsent {
   readonly publication: Publication;
-  /** Set if a handler has forwarded it. */
+  /** Set if a handler has forwarded it, or if it repeats a level. */
   readonly origin: Origin | null;
+}
+
+/** The newest event of one source that was held back. */
+export interface Held extends Unsent {
   /** True if a silence or an acknowledgement holds it. Otherwise its alert node does, and publishes the level itself later. */
   readonly isSilenced: boolean;
   /** When it was held back, by the wall clock of the member that did it, but after any deletion of its topic. */
@@ -493,6 +499,7 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     lanes: new Map(),
     pendingBytes: 0,
     disclaimed: new Map(),
+    corrections: [],
     headways: new Map(),
     completed: new Map(),
     twins: new Map(),

@@ -8,7 +8,7 @@ import type { StepContext } from '../context.ts';
 import type { OwnSend } from '../peers/messages.ts';
 import { restatement } from '../publishing/restatement.ts';
 import { endHeld } from '../silences/held.ts';
-import type { AlertsState, Pending, Register } from '../state.ts';
+import type { AlertsState, Pending, Register, Unsent } from '../state.ts';
 import { compareRegisters, findHead, mergeRegister, rewriteRegister } from '../topics/topics.ts';
 import { isDropped, laneOf, laterThan, pendingBefore } from './pending.ts';
 import { coversSends, hasSendAfter, hasSent, joinSends, noSends, sendOf } from './sends.ts';
@@ -120,7 +120,7 @@ export function renewCorrection(context: StepContext, { publication, trail, sour
 }
 
 /**
- * Publishes the current level again: that of the newest pending event, or else the stored one. The stored state keeps
+ * Makes an event that says the current level again: that of the newest pending event, or else the stored one. The stored state keeps
  * no data, so the correction has only the overtaken event's tags.
  */
 function correct(
@@ -137,11 +137,28 @@ function correct(
   const { name, group, tags, task, recoverable } = overtaken;
   const ordinal = `after ${overtaken.level} from ${context.state.options.self} at ${context.state.wallMs}.${context.state.nextDelivery}${'+'.repeat(renewals)}`;
   const [node, roster] = [stored.origin?.node ?? 0, (current === stored ? stored.origin : pending)?.roster ?? null];
-  context.publish(
-    restatement('correction', current, { topic, event, task, node, name, group, tags, recoverable, roster }),
-    {
+  context.state.corrections.push({
+    publication: restatement('correction', current, {
+      topic,
+      event,
+      task,
+      node,
+      name,
+      group,
+      tags,
+      recoverable,
+      roster,
+    }),
+    origin: {
       trail: { ordinal, via: [], cause: 'owner-failed', corrects: overtaken.level },
       previousLevel: overtaken.level,
     },
-  );
+  });
 }
+
+/** The corrections that have become necessary since the last call. The caller must publish them. */
+export function takeCorrections({ corrections }: AlertsState): readonly Unsent[] {
+  return corrections.length === 0 ? none : corrections.splice(0);
+}
+
+const none: readonly Unsent[] = [];

@@ -12,7 +12,7 @@ import type { Hold } from '../history/notes.ts';
 import { recordHeld } from '../history/recording.ts';
 import type { Level, Publication } from '../publication.ts';
 import type { InhibitingAlert } from '../publishing/inhibitors.ts';
-import type { AlertsState, Held, Origin } from '../state.ts';
+import type { AlertsState, Held, Origin, Unsent } from '../state.ts';
 import { seenHead, seenState, shownState, type SeenState } from '../topics/seen.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { acknowledgementsOf, activeSilences, armCheck, checkMs, checkSoon, endRecord, silenceOf } from './book.ts';
@@ -133,7 +133,7 @@ export function holdInhibited(context: StepContext, publication: Publication, by
  * Tells the owners that a level has returned to the last one sent. That ends the held event on the other members, and a
  * member that lags can't reopen the past.
  */
-function moveHead({ state, publish }: StepContext, unsent: Pick<Held, 'publication' | 'origin'>): void {
+function moveHead({ state, publish }: StepContext, unsent: Unsent): void {
   if (isShared(state, unsent)) publish({ ...unsent.publication, kind: 'change', isStateOnly: true }, unsent.origin);
 }
 

@@ -5,12 +5,10 @@ import { levelRank } from '../level.ts';
 import { textHash } from '../ownership/murmur3.ts';
 import { queueHeld } from '../peers/peers.ts';
 import type { Publication } from '../publication.ts';
-import type { AlertsState, Held } from '../state.ts';
+import type { AlertsState, Held, Unsent } from '../state.ts';
 import { deletedWallMs, headsOf } from '../topics/topics.ts';
 import { checkSoon } from './book.ts';
 import { endsHeld, findHeld, heldIn, heldRowKey, placeHeld, storeHeld } from './held.ts';
-
-type Unsent = Pick<Held, 'publication' | 'origin'>;
 
 /** A group's own event is not shared, because its next review makes it again. */
 export function isShared({ view, topics }: AlertsState, { publication: { topic, roster }, origin }: Unsent): boolean {

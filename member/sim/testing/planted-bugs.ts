@@ -79,7 +79,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: 'a stale attempt is not corrected (rule D31)',
     file: 'alerts/ownership/corrections.ts',
-    right: 'context.publish(',
+    right: 'context.state.corrections.push(',
     wrong: 'Array.of(',
     seed: 40,
   },
