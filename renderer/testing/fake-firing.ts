@@ -1,8 +1,8 @@
 /** What the members say is firing and has happened, for tests and demo scenes. Both follow from the lab's events. */
 import { handlerResults } from '../../electron/contract/handler-results.ts';
 import type { HostState } from '../../electron/contract/state.ts';
-import { compileMatch } from '../../member/alerts/silences/matching.ts';
-import { readTagTerms } from '../../member/alerts/silences/tag-terms.ts';
+import { compileMatch } from '../../member/alerts/matchers/matching.ts';
+import { readTagTerms } from '../../member/alerts/matchers/tag-terms.ts';
 import type { FiringAlert } from '../../member/api/firing.ts';
 import type { HistorySummary } from '../../member/api/history-summary.ts';
 import type { HistoryChange, HistoryPage } from '../../member/api/history.ts';

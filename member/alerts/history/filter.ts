@@ -1,7 +1,7 @@
 /** Decides which notes a search is about. */
-import { compileMatch, type Match, type Matched } from '../silences/matching.ts';
-import { unpackMatch } from '../silences/packed-match.ts';
-import { tagTermsOf } from '../silences/tag-terms.ts';
+import { compileMatch, type Match, type Matched } from '../matchers/matching.ts';
+import { unpackMatch } from '../matchers/packed-match.ts';
+import { tagTermsOf } from '../matchers/tag-terms.ts';
 import { isAboutSilence, type Note } from './notes.ts';
 
 export function noteFilter(match: Match): (note: Note) => boolean {

@@ -5,7 +5,7 @@
 import { historyOutcomes, type historyActs, type HistoryOutcome } from '../../base/history-words.ts';
 import type { Reported } from '../groups/roster.ts';
 import type { Level } from '../publication.ts';
-import type { PackedMatch } from '../silences/packed-match.ts';
+import type { PackedMatch } from '../matchers/packed-match.ts';
 
 export type Note = Change | Act;
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { randomBelow, seededRandom } from '../../base/random.ts';
 import { Outgoing } from '../outgoing.ts';
-import { packMatch } from '../silences/packed-match.ts';
-import { readTagTerms } from '../silences/tag-terms.ts';
+import { packMatch } from '../matchers/packed-match.ts';
+import { readTagTerms } from '../matchers/tag-terms.ts';
 import { emptyState } from '../state.ts';
 import { fromStoredBlock, toStoredBlock } from './block.ts';
 import { noteFilter } from './filter.ts';

@@ -3,8 +3,8 @@ import { historyPageSize, type HistoryOutcome } from '../../base/history-words.t
 import type { ReadRow } from '../../base/store.ts';
 import { allQueues } from '../delivery/sending.ts';
 import { reasonToDrop } from '../ownership/verdict.ts';
-import { compileMatch, type Match } from '../silences/matching.ts';
-import { unpackMatch, type PackedMatch } from '../silences/packed-match.ts';
+import { compileMatch, type Match } from '../matchers/matching.ts';
+import { unpackMatch, type PackedMatch } from '../matchers/packed-match.ts';
 import type { AlertsState } from '../state.ts';
 import { completeFromMs } from './copying.ts';
 import { noteFilter } from './filter.ts';

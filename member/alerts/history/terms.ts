@@ -2,7 +2,7 @@
  * Two indexes of the names in a block of notes, so that a search reads only the blocks that may have an answer. A Bloom
  * filter in memory finds whole names. A list in the store, about a tenth of the block's size, finds patterns.
  */
-import { pattern } from '../silences/matching.ts';
+import { pattern } from '../matchers/matching.ts';
 import type { Note } from './notes.ts';
 
 /** With the 300 or so terms of a block, about one block in 400 is read in vain. */

@@ -3,7 +3,7 @@ import { present } from '../../base/assert.ts';
 import { matching, message, record, text, written, type Check } from '../../base/shape.ts';
 import type { Reported } from '../groups/roster.ts';
 import { isLevel } from '../level.ts';
-import type { PackedMatch } from '../silences/packed-match.ts';
+import type { PackedMatch } from '../matchers/packed-match.ts';
 import { isInt64 } from './wire.ts';
 
 export const number = written('double', (value, at) =>

@@ -4,8 +4,8 @@ import type { StepContext } from '../context.ts';
 import type { Publication } from '../publication.ts';
 import { shownState } from '../topics/seen.ts';
 import type { AlertsState, Held } from '../state.ts';
-import { MatchIndex } from './matching.ts';
-import { unpackMatch } from './packed-match.ts';
+import { MatchIndex } from '../matchers/matching.ts';
+import { unpackMatch } from '../matchers/packed-match.ts';
 import { alertKey, overMs, type ActiveSilences, type SilenceRecord } from './records.ts';
 import { windowAt } from './schedule.ts';
 

@@ -3,8 +3,8 @@
  * or end one without asking the others, and copies merge in any order.
  */
 import type { Level, Publication } from '../publication.ts';
-import type { MatchIndex } from './matching.ts';
-import type { PackedMatch } from './packed-match.ts';
+import type { MatchIndex } from '../matchers/matching.ts';
+import type { PackedMatch } from '../matchers/packed-match.ts';
 import type { Schedule, Window } from './schedule.ts';
 
 export type Silence = Schedule & { readonly match: PackedMatch; readonly reason: string };

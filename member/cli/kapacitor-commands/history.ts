@@ -1,5 +1,5 @@
 /** `history`, which prints what became of alerts, and `send-again`. */
-import { tagTermsOf } from '../../alerts/silences/tag-terms.ts';
+import { tagTermsOf } from '../../alerts/matchers/tag-terms.ts';
 import { actText, lastedText, remarksOn, resultText } from '../../api/history-text.ts';
 import type { HistoryAct, HistoryChange, HistoryPage, SentAgain } from '../../api/history.ts';
 import { basePath, historyPath, sendAgainPath } from '../../api/paths.ts';

@@ -1,5 +1,5 @@
 import { shownEnd } from '../../alerts/silences/schedule.ts';
-import { readTagTerms, tagTermsOf } from '../../alerts/silences/tag-terms.ts';
+import { readTagTerms, tagTermsOf } from '../../alerts/matchers/tag-terms.ts';
 import type { SilenceView } from '../../api/silences.ts';
 import { personText } from '../../base/history-words.ts';
 import { option } from '../../base/command-help.ts';

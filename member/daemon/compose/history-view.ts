@@ -9,7 +9,7 @@ import {
   type Note,
 } from '../../alerts/history/notes.ts';
 import { positionOf } from '../../alerts/history/position.ts';
-import { unpackMatch } from '../../alerts/silences/packed-match.ts';
+import { unpackMatch } from '../../alerts/matchers/packed-match.ts';
 import type { HistoryChange, HistoryEntry } from '../../api/history.ts';
 import { wallTime } from './firing.ts';
 import type { GroupMessages } from './group-messages.ts';

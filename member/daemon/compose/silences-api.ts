@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { nobody, type Person } from '../../alerts/history/notes.ts';
 import { eventState } from '../../alerts/queries.ts';
 import { acknowledgementsOf } from '../../alerts/silences/book.ts';
-import { listsTag, unpackMatch } from '../../alerts/silences/packed-match.ts';
+import { listsTag, unpackMatch } from '../../alerts/matchers/packed-match.ts';
 import { overMs, type Silence, type SilenceRecord } from '../../alerts/silences/records.ts';
 import { timeOfDay, weekDays, windowAt } from '../../alerts/silences/schedule.ts';
 import type { OperationError } from '../../api/operation-error.ts';

@@ -1,6 +1,6 @@
 /** What the page's forms can do. The checks and the changes are those of the API's routes. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Matched } from '../../../alerts/silences/matching.ts';
+import type { Matched } from '../../../alerts/matchers/matching.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import { digest } from '../../../base/digest.ts';
 import { err, ok, type Result } from '../../../base/result.ts';

@@ -1,5 +1,5 @@
 /** The forms that acknowledge and silence an alert. */
-import { compileMatch } from '../../../alerts/silences/matching.ts';
+import { compileMatch } from '../../../alerts/matchers/matching.ts';
 import { acknowledgementLengths, scopesOf, silenceLengths, type Scope } from './actions.ts';
 import { matchedOf, type AlertFacts } from './facts.ts';
 import type { Surroundings } from './frame.ts';

@@ -1,6 +1,6 @@
 /** Times and silences in words. Without scripts the page can't know the reader's zone, so clock times are in UTC. */
-import type { Match } from '../../../alerts/silences/matching.ts';
-import { tagTermsOf } from '../../../alerts/silences/tag-terms.ts';
+import type { Match } from '../../../alerts/matchers/matching.ts';
+import { tagTermsOf } from '../../../alerts/matchers/tag-terms.ts';
 import type { SilenceView } from '../../../api/silences.ts';
 
 export function spanText(ms: number): string {

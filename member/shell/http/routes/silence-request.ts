@@ -1,6 +1,6 @@
 /** Checks the request for a new silence. A misspelled field is refused, because ignoring it would silence too much. */
-import type { Matched } from '../../../alerts/silences/matching.ts';
-import { packMatch } from '../../../alerts/silences/packed-match.ts';
+import type { Matched } from '../../../alerts/matchers/matching.ts';
+import { packMatch } from '../../../alerts/matchers/packed-match.ts';
 import type { Silence } from '../../../alerts/silences/records.ts';
 import {
   isZone,

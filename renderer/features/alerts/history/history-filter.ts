@@ -1,7 +1,7 @@
 /** Turns what a person has typed and chosen into a search of the history. This module has no side effects. */
 import type { LevelName } from '../../../../electron/contract/state.ts';
-import { compileMatch, type Matched } from '../../../../member/alerts/silences/matching.ts';
-import { readTagTerms } from '../../../../member/alerts/silences/tag-terms.ts';
+import { compileMatch, type Matched } from '../../../../member/alerts/matchers/matching.ts';
+import { readTagTerms } from '../../../../member/alerts/matchers/tag-terms.ts';
 import { historyPath } from '../../../../member/api/paths.ts';
 import type { HistoryOutcome } from '../../../../member/base/history-words.ts';
 import { err, ok, type Result } from '../../../../member/base/result.ts';

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import type { Match } from '../../../../member/alerts/silences/matching.ts';
+import type { Match } from '../../../../member/alerts/matchers/matching.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
 import { useTabs } from '../../../shared/app/cluster-tabs.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';

@@ -1,9 +1,9 @@
 import { Repeat } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import { compileMatch, type Match } from '../../../../member/alerts/silences/matching.ts';
+import { compileMatch, type Match } from '../../../../member/alerts/matchers/matching.ts';
 import { windowAt, type Window } from '../../../../member/alerts/silences/schedule.ts';
-import { tagTermsOf } from '../../../../member/alerts/silences/tag-terms.ts';
+import { tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';

@@ -1,7 +1,7 @@
 /** Turns the form of a silence into a request and a command line. This module has no side effects. */
-import type { Match } from '../../../../member/alerts/silences/matching.ts';
+import type { Match } from '../../../../member/alerts/matchers/matching.ts';
 import { isZone } from '../../../../member/alerts/silences/schedule.ts';
-import { readTagTerms, tagTermsOf } from '../../../../member/alerts/silences/tag-terms.ts';
+import { readTagTerms, tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import type { SilenceRequest, SilenceView } from '../../../../member/api/silences.ts';
 import { parseGoDuration } from '../../../../member/base/duration.ts';
 import { err, ok, type Result } from '../../../../member/base/result.ts';

@@ -2,7 +2,7 @@
 import { BellOff, Plus } from 'lucide-react';
 import { useMemo, useRef, useState, type ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import { tagTermsOf } from '../../../../member/alerts/silences/tag-terms.ts';
+import { tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
 import { silenceLists, useAlertViewCounts, useFiring } from '../../../shared/alerts/use-firing.ts';
 import { nothingYet } from '../../../shared/api/poll.ts';
