@@ -2,7 +2,7 @@
  * Simulated members that run one task, under the simulator's random faults and under silences. It records the truth:
  * what the task computed, and what the receiver got.
  */
-import type { Publication } from '../../member/alerts/publication.ts';
+import type { Publication } from '../../member/alerts/model/publication.ts';
 import type { StampedObservation } from '../../member/base/observation.ts';
 import { seededRandom } from '../../member/base/random.ts';
 import type { Member } from '../../member/daemon/compose/member.ts';

@@ -48,7 +48,7 @@ import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts'
 import { dispatch, localFollowers, localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
 import { sendAgain } from './delivery/sending-again.ts';
 import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
-import { eventFacts, eventKey, eventRef } from './event-key.ts';
+import { eventFacts, eventKey, eventRef } from './model/event-key.ts';
 import { takeCopied } from './history/copying.ts';
 import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
 import { recordDelivery } from './history/recording.ts';
@@ -70,7 +70,7 @@ import { followMembers } from './peers/membership.ts';
 import type { PeerAnswer, PeerRequest } from './peers/messages.ts';
 import { flushPeers, hear, noteFailedCall, peerAnswered, peerFailed, peersDeadlineMs, resume } from './peers/peers.ts';
 import { fromWireCopy, fromWireHeld } from './peers/wire.ts';
-import { isNodeKind, type Publication } from './publication.ts';
+import { isNodeKind, type Publication } from './model/publication.ts';
 import { acknowledged, pruneOutbox, publishShared } from './publishing/outbox.ts';
 import { restoreTables } from './restore.ts';
 import {
@@ -85,7 +85,7 @@ import {
 import { checkHeld, disownHeld, holdInhibited, passGate, releaseHeld, toldOf } from './silences/gate.ts';
 import { dropAllHeld, heldIn } from './silences/held.ts';
 import { receiveHeld } from './silences/sharing.ts';
-import { fitForCluster } from './size.ts';
+import { fitForCluster } from './model/size.ts';
 import { emptyState, ofTask, type AlertsState, type Origin, type Peer, type TimerTask } from './state.ts';
 import { clearEvent } from './topics/clearing.ts';
 import { boundStates } from './topics/eviction.ts';

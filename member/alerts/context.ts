@@ -1,6 +1,6 @@
 import type { Delivery, Outcome, Verdict } from './delivery/delivery.ts';
 import type { Outgoing } from './outgoing.ts';
-import type { Publication } from './publication.ts';
+import type { Publication } from './model/publication.ts';
 import type { AlertsState, Origin } from './state.ts';
 
 /** What the functions in this folder work with during one step. The callbacks keep the imports free of cycles. */

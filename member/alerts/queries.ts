@@ -4,10 +4,10 @@ import { compileGlob } from '../base/glob.ts';
 import { ok, type Result } from '../base/result.ts';
 import { isAggregate, untilSummaryMs } from './delivery/aggregating.ts';
 import { allQueues } from './delivery/sending.ts';
-import { sourceOf } from './event-key.ts';
-import { levelRank } from './level.ts';
+import { sourceOf } from './model/event-key.ts';
+import { levelRank } from './model/level.ts';
 import { ownersIn, type RankedOwner } from './ownership/owners.ts';
-import { levels, type Level, type Publication } from './publication.ts';
+import { levels, type Level, type Publication } from './model/publication.ts';
 import { isWithNoOwner } from './publishing/unreached.ts';
 import { findHeld } from './silences/held.ts';
 import {

@@ -4,7 +4,7 @@
  */
 import { memberId, type MemberId } from '../base/ids.ts';
 import type { AlertsTable, RestoredTables } from './alerts-io.ts';
-import { joinKey, twinKey } from './event-key.ts';
+import { joinKey, twinKey } from './model/event-key.ts';
 import { completedLimit, hashCompletion } from './ownership/completed-events.ts';
 import { holdPending, newPending } from './ownership/pending.ts';
 import { indexTwin } from './ownership/twins.ts';
@@ -26,7 +26,7 @@ import { fromWireCopy, fromWireHeld } from './peers/wire.ts';
 import { holdEntry } from './publishing/outbox.ts';
 import { placeRecord } from './silences/book.ts';
 import { placeHeld } from './silences/held.ts';
-import { publicationBytes, registerBytes } from './size.ts';
+import { publicationBytes, registerBytes } from './model/size.ts';
 import type { AlertsState, OutboxEntry } from './state.ts';
 import { boundStates } from './topics/eviction.ts';
 import { fromWireRegister } from './topics/register.ts';

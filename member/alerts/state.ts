@@ -19,8 +19,8 @@ import type {
   WireRegister,
 } from './peers/messages.ts';
 import { emptyStatusLog, type History } from './history/history.ts';
-import type { Note } from './history/notes.ts';
-import type { Level, Publication } from './publication.ts';
+import type { Note } from './model/notes.ts';
+import type { Level, Publication } from './model/publication.ts';
 import { noSilences, type SilencesState } from './silences/records.ts';
 import { Timers } from './timers.ts';
 import { Shelf, type Registers } from './topics/registers.ts';

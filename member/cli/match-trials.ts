@@ -1,5 +1,5 @@
 /** Tries the old and the new `match` of handlers on the tags of recent points, for a plan. */
-import { levels } from '../alerts/publication.ts';
+import { levels } from '../alerts/model/publication.ts';
 import { utc } from '../base/time-zone.ts';
 import { MatchOutcome } from '../handlers/check/match-outcome.ts';
 import { compileMatch } from '../handlers/match.ts';

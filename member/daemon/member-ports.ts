@@ -1,5 +1,5 @@
 /** Creates the production adapters that implement a member's port interfaces. */
-import type { HandlerPort } from '../alerts/handler-port.ts';
+import type { HandlerPort } from '../alerts/model/handler-port.ts';
 import type { MemberPorts } from './compose/ports.ts';
 import { nodeCipher } from '../shell/crypto/node-cipher.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';

@@ -1,6 +1,6 @@
 /** Reads this member's setup from its running tasks and its configuration (rule D41). */
 import { createHash, randomBytes } from 'node:crypto';
-import type { HandlerSpec } from '../alerts/event.ts';
+import type { HandlerSpec } from '../alerts/model/event.ts';
 import { matchesAny } from '../base/placement.ts';
 import { isObject } from '../base/shape.ts';
 import type { ServiceUse } from '../cluster/differences.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyEvent } from '../alerts/event.ts';
+import { emptyEvent } from '../alerts/model/event.ts';
 import { utc } from '../base/time-zone.ts';
 import { assumedEnvironment } from './assumed-services.ts';
 import { configurationObstacle } from './check/cannot-send.ts';

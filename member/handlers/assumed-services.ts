@@ -1,5 +1,5 @@
 /** Stands in for a member's configuration where there is none: in `check`, the handler form, tests and backtests. */
-import type { HandlerSpec } from '../alerts/event.ts';
+import type { HandlerSpec } from '../alerts/model/event.ts';
 import { choosingOptions } from '../api/handler-check.ts';
 import { ownOf } from '../base/own-members.ts';
 import type { TimeZone } from '../base/time-zone.ts';

@@ -3,9 +3,9 @@ import { byteOrder } from '../base/byte-order.ts';
 import { jsonFloat, jsonText } from '../base/json-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { formatRfc3339 } from '../base/rfc3339.ts';
-import type { AlertEvent } from '../alerts/event.ts';
-import type { DataSeries, DataValue } from '../alerts/publication.ts';
-import { levelRank } from '../alerts/level.ts';
+import type { AlertEvent } from '../alerts/model/event.ts';
+import type { DataSeries, DataValue } from '../alerts/model/publication.ts';
+import { levelRank } from '../alerts/model/level.ts';
 import {
   GoDuration,
   GoEnum,

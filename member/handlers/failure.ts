@@ -1,5 +1,5 @@
 /** Tells from a receiver's response whether sending the event again can help (rule D18). */
-import type { AttemptFailure, FailureKind } from '../alerts/handler-port.ts';
+import type { AttemptFailure, FailureKind } from '../alerts/model/handler-port.ts';
 import type { Answer } from './ports.ts';
 
 /** These may come from one member's token, address or proxy, while another member gets through. */

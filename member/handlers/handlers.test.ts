@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ok } from '../base/result.ts';
 import type { JsonValue } from '../base/store.ts';
-import type { AlertEvent, HandlerSpec } from '../alerts/event.ts';
+import type { AlertEvent, HandlerSpec } from '../alerts/model/event.ts';
 import { loadConfig } from '../config/config.ts';
 import { utc } from '../base/time-zone.ts';
 import type { HandlerEnvironment } from './environment.ts';

@@ -8,8 +8,8 @@
 import { errorStack } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { allow, sizeProblem } from '../base/work.ts';
-import type { AlertEvent, HandlerEffect, HandlerSpec, Matcher, PrepareHandler } from '../alerts/event.ts';
-import type { AttemptedEvent, AttemptFailure } from '../alerts/handler-port.ts';
+import type { AlertEvent, HandlerEffect, HandlerSpec, Matcher, PrepareHandler } from '../alerts/model/event.ts';
+import type { AttemptedEvent, AttemptFailure } from '../alerts/model/handler-port.ts';
 import { isObject } from '../base/shape.ts';
 import { goQuote } from '../base/go-quote.ts';
 import type { HandlerEnvironment } from './environment.ts';

@@ -4,7 +4,7 @@
  */
 import type { CaughtRequest } from '../api/caught-request.ts';
 import { eventJson } from './event-json.ts';
-import type { AlertEvent, HandlerSpec } from '../alerts/event.ts';
+import type { AlertEvent, HandlerSpec } from '../alerts/model/event.ts';
 import { formatRfc3339 } from '../base/rfc3339.ts';
 import { describeRequest, hostsOf } from './describe-request.ts';
 import type { HandlerEnvironment, Inbox } from './environment.ts';

@@ -1,6 +1,6 @@
 /** What handlers have gained since Kapacitor 1.5.4. No request leaves these tests. */
 import { describe, expect, test } from 'vitest';
-import { emptyEvent } from '../alerts/event.ts';
+import { emptyEvent } from '../alerts/model/event.ts';
 import { utc } from '../base/time-zone.ts';
 import { loadConfig } from '../config/config.ts';
 import { definePipeline } from '../pipeline/define.ts';

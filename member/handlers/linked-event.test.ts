@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyEvent } from '../alerts/event.ts';
+import { emptyEvent } from '../alerts/model/event.ts';
 import { alertLink } from '../base/page-link.ts';
 import { ok } from '../base/result.ts';
 import { utc } from '../base/time-zone.ts';

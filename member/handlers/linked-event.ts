@@ -1,5 +1,5 @@
 /** An event's link to the on-call page, in the forms that services take. Without a link, no request changes. */
-import type { AlertEvent } from '../alerts/event.ts';
+import type { AlertEvent } from '../alerts/model/event.ts';
 import { alertLink } from '../base/page-link.ts';
 import { shortText } from './shorten.ts';
 

@@ -4,8 +4,8 @@
  * its fields. The functions `level()`, `changed()`, `name()`, `taskName()` and `alertDuration()` return
  * properties of the event.
  */
-import type { MatchContext, Matcher } from '../alerts/event.ts';
-import { levels } from '../alerts/publication.ts';
+import type { MatchContext, Matcher } from '../alerts/model/event.ts';
+import { levels } from '../alerts/model/publication.ts';
 import { ownOf } from '../base/own-members.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { allow, sizeProblem } from '../base/work.ts';

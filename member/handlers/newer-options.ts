@@ -1,5 +1,5 @@
 /** Finds what members of 0.3.0 and earlier refuse in a handler. As its topic's owner, such a member would send nothing. */
-import type { HandlerSpec } from '../alerts/event.ts';
+import type { HandlerSpec } from '../alerts/model/event.ts';
 import { newerOptionIn } from '../api/handler-check.ts';
 import { parseGoDuration } from '../base/duration.ts';
 import { handlerKind } from './registry.ts';

@@ -6,7 +6,7 @@
  * If a server requires a login, the credentials go in the request's `server` field. They must not go in `message`,
  * which may be displayed.
  */
-import type { FailureKind } from '../alerts/handler-port.ts';
+import type { FailureKind } from '../alerts/model/handler-port.ts';
 import type { Result } from '../base/result.ts';
 
 /** The default timeout, so that a hung receiver can't block its handler forever. Kapacitor 1.5.4 has no timeout. */

@@ -1,6 +1,6 @@
 /** Sends an alert in which everything is far too long, and checks each request against its service's documentation. */
 import { expect, test } from 'vitest';
-import { emptyEvent } from '../alerts/event.ts';
+import { emptyEvent } from '../alerts/model/event.ts';
 import { ok } from '../base/result.ts';
 import { utc } from '../base/time-zone.ts';
 import { utf8Length } from '../base/utf8.ts';

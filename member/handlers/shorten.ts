@@ -1,6 +1,6 @@
 /** Makes the parts of an alert fit a service's limits. Whatever fits already is left unchanged. */
-import type { AlertEvent } from '../alerts/event.ts';
-import type { DataSeries } from '../alerts/publication.ts';
+import type { AlertEvent } from '../alerts/model/event.ts';
+import type { DataSeries } from '../alerts/model/publication.ts';
 import { digest } from '../base/digest.ts';
 import type { Result } from '../base/result.ts';
 import { utf8Length } from '../base/utf8.ts';

@@ -1,5 +1,5 @@
 /** The option `until-ok`, which every kind of topic handler has (rule D43). */
-import type { HandlerSpec } from '../alerts/event.ts';
+import type { HandlerSpec } from '../alerts/model/event.ts';
 import { err, ok, type Result } from '../base/result.ts';
 
 export const untilOk = 'until-ok';

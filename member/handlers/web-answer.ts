@@ -1,5 +1,5 @@
 /** Decides whether a web service has accepted an alert. A successful status alone doesn't say so. */
-import type { AttemptFailure, FailureKind } from '../alerts/handler-port.ts';
+import type { AttemptFailure, FailureKind } from '../alerts/model/handler-port.ts';
 import { isObject } from '../base/shape.ts';
 import { failureOf } from './failure.ts';
 import { jsonIn, recordOf, type JsonObject } from './json-parts.ts';

@@ -1,6 +1,6 @@
 /** An owner that returns must not overtake the changes that others have kept for it (rule D38). */
 import { expect, test } from 'vitest';
-import type { Level } from '../alerts/publication.ts';
+import type { Level } from '../alerts/model/publication.ts';
 import type { SimMember } from './sim-world.ts';
 import { DeliveryLab } from './testing/delivery-lab.ts';
 

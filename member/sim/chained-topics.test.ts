@@ -2,7 +2,7 @@
  * Events must still be delivered if an owner forwards them to another topic, or has no room for them when they arrive.
  */
 import { expect, test } from 'vitest';
-import type { HandlerSpec } from '../alerts/event.ts';
+import type { HandlerSpec } from '../alerts/model/event.ts';
 import { present } from '../base/assert.ts';
 import { checkConvergence, checkNothingLost, checkSecondDeliveries } from './check-run.ts';
 import type { FaultKind } from './drawn-options.ts';

@@ -1,6 +1,6 @@
 /** A cluster whose receivers fail (rules D18 and D31), judged by what the receivers accept. */
 import { describe, expect, test } from 'vitest';
-import type { Level } from '../alerts/publication.ts';
+import type { Level } from '../alerts/model/publication.ts';
 import { FaultInjector } from './fault-injector.ts';
 import type { Delivery, ReceiverFault } from './sim-receiver.ts';
 import type { SimMember, WorldSettings } from './sim-world.ts';

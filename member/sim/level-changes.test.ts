@@ -3,7 +3,7 @@
  * unchanged, the alert is lost.
  */
 import { expect, test } from 'vitest';
-import type { Level } from '../alerts/publication.ts';
+import type { Level } from '../alerts/model/publication.ts';
 import { FaultInjector } from './fault-injector.ts';
 import type { FaultKind } from './drawn-options.ts';
 import { DeliveryLab } from './testing/delivery-lab.ts';

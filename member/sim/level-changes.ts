@@ -2,7 +2,7 @@
  * Alerts whose level changes now and then, raised by a `stateChangesOnly()` task on every member. The time between two
  * changes is an *episode*. Each event's message is its episode's number, so the receiver can tell which change it got.
  */
-import { levels, type Level } from '../alerts/publication.ts';
+import { levels, type Level } from '../alerts/model/publication.ts';
 import type { Episode as JudgedEpisode } from '../base/invariants/judged-run.ts';
 import type { DrawnOptions } from './drawn-options.ts';
 import { simPublication } from './sim-publication.ts';

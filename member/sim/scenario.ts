@@ -9,7 +9,7 @@
  * `owners BY TOPIC`, `list NAME…`, `run SECONDS`.
  * A name may be `owner-RANK:TOPIC`: the topic's owner with that rank when the name is first used.
  */
-import { isLevel } from '../alerts/level.ts';
+import { isLevel } from '../alerts/model/level.ts';
 import type { StampedObservation } from '../base/observation.ts';
 import type { Result } from '../base/result.ts';
 import { simPublication } from './sim-publication.ts';

@@ -1,4 +1,4 @@
-import { ofNoNode, type Publication } from '../alerts/publication.ts';
+import { ofNoNode, type Publication } from '../alerts/model/publication.ts';
 
 /** The event properties that simulated tasks set. All other properties are the same in every publication. */
 type SimEvent = Pick<Publication, 'topic' | 'event' | 'level' | 'timeNs'>;

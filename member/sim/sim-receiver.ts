@@ -1,6 +1,6 @@
 /** The services that simulated handlers send to. They can be slow, and fail for all members or for one. */
-import type { AlertEvent, HandlerSpec, SendLimits } from '../alerts/event.ts';
-import type { AttemptFailure, HandlerPort } from '../alerts/handler-port.ts';
+import type { AlertEvent, HandlerSpec, SendLimits } from '../alerts/model/event.ts';
+import type { AttemptFailure, HandlerPort } from '../alerts/model/handler-port.ts';
 import { randomFloat, type Random } from '../base/random.ts';
 import type { SimProcess } from '../daemon/compose/virtual/sim-process.ts';
 

@@ -2,7 +2,7 @@
 import { present } from '../base/assert.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { utc } from '../base/time-zone.ts';
-import type { Publication } from '../alerts/publication.ts';
+import type { Publication } from '../alerts/model/publication.ts';
 import { createAlertPort } from '../daemon/compose/alert-port.ts';
 import { VirtualTasks } from '../daemon/compose/virtual/virtual-tasks.ts';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';

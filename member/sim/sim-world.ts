@@ -4,7 +4,7 @@ import { randomBelow, randomFloat, seededRandom, type Random } from '../base/ran
 import { ok } from '../base/result.ts';
 import type { StoreWrite } from '../base/store.ts';
 import { utc } from '../base/time-zone.ts';
-import type { Publication } from '../alerts/publication.ts';
+import type { Publication } from '../alerts/model/publication.ts';
 import type { Member, MemberOptions } from '../daemon/compose/member.ts';
 import { startMember } from '../daemon/compose/start-member.ts';
 import { lanSettings, type GossipSettings } from '../gossip/settings.ts';

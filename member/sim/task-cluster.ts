@@ -1,7 +1,7 @@
 /** Simulated members that run real tasks. Their alerts go to the topic `alerts`, whose one handler is recorded. */
 import { present } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
-import type { Publication } from '../alerts/publication.ts';
+import type { Publication } from '../alerts/model/publication.ts';
 import type { Member } from '../daemon/compose/member.ts';
 import { SimProcess } from '../daemon/compose/virtual/sim-process.ts';
 import type { Delivery } from './sim-receiver.ts';

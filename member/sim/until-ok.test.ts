@@ -1,6 +1,6 @@
 /** A handler with `until-ok` gets an alert's changes from the first event that it matches until the recovery (rule D43). */
 import { describe, expect, test } from 'vitest';
-import type { HandlerSpec } from '../alerts/event.ts';
+import type { HandlerSpec } from '../alerts/model/event.ts';
 import { isolate, silenceFor } from './silence-run.ts';
 import { TaskCluster } from './task-cluster.ts';
 

@@ -1,6 +1,6 @@
 /** The events that the members' tasks publish during a run, and the changes that users make to handlers. */
-import type { HandlerSpec } from '../alerts/event.ts';
-import type { Level } from '../alerts/publication.ts';
+import type { HandlerSpec } from '../alerts/model/event.ts';
+import type { Level } from '../alerts/model/publication.ts';
 import type { Result } from '../base/result.ts';
 import type { Member, OperationError } from '../daemon/compose/member.ts';
 import type { DrawnOptions } from './drawn-options.ts';

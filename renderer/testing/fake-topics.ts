@@ -4,7 +4,7 @@
  */
 import type { AlertRecord, HostState, TopicOwners } from '../../electron/contract/state.ts';
 import { aHandledAlert, aTopic, idOf } from '../../electron/contract/testing/states.ts';
-import type { HandlerSpec } from '../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../member/alerts/model/event.ts';
 import { FakeApiError, type FakeAnswers, type FakeRequest } from './fake-api.ts';
 import { aTask } from './fake-tasks.ts';
 

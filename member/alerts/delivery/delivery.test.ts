@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonValue } from '../../base/store.ts';
 import type { AlertsEvent, AlertsOptions, AlertsOutput, RestoredTables } from '../alerts-io.ts';
-import type { AlertEvent, HandlerSpec } from '../event.ts';
+import type { AlertEvent, HandlerSpec } from '../model/event.ts';
 import { backlogWarnings, handlerBacklogs } from './handler-backlogs.ts';
-import type { AttemptFailure } from '../handler-port.ts';
-import type { Level } from '../publication.ts';
+import type { AttemptFailure } from '../model/handler-port.ts';
+import type { Level } from '../model/publication.ts';
 import { mayStop } from '../ownership/stopping.ts';
 import { A, Bench, handler } from '../testing/bench.ts';
 import { publication } from '../testing/publications.ts';

@@ -6,11 +6,11 @@
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { DropReason, EventRef } from '../../base/observation.ts';
-import type { HandlerSpec, PreparedHandler } from '../event.ts';
-import type { AttemptFailure } from '../handler-port.ts';
+import type { HandlerSpec, PreparedHandler } from '../model/event.ts';
+import type { AttemptFailure } from '../model/handler-port.ts';
 import { noSends } from '../ownership/sends.ts';
 import type { Sends } from '../peers/messages.ts';
-import { movesHeadUnchanged, type Level, type Publication } from '../publication.ts';
+import { movesHeadUnchanged, type Level, type Publication } from '../model/publication.ts';
 import type { Pending } from '../state.ts';
 import { Timers } from '../timers.ts';
 import { Pace } from './pace.ts';

@@ -3,7 +3,7 @@
  * that the other recipients don't wait too, each retry carries the line's later events along (rule D18).
  */
 import type { StepContext } from '../context.ts';
-import { toAlertEvent, type AlertEvent } from '../event.ts';
+import { toAlertEvent, type AlertEvent } from '../model/event.ts';
 import type { Delivery } from './delivery.ts';
 
 /** Whether an event has joined the line since the last attempt for its partly delivered first event. */

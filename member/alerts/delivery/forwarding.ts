@@ -1,6 +1,6 @@
 /** The handlers that pass an event on at once: `publish` and `group`. */
 import type { StepContext } from '../context.ts';
-import type { Publication } from '../publication.ts';
+import type { Publication } from '../model/publication.ts';
 import type { Origin } from '../state.ts';
 import type { HandlerQueue } from './delivery.ts';
 

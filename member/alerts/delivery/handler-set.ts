@@ -4,7 +4,7 @@ import { beginInterval, isAggregate } from './aggregating.ts';
 import { handlerName, newQueue, type HandlerQueue } from './delivery.ts';
 import { adoptOldRetries } from './local-deliveries.ts';
 import { retryNow } from './sending.ts';
-import type { HandlerSpec } from '../event.ts';
+import type { HandlerSpec } from '../model/event.ts';
 import { followHandler, leaveHandler } from '../ownership/shared-deliveries.ts';
 import type { AlertsState } from '../state.ts';
 import { ensureTopic } from '../topics/topics.ts';

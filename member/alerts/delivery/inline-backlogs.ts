@@ -5,7 +5,7 @@
 import type { StepContext } from '../context.ts';
 import { handlerName, type HandlerQueue } from './delivery.ts';
 import { persistQueue } from './local-deliveries.ts';
-import type { HandlerSpec } from '../event.ts';
+import type { HandlerSpec } from '../model/event.ts';
 
 /** Call this with the new name of each inline topic whose node has been renumbered. */
 export function followRenamedTopics(context: StepContext, names: ReadonlyMap<string, string>): void {

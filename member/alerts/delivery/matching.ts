@@ -1,5 +1,5 @@
-import { levelRank } from '../level.ts';
-import { levels, type Level, type Publication } from '../publication.ts';
+import { levelRank } from '../model/level.ts';
+import { levels, type Level, type Publication } from '../model/publication.ts';
 import type { Register } from '../state.ts';
 import type { HandlerQueue, Verdict } from './delivery.ts';
 

@@ -1,7 +1,7 @@
 /** How fast one handler sends: how many requests at once, and how long it waits after a failure (rule D18). */
 import type { Millis } from '../../base/deadline.ts';
-import type { SendLimits } from '../event.ts';
-import type { AttemptFailure } from '../handler-port.ts';
+import type { SendLimits } from '../model/event.ts';
+import type { AttemptFailure } from '../model/handler-port.ts';
 
 const firstRetryMs = 1_000;
 const longestRetryMs = 30_000;

@@ -1,7 +1,7 @@
 /** Keeps the backlog of a failing receiver small, and never drops an ID's newest event before it expires (rule D18). */
 import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
-import { sourceOf, twinKeyOf } from '../event-key.ts';
+import { sourceOf, twinKeyOf } from '../model/event-key.ts';
 import { gainsFollower } from '../ownership/followers.ts';
 import type { Delivery, Line } from './delivery.ts';
 import { finish } from './finishing.ts';

@@ -1,6 +1,6 @@
 /** Compares a group's alerts with its last event, and says what the receivers are owed (rule D39). */
-import type { Level } from '../publication.ts';
-import { areAllStale, isAbove, isLive, worstLevel, type Listed } from './roster.ts';
+import type { Level } from '../model/publication.ts';
+import { areAllStale, isAbove, isLive, worstLevel, type Listed } from '../model/roster.ts';
 
 /** What a group's event says. */
 export interface Report {

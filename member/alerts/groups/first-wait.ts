@@ -3,7 +3,7 @@
  * a crash loop would never page (rule D39).
  */
 import { never, type Millis } from '../../base/deadline.ts';
-import type { GroupEffect } from '../event.ts';
+import type { GroupEffect } from '../model/event.ts';
 
 export class FirstWait {
   readonly #waitMs: Millis;

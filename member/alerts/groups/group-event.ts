@@ -1,10 +1,10 @@
 /** Writes the event that reports a group to its target topic. */
-import type { GroupedAlert } from '../event.ts';
-import { ofNoNode, type Level, type Publication } from '../publication.ts';
+import type { GroupedAlert } from '../model/event.ts';
+import { ofNoNode, type Level, type Publication } from '../model/publication.ts';
 import type { SeenState } from '../topics/seen.ts';
 import type { GroupHandler } from './group-handlers.ts';
 import type { GroupName } from './open-alerts.ts';
-import { liveAndWorstFirst, type Listed, type Reported } from './roster.ts';
+import { liveAndWorstFirst, type Listed, type Reported } from '../model/roster.ts';
 
 /** `seen` is missing if the alert's state has vanished. */
 export type Member = Listed & GroupedAlert & { readonly seen?: SeenState };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ok } from '../../base/result.ts';
-import type { GroupEffect } from '../event.ts';
+import type { GroupEffect } from '../model/event.ts';
 import { topic } from '../queries.ts';
 import { A, Bench, handler } from '../testing/bench.ts';
 import { groupRefusal, groupWarnings } from './group-handlers.ts';

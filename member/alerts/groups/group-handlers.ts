@@ -1,8 +1,8 @@
 /** Finds the `group` handlers, and follows events from one topic to the next. */
 import type { HandlerQueue } from '../delivery/delivery.ts';
-import type { GroupEffect, HandlerEffect, HandlerSpec } from '../event.ts';
+import type { GroupEffect, HandlerEffect, HandlerSpec } from '../model/event.ts';
 import type { AlertsState } from '../state.ts';
-import { areAllStale, type Roster } from './roster.ts';
+import { areAllStale, type Roster } from '../model/roster.ts';
 
 export interface GroupHandler {
   readonly queue: HandlerQueue;

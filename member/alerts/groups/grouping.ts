@@ -5,7 +5,7 @@
  */
 import { never, type Millis } from '../../base/deadline.ts';
 import { ageMs } from '../age.ts';
-import type { Level, Publication } from '../publication.ts';
+import type { Level, Publication } from '../model/publication.ts';
 import type { Witness } from '../publishing/opinions.ts';
 import { silenceOf } from '../silences/book.ts';
 import { findHeld, heldOf } from '../silences/held.ts';
@@ -16,7 +16,7 @@ import { FirstWait } from './first-wait.ts';
 import { groupEvent, listedIn, wallMsOf, type Member } from './group-event.ts';
 import type { GroupHandler } from './group-handlers.ts';
 import { hasUnsentOk, heldAlerts, openAlerts, sourceKey, type GroupName, type OpenAlert } from './open-alerts.ts';
-import { isAbove, keyOf, liveAndWorstFirst, worstLevel, type Listed } from './roster.ts';
+import { isAbove, keyOf, liveAndWorstFirst, worstLevel, type Listed } from '../model/roster.ts';
 import { isBehind, patienceMs, turnMs } from './turn.ts';
 
 /** What the tasks say about an open alert, on all members together. */

@@ -2,10 +2,10 @@
 import { byteOrder } from '../../base/byte-order.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { HandlerQueue } from '../delivery/delivery.ts';
-import { sourceOf } from '../event-key.ts';
-import { levelRank } from '../level.ts';
+import { sourceOf } from '../model/event-key.ts';
+import { levelRank } from '../model/level.ts';
 import { fromWireValue, mapValues } from '../peers/wire.ts';
-import type { Publication } from '../publication.ts';
+import type { Publication } from '../model/publication.ts';
 import { findHeld, heldIn } from '../silences/held.ts';
 import { alertKey } from '../silences/records.ts';
 import type { AlertsState } from '../state.ts';

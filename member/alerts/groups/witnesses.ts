@@ -8,7 +8,7 @@ import type { AlertsState } from '../state.ts';
 import { seenState, type SeenState } from '../topics/seen.ts';
 import { groupHandlers } from './group-handlers.ts';
 import { heldAlerts, openAlerts, type OpenAlert } from './open-alerts.ts';
-import { isAbove } from './roster.ts';
+import { isAbove } from '../model/roster.ts';
 
 /** Forgets the answers that no longer count. What a member held back counts after it has died, until a later event. */
 export function currentWitnesses(

@@ -1,8 +1,8 @@
 /** The stored form of a block of notes. Without the names of fields, and with each member's ID once, it is under half as large. */
 import type { HistoryOutcome } from '../../base/history-words.ts';
-import type { Reported } from '../groups/roster.ts';
-import type { Level } from '../publication.ts';
-import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount } from './notes.ts';
+import type { Reported } from '../model/roster.ts';
+import type { Level } from '../model/publication.ts';
+import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount } from '../model/notes.ts';
 
 export type StoredBlock = {
   readonly members: readonly string[];

@@ -2,7 +2,7 @@
 import type { StepContext } from '../context.ts';
 import type { AlertsState } from '../state.ts';
 import { historyLastsMs } from './log.ts';
-import type { Change, Note } from './notes.ts';
+import type { Change, Note } from '../model/notes.ts';
 import { startOf, type Position } from './position.ts';
 
 export type Copy = {

@@ -2,7 +2,7 @@
 import { compileMatch, type Match, type Matched } from '../matchers/matching.ts';
 import { unpackMatch } from '../matchers/packed-match.ts';
 import { tagTermsOf } from '../matchers/tag-terms.ts';
-import { isAboutSilence, type Note } from './notes.ts';
+import { isAboutSilence, type Note } from '../model/notes.ts';
 
 export function noteFilter(match: Match): (note: Note) => boolean {
   const isWanted = compileMatch(match);

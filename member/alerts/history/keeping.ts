@@ -9,7 +9,7 @@ import { shownState } from '../topics/seen.ts';
 import { copyKey, isFromBeforeJoining } from './copying.ts';
 import { historyLastsMs, readBlock } from './log.ts';
 import { isCopy } from './note-reader.ts';
-import { identityOf, worstOutcome, type Change, type NewAct, type Note } from './notes.ts';
+import { identityOf, worstOutcome, type Change, type NewAct, type Note } from '../model/notes.ts';
 import { withCounts, type Open } from './open-changes.ts';
 
 type Step = Pick<StepContext, 'state' | 'out'>;

@@ -7,7 +7,7 @@ import { utf8Length } from '../../base/utf8.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { fromStoredBlock, toStoredBlock, type StoredBlock } from './block.ts';
 import { areNotes, isBlockSummary } from './note-reader.ts';
-import { isAboutSilence, mergeInto, type Note } from './notes.ts';
+import { isAboutSilence, mergeInto, type Note } from '../model/notes.ts';
 import { stepsOf, type StoredSteps } from './steps.ts';
 import { namesOf, termsOf, type BlockNames } from './terms.ts';
 

@@ -4,7 +4,7 @@ import { flag, integer, list, message, messageOneOf, nullable, record, shape, te
 import { added, int64, level, match, number, reportedAlert } from '../peers/field-checks.ts';
 import type { Copy } from './copying.ts';
 import type { BlockSummary } from './log.ts';
-import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount } from './notes.ts';
+import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount } from '../model/notes.ts';
 import type { StoredOpen } from './open-changes.ts';
 import type { Position } from './position.ts';
 import type { Found, Search } from './search.ts';

@@ -3,12 +3,12 @@
  * its results. The rows are written once a minute; after a crash, the notes since then are read again.
  */
 import type { StoreRows } from '../../base/store.ts';
-import { joinKey } from '../event-key.ts';
+import { joinKey } from '../model/event-key.ts';
 import type { Outgoing } from '../outgoing.ts';
-import type { Publication } from '../publication.ts';
+import type { Publication } from '../model/publication.ts';
 import { alertKey } from '../silences/records.ts';
 import { isStoredOpen } from './note-reader.ts';
-import { identityOf, lastResults, mergeChanges, type Change, type HandlerResult } from './notes.ts';
+import { identityOf, lastResults, mergeChanges, type Change, type HandlerResult } from '../model/notes.ts';
 
 export interface Open {
   change: Change;

@@ -1,6 +1,6 @@
 /** The order of the history, and the places at which its pages end. */
 import { isInt64 } from '../peers/wire.ts';
-import { identityOf, type Note } from './notes.ts';
+import { identityOf, type Note } from '../model/notes.ts';
 import { quickHash } from './terms.ts';
 
 /** Where a note stands in the history. */

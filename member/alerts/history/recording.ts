@@ -9,12 +9,12 @@ import type { StepContext } from '../context.ts';
 import type { Delivery, HandlerQueue, Outcome } from '../delivery/delivery.ts';
 import { nameOf } from '../groups/open-alerts.ts';
 import { previousLevelOf } from '../ownership/verdict.ts';
-import type { Level, Publication } from '../publication.ts';
+import type { Level, Publication } from '../model/publication.ts';
 import type { AlertsState } from '../state.ts';
 import { shownState } from '../topics/seen.ts';
 import { happenedMs } from './dating.ts';
 import { writeNote } from './keeping.ts';
-import { isAlike, type Change, type HandlerResult, type Hold } from './notes.ts';
+import { isAlike, type Change, type HandlerResult, type Hold } from '../model/notes.ts';
 
 /** An event, and what this member knows about it. */
 export interface Occasion {

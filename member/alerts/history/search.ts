@@ -9,7 +9,15 @@ import type { AlertsState } from '../state.ts';
 import { completeFromMs } from './copying.ts';
 import { noteFilter } from './filter.ts';
 import { readBlock, readNames, type BlockSummary, type LogSnapshot } from './log.ts';
-import { identityOf, lastResults, mergeChanges, mergeInto, worstOutcome, type Change, type Note } from './notes.ts';
+import {
+  identityOf,
+  lastResults,
+  mergeChanges,
+  mergeInto,
+  worstOutcome,
+  type Change,
+  type Note,
+} from '../model/notes.ts';
 import { withCounts } from './open-changes.ts';
 import { comparePositions, newestFirst, positionOf, startOf, type Position } from './position.ts';
 import { changeOf, isEntry, occasionOf, resultOf } from './recording.ts';

@@ -3,7 +3,7 @@
  * summary of a million changes doesn't have to parse their messages and tags.
  */
 import { forwardingKinds } from '../../base/history-words.ts';
-import type { Change, Note } from './notes.ts';
+import type { Change, Note } from '../model/notes.ts';
 
 export const traits = { opens: 1, ends: 2, isCritical: 4, isHeld: 8, isSent: 16, isAcknowledgement: 32 } as const;
 

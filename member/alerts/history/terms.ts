@@ -3,7 +3,7 @@
  * filter in memory finds whole names. A list in the store, about a tenth of the block's size, finds patterns.
  */
 import { pattern } from '../matchers/matching.ts';
-import type { Note } from './notes.ts';
+import type { Note } from '../model/notes.ts';
 
 /** With the 300 or so terms of a block, about one block in 400 is read in vain. */
 const bitCount = 4096;

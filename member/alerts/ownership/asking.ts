@@ -8,7 +8,7 @@ import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
 import type { StepContext } from '../context.ts';
 import { untilSummaryMs } from '../delivery/aggregating.ts';
-import { groupOfSource, joinKey } from '../event-key.ts';
+import { groupOfSource, joinKey } from '../model/event-key.ts';
 import type { AskAnswer, AskedState, UnfinishedEvent } from '../peers/messages.ts';
 import { callTimeoutMs, canAnswer, isDead, isKnownDead, possibleHolders } from '../peers/peers.ts';
 import { shareCopy } from '../publishing/outbox.ts';

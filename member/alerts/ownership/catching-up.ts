@@ -5,7 +5,7 @@
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../age.ts';
-import { joinKey } from '../event-key.ts';
+import { joinKey } from '../model/event-key.ts';
 import type { AskedEvent } from '../peers/messages.ts';
 import type { AlertsState, EventCopy, OutboxEntry, Peer } from '../state.ts';
 

@@ -6,7 +6,7 @@ import type { StepContext } from '../context.ts';
 import type { Completion } from '../peers/messages.ts';
 import { tell } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
-import { textHash } from './murmur3.ts';
+import { textHash } from '../model/murmur3.ts';
 import { indexTwin } from './twins.ts';
 
 const minuteMs = 60_000;

@@ -4,13 +4,13 @@
  */
 import type { StepContext } from '../context.ts';
 import { unqueue } from '../delivery/finishing.ts';
-import { eventRef } from '../event-key.ts';
+import { eventRef } from '../model/event-key.ts';
 import { happenedMs } from '../history/dating.ts';
 import { record } from '../history/recording.ts';
 import { countEvent } from '../peers/batching.ts';
 import type { Completion, OwnSend, WireRegister } from '../peers/messages.ts';
 import { tell } from '../peers/peers.ts';
-import { movesHeadUnchanged } from '../publication.ts';
+import { movesHeadUnchanged } from '../model/publication.ts';
 import { currentOwners, forgetPublished } from '../publishing/outbox.ts';
 import type { AlertsState, Pending, Register } from '../state.ts';
 import { fromWireRegister, registerOf } from '../topics/register.ts';

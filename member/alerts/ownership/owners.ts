@@ -1,6 +1,6 @@
 import { uuidBytes, type MemberId } from '../../base/ids.ts';
 import type { MembersView } from '../alerts-io.ts';
-import { murmur3 } from './murmur3.ts';
+import { murmur3 } from '../model/murmur3.ts';
 
 export interface RankedOwner {
   readonly id: MemberId;

@@ -5,7 +5,7 @@
 import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
-import { eventRef } from '../event-key.ts';
+import { eventRef } from '../model/event-key.ts';
 import { datedCopy } from '../history/dating.ts';
 import { isKnownDead, possibleHolders } from '../peers/peers.ts';
 import { acknowledged, hasRoom, nextOwn, noteHeldBy } from '../publishing/outbox.ts';

@@ -5,13 +5,13 @@
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { unqueue } from '../delivery/finishing.ts';
-import { eventRef, sourceOf } from '../event-key.ts';
+import { eventRef, sourceOf } from '../model/event-key.ts';
 import type { Outgoing } from '../outgoing.ts';
 import type { StoredPending } from '../peers/message-reader.ts';
 import { toHandlerProgress, toWireCopy } from '../peers/wire.ts';
-import { isNodeKind, movesHeadUnchanged } from '../publication.ts';
+import { isNodeKind, movesHeadUnchanged } from '../model/publication.ts';
 import { currentOwners } from '../publishing/outbox.ts';
-import { publicationBytes } from '../size.ts';
+import { publicationBytes } from '../model/size.ts';
 import type { AlertsState, EventCopy, Pending, Register } from '../state.ts';
 import { compareOrder, ensureTopic } from '../topics/topics.ts';
 import { joinSends, noSends, sendOf } from './sends.ts';

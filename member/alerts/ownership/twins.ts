@@ -1,5 +1,5 @@
 /** Finds the twins of an event: the same evaluation, which another member has given another place (rule D15). */
-import { twinKeyOf } from '../event-key.ts';
+import { twinKeyOf } from '../model/event-key.ts';
 import type { AlertsState } from '../state.ts';
 
 /** Call this whenever a key enters or leaves `state.pending` or `state.completed`. */

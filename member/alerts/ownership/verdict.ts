@@ -5,9 +5,9 @@
  */
 import { never } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { levelRank } from '../level.ts';
+import { levelRank } from '../model/level.ts';
 import { canAnswer } from '../peers/peers.ts';
-import { isNodeKind, type Level, type Publication } from '../publication.ts';
+import { isNodeKind, type Level, type Publication } from '../model/publication.ts';
 import type { AlertsState, Pending, Register } from '../state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
 import { findHead, newerOf } from '../topics/topics.ts';

@@ -1,8 +1,8 @@
 /** The kinds of field that several messages between members have in common. */
 import { present } from '../../base/assert.ts';
 import { matching, message, record, text, written, type Check } from '../../base/shape.ts';
-import type { Reported } from '../groups/roster.ts';
-import { isLevel } from '../level.ts';
+import type { Reported } from '../model/roster.ts';
+import { isLevel } from '../model/level.ts';
 import type { PackedMatch } from '../matchers/packed-match.ts';
 import { isInt64 } from './wire.ts';
 

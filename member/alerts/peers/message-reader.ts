@@ -24,12 +24,12 @@ import {
   type Check,
 } from '../../base/shape.ts';
 import type { Leap } from '../age.ts';
-import type { HandlerSpec } from '../event.ts';
-import type { Listed, Roster } from '../groups/roster.ts';
+import type { HandlerSpec } from '../model/event.ts';
+import type { Listed, Roster } from '../model/roster.ts';
 import { note } from '../history/note-reader.ts';
-import type { Level } from '../publication.ts';
+import type { Level } from '../model/publication.ts';
 import type { Acknowledgement, Silence, SilenceRecord } from '../silences/records.ts';
-import type { Weekly } from '../silences/schedule.ts';
+import type { Weekly } from '../model/schedule.ts';
 import { added, int64, level, match, number, reportedAlert } from './field-checks.ts';
 import type {
   AskedEvent,

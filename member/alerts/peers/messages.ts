@@ -6,8 +6,8 @@ import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Outcome } from '../delivery/delivery.ts';
-import type { Note } from '../history/notes.ts';
-import type { DataSeries, Level, NodeKind, Publication } from '../publication.ts';
+import type { Note } from '../model/notes.ts';
+import type { DataSeries, Level, NodeKind, Publication } from '../model/publication.ts';
 import type { SilenceRecord } from '../silences/records.ts';
 
 export type PeerRequest = PublicationsRequest | CompletionsRequest | AskRequest | DeletionRequest | SyncRequest;

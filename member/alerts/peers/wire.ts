@@ -1,9 +1,9 @@
 import { setOwn } from '../../base/own-members.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Delivery } from '../delivery/delivery.ts';
-import { fitForCluster } from '../size.ts';
+import { fitForCluster } from '../model/size.ts';
 import type { HandlerProgress, PublicationCopy, WireHeld, WirePublication, WireSeries } from './messages.ts';
-import { isNodeKind, type DataSeries, type DataValue, type EventKind, type Publication } from '../publication.ts';
+import { isNodeKind, type DataSeries, type DataValue, type EventKind, type Publication } from '../model/publication.ts';
 import type { EventCopy, Held, Trail } from '../state.ts';
 
 /**

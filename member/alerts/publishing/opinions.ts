@@ -4,7 +4,7 @@
  */
 import { flag, integer, list, message, messages, nullable, text } from '../../base/shape.ts';
 import { added, int64, level, number } from '../peers/field-checks.ts';
-import type { Level } from '../publication.ts';
+import type { Level } from '../model/publication.ts';
 
 /** One group of one alert node, named in the same way on every member that runs the task. */
 export type AlertGroup = {

@@ -5,15 +5,15 @@
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../age.ts';
-import { eventFacts, eventKey, eventRef, twinKey } from '../event-key.ts';
+import { eventFacts, eventKey, eventRef, twinKey } from '../model/event-key.ts';
 import { happenedMs } from '../history/dating.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { ownersIn } from '../ownership/owners.ts';
 import { countEvent } from '../peers/batching.ts';
 import { queuePublication } from '../peers/peers.ts';
 import { toWireCopy } from '../peers/wire.ts';
-import type { Publication } from '../publication.ts';
-import { publicationBytes } from '../size.ts';
+import type { Publication } from '../model/publication.ts';
+import { publicationBytes } from '../model/size.ts';
 import type { AlertsState, EventCopy, OutboxEntry, Pending, Trail } from '../state.ts';
 import { ensureTopic } from '../topics/topics.ts';
 

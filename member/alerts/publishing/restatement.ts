@@ -1,4 +1,4 @@
-import { ofNoNode, type Publication } from '../publication.ts';
+import { ofNoNode, type Publication } from '../model/publication.ts';
 import type { PlacedState } from '../state.ts';
 
 type Source = Pick<

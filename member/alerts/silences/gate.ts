@@ -6,11 +6,11 @@
 import { personText } from '../../base/history-words.ts';
 import type { HeldVerdict } from '../alerts-io.ts';
 import type { StepContext } from '../context.ts';
-import { eventKey, eventRef, sourceOf } from '../event-key.ts';
-import { hasGrown } from '../groups/roster.ts';
-import type { Hold } from '../history/notes.ts';
+import { eventKey, eventRef, sourceOf } from '../model/event-key.ts';
+import { hasGrown } from '../model/roster.ts';
+import type { Hold } from '../model/notes.ts';
 import { recordHeld } from '../history/recording.ts';
-import type { Level, Publication } from '../publication.ts';
+import type { Level, Publication } from '../model/publication.ts';
 import type { InhibitingAlert } from '../publishing/inhibitors.ts';
 import type { AlertsState, Held, Origin, Unsent } from '../state.ts';
 import { seenHead, seenState, shownState, type SeenState } from '../topics/seen.ts';

@@ -5,10 +5,10 @@
  * tombstone.
  */
 import type { StepContext } from '../context.ts';
-import { joinKey, sourceOf } from '../event-key.ts';
+import { joinKey, sourceOf } from '../model/event-key.ts';
 import type { StoredHeld } from '../peers/message-reader.ts';
 import { toWireHeld } from '../peers/wire.ts';
-import type { Publication } from '../publication.ts';
+import type { Publication } from '../model/publication.ts';
 import type { AlertsState, Held, Register } from '../state.ts';
 import { ensureTopic } from '../topics/topics.ts';
 

@@ -2,10 +2,10 @@
  * Silences and acknowledgements (rule D36). A record never changes, except that it can be ended. So any member can make
  * or end one without asking the others, and copies merge in any order.
  */
-import type { Level, Publication } from '../publication.ts';
+import type { Level, Publication } from '../model/publication.ts';
 import type { MatchIndex } from '../matchers/matching.ts';
 import type { PackedMatch } from '../matchers/packed-match.ts';
-import type { Schedule, Window } from './schedule.ts';
+import type { Schedule, Window } from '../model/schedule.ts';
 
 export type Silence = Schedule & { readonly match: PackedMatch; readonly reason: string };
 

@@ -1,10 +1,10 @@
 /** Gives every member a copy of each held event, so that none is lost with the member that has held it (rule D36). */
 import type { MemberId } from '../../base/ids.ts';
 import type { StepContext } from '../context.ts';
-import { levelRank } from '../level.ts';
-import { textHash } from '../ownership/murmur3.ts';
+import { levelRank } from '../model/level.ts';
+import { textHash } from '../model/murmur3.ts';
 import { queueHeld } from '../peers/peers.ts';
-import type { Publication } from '../publication.ts';
+import type { Publication } from '../model/publication.ts';
 import type { AlertsState, Held, Unsent } from '../state.ts';
 import { deletedWallMs, headsOf } from '../topics/topics.ts';
 import { checkSoon } from './book.ts';

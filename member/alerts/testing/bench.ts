@@ -10,8 +10,8 @@ import type {
   RestoredTables,
 } from '../alerts-io.ts';
 import { createAlerts, type Alerts } from '../alerts.ts';
-import type { HandlerEffect, HandlerSpec, MatchContext } from '../event.ts';
-import type { AttemptFailure } from '../handler-port.ts';
+import type { HandlerEffect, HandlerSpec, MatchContext } from '../model/event.ts';
+import type { AttemptFailure } from '../model/handler-port.ts';
 import { ownersOf } from '../ownership/owners.ts';
 import type { AlertsState } from '../state.ts';
 

@@ -1,4 +1,4 @@
-import type { Level, Publication } from '../publication.ts';
+import type { Level, Publication } from '../model/publication.ts';
 
 /** A publication for tests. Pass only the fields that matter to the test. */
 export function publication(changes: Partial<Publication> & { readonly topic: string }): Publication {

@@ -1,6 +1,6 @@
 /** Ends an alert because a person says so, for example that of a retired host (rule D35). */
 import type { StepContext } from '../context.ts';
-import { ofNoNode, type Publication } from '../publication.ts';
+import { ofNoNode, type Publication } from '../model/publication.ts';
 import { dropAllHeld, heldOf } from '../silences/held.ts';
 import type { Topic } from '../state.ts';
 import { otherShownSources, seenState, shownState, type SeenState } from './seen.ts';

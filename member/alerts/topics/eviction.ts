@@ -3,9 +3,9 @@
  * Their states would otherwise fill the heap, and a restart would reload them all. OK events are evicted first, then
  * the least recently changed.
  */
-import { joinKey } from '../event-key.ts';
+import { joinKey } from '../model/event-key.ts';
 import type { Outgoing } from '../outgoing.ts';
-import { registerBytes } from '../size.ts';
+import { registerBytes } from '../model/size.ts';
 import type { AlertsState, Topic } from '../state.ts';
 import type { Outline, Registers } from './registers.ts';
 import { forgetEvent } from './topics.ts';

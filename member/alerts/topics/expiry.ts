@@ -7,7 +7,7 @@ import { memberId, type MemberId } from '../../base/ids.ts';
 import { ownOf } from '../../base/own-members.ts';
 import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
-import { joinKey } from '../event-key.ts';
+import { joinKey } from '../model/event-key.ts';
 import type { Expiry, SyncAnswer, WireRegister } from '../peers/messages.ts';
 import { dropAllHeld, heldIn } from '../silences/held.ts';
 import { alertKey } from '../silences/records.ts';

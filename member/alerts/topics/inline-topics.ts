@@ -2,8 +2,8 @@
 import type { StepContext } from '../context.ts';
 import { addHandler, deleteStopped, stopHandlers } from '../delivery/handler-set.ts';
 import { followMovedHandlers, followRenamedTopics } from '../delivery/inline-backlogs.ts';
-import { joinKey } from '../event-key.ts';
-import type { HandlerSpec } from '../event.ts';
+import { joinKey } from '../model/event-key.ts';
+import type { HandlerSpec } from '../model/event.ts';
 import { dropAllHeld, heldIn, storeHeld } from '../silences/held.ts';
 import type { AlertsState, Topic } from '../state.ts';
 import { newTopic, registersOf, setLocalState } from './topics.ts';

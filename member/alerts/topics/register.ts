@@ -1,6 +1,6 @@
 /** Makes the state of one event ID, and converts it to and from its row in the store and its form in calls. */
 import { noFollowers } from '../delivery/matching.ts';
-import { groupOf, sourceOf } from '../event-key.ts';
+import { groupOf, sourceOf } from '../model/event-key.ts';
 import { noSends } from '../ownership/sends.ts';
 import type { StoredRegister } from '../peers/message-reader.ts';
 import type { WireRegister } from '../peers/messages.ts';

@@ -6,7 +6,7 @@
 import { present } from '../../base/assert.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { ReadRow } from '../../base/store.ts';
-import { joinKey } from '../event-key.ts';
+import { joinKey } from '../model/event-key.ts';
 import { isStoredRegister } from '../peers/message-reader.ts';
 import type { Register } from '../state.ts';
 import { fromWireRegister, toStoredRegister } from './register.ts';

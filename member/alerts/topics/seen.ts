@@ -4,11 +4,11 @@
  * put the events that are still on their way on top of the stored ones.
  */
 import { ageMs } from '../age.ts';
-import { joinKey, sourceOf } from '../event-key.ts';
+import { joinKey, sourceOf } from '../model/event-key.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { isBefore, isDropped, laneOf } from '../ownership/pending.ts';
 import type { Completion, EventOrigin, WireRegister } from '../peers/messages.ts';
-import type { Publication } from '../publication.ts';
+import type { Publication } from '../model/publication.ts';
 import { heldOf, isSameSource } from '../silences/held.ts';
 import {
   ofTask,

@@ -6,12 +6,12 @@
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { StepContext } from '../context.ts';
-import { joinKey } from '../event-key.ts';
+import { joinKey } from '../model/event-key.ts';
 import { backlogAgeMs } from '../ownership/catching-up.ts';
 import { isCompletedForgotten } from '../ownership/completed-events.ts';
 import { receiveCompletion } from '../ownership/completing.ts';
 import { mergeComplete } from '../ownership/corrections.ts';
-import { hex8, textHash } from '../ownership/murmur3.ts';
+import { hex8, textHash } from '../model/murmur3.ts';
 import { ownersOf } from '../ownership/owners.ts';
 import type {
   Completion,

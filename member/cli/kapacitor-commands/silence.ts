@@ -1,4 +1,4 @@
-import { shownEnd } from '../../alerts/silences/schedule.ts';
+import { shownEnd } from '../../alerts/model/schedule.ts';
 import { readTagTerms, tagTermsOf } from '../../alerts/matchers/tag-terms.ts';
 import type { SilenceView } from '../../api/silences.ts';
 import { personText } from '../../base/history-words.ts';

@@ -1,5 +1,5 @@
 /** Connects the alert nodes of all pipelines to the member's alerts core. */
-import type { PrepareHandler } from '../../alerts/event.ts';
+import type { PrepareHandler } from '../../alerts/model/event.ts';
 import { Inhibitors } from '../../alerts/publishing/inhibitors.ts';
 import { err, ok } from '../../base/result.ts';
 import type { AlertPort } from '../../pipeline/environment.ts';

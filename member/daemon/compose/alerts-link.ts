@@ -1,4 +1,4 @@
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Observation } from '../../base/observation.ts';
 import type { JsonValue, StoreWrite } from '../../base/store.ts';
@@ -11,7 +11,7 @@ import type {
   RestoredTables,
 } from '../../alerts/alerts-io.ts';
 import { createAlerts, type Alerts } from '../../alerts/alerts.ts';
-import type { AttemptFailure, HandlerPort } from '../../alerts/handler-port.ts';
+import type { AttemptFailure, HandlerPort } from '../../alerts/model/handler-port.ts';
 import { mayStop } from '../../alerts/ownership/stopping.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/peers/messages.ts';
 import type { SilenceRecord } from '../../alerts/silences/records.ts';

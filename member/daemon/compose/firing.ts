@@ -1,10 +1,10 @@
 /** Lists the alerts that are not OK, and says what has become of their messages. Nothing is guessed. */
-import { isAbove } from '../../alerts/groups/roster.ts';
+import { isAbove } from '../../alerts/model/roster.ts';
 import { unreachedEvents } from '../../alerts/publishing/unreached.ts';
 import { personText } from '../../base/history-words.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
-import type { Change } from '../../alerts/history/notes.ts';
+import type { Change } from '../../alerts/model/notes.ts';
 import { standingResults } from '../../alerts/history/open-changes.ts';
 import { acknowledgementsOf, silenceOf } from '../../alerts/silences/book.ts';
 import type { AlertsState, Topic } from '../../alerts/state.ts';

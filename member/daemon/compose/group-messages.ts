@@ -1,6 +1,6 @@
 /** For the changes that a `group` handler has taken, finds the group's message that reports each one (rule D42). */
-import { keyOf } from '../../alerts/groups/roster.ts';
-import type { Change, GroupAlert, HandlerResult, Note } from '../../alerts/history/notes.ts';
+import { keyOf } from '../../alerts/model/roster.ts';
+import type { Change, GroupAlert, HandlerResult, Note } from '../../alerts/model/notes.ts';
 import { startOf } from '../../alerts/history/position.ts';
 import type { Search } from '../../alerts/history/search.ts';
 import { alertKey } from '../../alerts/silences/records.ts';

@@ -2,7 +2,7 @@
 import { currentWitnesses } from '../../alerts/groups/witnesses.ts';
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import type { PreparedHandler } from '../../alerts/event.ts';
+import type { PreparedHandler } from '../../alerts/model/event.ts';
 import { canGroupEnd, groupHandlers } from '../../alerts/groups/group-handlers.ts';
 import { Grouping, type Standing } from '../../alerts/groups/grouping.ts';
 import { sourceKey, type OpenAlert } from '../../alerts/groups/open-alerts.ts';

@@ -1,5 +1,5 @@
 import { topicOwners } from '../../alerts/queries.ts';
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { groupRefusal } from '../../alerts/groups/group-handlers.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { ClusterError, HandlerChange } from '../../cluster/cluster-io.ts';

@@ -2,7 +2,7 @@
 import type { MemberId } from '../../base/ids.ts';
 import type { Result } from '../../base/result.ts';
 import { historyLastsMs } from '../../alerts/history/log.ts';
-import type { Person } from '../../alerts/history/notes.ts';
+import type { Person } from '../../alerts/model/notes.ts';
 import { positionText } from '../../alerts/history/position.ts';
 import { historySnapshot, searchHistory, type Found, type Search } from '../../alerts/history/search.ts';
 import type { HistorySummary } from '../../api/history-summary.ts';

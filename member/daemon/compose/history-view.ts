@@ -7,7 +7,7 @@ import {
   type HandlerResult,
   type Hold,
   type Note,
-} from '../../alerts/history/notes.ts';
+} from '../../alerts/model/notes.ts';
 import { positionOf } from '../../alerts/history/position.ts';
 import { unpackMatch } from '../../alerts/matchers/packed-match.ts';
 import type { HistoryChange, HistoryEntry } from '../../api/history.ts';

@@ -1,10 +1,10 @@
 /** Connects the member's running tasks to its store, its topics and the same tasks on other members. */
 import type { StoreWrite } from '../../base/store.ts';
-import { joinKey } from '../../alerts/event-key.ts';
+import { joinKey } from '../../alerts/model/event-key.ts';
 import { canGroupEnd } from '../../alerts/groups/group-handlers.ts';
 import { witnesses } from '../../alerts/groups/witnesses.ts';
 import type { EventOrigin } from '../../alerts/peers/messages.ts';
-import type { Publication } from '../../alerts/publication.ts';
+import type { Publication } from '../../alerts/model/publication.ts';
 import {
   noOpinion,
   type Opinion,

@@ -5,9 +5,9 @@ import type { Observation, StampedObservation } from '../../base/observation.ts'
 import type { Result } from '../../base/result.ts';
 import type { AlertsOptions, EventState } from '../../alerts/alerts-io.ts';
 import type { HandlerBacklog } from '../../alerts/delivery/handler-backlogs.ts';
-import type { HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
-import type { Person } from '../../alerts/history/notes.ts';
-import type { Level, Publication } from '../../alerts/publication.ts';
+import type { HandlerSpec, PrepareHandler } from '../../alerts/model/event.ts';
+import type { Person } from '../../alerts/model/notes.ts';
+import type { Level, Publication } from '../../alerts/model/publication.ts';
 import type { InhibitingAlert } from '../../alerts/publishing/inhibitors.ts';
 import type { Backlog, TopicSummary, Waiting } from '../../alerts/queries.ts';
 import type { SeenState } from '../../alerts/topics/seen.ts';

@@ -8,7 +8,7 @@ import type { Millis } from '../../base/deadline.ts';
 import type { Random } from '../../base/random.ts';
 import type { Result } from '../../base/result.ts';
 import type { JsonValue, StoreBatch, StoreRows } from '../../base/store.ts';
-import type { HandlerPort } from '../../alerts/handler-port.ts';
+import type { HandlerPort } from '../../alerts/model/handler-port.ts';
 import type { Found, Search } from '../../alerts/history/search.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/peers/messages.ts';
 import type { OpinionsAnswer, OpinionsRequest } from '../../alerts/publishing/opinions.ts';

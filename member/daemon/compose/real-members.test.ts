@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { publication } from '../../alerts/testing/publications.ts';
 import { seededRandom } from '../../base/random.ts';
 import { ok } from '../../base/result.ts';

@@ -1,5 +1,5 @@
 /** Checks a person's request to send an alert's current level, or all that it has refused, to one handler again. */
-import { identityOf, mergeChanges, type Change, type Person } from '../../alerts/history/notes.ts';
+import { identityOf, mergeChanges, type Change, type Person } from '../../alerts/model/notes.ts';
 import { standingResults } from '../../alerts/history/open-changes.ts';
 import { startOf } from '../../alerts/history/position.ts';
 import { eventState, publishedState } from '../../alerts/queries.ts';

@@ -1,5 +1,5 @@
 /** Watches for members whose tasks or services differ, and for how long they have (rule D41). */
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { ClusterComparison } from '../../api/cluster-routes.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';

@@ -14,7 +14,7 @@ import {
 import type { ClusterTopics } from '../../api/cluster-routes.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { AlertsLink } from './alerts-link.ts';
-import { nobody } from '../../alerts/history/notes.ts';
+import { nobody } from '../../alerts/model/notes.ts';
 import { actOnAlert } from './acts.ts';
 import { firingAlerts } from './firing.ts';
 import type { LiveTasks } from './live-tasks.ts';

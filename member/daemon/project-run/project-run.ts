@@ -2,9 +2,9 @@
  * Runs all tasks and handlers of a project on a standalone member with a virtual clock. Handlers render their requests,
  * and nothing is sent. A project's tests and its backtests use this.
  */
-import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
-import type { AttemptFailure } from '../../alerts/handler-port.ts';
-import type { Publication } from '../../alerts/publication.ts';
+import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/model/event.ts';
+import type { AttemptFailure } from '../../alerts/model/handler-port.ts';
+import type { Publication } from '../../alerts/model/publication.ts';
 import { ok } from '../../base/result.ts';
 import { localZone } from '../../base/time-zone.ts';
 import { assumedEnvironment } from '../../handlers/assumed-services.ts';

@@ -1,5 +1,5 @@
 /** Says where an alert stopped on its way to a handler, in the words of the history. */
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { remarksOn, resultText } from '../../api/history-text.ts';
 import type { HistoryChange } from '../../api/history.ts';
 import { fedTopics } from '../../handlers/check/routes.ts';

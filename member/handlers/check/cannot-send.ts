@@ -1,6 +1,6 @@
 /** Finds out, without sending anything, why a handler would lose every alert. No reason quotes a value that may be secret. */
-import { emptyEvent, type AlertEvent, type HandlerSpec } from '../../alerts/event.ts';
-import { levels } from '../../alerts/publication.ts';
+import { emptyEvent, type AlertEvent, type HandlerSpec } from '../../alerts/model/event.ts';
+import { levels } from '../../alerts/model/publication.ts';
 import { isObject } from '../../base/shape.ts';
 import { parseJson } from '../../base/text-checks.ts';
 import { chosenEntry } from '../assumed-services.ts';

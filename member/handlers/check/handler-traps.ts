@@ -2,8 +2,8 @@
  * The mistakes in a topic handler that need no test (check.md). `check`, `plan`, the language server and the handler form
  * all use these rules. The handler must be one that a member accepts.
  */
-import type { HandlerSpec } from '../../alerts/event.ts';
-import { levels } from '../../alerts/publication.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
+import { levels } from '../../alerts/model/publication.ts';
 import { utc } from '../../base/time-zone.ts';
 import { assumedEnvironment } from '../assumed-services.ts';
 import { listOf, textOf } from '../json-parts.ts';

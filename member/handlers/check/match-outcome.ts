@@ -1,7 +1,7 @@
 /** Works out, without any event, which alerts a `match` can select. */
-import type { MatchContext, Matcher } from '../../alerts/event.ts';
-import { levelRank } from '../../alerts/level.ts';
-import type { Level } from '../../alerts/publication.ts';
+import type { MatchContext, Matcher } from '../../alerts/model/event.ts';
+import { levelRank } from '../../alerts/model/level.ts';
+import type { Level } from '../../alerts/model/publication.ts';
 import { utc } from '../../base/time-zone.ts';
 import type { Node } from '../../tick/syntax/node.ts';
 import { parseLambda } from '../../tick/syntax/parser.ts';

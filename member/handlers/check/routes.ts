@@ -1,5 +1,5 @@
 /** How handlers connect topics. */
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { listOf, textOf } from '../json-parts.ts';
 

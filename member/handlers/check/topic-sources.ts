@@ -1,5 +1,5 @@
 /** Follows alerts through `publish`, `group` and `aggregate` handlers, to tell what can reach a topic. */
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { listOf, textOf } from '../json-parts.ts';
 import { passing } from './handler-traps.ts';
 import { anyAlert, MatchOutcome, type AlertSource } from './match-outcome.ts';

@@ -1,5 +1,5 @@
 /** A group's details list the messages of its alerts. Services that have no place for HTML get them as text. */
-import type { AlertEvent } from '../../alerts/event.ts';
+import type { AlertEvent } from '../../alerts/model/event.ts';
 import { shortText } from '../shorten.ts';
 
 /** So that one long message doesn't take the room of the others. */

@@ -1,5 +1,5 @@
 /** The message and the details of a group's alert. */
-import type { GroupEffect, GroupedAlert, GroupFacts } from '../../alerts/event.ts';
+import type { GroupEffect, GroupedAlert, GroupFacts } from '../../alerts/model/event.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { allow, sizeProblem } from '../../base/work.ts';
 import { compileTemplate, renderTemplate, type Template } from '../../template/template.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { GroupEffect, GroupFacts, HandlerSpec } from '../../alerts/event.ts';
+import type { GroupEffect, GroupFacts, HandlerSpec } from '../../alerts/model/event.ts';
 import { newerOptionIn } from '../../api/handler-check.ts';
 import { utc } from '../../base/time-zone.ts';
 import { group } from './group.ts';

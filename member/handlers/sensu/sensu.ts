@@ -1,5 +1,5 @@
 /** `sensu`: sends a check result to Sensu's socket, which responds with `ok`. */
-import { textHash } from '../../alerts/ownership/murmur3.ts';
+import { textHash } from '../../alerts/model/murmur3.ts';
 import { list, needed, text } from '../../base/config-fields.ts';
 import { err, ok } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';

@@ -1,5 +1,5 @@
 /** `slack`: posts a message to a Slack channel. */
-import type { FailureKind } from '../../alerts/handler-port.ts';
+import type { FailureKind } from '../../alerts/model/handler-port.ts';
 import { hiddenUntilSet, secret, text, tlsClient } from '../../base/config-fields.ts';
 import { repeating } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';

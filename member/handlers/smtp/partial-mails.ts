@@ -2,8 +2,8 @@
  * A mail server answers for each recipient. This remembers who has got which of an alert's mails, so that a retry goes
  * only to those who lack it. It is kept in memory: after a restart, or from another owner, the others get it once more.
  */
-import type { AlertEvent, HandlerSpec } from '../../alerts/event.ts';
-import type { AttemptFailure } from '../../alerts/handler-port.ts';
+import type { AlertEvent, HandlerSpec } from '../../alerts/model/event.ts';
+import type { AttemptFailure } from '../../alerts/model/handler-port.ts';
 import type { Answer, MailRequest, Recipients, RefusedRecipient } from '../ports.ts';
 
 /** The result of sending a request. `answer` is null if none came. */

@@ -1,5 +1,5 @@
 /** Describes the alerts that a script can raise, for the checks of handlers and of other scripts. */
-import type { Level } from '../../alerts/publication.ts';
+import type { Level } from '../../alerts/model/publication.ts';
 import type { AlertSource } from '../../handlers/check/match-outcome.ts';
 import type { PipelineDefinition } from '../definition.ts';
 import { noNames } from '../editing/data-names.ts';

@@ -1,5 +1,5 @@
 /** One node's part of a task's memory: a row for each group that has something to remember. */
-import { joinKey } from '../../alerts/event-key.ts';
+import { joinKey } from '../../alerts/model/event-key.ts';
 import type { WatchedGroup } from '../../alerts/publishing/opinions.ts';
 import { flag, integer, list, shape, text } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';

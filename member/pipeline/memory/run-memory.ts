@@ -2,7 +2,7 @@
  * What a task remembers across restarts, reloads and edits (rule D32): its alerts' levels, `stateDuration` and
  * `stateCount`, and the groups that a deadman knows. One row lists the nodes, and each group has a row of its own.
  */
-import { textHash } from '../../alerts/ownership/murmur3.ts';
+import { textHash } from '../../alerts/model/murmur3.ts';
 import { never, type Millis } from '../../base/deadline.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Dbrp } from '../definition.ts';

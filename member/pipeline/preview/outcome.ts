@@ -1,5 +1,5 @@
 /** The result of a preview. It is plain data, so that a web worker can post it to the page. */
-import type { Level } from '../../alerts/publication.ts';
+import type { Level } from '../../alerts/model/publication.ts';
 import type { ResultValue } from '../../influx/result.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { TaskType } from '../definition.ts';

@@ -1,8 +1,8 @@
 /** The environment for a previewed task. Nothing is sent, every request succeeds, and the caller advances the clock. */
 import type { EventState } from '../../alerts/alerts-io.ts';
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { Inhibitors } from '../../alerts/publishing/inhibitors.ts';
-import type { Level, Publication } from '../../alerts/publication.ts';
+import type { Level, Publication } from '../../alerts/model/publication.ts';
 import type { Millis } from '../../base/deadline.ts';
 import { ok } from '../../base/result.ts';
 import { seededRandom } from '../../base/random.ts';

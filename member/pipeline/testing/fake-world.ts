@@ -5,8 +5,8 @@
 import { Inhibitors } from '../../alerts/publishing/inhibitors.ts';
 import type { EventState } from '../../alerts/alerts-io.ts';
 import { eventJson } from '../../handlers/event-json.ts';
-import type { HandlerSpec } from '../../alerts/event.ts';
-import type { Level, Publication } from '../../alerts/publication.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
+import type { Level, Publication } from '../../alerts/model/publication.ts';
 import { seededRandom } from '../../base/random.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { utc, type TimeZone } from '../../base/time-zone.ts';

@@ -1,7 +1,7 @@
 /** Runs this member's alert handlers, and checks their definitions against the current configuration. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
-import type { AttemptFailure, HandlerPort } from '../../alerts/handler-port.ts';
+import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/model/event.ts';
+import type { AttemptFailure, HandlerPort } from '../../alerts/model/handler-port.ts';
 import { pageUrlOf, type MemberConfig } from '../../config/config.ts';
 import type { HandlerEnvironment } from '../../handlers/environment.ts';
 import type { AlertService, TestOptions } from '../../handlers/handler-kind.ts';

@@ -1,5 +1,5 @@
 /** Creates and replaces a topic's handlers from their definitions, for the HTTP routes and the load service. */
-import type { HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
+import type { HandlerSpec, PrepareHandler } from '../../alerts/model/event.ts';
 import type { OperationError } from '../../api/operation-error.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isWireObject, plainObject, type WireValue } from '../../base/wire-value.ts';

@@ -15,7 +15,7 @@
 import fs, { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { LoadedDefinition } from '../../api/loaded.ts';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';

@@ -4,7 +4,7 @@
 import { createServer, type RequestListener } from 'node:http';
 import { createServer as createTcpServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { utc } from '../../base/time-zone.ts';
 import { criticalEvent as event } from '../testing/critical-event.ts';
 import { loadConfig } from '../../config/config.ts';

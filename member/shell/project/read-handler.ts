@@ -1,5 +1,5 @@
 /** Reads a project's topic handlers, and refuses what a member would refuse. */
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { Project, ProjectRequest } from '../../api/project.ts';
 import { ownOf } from '../../base/own-members.ts';
 import { settingsFile } from '../../base/project-files.ts';

@@ -1,6 +1,6 @@
 /** The mistakes on the way from a project's rules to its receivers. Most show only if several files are read together. */
 import { isDeepStrictEqual } from 'node:util';
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { nearest } from '../../config/nearest.ts';
 import { handlerTraps } from '../../handlers/check/handler-traps.ts';
 import { anyAlert, MatchOutcome } from '../../handlers/check/match-outcome.ts';

@@ -1,5 +1,5 @@
 /** Reads a project's tasks and handlers in order to run them, for a test or a backtest. */
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { localZone } from '../../base/time-zone.ts';
 import type { WireValue } from '../../base/wire-value.ts';

@@ -3,7 +3,7 @@ import type { Http2Server } from 'node:http2';
 
 /**
  * Maximum message size. It is high because an invitation to join a cluster contains all of the cluster's handlers, and
- * a single alert event can take several megabytes (see alerts/size.ts).
+ * a single alert event can take several megabytes (see alerts/model/size.ts).
  */
 const maxMessageBytes = 16 * 1024 * 1024;
 

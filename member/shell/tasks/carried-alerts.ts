@@ -2,7 +2,7 @@
  * Keeps the open alerts that an import has brought from another server, until a task takes them over. Each task uses
  * the last import that named it while it was disabled.
  */
-import { joinKey } from '../../alerts/event-key.ts';
+import { joinKey } from '../../alerts/model/event-key.ts';
 import { carriedAlert, type CarriedAlert, type CarryOrder } from '../../api/carried-alerts.ts';
 import { parseGoDuration } from '../../base/duration.ts';
 import { ok, type Result } from '../../base/result.ts';

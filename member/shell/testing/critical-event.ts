@@ -1,4 +1,4 @@
-import type { AlertEvent } from '../../alerts/event.ts';
+import type { AlertEvent } from '../../alerts/model/event.ts';
 
 /** An event for tests that need something to send, but don't care about its contents. */
 export const criticalEvent: AlertEvent = {

@@ -2,7 +2,7 @@
  * Checks what the receiver of a `group` handler was told against the truth about the hosts (rule D39). It reads only
  * the events that the receiver accepted, and shares no code with the handler.
  */
-import { levelRank } from '../../alerts/level.ts';
+import { levelRank } from '../../alerts/model/level.ts';
 import type { TaskRunReport } from '../task-run.ts';
 import { groupOf, intervalSeconds, playNight, racks, waitSeconds, type HostTruth, type Night } from './play.ts';
 

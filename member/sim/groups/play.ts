@@ -2,7 +2,7 @@
  * Two racks fail and recover while three members lag, stop, crash, freeze, split or lose their disk. People silence
  * hosts, acknowledge groups and delete a task, and other alerts inhibit hosts. This records the truth of each second.
  */
-import { levels, type Level } from '../../alerts/publication.ts';
+import { levels, type Level } from '../../alerts/model/publication.ts';
 import { randomBelow, seededRandom, type Random } from '../../base/random.ts';
 import { isolate, silenceFor } from '../silence-run.ts';
 import type { Delivery } from '../sim-receiver.ts';

@@ -1,5 +1,5 @@
 /** The handlers of the oracle's runs, besides `alerts/post`, which gets every event. */
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { Plan } from './plan.ts';
 
 /** The tasks whose alerts are grouped by host. More would keep the groups open all the time. */

@@ -2,7 +2,7 @@
  * The oracle (invariant 11). It compares what a cluster's receivers were told with what a standalone member has told
  * its own, for each handler and alert. The milder the faults, the more must be alike.
  */
-import type { AlertEvent } from '../../alerts/event.ts';
+import type { AlertEvent } from '../../alerts/model/event.ts';
 import { farNs } from '../../alerts/publishing/place.ts';
 import type { Delivery } from '../sim-receiver.ts';
 import { delayPerMemberMs } from '../task-cluster.ts';

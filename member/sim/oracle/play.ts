@@ -1,5 +1,5 @@
 /** Plays a plan on a cluster, or without its faults on the standalone member that is the reference. */
-import type { Level } from '../../alerts/publication.ts';
+import type { Level } from '../../alerts/model/publication.ts';
 import { historyPages } from '../read-history.ts';
 import type { HistoryEntry } from '../../api/history.ts';
 import { isolate, silenceFor } from '../silence-run.ts';

@@ -2,7 +2,7 @@
  * A cluster in virtual time, for testing specific situations. It is set up without faults. The test then injects faults
  * and checks which events were delivered, how many times and how late.
  */
-import type { Publication } from '../../alerts/publication.ts';
+import type { Publication } from '../../alerts/model/publication.ts';
 import { FaultInjector } from '../fault-injector.ts';
 import { foundCluster } from '../found-cluster.ts';
 import { Ledger } from '../ledger.ts';

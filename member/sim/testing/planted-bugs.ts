@@ -171,7 +171,7 @@ export const historyBugs: readonly PlantedBug[] = [
   },
   {
     name: "the history keeps only one handler's result",
-    file: 'alerts/history/notes.ts',
+    file: 'alerts/model/notes.ts',
     right: 'const results = [...a.results];',
     wrong: 'if (b.results.length > 0) return b; const results = [...a.results];',
     seed: 1,

@@ -1,5 +1,5 @@
 /** Hosts in racks, with a `group` handler on their topic, for tests. */
-import type { HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { silenceFor } from '../silence-run.ts';
 import type { WorldSettings } from '../sim-world.ts';
 import { TaskBench } from './task-bench.ts';

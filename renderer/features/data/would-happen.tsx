@@ -1,5 +1,5 @@
 import { useEffect, useState, type ReactElement } from 'react';
-import type { Level } from '../../../member/alerts/publication.ts';
+import type { Level } from '../../../member/alerts/model/publication.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { startTry } from '../../shared/try/try-script.ts';
 import { wallNow } from '../../ui/clock.ts';

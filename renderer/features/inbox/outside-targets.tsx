@@ -1,5 +1,5 @@
 import { useMemo, type ReactElement } from 'react';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { textOf } from '../../../member/handlers/json-parts.ts';
 import { useHandlers } from '../../shared/api/topics.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';

@@ -1,7 +1,7 @@
 /** The handler form. Its fields come from the handler kind's definition, and each edits one YAML key. */
 import { Check, CircleX } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { formatGoDuration } from '../../../member/base/duration.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
 import type { FormField } from '../../../member/handlers/form.ts';

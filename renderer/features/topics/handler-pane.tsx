@@ -1,7 +1,7 @@
 /** The selected handler, as a form and as YAML. Both edit the same text. */
 import { Info, Trash2 } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';

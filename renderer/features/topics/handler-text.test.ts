@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { userShell } from '../../../electron/contract/shell-word.ts';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { handlerWarnings, defineCommand, handlerText, readHandler, withKind, withValue } from './handler-text.ts';
 
 const slack: HandlerSpec = {

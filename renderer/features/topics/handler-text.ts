@@ -4,7 +4,7 @@
  */
 import { isMap, isScalar, LineCounter, parse, parseDocument, Scalar, stringify } from 'yaml';
 import { userShell, shellWord } from '../../../electron/contract/shell-word.ts';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
 import { lookAlikeWarnings, nestingProblem, parseYamlWith } from '../../../member/base/text-checks.ts';

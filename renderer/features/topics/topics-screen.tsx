@@ -1,6 +1,6 @@
 import { FileCode, Plus, SearchX, Split } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { hasMod } from '../../shared/app/keys.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';

@@ -1,7 +1,7 @@
 /** Tracks the selected handler and the user's edits to it, and saves them. */
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import type { Result } from '../../../member/base/result.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
 import { handlersPath } from '../../shared/api/topics.ts';

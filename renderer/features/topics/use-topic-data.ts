@@ -1,7 +1,7 @@
 /** Everything that the screen shows about topics, from the lab's state and the members' API. */
 import { useMemo } from 'react';
 import type { AlertRecord, HostState, TopicOwners } from '../../../electron/contract/state.ts';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { useTopics } from '../../shared/alerts/use-firing.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { anAlert } from '../../../electron/contract/testing/states.ts';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { handlerRows, lastEvents, noteOn, publishLoop } from './who-gets-it.ts';
 
 const event = (host: string, level: 'OK' | 'WARNING' | 'CRITICAL', at: number) =>

@@ -3,8 +3,8 @@
  * can be previewed before it is saved.
  */
 import type { AlertRecord } from '../../../electron/contract/state.ts';
-import type { HandlerSpec, MatchContext } from '../../../member/alerts/event.ts';
-import { levels } from '../../../member/alerts/publication.ts';
+import type { HandlerSpec, MatchContext } from '../../../member/alerts/model/event.ts';
+import { levels } from '../../../member/alerts/model/publication.ts';
 import { handlerTraps } from '../../../member/handlers/check/handler-traps.ts';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { topicSources } from '../../../member/handlers/check/topic-sources.ts';

@@ -1,7 +1,7 @@
 /** A topic's handlers, and which recent events each one receives. */
 import { Plus } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { handlerIcon } from '../../shared/icons/handler-icons.ts';

@@ -1,7 +1,7 @@
 /** Evaluates a handler's `match` with the members' own code. */
 import type { AlertRecord } from '../../../electron/contract/state.ts';
-import type { MatchContext, Matcher } from '../../../member/alerts/event.ts';
-import { levels } from '../../../member/alerts/publication.ts';
+import type { MatchContext, Matcher } from '../../../member/alerts/model/event.ts';
+import { levels } from '../../../member/alerts/model/publication.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { localZone } from '../../../member/base/time-zone.ts';
 import { compileMatch, type MatchRuntime } from '../../../member/handlers/match.ts';

@@ -1,7 +1,7 @@
 /** Topics and their handlers, as returned by the members' API under `/alerts/topics`. */
 import { useMemo } from 'react';
 import { z } from 'zod';
-import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
 import { useLivePaths, type Live } from './use-live.ts';
 

@@ -1,6 +1,6 @@
 /** A standalone member in virtual time, without a network. It is the member's own code, with simulated ports. */
-import type { PrepareHandler } from '../../../alerts/event.ts';
-import type { HandlerPort } from '../../../alerts/handler-port.ts';
+import type { PrepareHandler } from '../../../alerts/model/event.ts';
+import type { HandlerPort } from '../../../alerts/model/handler-port.ts';
 import { readPosition, startOf } from '../../../alerts/history/position.ts';
 import type { HistoryChange } from '../../../api/history.ts';
 import { assert } from '../../../base/assert.ts';

@@ -4,7 +4,7 @@
  */
 import { byteOrder } from '../../../base/byte-order.ts';
 import { ownOf, setOwn } from '../../../base/own-members.ts';
-import type { DataSeries, DataValue } from '../../../alerts/publication.ts';
+import type { DataSeries, DataValue } from '../../../alerts/model/publication.ts';
 import { GoDuration, type TemplateValue } from '../../../template/value.ts';
 import type { ResultValue } from '../../../influx/result.ts';
 import type { Batch } from '../../engine/batch.ts';

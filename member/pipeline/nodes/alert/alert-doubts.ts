@@ -4,7 +4,7 @@
  */
 import type { Question } from '../../../alerts/publishing/opinions.ts';
 import { never, type Millis } from '../../../base/deadline.ts';
-import { levelRank } from '../../../alerts/level.ts';
+import { levelRank } from '../../../alerts/model/level.ts';
 import { decide, standingLevel, type Head, type Situation } from '../../../alerts/publishing/decision.ts';
 import { farNs } from '../../../alerts/publishing/place.ts';
 import type { SeenState } from '../../../alerts/topics/seen.ts';

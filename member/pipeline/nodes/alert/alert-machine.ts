@@ -1,7 +1,7 @@
 import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
-import { levelOfRank } from '../../../alerts/level.ts';
-import type { HandlerSpec } from '../../../alerts/event.ts';
+import { levelOfRank } from '../../../alerts/model/level.ts';
+import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import type { Millis } from '../../../base/deadline.ts';
 import { timeNs } from '../../../influx/block.ts';
 import type { Batch } from '../../engine/batch.ts';

@@ -3,7 +3,7 @@ import { zeroTimeNs } from '../../../base/rfc3339.ts';
 import { flag, integer, matching, shape, text } from '../../../base/shape.ts';
 import { spend } from '../../../base/work.ts';
 import type { EventState } from '../../../alerts/alerts-io.ts';
-import { levelRank } from '../../../alerts/level.ts';
+import { levelRank } from '../../../alerts/model/level.ts';
 import type { Inhibitor } from '../../../alerts/publishing/inhibitors.ts';
 import { farSeconds, placeAfterSeconds } from '../../../alerts/publishing/place.ts';
 import type { PlacedState } from '../../../alerts/state.ts';

@@ -3,7 +3,7 @@
  * alert that goes on does not page again, and one that has ended gets its OK.
  */
 import type { EventState } from '../../../alerts/alerts-io.ts';
-import { ofNoNode } from '../../../alerts/publication.ts';
+import { ofNoNode } from '../../../alerts/model/publication.ts';
 import type { MachineContext } from '../../engine/machine.ts';
 import type { NodeTopics } from './alert-groups.ts';
 import type { AlertState } from './alert-state.ts';

@@ -2,7 +2,7 @@
  * The inline handlers of an alert node. Each kind of handler defines its own script methods. These methods set the same
  * options that a topic handler has, so the alerts layer treats inline and topic handlers alike.
  */
-import type { HandlerSpec } from '../../../alerts/event.ts';
+import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import type { HelpTable } from '../../../base/help.ts';
 import type { JsonValue } from '../../../base/store.ts';
 import { textOf } from '../../../handlers/json-parts.ts';

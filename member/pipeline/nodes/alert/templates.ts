@@ -1,7 +1,7 @@
 import { alertLink } from '../../../base/page-link.ts';
 import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
-import type { Level } from '../../../alerts/publication.ts';
+import type { Level } from '../../../alerts/model/publication.ts';
 import { htmlEscape } from '../../../template/functions.ts';
 import { compileTemplate, detailsFunctions, renderTemplate } from '../../../template/template.ts';
 import type { Template } from '../../../template/template.ts';

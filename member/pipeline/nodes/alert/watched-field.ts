@@ -2,7 +2,7 @@
  * Finds the field that an alert node checks and the thresholds for that field, for use in charts. Only a direct
  * comparison between the field and a number yields a threshold.
  */
-import type { Level } from '../../../alerts/publication.ts';
+import type { Level } from '../../../alerts/model/publication.ts';
 import type { Node } from '../../../tick/syntax/node.ts';
 import type { AlertNode } from './alert.ts';
 

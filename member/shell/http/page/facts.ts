@@ -1,6 +1,6 @@
 /** Collects what the pages show. Whoever is logged in, it has no more than `KapacitorRead` sees (rule D44). */
 import { once } from 'node:events';
-import { keyOf, type Roster } from '../../../alerts/groups/roster.ts';
+import { keyOf, type Roster } from '../../../alerts/model/roster.ts';
 import { startOf } from '../../../alerts/history/position.ts';
 import { compileMatch, type Matched } from '../../../alerts/matchers/matching.ts';
 import type { SeenState } from '../../../alerts/topics/seen.ts';

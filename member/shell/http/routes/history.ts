@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../../base/result.ts';
 import { parseRfc3339 } from '../../../base/rfc3339.ts';
 import { flag, text } from '../../../base/shape.ts';
 import { plainJson } from '../../../base/wire-value.ts';
-import type { Person } from '../../../alerts/history/notes.ts';
+import type { Person } from '../../../alerts/model/notes.ts';
 import { readPosition, startOf } from '../../../alerts/history/position.ts';
 import type { Search } from '../../../alerts/history/search.ts';
 import { packMatch } from '../../../alerts/matchers/packed-match.ts';

@@ -2,14 +2,7 @@
 import type { Matched } from '../../../alerts/matchers/matching.ts';
 import { packMatch } from '../../../alerts/matchers/packed-match.ts';
 import type { Silence } from '../../../alerts/silences/records.ts';
-import {
-  isZone,
-  minutesOf,
-  weekDays,
-  windowAt,
-  type Schedule,
-  type Weekly,
-} from '../../../alerts/silences/schedule.ts';
+import { isZone, minutesOf, weekDays, windowAt, type Schedule, type Weekly } from '../../../alerts/model/schedule.ts';
 import type { SilenceRequest } from '../../../api/silences.ts';
 import { parseGoDuration } from '../../../base/duration.ts';
 import { err, ok, type Result } from '../../../base/result.ts';

@@ -1,5 +1,5 @@
 /** What is firing, and the ways to keep it quiet (http-api.md#firing and #silences). */
-import type { Person } from '../../../alerts/history/notes.ts';
+import type { Person } from '../../../alerts/model/notes.ts';
 import type { Matched } from '../../../alerts/matchers/matching.ts';
 import type { Silence } from '../../../alerts/silences/records.ts';
 import type { FiringAlert } from '../../../api/firing.ts';

@@ -2,7 +2,7 @@
 import { handlerResults } from '../../../../electron/contract/handler-results.ts';
 import type { AlertRecord } from '../../../../electron/contract/state.ts';
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import type { HandlerSpec } from '../../../../member/alerts/event.ts';
+import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import type { HandlerResult } from '../../../../member/api/history.ts';
 import { contextOf, matcherOf } from '../../../shared/alerts/handler-match.ts';
 import { dropReasonText } from '../../../state/selectors/retries.ts';

@@ -1,6 +1,6 @@
 /** How the entries of the history are shown. The sentences are those of `kapacitor history`. */
 import { BellOff, Check, CircleHelp, CircleX, Hourglass, Minus, UserX, type LucideIcon } from 'lucide-react';
-import { lastResults } from '../../../../member/alerts/history/notes.ts';
+import { lastResults } from '../../../../member/alerts/model/notes.ts';
 import { tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import { remarksOn, resultText } from '../../../../member/api/history-text.ts';
 import type { HandlerResult, HistoryAct, HistoryChange, HistoryEntry } from '../../../../member/api/history.ts';

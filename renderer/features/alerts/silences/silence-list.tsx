@@ -2,7 +2,7 @@ import { Repeat } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { compileMatch, type Match } from '../../../../member/alerts/matchers/matching.ts';
-import { windowAt, type Window } from '../../../../member/alerts/silences/schedule.ts';
+import { windowAt, type Window } from '../../../../member/alerts/model/schedule.ts';
 import { tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
 import { grouped } from '../../../../member/base/grouped.ts';

@@ -1,5 +1,5 @@
 /** How a silence's times are shown. */
-import { minutesOf, shownEnd, weekDays, type Schedule } from '../../../../member/alerts/silences/schedule.ts';
+import { minutesOf, shownEnd, weekDays, type Schedule } from '../../../../member/alerts/model/schedule.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
 import { personText } from '../../../../member/base/history-words.ts';
 import { capital } from '../../../state/selectors/words.ts';

@@ -1,6 +1,6 @@
 /** The fields that say when a silence holds alerts back. */
 import { useId, type ReactElement } from 'react';
-import { weekDays } from '../../../../member/alerts/silences/schedule.ts';
+import { weekDays } from '../../../../member/alerts/model/schedule.ts';
 import { capital, fieldTime, readFieldTime, zone } from '../../../state/selectors/words.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { CheckField, SelectField, TextField } from '../../../ui/fields.tsx';

@@ -1,5 +1,5 @@
-import type { JsonValue } from '../base/store.ts';
-import type { Result } from '../base/result.ts';
+import type { JsonValue } from '../../base/store.ts';
+import type { Result } from '../../base/result.ts';
 import type { Level, ofNoNode, Publication } from './publication.ts';
 
 /** An event as passed to handlers: what the task published, plus the topic's previous state for that event ID. */

@@ -1,4 +1,4 @@
-import type { Millis } from '../base/deadline.ts';
+import type { Millis } from '../../base/deadline.ts';
 import type { AlertEvent, HandlerSpec } from './event.ts';
 
 /** Why an attempt failed. The kind decides what happens next (rule D18). */

@@ -1,7 +1,7 @@
 /** Estimates event sizes without encoding the events. This is accurate enough for queue and message limits. */
 import type { DataSeries, Publication } from './publication.ts';
-import type { Register } from './state.ts';
-import type { Outline } from './topics/registers.ts';
+import type { Register } from '../state.ts';
+import type { Outline } from '../topics/registers.ts';
 
 /** The estimated fixed size of an event, not counting its message, details and data. */
 const frameBytes = 500;

@@ -2,9 +2,9 @@
  * Each event of a group lists the alerts that it reports. The target topic stores this roster with the event, so every
  * member knows what the receivers were last told, and a `group` handler needs no stored state of its own (rule D39).
  */
-import { levelOfRank, levelRank } from '../level.ts';
-import { textHash } from '../ownership/murmur3.ts';
-import type { Level } from '../publication.ts';
+import { levelOfRank, levelRank } from './level.ts';
+import { textHash } from './murmur3.ts';
+import type { Level } from './publication.ts';
 
 export type Roster = {
   /** The source topic, and the ID of its `group` handler. */

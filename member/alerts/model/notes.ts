@@ -3,8 +3,8 @@
  * passes it on. A note describes its change in full, so notes merge in any order, and a lost one spoils no other.
  */
 import { historyOutcomes, type historyActs, type HistoryOutcome } from '../../base/history-words.ts';
-import type { Reported } from '../groups/roster.ts';
-import type { Level } from '../publication.ts';
+import type { Reported } from './roster.ts';
+import type { Level } from './publication.ts';
 import type { PackedMatch } from '../matchers/packed-match.ts';
 
 export type Note = Change | Act;

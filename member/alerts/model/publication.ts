@@ -2,7 +2,7 @@
  * A publication is an event in its original form, as created by a task on one member, before an owner is chosen to
  * handle it (see resources/docs/reference/glossary.md).
  */
-import type { Roster } from './groups/roster.ts';
+import type { Roster } from './roster.ts';
 
 export type Level = 'OK' | 'INFO' | 'WARNING' | 'CRITICAL';
 

@@ -1,6 +1,6 @@
-import { formatRfc3339 } from '../base/rfc3339.ts';
-import { textHash } from './ownership/murmur3.ts';
-import type { EventFacts, EventRef } from '../base/observation.ts';
+import { formatRfc3339 } from '../../base/rfc3339.ts';
+import { textHash } from './murmur3.ts';
+import type { EventFacts, EventRef } from '../../base/observation.ts';
 import { isNodeKind, type Publication } from './publication.ts';
 
 /** Keys longer than this many UTF-8 bytes are shortened with a hash, because the store allows at most 1024 bytes. */
