@@ -12,7 +12,7 @@ import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../base/store
 import type { AlertEvent, HandlerSpec, PrepareHandler } from './model/event.ts';
 import type { AttemptResult } from './model/handler-port.ts';
 import type { Position } from './history/position.ts';
-import type { EventOrigin, PeerAnswer, PeerRequest } from './peers/messages.ts';
+import type { EventOrigin, PeerAnswer, PeerRequest } from './wire/messages.ts';
 import type { Level, Publication } from './model/publication.ts';
 import type { NewAct, Note } from './model/notes.ts';
 import type { InhibitingAlert } from './publishing/inhibitors.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { toFormat5 } from './format-5.ts';
-import { toWirePublication } from './peers/wire.ts';
+import { toWirePublication } from './wire/events.ts';
 import { eventState, topic, topicEvents, topics } from './queries.ts';
 import { A, attempts, Bench, handler, observed, order } from './testing/bench.ts';
 import { publication } from './testing/publications.ts';

@@ -3,12 +3,12 @@ import type { MemberId } from '../base/ids.ts';
 import type { JsonValue, StoreRows } from '../base/store.ts';
 import type { AlertsEvent, AlertsOutput, AlertsTable } from './alerts-io.ts';
 import { eventKey } from './model/event-key.ts';
-import type { PeerRequest } from './peers/messages.ts';
+import type { PeerRequest } from './wire/messages.ts';
 import type { Publication } from './model/publication.ts';
 import { backlog, eventState, pendingCount, topicOwners } from './queries.ts';
 import { A, attempts, B, Bench, C, handler, observed, order, sends, topicOwnedBy, view } from './testing/bench.ts';
 import { publication } from './testing/publications.ts';
-import { toWirePublication } from './peers/wire.ts';
+import { toWirePublication } from './wire/events.ts';
 
 const at = (second: number): bigint => 1_500_000_000_000_000_000n + BigInt(second) * 1_000_000_000n;
 /** A topic whose first owner is A and whose second owner is B. C is not an owner. */

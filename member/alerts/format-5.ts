@@ -3,7 +3,7 @@ import { isObject } from '../base/shape.ts';
 import type { StoreRows, StoreWrite } from '../base/store.ts';
 import { fromStoredBlock, type StoredBlock } from './history/block.ts';
 import { namesOf } from './history/terms.ts';
-import { isStoredHeld } from './peers/message-reader.ts';
+import { isStoredHeld } from './wire/message-reader.ts';
 import { heldRowKey } from './silences/held.ts';
 
 export function* toFormat5(rows: (table: string) => StoreRows): Iterable<StoreWrite> {

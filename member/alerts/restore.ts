@@ -20,16 +20,16 @@ import {
   isStoredSilence,
   type StoredPending,
   type StoredRegister,
-} from './peers/message-reader.ts';
-import type { PublicationCopy } from './peers/messages.ts';
-import { fromWireCopy, fromWireHeld } from './peers/wire.ts';
+} from './wire/message-reader.ts';
+import type { PublicationCopy } from './wire/messages.ts';
+import { fromWireCopy, fromWireHeld } from './wire/events.ts';
 import { holdEntry } from './publishing/outbox.ts';
 import { placeRecord } from './silences/book.ts';
 import { placeHeld } from './silences/held.ts';
 import { publicationBytes, registerBytes } from './model/size.ts';
 import type { AlertsState, OutboxEntry } from './state.ts';
 import { boundStates } from './topics/eviction.ts';
-import { fromWireRegister } from './topics/register.ts';
+import { fromWireRegister } from './wire/registers.ts';
 import { Registers } from './topics/registers.ts';
 import { noteAnnounced } from './topics/seen.ts';
 import { ensureTopic, placeRegister } from './topics/topics.ts';

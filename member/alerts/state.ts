@@ -17,7 +17,7 @@ import type {
   SyncRequest,
   WireHeld,
   WireRegister,
-} from './peers/messages.ts';
+} from './wire/messages.ts';
 import { emptyStatusLog, type History } from './history/history.ts';
 import type { Note } from './model/notes.ts';
 import type { Level, Publication } from './model/publication.ts';

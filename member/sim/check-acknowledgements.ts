@@ -6,7 +6,7 @@ import { isObject } from '../base/shape.ts';
 import { compareStamps } from '../cluster/hybrid-clock.ts';
 import { isHandlerEntry, isMemberRecord, isRemovedRecord } from '../cluster/message-reader.ts';
 import type { ClusterRequest, ClusterResponse } from '../cluster/messages.ts';
-import type { PeerRequest } from '../alerts/peers/messages.ts';
+import type { PeerRequest } from '../alerts/wire/messages.ts';
 import type { SimStore } from '../daemon/compose/virtual/sim-store.ts';
 import type { LeavingAnswer } from './sim-rpc.ts';
 import type { SimMember } from './sim-world.ts';

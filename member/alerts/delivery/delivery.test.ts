@@ -9,7 +9,7 @@ import type { Level } from '../model/publication.ts';
 import { mayStop } from '../ownership/stopping.ts';
 import { A, Bench, handler } from '../testing/bench.ts';
 import { publication } from '../testing/publications.ts';
-import { toWirePublication } from '../peers/wire.ts';
+import { toWirePublication } from '../wire/events.ts';
 
 const down: AttemptFailure = { kind: 'unavailable', message: 'connection refused' };
 const minuteMs = 60_000;

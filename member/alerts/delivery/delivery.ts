@@ -9,7 +9,7 @@ import type { DropReason, EventRef } from '../../base/observation.ts';
 import type { HandlerSpec, PreparedHandler } from '../model/event.ts';
 import type { AttemptFailure } from '../model/handler-port.ts';
 import { noSends } from '../ownership/sends.ts';
-import type { Sends } from '../peers/messages.ts';
+import type { Sends } from '../wire/messages.ts';
 import { movesHeadUnchanged, type Level, type Publication } from '../model/publication.ts';
 import type { Pending } from '../state.ts';
 import { Timers } from '../timers.ts';

@@ -4,7 +4,7 @@ import { ownOf } from '../../base/own-members.ts';
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import { sourceOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
-import { fromWireValue, mapValues } from '../peers/wire.ts';
+import { fromWireValue, mapValues } from '../wire/events.ts';
 import type { Publication } from '../model/publication.ts';
 import { findHeld, heldIn } from '../silences/held.ts';
 import { alertKey } from '../silences/records.ts';

@@ -1,7 +1,7 @@
 /** The fields of the history's notes and of a search, in messages between members and in the store. */
 import { historyActs, historyOutcomes } from '../../base/history-words.ts';
 import { flag, integer, list, message, messageOneOf, nullable, record, shape, text, words } from '../../base/shape.ts';
-import { added, int64, level, match, number, reportedAlert } from '../peers/field-checks.ts';
+import { added, int64, level, match, number, reportedAlert } from '../wire/field-checks.ts';
 import type { Copy } from './copying.ts';
 import type { BlockSummary } from './log.ts';
 import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount } from '../model/notes.ts';

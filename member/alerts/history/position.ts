@@ -1,5 +1,5 @@
 /** The order of the history, and the places at which its pages end. */
-import { isInt64 } from '../peers/wire.ts';
+import { isInt64 } from '../wire/events.ts';
 import { identityOf, type Note } from '../model/notes.ts';
 import { quickHash } from './terms.ts';
 

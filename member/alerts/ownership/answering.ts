@@ -1,15 +1,15 @@
 /** Answers another owner's question about pending events (see `asking.ts`). */
 import type { MemberId } from '../../base/ids.ts';
-import { toWireRegister } from '../topics/register.ts';
+import { toWireRegister } from '../wire/registers.ts';
 import { backlogAgeMs, backlogOf } from './catching-up.ts';
-import type { AskAnswer, AskedState, AskRequest } from '../peers/messages.ts';
+import type { AskAnswer, AskedState, AskRequest } from '../wire/messages.ts';
 import { laneOf } from './pending.ts';
 import { noClaim } from './progress.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { findHead } from '../topics/topics.ts';
 import { releaseIfStuck } from './turns.ts';
-import { toHandlerProgress } from '../peers/wire.ts';
+import { toHandlerProgress } from '../wire/events.ts';
 
 export function answerAsk(
   state: AlertsState,

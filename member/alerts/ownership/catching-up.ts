@@ -6,7 +6,7 @@ import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../age.ts';
 import { joinKey } from '../model/event-key.ts';
-import type { AskedEvent } from '../peers/messages.ts';
+import type { AskedEvent } from '../wire/messages.ts';
 import type { AlertsState, EventCopy, OutboxEntry, Peer } from '../state.ts';
 
 /** An answer names at most this many events, the oldest of each ID first. Later answers name the rest. */

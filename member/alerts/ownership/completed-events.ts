@@ -3,7 +3,7 @@ import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
-import type { Completion } from '../peers/messages.ts';
+import type { Completion } from '../wire/messages.ts';
 import { tell } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
 import { textHash } from '../model/murmur3.ts';

@@ -5,7 +5,7 @@
  * state with another level publishes that level again.
  */
 import type { StepContext } from '../context.ts';
-import type { OwnSend } from '../peers/messages.ts';
+import type { OwnSend } from '../wire/messages.ts';
 import { restatement } from '../publishing/restatement.ts';
 import { endHeld } from '../silences/held.ts';
 import type { AlertsState, Pending, Register, Unsent } from '../state.ts';

@@ -5,7 +5,7 @@
 import type { StepContext } from '../context.ts';
 import type { Delivery } from '../delivery/delivery.ts';
 import { unqueue } from '../delivery/finishing.ts';
-import type { EventProgress, HandlerProgress } from '../peers/messages.ts';
+import type { EventProgress, HandlerProgress } from '../wire/messages.ts';
 import { tell } from '../peers/peers.ts';
 import { noteAnnounced } from '../topics/seen.ts';
 import { joinSends, sendsOfEvent } from './sends.ts';

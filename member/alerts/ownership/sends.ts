@@ -1,7 +1,7 @@
 /** Works with `Sends`: which members have sent an alert's events to which handlers (see `corrections.ts`). */
 import type { MemberId } from '../../base/ids.ts';
 import type { Delivery } from '../delivery/delivery.ts';
-import type { Sends } from '../peers/messages.ts';
+import type { Sends } from '../wire/messages.ts';
 
 export const noSends: Sends = {};
 

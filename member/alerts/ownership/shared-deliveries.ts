@@ -9,7 +9,7 @@ import { addDelivery, holdsPlace, overtakes, type Delivery, type HandlerQueue } 
 import { unqueue } from '../delivery/finishing.ts';
 import { judgeMatch } from '../delivery/matching.ts';
 import { levelBeforeChange } from '../history/recording.ts';
-import type { Sends } from '../peers/messages.ts';
+import type { Sends } from '../wire/messages.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { complete, finishStraggler, noteSend } from './completing.ts';
 import { isOwedChange } from './followers.ts';

@@ -4,7 +4,7 @@ import type { AlertsTable } from '../alerts-io.ts';
 import type { StepContext } from '../context.ts';
 import { beginCopy } from '../history/copying.ts';
 import type { AlertsState } from '../state.ts';
-import { toWireRegister } from '../topics/register.ts';
+import { toWireRegister } from '../wire/registers.ts';
 import { forgetEvent, registersOf } from '../topics/topics.ts';
 
 const silencesWaitMs = 2_500;

@@ -10,7 +10,7 @@ import { currentOwners, reassignOutbox, sequenceRowKey, shareCopy } from '../pub
 import { dropHeld, heldIn, heldRowKey, toStoredHeld } from '../silences/held.ts';
 import type { AlertsState } from '../state.ts';
 import { saveExpiry } from '../topics/expiry.ts';
-import { toWireRegister } from '../topics/register.ts';
+import { toWireRegister } from '../wire/registers.ts';
 import { pruneAnnounced } from '../topics/seen.ts';
 import { startSync } from '../topics/sync.ts';
 import { registersOf } from '../topics/topics.ts';

@@ -19,11 +19,11 @@ import { recordsFor } from '../silences/book.ts';
 import { findHeld, heldRowKey } from '../silences/held.ts';
 import { publicationBytes } from '../model/size.ts';
 import type { AlertsState, Call, Held, OutboxEntry, Peer, Pending, Register } from '../state.ts';
-import { registerOf, toWireRegister } from '../topics/register.ts';
+import { registerOf, toWireRegister } from '../wire/registers.ts';
 import { findHead, originOf, sourceForPeers } from '../topics/topics.ts';
 import { waitMs } from './batching.ts';
-import type { Completion, CompletionsRequest, EventProgress, PeerRequest, PublicationCopy } from './messages.ts';
-import { toHandlerProgress, toWireCopy, toWireHeld } from './wire.ts';
+import type { Completion, CompletionsRequest, EventProgress, PeerRequest, PublicationCopy } from '../wire/messages.ts';
+import { toHandlerProgress, toWireCopy, toWireHeld } from '../wire/events.ts';
 
 /** Limits for one call. An entry that exceeds the size limit is sent on its own. */
 interface BatchLimit {

@@ -3,7 +3,7 @@
  * A member whose data has stopped asks whether theirs has too.
  */
 import { flag, integer, list, message, messages, nullable, text } from '../../base/shape.ts';
-import { added, int64, level, number } from '../peers/field-checks.ts';
+import { added, int64, level, number } from '../wire/field-checks.ts';
 import type { Level } from '../model/publication.ts';
 
 /** One group of one alert node, named in the same way on every member that runs the task. */

@@ -11,7 +11,7 @@ import type { Outgoing } from '../outgoing.ts';
 import { ownersIn } from '../ownership/owners.ts';
 import { countEvent } from '../peers/batching.ts';
 import { queuePublication } from '../peers/peers.ts';
-import { toWireCopy } from '../peers/wire.ts';
+import { toWireCopy } from '../wire/events.ts';
 import type { Publication } from '../model/publication.ts';
 import { publicationBytes } from '../model/size.ts';
 import type { AlertsState, EventCopy, OutboxEntry, Pending, Trail } from '../state.ts';

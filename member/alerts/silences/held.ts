@@ -6,8 +6,8 @@
  */
 import type { StepContext } from '../context.ts';
 import { joinKey, sourceOf } from '../model/event-key.ts';
-import type { StoredHeld } from '../peers/message-reader.ts';
-import { toWireHeld } from '../peers/wire.ts';
+import type { StoredHeld } from '../wire/message-reader.ts';
+import { toWireHeld } from '../wire/events.ts';
 import type { Publication } from '../model/publication.ts';
 import type { AlertsState, Held, Register } from '../state.ts';
 import { ensureTopic } from '../topics/topics.ts';

@@ -8,7 +8,7 @@ import { ownOf } from '../../base/own-members.ts';
 import { ageMs } from '../age.ts';
 import type { StepContext } from '../context.ts';
 import { joinKey } from '../model/event-key.ts';
-import type { Expiry, SyncAnswer, WireRegister } from '../peers/messages.ts';
+import type { Expiry, SyncAnswer, WireRegister } from '../wire/messages.ts';
 import { dropAllHeld, heldIn } from '../silences/held.ts';
 import { alertKey } from '../silences/records.ts';
 import type { AlertsState, Register } from '../state.ts';

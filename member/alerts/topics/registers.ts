@@ -7,9 +7,9 @@ import { present } from '../../base/assert.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { ReadRow } from '../../base/store.ts';
 import { joinKey } from '../model/event-key.ts';
-import { isStoredRegister } from '../peers/message-reader.ts';
+import { isStoredRegister } from '../wire/message-reader.ts';
 import type { Register } from '../state.ts';
-import { fromWireRegister, toStoredRegister } from './register.ts';
+import { fromWireRegister, toStoredRegister } from '../wire/registers.ts';
 
 /** What is needed to go through all of a topic's IDs, and what a row doesn't have. A whole state is one too. */
 export type Outline = Pick<Register, 'level' | 'placeNs' | 'member' | 'updatedWallMs' | 'completedMs' | 'confirmedMs'>;

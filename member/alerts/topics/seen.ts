@@ -7,7 +7,7 @@ import { ageMs } from '../age.ts';
 import { joinKey, sourceOf } from '../model/event-key.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { isBefore, isDropped, laneOf } from '../ownership/pending.ts';
-import type { Completion, EventOrigin, WireRegister } from '../peers/messages.ts';
+import type { Completion, EventOrigin, WireRegister } from '../wire/messages.ts';
 import type { Publication } from '../model/publication.ts';
 import { heldOf, isSameSource } from '../silences/held.ts';
 import {
@@ -20,7 +20,7 @@ import {
   type Topic,
   type Trail,
 } from '../state.ts';
-import { fromWireRegister } from './register.ts';
+import { fromWireRegister } from '../wire/registers.ts';
 import { deletedWallMs, ensureTopic, findHead, headsOf, newerOf, originOf } from './topics.ts';
 
 /** An event's state, with the node that it came from. */

@@ -22,16 +22,16 @@ import type {
   TopicDigest,
   WireHeld,
   WireRegister,
-} from '../peers/messages.ts';
+} from '../wire/messages.ts';
 import { call, isReachable } from '../peers/peers.ts';
-import { fromWireHeld, toWireHeld } from '../peers/wire.ts';
+import { fromWireHeld, toWireHeld } from '../wire/events.ts';
 import { mergeRecords, openRecords } from '../silences/book.ts';
 import { dropAllHeld, heldIn, heldRowKey } from '../silences/held.ts';
 import { alertKey } from '../silences/records.ts';
 import { heldHash, receiveHeld, sharedIn } from '../silences/sharing.ts';
 import type { AlertsState, Peer, SyncEntry } from '../state.ts';
 import { expiryFacts, followExpiry, hasMissedExpiry, wouldBringBack } from './expiry.ts';
-import { fromWireRegister, toWireRegister } from './register.ts';
+import { fromWireRegister, toWireRegister } from '../wire/registers.ts';
 import { forgetEvents, registersHash, sortedRegisters } from './topics.ts';
 
 /** A sync response ends with the entry that takes it past this size, measured as JSON. */

@@ -5,12 +5,12 @@ import { levelRank } from '../model/level.ts';
 import type { Outgoing } from '../outgoing.ts';
 import { textHash } from '../model/murmur3.ts';
 import { noSends } from '../ownership/sends.ts';
-import type { EventOrigin } from '../peers/messages.ts';
-import { mapValues, toWireValue } from '../peers/wire.ts';
+import type { EventOrigin } from '../wire/messages.ts';
+import { mapValues, toWireValue } from '../wire/events.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import { registerBytes } from '../model/size.ts';
 import type { AlertsState, Pending, PlacedState, Register, Topic, Trail } from '../state.ts';
-import { registerOf, toStoredRegister } from './register.ts';
+import { registerOf, toStoredRegister } from '../wire/registers.ts';
 import { Registers } from './registers.ts';
 
 const noLevels = (): Topic['levelCounts'] => ({ OK: 0, INFO: 0, WARNING: 0, CRITICAL: 0 });

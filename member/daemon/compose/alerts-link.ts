@@ -13,7 +13,7 @@ import type {
 import { createAlerts, type Alerts } from '../../alerts/alerts.ts';
 import type { AttemptFailure, HandlerPort } from '../../alerts/model/handler-port.ts';
 import { mayStop } from '../../alerts/ownership/stopping.ts';
-import type { PeerAnswer, PeerRequest } from '../../alerts/peers/messages.ts';
+import type { PeerAnswer, PeerRequest } from '../../alerts/wire/messages.ts';
 import type { SilenceRecord } from '../../alerts/silences/records.ts';
 import type { AlertsState, Held } from '../../alerts/state.ts';
 import { Callbacks } from './callbacks.ts';

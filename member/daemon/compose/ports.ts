@@ -10,7 +10,7 @@ import type { Result } from '../../base/result.ts';
 import type { JsonValue, StoreBatch, StoreRows } from '../../base/store.ts';
 import type { HandlerPort } from '../../alerts/model/handler-port.ts';
 import type { Found, Search } from '../../alerts/history/search.ts';
-import type { PeerAnswer, PeerRequest } from '../../alerts/peers/messages.ts';
+import type { PeerAnswer, PeerRequest } from '../../alerts/wire/messages.ts';
 import type { OpinionsAnswer, OpinionsRequest } from '../../alerts/publishing/opinions.ts';
 import type { ClusterRequest, ClusterResponse } from '../../cluster/messages.ts';
 import type { RpcPort } from '../../cluster/rpc-port.ts';

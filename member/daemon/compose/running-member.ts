@@ -7,7 +7,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { CallResult } from '../../alerts/alerts-io.ts';
 import { backlogWarnings } from '../../alerts/delivery/handler-backlogs.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
-import type { PeerRequest } from '../../alerts/peers/messages.ts';
+import type { PeerRequest } from '../../alerts/wire/messages.ts';
 import { possibleHolders } from '../../alerts/peers/peers.ts';
 import type { Publication } from '../../alerts/model/publication.ts';
 import type { InhibitingAlert } from '../../alerts/publishing/inhibitors.ts';

@@ -1,5 +1,5 @@
 /** `zenoss`: creates an event through the JSON API of Zenoss. */
-import { mapValues } from '../../alerts/peers/wire.ts';
+import { mapValues } from '../../alerts/wire/events.ts';
 import { int, map, text, type Check, type MapValue } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import type { JsonValue } from '../../base/store.ts';

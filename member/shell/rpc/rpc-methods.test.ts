@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { PeerAnswer, PeerRequest } from '../../alerts/peers/messages.ts';
+import type { PeerAnswer, PeerRequest } from '../../alerts/wire/messages.ts';
 import { present } from '../../base/assert.ts';
 import { memberId, clusterId } from '../../base/ids.ts';
 import type { JsonValue } from '../../base/store.ts';

@@ -4,8 +4,8 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { Check } from '../../base/shape.ts';
 import { searchAnswer, searchRequest } from '../../alerts/history/note-reader.ts';
 import type { Found, Search } from '../../alerts/history/search.ts';
-import { peerAnswer, peerRequests, readPeerAnswer, readPeerRequest } from '../../alerts/peers/message-reader.ts';
-import type { PeerAnswer, PeerRequest } from '../../alerts/peers/messages.ts';
+import { peerAnswer, peerRequests, readPeerAnswer, readPeerRequest } from '../../alerts/wire/message-reader.ts';
+import type { PeerAnswer, PeerRequest } from '../../alerts/wire/messages.ts';
 import {
   opinionsAnswer,
   opinionsRequest,

@@ -3,7 +3,7 @@ import { byteOrder } from '../../../base/byte-order.ts';
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import type { DotView, RunStats } from '../../../pipeline/run.ts';
 import { unalignedWarning } from '../../../pipeline/unaligned.ts';
-import { mapValues } from '../../../alerts/peers/wire.ts';
+import { mapValues } from '../../../alerts/wire/events.ts';
 import { defineTask } from '../../../tasks/change-task.ts';
 import { defineTemplate } from '../../../tasks/change-template.ts';
 import type { Task, Template } from '../../../tasks/task.ts';

@@ -4,7 +4,7 @@ import { matching, message, record, text, written, type Check } from '../../base
 import type { Reported } from '../model/roster.ts';
 import { isLevel } from '../model/level.ts';
 import type { PackedMatch } from '../matchers/packed-match.ts';
-import { isInt64 } from './wire.ts';
+import { isInt64 } from './events.ts';
 
 export const number = written('double', (value, at) =>
   typeof value === 'number' && Number.isFinite(value) ? null : `${at}: expected a number`,

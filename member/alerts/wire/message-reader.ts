@@ -53,7 +53,7 @@ import type {
   WireRegister,
   WireSeries,
 } from './messages.ts';
-import { fromWireValue } from './wire.ts';
+import { fromWireValue } from './events.ts';
 
 /** Returns a peer's request, or the reason it is invalid. */
 export function readPeerRequest(value: unknown): Result<PeerRequest, string> {

@@ -2,9 +2,9 @@
 import { noFollowers } from '../delivery/matching.ts';
 import { groupOf, sourceOf } from '../model/event-key.ts';
 import { noSends } from '../ownership/sends.ts';
-import type { StoredRegister } from '../peers/message-reader.ts';
-import type { WireRegister } from '../peers/messages.ts';
-import { toWirePlace } from '../peers/wire.ts';
+import type { StoredRegister } from './message-reader.ts';
+import type { WireRegister } from './messages.ts';
+import { toWirePlace } from './events.ts';
 import type { PlacedState, Register } from '../state.ts';
 
 export function registerOf(given: PlacedState, facts: Omit<Register, keyof PlacedState>): Register {

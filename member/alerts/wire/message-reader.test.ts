@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { readPeerAnswer, readPeerRequest } from './message-reader.ts';
 import { publication } from '../testing/publications.ts';
 import { A, B } from '../testing/bench.ts';
-import { fromWirePublication, fromWireValue, toWirePublication, toWireValue } from './wire.ts';
+import { fromWirePublication, fromWireValue, toWirePublication, toWireValue } from './events.ts';
 
 const copy = {
   key: 'k',
