@@ -32,7 +32,7 @@ import type { Core, Now } from '../base/core.ts';
 import { never } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { ReadRow, StoreRows } from '../base/store.ts';
-import { noteLeap, pruneLeaps } from './age.ts';
+import { noteLeap, pruneLeaps } from './step/age.ts';
 import type {
   AlertsEvent,
   AlertsOptions,
@@ -41,7 +41,7 @@ import type {
   EventState,
   MembersView,
   RestoredTables,
-} from './alerts-io.ts';
+} from './step/alerts-io.ts';
 import type { StepContext } from './context.ts';
 import { endInterval } from './delivery/aggregating.ts';
 import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts';
@@ -52,7 +52,7 @@ import { eventFacts, eventKey, eventRef } from './model/event-key.ts';
 import { takeCopied } from './history/copying.ts';
 import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
 import { recordDelivery } from './history/recording.ts';
-import { Outgoing } from './outgoing.ts';
+import { Outgoing } from './step/outgoing.ts';
 import { answerAsk, pruneDisclaimed } from './ownership/answering.ts';
 import { askAgain, askAnswered, askFailed, doubtAll } from './ownership/asking.ts';
 import { advanceCatchUp, beginCatchUp, hearBacklog } from './ownership/catching-up.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '../base/ids.ts';
 import type { JsonValue, StoreRows } from '../base/store.ts';
-import type { AlertsEvent, AlertsOutput, AlertsTable } from './alerts-io.ts';
+import type { AlertsEvent, AlertsOutput, AlertsTable } from './step/alerts-io.ts';
 import { eventKey } from './model/event-key.ts';
 import type { PeerRequest } from './wire/messages.ts';
 import type { Publication } from './model/publication.ts';

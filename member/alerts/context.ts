@@ -1,5 +1,5 @@
 import type { Delivery, Outcome, Verdict } from './delivery/delivery.ts';
-import type { Outgoing } from './outgoing.ts';
+import type { Outgoing } from './step/outgoing.ts';
 import type { Publication } from './model/publication.ts';
 import type { AlertsState, Origin } from './state.ts';
 

@@ -6,7 +6,7 @@ import { isAggregate, untilSummaryMs } from './delivery/aggregating.ts';
 import { allQueues } from './delivery/sending.ts';
 import { sourceOf } from './model/event-key.ts';
 import { levelRank } from './model/level.ts';
-import { ownersIn, type RankedOwner } from './ownership/owners.ts';
+import { ownersIn, type RankedOwner } from './step/owners.ts';
 import { levels, type Level, type Publication } from './model/publication.ts';
 import { isWithNoOwner } from './publishing/unreached.ts';
 import { findHeld } from './silences/held.ts';

@@ -3,7 +3,7 @@
  * unchanged.
  */
 import { memberId, type MemberId } from '../base/ids.ts';
-import type { AlertsTable, RestoredTables } from './alerts-io.ts';
+import type { AlertsTable, RestoredTables } from './step/alerts-io.ts';
 import { joinKey, twinKey } from './model/event-key.ts';
 import { completedLimit, hashCompletion } from './ownership/completed-events.ts';
 import { holdPending, newPending } from './ownership/pending.ts';

@@ -2,8 +2,8 @@ import { never, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
 import type { JsonValue, ReadRow } from '../base/store.ts';
-import type { Leap } from './age.ts';
-import type { AlertsOptions, EventState, MembersView } from './alerts-io.ts';
+import type { Leap } from './step/age.ts';
+import type { AlertsOptions, EventState, MembersView } from './step/alerts-io.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery/delivery.ts';
 import type { Headway } from './ownership/headway.ts';
 import type {
@@ -22,7 +22,7 @@ import { emptyStatusLog, type History } from './history/history.ts';
 import type { Note } from './model/notes.ts';
 import type { Level, Publication } from './model/publication.ts';
 import { noSilences, type SilencesState } from './silences/records.ts';
-import { Timers } from './timers.ts';
+import { Timers } from './step/timers.ts';
 import { Shelf, type Registers } from './topics/registers.ts';
 
 /**

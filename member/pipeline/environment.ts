@@ -6,7 +6,7 @@ import type { Millis } from '../base/deadline.ts';
 import type { Random } from '../base/random.ts';
 import type { Result } from '../base/result.ts';
 import type { TimeZone } from '../base/time-zone.ts';
-import type { EventState } from '../alerts/alerts-io.ts';
+import type { EventState } from '../alerts/step/alerts-io.ts';
 import type { HandlerSpec } from '../alerts/model/event.ts';
 import type { Publication } from '../alerts/model/publication.ts';
 import type { InhibitingAlert, Inhibitors } from '../alerts/publishing/inhibitors.ts';

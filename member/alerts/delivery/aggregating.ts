@@ -4,7 +4,7 @@
  */
 import { never, type Millis } from '../../base/deadline.ts';
 import { zeroTimeNs } from '../../base/rfc3339.ts';
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../context.ts';
 import type { HandlerEffect } from '../model/event.ts';
 import { levelRank } from '../model/level.ts';

@@ -12,7 +12,7 @@ import { noSends } from '../ownership/sends.ts';
 import type { Sends } from '../wire/messages.ts';
 import { movesHeadUnchanged, type Level, type Publication } from '../model/publication.ts';
 import type { Pending } from '../state.ts';
-import { Timers } from '../timers.ts';
+import { Timers } from '../step/timers.ts';
 import { Pace } from './pace.ts';
 
 export interface HandlerQueue {

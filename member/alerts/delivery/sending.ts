@@ -5,7 +5,7 @@
  */
 import { present } from '../../base/assert.ts';
 import { never } from '../../base/deadline.ts';
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../context.ts';
 import { toAlertEvent } from '../model/event.ts';
 import type { AttemptedEvent, AttemptFailure, AttemptResult } from '../model/handler-port.ts';

@@ -1,5 +1,5 @@
 /** Keeps the backlog of a failing receiver small, and never drops an ID's newest event before it expires (rule D18). */
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../context.ts';
 import { sourceOf, twinKeyOf } from '../model/event-key.ts';
 import { gainsFollower } from '../ownership/followers.ts';

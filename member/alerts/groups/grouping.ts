@@ -4,7 +4,7 @@
  * a restart, or on the next owner, the same two topics give the same answer.
  */
 import { never, type Millis } from '../../base/deadline.ts';
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import type { Witness } from '../publishing/opinions.ts';
 import { silenceOf } from '../silences/book.ts';

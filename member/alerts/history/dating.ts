@@ -1,5 +1,5 @@
 /** A change that reaches an owner late keeps the time at which it happened (rule D42). */
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import type { AlertsState, EventCopy, OutboxEntry, Pending } from '../state.ts';
 
 /** Members' clocks may differ by about as much, so a shorter wait is not worth a field in every copy. */

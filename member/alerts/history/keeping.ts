@@ -1,7 +1,7 @@
 /** Takes in the notes of this member and of the others, passes them on, and forgets the old ones (rule D42). */
 import type { ReadRow } from '../../base/store.ts';
-import { ageMs } from '../age.ts';
-import type { RestoredTables } from '../alerts-io.ts';
+import { ageMs } from '../step/age.ts';
+import type { RestoredTables } from '../step/alerts-io.ts';
 import type { StepContext } from '../context.ts';
 import { queueNote } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';

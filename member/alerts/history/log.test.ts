@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Outgoing } from '../outgoing.ts';
+import { Outgoing } from '../step/outgoing.ts';
 import { emptyStatusLog } from './history.ts';
 
 const change = (number: number) => ({

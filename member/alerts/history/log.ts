@@ -4,7 +4,7 @@
  */
 import type { JsonValue, ReadRow, StoreRows } from '../../base/store.ts';
 import { utf8Length } from '../../base/utf8.ts';
-import type { Outgoing } from '../outgoing.ts';
+import type { Outgoing } from '../step/outgoing.ts';
 import { fromStoredBlock, toStoredBlock, type StoredBlock } from './block.ts';
 import { areNotes, isBlockSummary } from './note-reader.ts';
 import { isAboutSilence, mergeInto, type Note } from '../model/notes.ts';

@@ -4,7 +4,7 @@
  */
 import type { StoreRows } from '../../base/store.ts';
 import { joinKey } from '../model/event-key.ts';
-import type { Outgoing } from '../outgoing.ts';
+import type { Outgoing } from '../step/outgoing.ts';
 import type { Publication } from '../model/publication.ts';
 import { alertKey } from '../silences/records.ts';
 import { isStoredOpen } from './note-reader.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { randomBelow, seededRandom } from '../../base/random.ts';
-import { Outgoing } from '../outgoing.ts';
+import { Outgoing } from '../step/outgoing.ts';
 import { packMatch } from '../matchers/packed-match.ts';
 import { readTagTerms } from '../matchers/tag-terms.ts';
 import { emptyState } from '../state.ts';

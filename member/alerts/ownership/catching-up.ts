@@ -4,7 +4,7 @@
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import { joinKey } from '../model/event-key.ts';
 import type { AskedEvent } from '../wire/messages.ts';
 import type { AlertsState, EventCopy, OutboxEntry, Peer } from '../state.ts';

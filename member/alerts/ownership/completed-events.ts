@@ -1,7 +1,7 @@
 /** Remembers which events are complete, so that a late copy of one is not sent again (rule D21). */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../context.ts';
 import type { Completion } from '../wire/messages.ts';
 import { tell } from '../peers/peers.ts';

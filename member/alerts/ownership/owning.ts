@@ -3,7 +3,7 @@
  * event immediately, while the others wait for it to report completion. If no report arrives, they ask (`asking.ts`).
  */
 import type { MemberId } from '../../base/ids.ts';
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../context.ts';
 import { eventRef } from '../model/event-key.ts';
 import { datedCopy } from '../history/dating.ts';

@@ -6,7 +6,7 @@ import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { unqueue } from '../delivery/finishing.ts';
 import { eventRef, sourceOf } from '../model/event-key.ts';
-import type { Outgoing } from '../outgoing.ts';
+import type { Outgoing } from '../step/outgoing.ts';
 import type { StoredPending } from '../wire/message-reader.ts';
 import { toHandlerProgress, toWireCopy } from '../wire/events.ts';
 import { isNodeKind, movesHeadUnchanged } from '../model/publication.ts';

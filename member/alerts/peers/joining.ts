@@ -1,6 +1,6 @@
 /** What becomes of a member's own alerts when it joins a cluster (rule D9). */
 import type { JsonValue } from '../../base/store.ts';
-import type { AlertsTable } from '../alerts-io.ts';
+import type { AlertsTable } from '../step/alerts-io.ts';
 import type { StepContext } from '../context.ts';
 import { beginCopy } from '../history/copying.ts';
 import type { AlertsState } from '../state.ts';

@@ -1,6 +1,6 @@
 import type { MemberId } from '../../base/ids.ts';
 import type { JsonValue } from '../../base/store.ts';
-import type { AlertsTable, MembersView } from '../alerts-io.ts';
+import type { AlertsTable, MembersView } from '../step/alerts-io.ts';
 import type { StepContext } from '../context.ts';
 import { reviewQueues } from '../delivery/sending.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';

@@ -5,11 +5,11 @@
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { MemberStatus } from '../../base/observation.ts';
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import { datedCopy } from '../history/dating.ts';
-import type { AlertsOutput } from '../alerts-io.ts';
+import type { AlertsOutput } from '../step/alerts-io.ts';
 import { noteBytes, type Note } from '../model/notes.ts';
-import type { Outgoing } from '../outgoing.ts';
+import type { Outgoing } from '../step/outgoing.ts';
 import { beginCatchUp, isCatchingUp } from '../ownership/catching-up.ts';
 import { isSteady } from '../ownership/headway.ts';
 import { noFollowers } from '../delivery/matching.ts';

@@ -4,11 +4,11 @@
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import { eventFacts, eventKey, eventRef, twinKey } from '../model/event-key.ts';
 import { happenedMs } from '../history/dating.ts';
-import type { Outgoing } from '../outgoing.ts';
-import { ownersIn } from '../ownership/owners.ts';
+import type { Outgoing } from '../step/outgoing.ts';
+import { ownersIn } from '../step/owners.ts';
 import { countEvent } from '../peers/batching.ts';
 import { queuePublication } from '../peers/peers.ts';
 import { toWireCopy } from '../wire/events.ts';

@@ -1,5 +1,5 @@
 /** The events that this member has published, and that no owner of their topic has. Nothing sends them until one does. */
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import { canAnswer } from '../peers/peers.ts';
 import type { AlertsState, OutboxEntry } from '../state.ts';
 

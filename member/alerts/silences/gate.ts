@@ -4,7 +4,7 @@
  * shows the held level meanwhile (see `held.ts`).
  */
 import { personText } from '../../base/history-words.ts';
-import type { HeldVerdict } from '../alerts-io.ts';
+import type { HeldVerdict } from '../step/alerts-io.ts';
 import type { StepContext } from '../context.ts';
 import { eventKey, eventRef, sourceOf } from '../model/event-key.ts';
 import { hasGrown } from '../model/roster.ts';

@@ -8,11 +8,11 @@ import type {
   AlertsTable,
   MembersView,
   RestoredTables,
-} from '../alerts-io.ts';
+} from '../step/alerts-io.ts';
 import { createAlerts, type Alerts } from '../alerts.ts';
 import type { HandlerEffect, HandlerSpec, MatchContext } from '../model/event.ts';
 import type { AttemptFailure } from '../model/handler-port.ts';
-import { ownersOf } from '../ownership/owners.ts';
+import { ownersOf } from '../step/owners.ts';
 import type { AlertsState } from '../state.ts';
 
 export const A = memberId('f74f3547-efaf-4e6e-8b05-fb12b19f8287');

@@ -4,7 +4,7 @@
  * the least recently changed.
  */
 import { joinKey } from '../model/event-key.ts';
-import type { Outgoing } from '../outgoing.ts';
+import type { Outgoing } from '../step/outgoing.ts';
 import { registerBytes } from '../model/size.ts';
 import type { AlertsState, Topic } from '../state.ts';
 import type { Outline, Registers } from './registers.ts';

@@ -5,7 +5,7 @@
  */
 import { memberId, type MemberId } from '../../base/ids.ts';
 import { ownOf } from '../../base/own-members.ts';
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../context.ts';
 import { joinKey } from '../model/event-key.ts';
 import type { Expiry, SyncAnswer, WireRegister } from '../wire/messages.ts';

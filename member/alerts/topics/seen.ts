@@ -3,9 +3,9 @@
  * and only that can make another event late. People and alert nodes want the newest level, delivered or not, so queries
  * put the events that are still on their way on top of the stored ones.
  */
-import { ageMs } from '../age.ts';
+import { ageMs } from '../step/age.ts';
 import { joinKey, sourceOf } from '../model/event-key.ts';
-import type { Outgoing } from '../outgoing.ts';
+import type { Outgoing } from '../step/outgoing.ts';
 import { isBefore, isDropped, laneOf } from '../ownership/pending.ts';
 import type { Completion, EventOrigin, WireRegister } from '../wire/messages.ts';
 import type { Publication } from '../model/publication.ts';

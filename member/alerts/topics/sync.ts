@@ -12,7 +12,7 @@ import { isCompletedForgotten } from '../ownership/completed-events.ts';
 import { receiveCompletion } from '../ownership/completing.ts';
 import { mergeComplete } from '../ownership/corrections.ts';
 import { hex8, textHash } from '../model/murmur3.ts';
-import { ownersOf } from '../ownership/owners.ts';
+import { ownersOf } from '../step/owners.ts';
 import type {
   Completion,
   SyncAnswer,

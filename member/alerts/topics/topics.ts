@@ -2,7 +2,7 @@ import type { HandlerQueue } from '../delivery/delivery.ts';
 import { noFollowers } from '../delivery/matching.ts';
 import { groupOfSource, joinKey, sourceOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
-import type { Outgoing } from '../outgoing.ts';
+import type { Outgoing } from '../step/outgoing.ts';
 import { textHash } from '../model/murmur3.ts';
 import { noSends } from '../ownership/sends.ts';
 import type { EventOrigin } from '../wire/messages.ts';

@@ -23,7 +23,7 @@ import {
   written,
   type Check,
 } from '../../base/shape.ts';
-import type { Leap } from '../age.ts';
+import type { Leap } from '../step/age.ts';
 import type { HandlerSpec } from '../model/event.ts';
 import type { Listed, Roster } from '../model/roster.ts';
 import { note } from '../history/note-reader.ts';

@@ -9,7 +9,7 @@ import type {
   AlertsTable,
   CallResult,
   RestoredTables,
-} from '../../alerts/alerts-io.ts';
+} from '../../alerts/step/alerts-io.ts';
 import { createAlerts, type Alerts } from '../../alerts/alerts.ts';
 import type { AttemptFailure, HandlerPort } from '../../alerts/model/handler-port.ts';
 import { mayStop } from '../../alerts/ownership/stopping.ts';

@@ -1,5 +1,5 @@
 import { formatRfc3339 } from '../../base/rfc3339.ts';
-import type { MembersView } from '../../alerts/alerts-io.ts';
+import type { MembersView } from '../../alerts/step/alerts-io.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { opinionsVersion, placesVersion } from '../../cluster/versions.ts';

@@ -3,7 +3,7 @@ import type { Millis } from '../../base/deadline.ts';
 import type { ClusterId, MemberId } from '../../base/ids.ts';
 import type { Observation, StampedObservation } from '../../base/observation.ts';
 import type { Result } from '../../base/result.ts';
-import type { AlertsOptions, EventState } from '../../alerts/alerts-io.ts';
+import type { AlertsOptions, EventState } from '../../alerts/step/alerts-io.ts';
 import type { HandlerBacklog } from '../../alerts/delivery/handler-backlogs.ts';
 import type { HandlerSpec, PrepareHandler } from '../../alerts/model/event.ts';
 import type { Person } from '../../alerts/model/notes.ts';

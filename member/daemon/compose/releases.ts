@@ -1,5 +1,5 @@
 /** Decides which member sends an event whose silence has ended (rule D36). The owners drop the extra copies. */
-import type { HeldVerdict } from '../../alerts/alerts-io.ts';
+import type { HeldVerdict } from '../../alerts/step/alerts-io.ts';
 import type { InhibitingAlert } from '../../alerts/publishing/inhibitors.ts';
 import type { Question } from '../../alerts/publishing/opinions.ts';
 import { levelTold } from '../../alerts/silences/gate.ts';

@@ -4,7 +4,7 @@ import { groupWarnings } from '../../alerts/groups/group-handlers.ts';
 import { topicOwners } from '../../alerts/queries.ts';
 import type { ClusterId, MemberId } from '../../base/ids.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import type { CallResult } from '../../alerts/alerts-io.ts';
+import type { CallResult } from '../../alerts/step/alerts-io.ts';
 import { backlogWarnings } from '../../alerts/delivery/handler-backlogs.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { PeerRequest } from '../../alerts/wire/messages.ts';

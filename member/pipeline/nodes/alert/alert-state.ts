@@ -2,7 +2,7 @@ import { never, type Millis } from '../../../base/deadline.ts';
 import { zeroTimeNs } from '../../../base/rfc3339.ts';
 import { flag, integer, matching, shape, text } from '../../../base/shape.ts';
 import { spend } from '../../../base/work.ts';
-import type { EventState } from '../../../alerts/alerts-io.ts';
+import type { EventState } from '../../../alerts/step/alerts-io.ts';
 import { levelRank } from '../../../alerts/model/level.ts';
 import type { Inhibitor } from '../../../alerts/publishing/inhibitors.ts';
 import { farSeconds, placeAfterSeconds } from '../../../alerts/publishing/place.ts';

@@ -1,4 +1,4 @@
-import { never, type Millis } from '../base/deadline.ts';
+import { never, type Millis } from '../../base/deadline.ts';
 
 interface Entry<Task, Id = unknown> {
   readonly id: Id;

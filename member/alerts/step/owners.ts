@@ -1,5 +1,5 @@
 import { uuidBytes, type MemberId } from '../../base/ids.ts';
-import type { MembersView } from '../alerts-io.ts';
+import type { MembersView } from './alerts-io.ts';
 import { murmur3 } from '../model/murmur3.ts';
 
 export interface RankedOwner {

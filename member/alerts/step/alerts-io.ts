@@ -5,19 +5,19 @@
  * start and publications are sent before the data is on disk, but acknowledgements and completions are sent only
  * afterwards.
  */
-import type { Millis } from '../base/deadline.ts';
-import type { MemberId } from '../base/ids.ts';
-import type { MemberStatus, Observation } from '../base/observation.ts';
-import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../base/store.ts';
-import type { AlertEvent, HandlerSpec, PrepareHandler } from './model/event.ts';
-import type { AttemptResult } from './model/handler-port.ts';
-import type { Position } from './history/position.ts';
-import type { EventOrigin, PeerAnswer, PeerRequest } from './wire/messages.ts';
-import type { Level, Publication } from './model/publication.ts';
-import type { NewAct, Note } from './model/notes.ts';
-import type { InhibitingAlert } from './publishing/inhibitors.ts';
-import type { SilenceRecord } from './silences/records.ts';
-import type { Held } from './state.ts';
+import type { Millis } from '../../base/deadline.ts';
+import type { MemberId } from '../../base/ids.ts';
+import type { MemberStatus, Observation } from '../../base/observation.ts';
+import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../../base/store.ts';
+import type { AlertEvent, HandlerSpec, PrepareHandler } from '../model/event.ts';
+import type { AttemptResult } from '../model/handler-port.ts';
+import type { Position } from '../history/position.ts';
+import type { EventOrigin, PeerAnswer, PeerRequest } from '../wire/messages.ts';
+import type { Level, Publication } from '../model/publication.ts';
+import type { NewAct, Note } from '../model/notes.ts';
+import type { InhibitingAlert } from '../publishing/inhibitors.ts';
+import type { SilenceRecord } from '../silences/records.ts';
+import type { Held } from '../state.ts';
 
 export interface AlertsOptions {
   readonly self: MemberId;

@@ -3,9 +3,9 @@
  * time is subtracted. In effect, running time is measured by the monotonic clock, and only downtime by the wall clock
  * (rule D17).
  */
-import type { Millis } from '../base/deadline.ts';
+import type { Millis } from '../../base/deadline.ts';
 import type { Outgoing } from './outgoing.ts';
-import type { AlertsState } from './state.ts';
+import type { AlertsState } from '../state.ts';
 
 /** A period that the wall clock skipped, because it was set forward while the member was running. */
 export interface Leap {

@@ -1,5 +1,5 @@
-import type { Observation } from '../base/observation.ts';
-import type { JsonValue, StoreWrite } from '../base/store.ts';
+import type { Observation } from '../../base/observation.ts';
+import type { JsonValue, StoreWrite } from '../../base/store.ts';
 import type { AlertsOutput, AlertsTable } from './alerts-io.ts';
 
 /**
