@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { toFormat5 } from './format-5.ts';
+import { toFormat5 } from './migrations/format-5.ts';
 import { toWirePublication } from './wire/events.ts';
 import { eventState, topic, topicEvents, topics } from './queries.ts';
 import { A, attempts, Bench, handler, observed, order } from './testing/bench.ts';

@@ -2,11 +2,11 @@
  * The version of the store's rows, and the migrations between versions. To change the format, raise `store.max` in
  * `ownVersionRanges` and add a migration here. Leave `store.min` at 1, or older members reject this one (rule D7).
  */
-import { toFormat5 } from '../../alerts/format-5.ts';
+import { toFormat5 } from '../../alerts/migrations/format-5.ts';
 import { newerFormat } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { StoreRows, StoreWrite } from '../../base/store.ts';
-import { toFormat4 } from '../../alerts/format-4.ts';
+import { toFormat4 } from '../../alerts/migrations/format-4.ts';
 import { ownVersionRanges } from '../../cluster/versions.ts';
 
 type ReadRows = (table: string) => StoreRows;

@@ -1,10 +1,10 @@
 /** Migrates the rows of the alerts core from store format 4 to 5. */
-import { isObject } from '../base/shape.ts';
-import type { StoreRows, StoreWrite } from '../base/store.ts';
-import { fromStoredBlock, type StoredBlock } from './history/block.ts';
-import { namesOf } from './history/terms.ts';
-import { isStoredHeld } from './wire/message-reader.ts';
-import { heldRowKey } from './silences/held.ts';
+import { isObject } from '../../base/shape.ts';
+import type { StoreRows, StoreWrite } from '../../base/store.ts';
+import { fromStoredBlock, type StoredBlock } from '../history/block.ts';
+import { namesOf } from '../history/terms.ts';
+import { isStoredHeld } from '../wire/message-reader.ts';
+import { heldRowKey } from '../silences/held.ts';
 
 export function* toFormat5(rows: (table: string) => StoreRows): Iterable<StoreWrite> {
   // Held events are kept for each task. Their time only has to follow the deletions of their topic, which they have outlived.
