@@ -12,7 +12,8 @@ import { isLabName } from '../lab/storage/lab-folder.ts';
 import { parseMemberSetting, type MemberSetting } from '../lab/provisioning/member-setting.ts';
 import type { DataChoice, Engine } from '../lab/provisioning/plan.ts';
 import { dataCalls } from './data-command.ts';
-import { faultCalls } from './fault-command.ts';
+import { durationMs } from './duration-argument.ts';
+import { faultCalls, faultDelayMs } from './fault-command.ts';
 import { inboxCall, inboxSearch, readsInbox } from './inbox-command.ts';
 import { markCall } from './mark-command.ts';
 import { pauseOf, planCommand, type PlanCommand } from './plan-arguments.ts';
@@ -310,7 +311,11 @@ function upCommand(flags: Flags): Result<Command, string> {
   const text = (name: string): string | undefined => flags.values.get(name)?.at(-1);
   const members = wholeNumber(flags, 'members', 1, 20);
   const redundancy = wholeNumber(flags, 'redundancy', 0, 20);
-  const delay = wholeNumber(flags, 'delay-per-member', 100, 3_600_000);
+  const delayText = text('delay-per-member');
+  const delay =
+    delayText === undefined
+      ? ok(undefined)
+      : durationMs('--delay-per-member', delayText, { example: '2s', least: '100ms', most: '1h', bareUnit: 'ms' });
   if (!members.ok) return members;
   if (!redundancy.ok) return redundancy;
   if (!delay.ok) return delay;
@@ -353,10 +358,12 @@ function dataChoice(text: string | undefined): Result<DataChoice | undefined, st
 }
 
 function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Command, string> {
-  const jitter = wholeNumber(flags, 'jitter', 0, 60_000);
+  const given = (name: string): string => flags.values.get(name)?.at(-1) ?? '0s';
+  const jitter = faultDelayMs('--jitter', given('jitter'));
   if (!jitter.ok) return jitter;
-  const after = wholeNumber(flags, 'after', 0, 3_600);
+  const after = durationMs('--after', given('after'), { example: '30s', most: '1h', bareUnit: 's' });
   if (!after.ok) return after;
+  if (after.value % 1_000 !== 0) return err(`--after must be whole seconds, not ${quoted(given('after'))}`);
   const seed = wholeNumber(flags, 'seed', 0, 999_999_999);
   if (!seed.ok) return seed;
   const { words } = flags;
@@ -367,10 +374,10 @@ function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Comman
     words,
     isFollowing: flags.values.has('follow'),
     isOneWay: flags.values.has('one-way'),
-    jitterMs: jitter.value ?? 0,
+    jitterMs: jitter.value,
     member: flags.values.get('for')?.at(-1) ?? null,
     seed: seed.value ?? null,
-    afterSeconds: after.value ?? 0,
+    afterSeconds: after.value / 1_000,
     like: flags.values.get('like')?.at(-1) ?? null,
     only: flags.values.get('only') ?? [],
     isKept: flags.values.has('keep'),

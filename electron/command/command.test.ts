@@ -88,7 +88,7 @@ describe('command line', () => {
     ['upp', 'there is no command "upp"; did you mean up?'],
     ['up --membres 3', 'there is no option --membres; did you mean --members?'],
     ['up --members x', '--members must be a whole number from 1 to 20, not "x"'],
-    ['up --delay-per-member 5', '--delay-per-member must be a whole number from 100 to 3600000, not "5"'],
+    ['up --delay-per-member 5', '--delay-per-member must be a duration from 100ms to 1h, such as 2s, not "5"'],
     ['up --data disk', '--data must be generator, none, spawn or the URL of an InfluxDB 1.x, not "disk"'],
     ['up --ui window', '--ui must be browser or none, not "window"'],
     ['up one two', 'up does not take "two"; see kapacitor-lab help up'],
@@ -104,9 +104,9 @@ describe('command line', () => {
     ['fault undo x', 'usage: kapacitor-lab fault undo'],
     ['data web-01', 'usage: kapacitor-lab data HOST SHAPE, as in kapacitor-lab data web-01 spike'],
     ['data web-01 wobbly', 'A shape must be steady, spike, gap, flapping, not "wobbly".'],
-    ['fault delay a b abc', 'The delay must be 0 to 60000 ms, not "abc".'],
-    ['fault delay a b 99999', 'The delay must be 0 to 60000 ms, not "99999".'],
-    ['fault delay a b 5 --jitter 99999', '--jitter must be a whole number from 0 to 60000, not "99999"'],
+    ['fault delay a b abc', 'the delay must be a duration from 0s to 1m, such as 200ms, not "abc"'],
+    ['fault delay a b 99999', 'the delay must be a duration from 0s to 1m, such as 200ms, not "99999"'],
+    ['fault delay a b 5 --jitter 99999', '--jitter must be a duration from 0s to 1m, such as 200ms, not "99999"'],
     ['fault loss a b 120', 'The loss must be 0 to 100 %, not "120".'],
     ['config', 'config needs a member, as in kapacitor-lab config kapacitor-2 alert.redundancy=2'],
     ['config kapacitor-2 alert:2', '"alert:2" is not a setting; write KEY=VALUE, as in alert.redundancy=2'],
@@ -117,7 +117,7 @@ describe('command line', () => {
     ['inbox maybe', 'inbox needs one of on, off, empty, restore, list, wait; see kapacitor-lab help inbox'],
     ['inbox wait host=a', 'a condition must be id=, level=, topic=, handler= and a value, not "host=a"'],
     ['inbox list level=crit', 'level must be OK, INFO, WARNING or CRITICAL, not "crit"'],
-    ['inbox wait --timeout 5', '--timeout must be a time such as 30s or 5m, not "5"'],
+    ['inbox wait --timeout 5', '--timeout must be a duration such as 30s or 5m, not "5"'],
     ['fault incident web-03 boom', 'An incident must be hot, gap, flapping or none, not "boom".'],
     ['import', 'import needs --from URL, as in kapacitor-lab import --from http://localhost:9092'],
     ['import --from localhost:9092', '--from must be an http or https URL, as in http://localhost:9092'],
@@ -153,7 +153,7 @@ describe('command line', () => {
     );
     expect(helpText(null)).toMatch(/\n  import --from URL +Copy tasks, templates, topic handlers/);
     expect(helpText('fault')).toMatch(/^Usage: kapacitor-lab fault KIND … \[options\]\n/);
-    expect(helpText('fault')).toContain('\n  delay A B MS [--jitter MS] [--one-way]');
+    expect(helpText('fault')).toContain('\n  delay A B DURATION [--one-way]');
     expect(helpText('import')).toContain('\n  --replace ');
   });
 

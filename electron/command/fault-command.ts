@@ -7,6 +7,7 @@ import { inboxFaultOf, inboxModes, isInboxFault } from '../contract/inbox-faults
 import type { RequestInput, RequestName } from '../contract/requests.ts';
 import type { HostState } from '../contract/state.ts';
 import type { ClientCommand } from './arguments.ts';
+import { durationMs } from './duration-argument.ts';
 import { faultForms } from './usage.ts';
 
 export type FaultCall = {
@@ -29,7 +30,7 @@ export function faultCalls(command: ClientCommand, state: Faulty): Result<FaultC
     case 'cut':
       return link({ ...healthyLink, cut: true });
     case 'delay': {
-      const delay = delayOf(third);
+      const delay = faultDelayMs('the delay', third);
       return delay.ok ? link({ ...healthyLink, delayMs: delay.value, jitterMs: command.jitterMs }) : delay;
     }
     case 'loss': {
@@ -65,9 +66,8 @@ export function faultCalls(command: ClientCommand, state: Faulty): Result<FaultC
   }
 }
 
-function delayOf(text: string): Result<number, string> {
-  const ms = Number(/^(\d{1,5})(ms)?$/.exec(text)?.[1] ?? Number.NaN);
-  return ms <= 60_000 ? ok(ms) : err(`The delay must be 0 to 60000 ms, not ${JSON.stringify(text)}.`);
+export function faultDelayMs(name: string, text: string): Result<number, string> {
+  return durationMs(name, text, { example: '200ms', most: '1m', bareUnit: 'ms' });
 }
 
 function inboxCalls([word, amount]: readonly string[], member: string | null): Result<FaultCall[], string> {
@@ -76,7 +76,7 @@ function inboxCalls([word, amount]: readonly string[], member: string | null): R
     return err(`The inbox can be ${inboxModes.join(', ')} or ok, not ${JSON.stringify(word)}.`);
   if (amount !== undefined && mode !== 'slow')
     return err(`Only a slow inbox takes a delay. To choose a member, write --for ${amount}.`);
-  const delay = amount === undefined ? ok(undefined) : delayOf(amount);
+  const delay = amount === undefined ? ok(undefined) : faultDelayMs('the delay', amount);
   if (!delay.ok) return delay;
   return ok([
     { name: 'faults.inbox', input: { member, fault: mode === undefined ? null : inboxFaultOf(mode, delay.value) } },

@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import type { InboxDelivery } from '../contract/inbox.ts';
+import { durationMs } from './duration-argument.ts';
 import type { FaultCall } from './fault-command.ts';
 import { table } from './human.ts';
 import { refuse, type Output } from './output.ts';
@@ -33,8 +34,8 @@ const filterKeys = ['id', 'level', 'topic', 'handler'] as const;
 
 /** `words` are `list` or `wait`, and then conditions such as `level=CRITICAL`. */
 export function inboxSearch([word, ...conditions]: readonly string[], timeout = '30s'): Result<InboxSearch, string> {
-  const [, count, unit] = /^(\d{1,6})(s|m)$/.exec(timeout) ?? [];
-  if (count === undefined) return err(`--timeout must be a time such as 30s or 5m, not ${JSON.stringify(timeout)}`);
+  const timeoutMs = durationMs('--timeout', timeout, { example: '30s or 5m' });
+  if (!timeoutMs.ok) return timeoutMs;
   const tests: InboxSearch['isWanted'][] = [];
   for (const condition of conditions) {
     const [, name, value = ''] = /^(\w+)=(.+)$/s.exec(condition) ?? [];
@@ -46,7 +47,7 @@ export function inboxSearch([word, ...conditions]: readonly string[], timeout = 
     const fits = pattern(value);
     tests.push((delivery) => fits((key === 'id' ? delivery.event : delivery[key]) ?? ''));
   }
-  const waitMs = word === 'wait' ? Number(count) * (unit === 's' ? 1_000 : 60_000) : null;
+  const waitMs = word === 'wait' ? timeoutMs.value : null;
   return ok({ isWanted: (delivery) => tests.every((test) => test(delivery)), waitMs });
 }
 

@@ -1,6 +1,7 @@
 /** Parses `kapacitor-lab plan` and `apply`. Has no side effects. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { PlanOrder } from '../deploy/plan.ts';
+import { durationMs } from './duration-argument.ts';
 
 export interface PlanCommand extends PlanOrder {
   readonly kind: 'plan' | 'apply';
@@ -21,10 +22,8 @@ export interface PlanCommand extends PlanOrder {
 type Values = ReadonlyMap<string, readonly string[]>;
 
 export function pauseOf(values: Values): Result<number, string> {
-  const pause = values.get('pause')?.at(-1) ?? '60s';
-  const [, count, unit] = /^(\d{1,4})(s|m)$/.exec(pause) ?? [];
-  if (count === undefined) return err(`--pause must be a time such as 60s or 5m, not ${JSON.stringify(pause)}`);
-  return ok(Math.min(3_600_000, Number(count) * (unit === 'm' ? 60_000 : 1_000)));
+  const pause = durationMs('--pause', values.get('pause')?.at(-1) ?? '60s', { example: '60s or 5m' });
+  return pause.ok ? ok(Math.min(3_600_000, pause.value)) : pause;
 }
 
 export function planCommand(

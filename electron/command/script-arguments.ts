@@ -1,6 +1,7 @@
 /** Parses the commands of `kapacitor-lab` that work on script files and project folders. Has no side effects. */
 import { resolve } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { durationMs } from './duration-argument.ts';
 
 /** A command that one of the member's helper programs carries out on its own. */
 export interface HelperCommand {
@@ -118,8 +119,6 @@ function projectCommand(
   });
 }
 
-const unitMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
-
 function backtestCommand({ values, words: [script] }: Flags, environment: Environment): Result<ScriptCommand, string> {
   const text = (name: string): string | undefined => values.get(name)?.at(-1);
   const address = text('influx');
@@ -129,8 +128,8 @@ function backtestCommand({ values, words: [script] }: Flags, environment: Enviro
     );
   if (!URL.canParse(address) || !/^https?:/.test(address))
     return err('--influx must be an http or https URL, as in http://localhost:8086');
-  const [, count, unit = ''] = /^([1-9]\d{0,6})([smhdw])$/.exec(text('last') ?? '7d') ?? [];
-  if (count === undefined) return err(`--last must be a time such as 12h or 30d, not ${JSON.stringify(text('last'))}`);
+  const last = durationMs('--last', text('last') ?? '7d', { example: '12h or 30d', least: '1s' });
+  if (!last.ok) return last;
   const until = text('until');
   if (until !== undefined && !(/^\d{4}-\d\d-\d\d/.test(until) && Number.isFinite(Date.parse(until))))
     return err(`--until must be a time such as 2026-03-02T10:00:00Z, not ${JSON.stringify(until)}`);
@@ -147,7 +146,7 @@ function backtestCommand({ values, words: [script] }: Flags, environment: Enviro
     script,
     environment: text('env'),
     influx: influx.href,
-    lastMs: Number(count) * (unitMs[unit] ?? 0),
+    lastMs: last.value,
     untilMs: until === undefined ? null : Date.parse(until),
     against: text('against') ?? null,
     dbrps: places.map((parts) => ({ db: parts?.[1] ?? parts?.[2] ?? '', rp: parts?.[3] ?? parts?.[4] ?? '' })),

@@ -25,7 +25,7 @@ export function isInboxFault(kind: string): kind is InboxFaultKind {
 /** A null `fault` heals the inbox. A null `member` stands for all members. */
 export function inboxCommand(fault: InboxFault | null, member: string | null): string {
   const mode = fault === null ? 'ok' : fault.kind.replace('inbox-', '');
-  const delay = fault?.kind === 'inbox-slow' ? ` ${fault.delayMs}` : '';
+  const delay = fault?.kind === 'inbox-slow' ? ` ${fault.delayMs}ms` : '';
   return `kapacitor-lab fault inbox ${mode}${delay}${member === null ? '' : ` --for ${member}`}`;
 }
 

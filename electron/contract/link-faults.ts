@@ -18,7 +18,7 @@ const isOn: Readonly<Record<LinkFaultKind, (settings: LinkSettings) => boolean>>
 const values: Readonly<Record<LinkFaultKind, (settings: LinkSettings) => string>> = {
   cut: () => '',
   loss: ({ loss }) => ` ${Number((loss * 100).toFixed(2))}`,
-  delay: ({ delayMs, jitterMs }) => ` ${delayMs}${jitterMs > 0 ? ` --jitter ${jitterMs}` : ''}`,
+  delay: ({ delayMs, jitterMs }) => ` ${delayMs}ms${jitterMs > 0 ? ` --jitter ${jitterMs}ms` : ''}`,
 };
 
 /** Null for a healthy link. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { formatGoDuration, parseGoDuration } from './duration.ts';
+import { formatGoDuration, parseGoDuration, parseLongDuration } from './duration.ts';
 
 test.each([
   ['10s', 10_000_000_000n, '10s'],
@@ -17,6 +17,11 @@ test.each([
 
 test.each(['', '10', 's', '1d', '1 s', '.s', '9999999999h'])('%j is not a duration', (text) => {
   expect(parseGoDuration(text)).toBeUndefined();
+});
+
+test('a long duration may have days and weeks', () => {
+  const hours = ['1w2d', '1.5d', '1d12h'].map((text) => Number(parseLongDuration(text)) / 3.6e12);
+  expect(hours).toEqual([216, 36, 36]);
 });
 
 test('every 64-bit duration can be printed and read back', () => {

@@ -1,6 +1,9 @@
 /** Go durations (`1h30m`, `1m0s`, `200ms`), as in kapacitor.conf and the API. Values are nanoseconds. */
+import { ownOf } from './own-members.ts';
 
-const unitNs: Readonly<Record<string, bigint>> = {
+type Units = Readonly<Record<string, bigint>>;
+
+const goUnitNs: Units = {
   ns: 1n,
   us: 1_000n,
   µs: 1_000n,
@@ -11,18 +14,29 @@ const unitNs: Readonly<Record<string, bigint>> = {
   h: 3_600_000_000_000n,
 };
 
-const goDuration = /^([+-]?)((?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|\u03bcs|ms|s|m|h))+$/;
-const goDurationPart = /(\d*)(?:\.(\d*))?(ns|us|µs|\u03bcs|ms|s|m|h)/g;
+const longUnitNs: Units = { ...goUnitNs, d: 86_400_000_000_000n, w: 604_800_000_000_000n };
+
+const duration = /^([+-]?)((?:\d+(?:\.\d*)?|\.\d+)[a-zµ\u03bc]+)+$/;
+const durationPart = /(\d*)(?:\.(\d*))?([a-zµ\u03bc]+)/g;
 const int64Max = 2n ** 63n - 1n;
 
 /** Parses a Go duration into nanoseconds. Undefined if the text is invalid or the duration overflows 64 bits. */
 export function parseGoDuration(text: string): bigint | undefined {
+  return parseIn(goUnitNs, text);
+}
+
+/** Like `parseGoDuration`, but also takes days and weeks, as in `30d` or `1w`. */
+export function parseLongDuration(text: string): bigint | undefined {
+  return parseIn(longUnitNs, text);
+}
+
+function parseIn(unitNs: Units, text: string): bigint | undefined {
   if (text === '0' || text === '+0' || text === '-0') return 0n;
-  const match = goDuration.exec(text);
+  const match = duration.exec(text);
   if (match === null) return undefined;
   let total = 0n;
-  for (const [, whole = '', fraction = '', unit = ''] of text.matchAll(goDurationPart)) {
-    const scale = unitNs[unit];
+  for (const [, whole = '', fraction = '', unit = ''] of text.matchAll(durationPart)) {
+    const scale = ownOf(unitNs, unit);
     if (scale === undefined) return undefined;
     total += BigInt(whole === '' ? '0' : whole) * scale;
     if (fraction !== '') total += (BigInt(fraction) * scale) / 10n ** BigInt(fraction.length);

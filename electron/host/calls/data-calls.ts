@@ -20,7 +20,7 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
       return null;
     },
     'data.shape': async ({ host, shape, afterSeconds }) => {
-      const after = afterSeconds === 0 ? '' : ` --after ${afterSeconds}`;
+      const after = afterSeconds === 0 ? '' : ` --after ${afterSeconds}s`;
       const line = `kapacitor-lab data ${shellWord(host)} ${shape}${after}`;
       valueOf(await lab.act(line, async ({ data }) => data.shape(host, shape, afterSeconds)));
       return null;

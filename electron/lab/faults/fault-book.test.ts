@@ -80,7 +80,7 @@ describe('fault book', () => {
     ).toEqual([
       'kapacitor-lab fault heal kapacitor-1 kapacitor-3 --one-way',
       'kapacitor-lab fault cut kapacitor-1 kapacitor-3 --one-way',
-      'kapacitor-lab fault delay kapacitor-1 kapacitor-3 200 --jitter 20 --one-way',
+      'kapacitor-lab fault delay kapacitor-1 kapacitor-3 200ms --jitter 20ms --one-way',
       'kapacitor-lab fault loss kapacitor-1 kapacitor-3 20 --one-way',
     ]);
     expect(linkCommands([...both('a', 'b'), ...both('a', 'c')], cut)).toBe(
