@@ -22,7 +22,7 @@ import { handlerNeeds } from '../deploy/write/hold-back.ts';
 import { Rollout } from '../deploy/write/rollout.ts';
 import { refuse, showProgress, type Output } from './output.ts';
 import type { PlanCommand } from './plan-arguments.ts';
-import { targetOf, type Target } from './plan-target.ts';
+import { targetOf, type Target } from './cluster-target.ts';
 import { fenced, planText, type ShownPlan } from './plan-text.ts';
 import { ask } from './questions.ts';
 

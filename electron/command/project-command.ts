@@ -9,7 +9,7 @@ import { readConnection } from '../connections/read-connection.ts';
 import { labDir, type ClientSurroundings } from './clients.ts';
 import { definitionsOfConnection } from './connection-commands.ts';
 import { refuse, type Output } from './output.ts';
-import { targetOf } from './plan-target.ts';
+import { targetOf } from './cluster-target.ts';
 import { projectText } from './project-text.ts';
 import type { ProjectCommand } from './script-arguments.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseCommand } from './arguments.ts';
-import { targetOf } from './plan-target.ts';
+import { targetOf } from './cluster-target.ts';
 
 async function target(line: string, environment = {}) {
   const command = parseCommand(['apply', '--yes', ...line.split(' ').filter(Boolean)], environment);
