@@ -32,7 +32,7 @@ test('copies a cluster into a new lab, and rolls a change out to each of its mem
     writeFileSync(join(home, 'connections.json'), JSON.stringify({ version: 1, connections: [connection] }));
     expect(await lab(['copy', 'prod-us'])).toMatchObject({ code: 1, stderr: expect.stringContaining('prod-eu') });
 
-    const copied = await lab(['copy', 'prod-eu', 'eu-copy']);
+    const copied = await lab(['copy', '--from', 'prod-eu', '--lab', 'eu-copy']);
     expect(copied.stdout, copied.stderr).toContain('All alerts from eu-copy go to its inbox');
     expect(copied.code, copied.stdout).toBe(0);
     expect(await lab(['rollout', 'eu-copy', 'prod-eu'])).toMatchObject({
@@ -47,9 +47,10 @@ test('copies a cluster into a new lab, and rolls a change out to each of its mem
     await send(member?.api, 'POST', '/templates', { id: 'any', script: template });
     await send(member?.api, 'POST', '/tasks', { id: 'mem', 'template-id': 'any', status: 'enabled' });
 
-    const refused = await lab(['rollout', 'eu-copy', 'prod-eu'], 'prod-us\n');
+    // Its address does not get around the question that a production cluster asks.
+    const refused = await lab(['rollout', '--lab', 'eu-copy', '--to', apis[0]], 'prod-us\n');
     expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('type prod-eu to confirm') });
-    const rolledOut = await lab(['rollout', 'eu-copy', 'prod-eu', '--pause', '1s'], 'prod-eu\n');
+    const rolledOut = await lab(['rollout', '--lab', 'eu-copy', '--to', 'prod-eu', '--pause', '1s'], 'prod-eu\n');
     expect(rolledOut).toMatchObject({ code: 0, stdout: expect.stringContaining('prod-eu has the changes') });
     expect(rolledOut.stdout).toMatch(/The script compiles\.\s+The cluster already reads telegraf\.autogen\./);
     for (const api of apis) expect(await scriptOf(api)).toBe(changed);

@@ -102,7 +102,7 @@ test('the guides about changing a cluster print what they show', async ({ shell 
   // Without the minute of watching each member, the rollout may not see any points.
   await shell.play('rollout.md', {
     before: { 1: editCopy },
-    replace: { 'rollout eu-copy prod-eu': 'rollout eu-copy prod-eu --pause 0s' },
+    replace: { '--to prod-eu': '--to prod-eu --pause 0s' },
     ignore: /^On .*, the health of cpu_high is unknown.*\n/gm,
   });
 
@@ -203,7 +203,7 @@ test('members with the variables in containers.md form the cluster that it shows
   await shell.play('containers.md');
 });
 
-test('backtest.md prints what it shows', async ({ shell }) => {
+test('backtest.md prints what it shows', async ({ shell, member }) => {
   test.skip(!hasInfluxd, 'needs influxd (Debian: influxdb)');
   const influx = await startInfluxd();
   try {
@@ -211,7 +211,14 @@ test('backtest.md prints what it shows', async ({ shell }) => {
     expect(await influx.write('telegraf', aWeekOfCpu())).toBe(204);
     await shell.prepare('kapacitor-lab init rules && cp rules/tasks/cpu_high.tick .');
     await shell.prepare('sed s/90.0/95.0/ cpu_high.tick > draft.tick');
-    await shell.play('backtest.md', { replace: { 'http://localhost:8086': influx.url } });
+    const replace = { 'http://localhost:8086': influx.url };
+    await shell.play('backtest.md', { replace });
+
+    // The same figures follow if a member has the deployed version.
+    const { api } = await member();
+    await shell.prepare(`kapacitor -url ${api} define draft -tick cpu_high.tick`);
+    for (const cluster of [api, new URL(api).host])
+      await shell.play('backtest.md', { replace: { ...replace, '--against cpu_high.tick': `--against ${cluster}` } });
   } finally {
     await influx.dispose();
   }

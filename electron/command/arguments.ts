@@ -5,19 +5,21 @@
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { nearest } from '../../member/config/nearest.ts';
+import { loginHeaders } from '../connections/access.ts';
 import { readSetting } from '../contract/config-command.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { labHome } from '../lab/storage/lab-files.ts';
 import { isLabName } from '../lab/storage/lab-folder.ts';
 import { parseMemberSetting, type MemberSetting } from '../lab/provisioning/member-setting.ts';
 import type { DataChoice, Engine } from '../lab/provisioning/plan.ts';
+import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { dataCalls } from './data-command.ts';
 import { durationMs } from './duration-argument.ts';
 import { faultCalls, faultDelayMs } from './fault-command.ts';
 import { inboxCall, inboxSearch, readsInbox } from './inbox-command.ts';
 import { markCall } from './mark-command.ts';
 import { pauseOf, planCommand, type PlanCommand } from './plan-arguments.ts';
-import { commands, isCommand, options, type CommandName } from './usage.ts';
+import { acceptedOptions, commands, isCommand, options, type CommandName } from './usage.ts';
 import { isScriptCommand, scriptCommand, type ScriptCommand } from './script-arguments.ts';
 
 export interface UpCommand {
@@ -73,7 +75,8 @@ export interface ClientCommand {
 
 export interface ImportCommand {
   readonly kind: 'import';
-  readonly from: KapacitorApi;
+  readonly from: NamedCluster;
+  readonly skipVerify: boolean;
   /** The member to import into. Null to import into a lab instead. */
   readonly to: KapacitorApi | null;
   readonly dir: string | null;
@@ -93,7 +96,7 @@ export interface ReplayCommand {
 
 export interface CopyCommand {
   readonly kind: 'copy';
-  readonly connection: string;
+  readonly cluster: NamedCluster;
   /** The lab to copy into. If null, a new lab is created. */
   readonly lab: string | null;
   readonly isJson: boolean;
@@ -102,7 +105,7 @@ export interface CopyCommand {
 export interface RolloutCommand {
   readonly kind: 'rollout';
   readonly lab: string;
-  readonly connection: string;
+  readonly cluster: NamedCluster;
   /** How long each member must stay healthy before the next one is changed. */
   readonly watchMs: number;
   /** What to do with changes that delete, disable or recreate something. Null if the user has not said. */
@@ -155,7 +158,7 @@ export function parseCommand(
     return err(`there is no command ${quoted(name)}${meant(name, Object.keys(commands))}`);
   if (name === undefined || first === 'help' || values.has('help') || values.has('h'))
     return ok({ kind: 'help', command: name ?? null });
-  const known: readonly string[] = commands[name].options;
+  const known = acceptedOptions(name);
   const stranger = [...values.keys()].find((option) => !known.includes(option));
   if (stranger !== undefined) return err(`${name} has no option --${stranger}; see kapacitor-lab help ${name}`);
   const lab = labNamed(name, values, words, environment);
@@ -198,18 +201,26 @@ function labNamed(
   });
 }
 
+/** Release 0.3.0 took the connection and the lab as words, as in `copy prod-eu eu-copy`. */
 function copyCommand({ values, words }: Flags): Result<Command, string> {
-  const [connection, lab = null] = words;
-  if (connection === undefined || words.length > 2)
-    return err('copy needs a connection and may name a lab, as in kapacitor-lab copy prod-eu eu-copy');
+  const clusters = [...(values.get('from') ?? []), ...words.slice(0, 1)];
+  const labs = [...(values.get('lab') ?? []), ...words.slice(1)];
+  const [lab = null] = labs;
+  if (clusters.length !== 1 || labs.length > 1)
+    return err('copy needs one cluster and may name a lab, as in kapacitor-lab copy --from prod-eu --lab eu-copy');
   if (lab !== null && !isLabName(lab)) return err(`${quoted(lab)} is not a valid lab name`);
-  return ok({ kind: 'copy', connection, lab, isJson: values.has('json') });
+  const cluster = namedCluster('--from', clusters);
+  return cluster.ok ? ok({ kind: 'copy', cluster: cluster.value, lab, isJson: values.has('json') }) : cluster;
 }
 
+/** Release 0.3.0 took the lab and the connection as words, as in `rollout eu-copy prod-eu`. */
 function rolloutCommand({ values, words }: Flags): Result<Command, string> {
-  const [lab, connection] = words;
-  if (lab === undefined || connection === undefined || words.length > 2 || !isLabName(lab))
-    return err('rollout needs a lab and a connection, as in kapacitor-lab rollout eu-copy prod-eu');
+  const [lab, otherLab] = [...(values.get('lab') ?? []), ...words.slice(0, 1)];
+  const clusters = [...(values.get('to') ?? []), ...words.slice(1)];
+  if (lab === undefined || otherLab !== undefined || clusters.length !== 1 || !isLabName(lab))
+    return err('rollout needs one lab and one cluster, as in kapacitor-lab rollout --lab eu-copy --to prod-eu');
+  const cluster = namedCluster('--to', clusters);
+  if (!cluster.ok) return cluster;
   const watchMs = pauseOf(values);
   if (!watchMs.ok) return watchMs;
   const risky = values.get('risky')?.at(-1) ?? null;
@@ -218,7 +229,7 @@ function rolloutCommand({ values, words }: Flags): Result<Command, string> {
   return ok({
     kind: 'rollout',
     lab,
-    connection,
+    cluster: cluster.value,
     watchMs: watchMs.value,
     risky,
     ...(values.has('env') ? { environment: values.get('env')?.at(-1) ?? '' } : {}),
@@ -429,20 +440,32 @@ function importCommand({ values, words }: Flags, unsafeSsl = ''): Result<Command
   const from = text('from');
   const to = text('to');
   if (words[0] !== undefined) return err(`import does not take ${quoted(words[0])}; see kapacitor-lab help import`);
-  if (from === undefined)
-    return err('import needs --from URL, as in kapacitor-lab import --from http://localhost:9092');
+  if (from === undefined) return err('import needs a cluster, as in kapacitor-lab import --from http://localhost:9092');
   if (to !== undefined && values.has('dir'))
-    return err('import takes --dir DIR (into that lab) or --to URL (into that member), not both');
-  const source = KapacitorApi.at(from, { skipVerify });
-  if (!source.ok) return err(`--from ${source.error}`);
-  const target = to === undefined ? ok(null) : KapacitorApi.at(to, { skipVerify });
-  if (!target.ok) return err(`--to ${target.error}`);
+    return err('import takes --dir DIR (into that lab) or --to ADDRESS (into that member), not both');
+  const source = namedCluster('--from', [from]);
+  if (!source.ok) return source;
+  const target = to === undefined ? ok(null) : importTarget(to, skipVerify);
+  if (!target.ok) return target;
   return ok({
     kind: 'import',
     from: source.value,
+    skipVerify,
     to: target.value,
     dir: text('dir') ?? null,
     replaces: values.has('replace'),
     isJson: values.has('json'),
   });
+}
+
+/** Members don't share their tasks, and an import fills only one, so it takes no whole cluster. */
+function importTarget(text: string, skipVerify: boolean): Result<KapacitorApi, string> {
+  const named = namedCluster('--to', [text]);
+  if (!named.ok) return named;
+  const [address, other] = 'addresses' in named.value ? named.value.addresses : [];
+  if (address === undefined || other !== undefined)
+    return err('import fills one member, so --to must be one address, as in http://localhost:9092');
+  const { url, user, password } = address;
+  const headers = loginHeaders({ login: user === null ? 'none' : 'password', user }, { password });
+  return KapacitorApi.at(url, { skipVerify, headers });
 }

@@ -16,12 +16,12 @@ import {
   type PerVersion,
 } from '../contract/backtest-summary.ts';
 import { taskSchema } from '../deploy/server/definitions.ts';
-import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { followBacktest } from '../host/backtests.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { readProjectOnce } from '../deploy/folder/project-reader.ts';
-import { readTaskVersion } from '../connections/read-connection.ts';
-import { taskOfConnection } from './connection-commands.ts';
+import { readDeployedTask } from '../connections/read-connection.ts';
+import { namedCluster } from './cluster-argument.ts';
+import { ownTargetOf } from './cluster-target.ts';
 import { readGivenFile } from './given-file.ts';
 import { table } from './human.ts';
 import { refuse, showProgress, type Output } from './output.ts';
@@ -154,11 +154,15 @@ async function deployedVersion(
   command: BacktestCommand,
   surroundings: Surroundings,
 ): Promise<Result<ScriptVersion, string>> {
-  const api = KapacitorApi.at(source, { skipVerify: command.skipVerify });
-  if (!api.ok && (existsSync(source) || /[\\/]|\.tick$/.test(source))) return versionIn(source, command, surroundings);
-  const found = await (api.ok ? readTaskVersion(api.value, task) : taskOfConnection(source, task, surroundings.home));
+  const isFile = !/^https?:\/\//i.test(source) && (existsSync(source) || /[\\/]|\.tick$/.test(source));
+  if (isFile) return versionIn(source, command, surroundings);
+  const cluster = namedCluster('--against', [source]);
+  const target = cluster.ok ? await ownTargetOf(cluster.value, command.skipVerify, surroundings.home) : cluster;
+  if (!target.ok) return target;
+  const { settings, secrets } = target.value;
+  const found = await readDeployedTask(settings, secrets, task);
   if (!found.ok) return found;
-  return found.value === null ? err(`${api.ok ? api.value.shown : source} has no task ${task}`) : ok(found.value);
+  return found.value === null ? err(`${settings.name} has no task ${task}`) : ok(found.value);
 }
 
 function follow(

@@ -1,6 +1,13 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { aConnection } from '../contract/testing/states.ts';
 import { parseCommand } from './arguments.ts';
-import { targetOf } from './cluster-target.ts';
+import { openConnection, targetOf } from './cluster-target.ts';
+
+// Keeps the tests away from this computer's key store.
+vi.mock('../connections/secrets/desktop-secrets.ts', () => ({ desktopSecrets: async () => null }));
 
 async function target(line: string, environment = {}) {
   const command = parseCommand(['apply', '--yes', ...line.split(' ').filter(Boolean)], environment);
@@ -41,4 +48,24 @@ test.each([
   const refusal = await target(line, environment);
   expect(refusal).toContain(message);
   expect(refusal).not.toContain('hunter2');
+});
+
+test.each([
+  ['prod', 'prod'],
+  ['b:1', 'prod'],
+  ['http://a:1,b:1', 'prod'],
+  ['a:1', 'several connections have this address; choose from prod, reader'],
+  ['c:1', 'this command needs a saved connection, and none has this address; choose from prod, reader'],
+  ['ann:hunter2@b:1', 'this command uses the login of a saved connection; write the address without one'],
+  ['c', 'there is no connection c; choose from prod, reader. For an address, write http://c:9092'],
+])('for a rollout, %s gives: %s', async (text, expected) => {
+  const home = mkdtempSync(join(tmpdir(), 'target-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const connections = [
+    aConnection({ name: 'prod', urls: ['http://a:1', 'http://b:1'] }),
+    aConnection({ name: 'reader', urls: ['http://a:1'] }),
+  ];
+  writeFileSync(join(home, 'connections.json'), JSON.stringify({ version: 1, connections }));
+  const opened = await openConnection(parseCommand(['rollout', '--lab', 'l', '--to', text]).value.cluster, home);
+  expect(opened.ok ? opened.value.settings.name : opened.error).toBe(expected);
 });

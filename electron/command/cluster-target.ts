@@ -1,11 +1,14 @@
-/** Turns `--to` and the environment into the settings and secrets of a connection. */
+/** Turns the cluster that a command names into the settings and secrets of a connection. */
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { connectionName, type ConnectionSecrets, type ConnectionSettings } from '../contract/connections.ts';
-import { readAddress, type Address } from '../connections/address.ts';
-import { openBook } from './connection-commands.ts';
-import type { PlanCommand } from './plan-arguments.ts';
+import type { Address } from '../connections/address.ts';
+import { ConnectionBook } from '../connections/connection-book.ts';
+import { desktopSecrets } from '../connections/secrets/desktop-secrets.ts';
+import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
+import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
+import { addressOf, type NamedCluster } from './cluster-argument.ts';
 import { ask } from './questions.ts';
 
 export interface Target {
@@ -14,17 +17,28 @@ export interface Target {
 }
 
 type Environment = Readonly<Record<string, string | undefined>>;
-type Given = Pick<PlanCommand, 'to' | 'skipVerify' | 'isConfirmed'>;
+
+interface Given {
+  readonly cluster: NamedCluster;
+  readonly skipVerify: boolean;
+  readonly isConfirmed: boolean;
+}
+
+interface Opened {
+  readonly book: ConnectionBook;
+  readonly settings: ConnectionSettings;
+}
 
 /** What the environment sets wins over what is saved. A login in an address wins over both. */
 export async function targetOf(given: Given, environment: Environment, home: string): Promise<Result<Target, string>> {
-  const [first = '', ...others] = given.to;
-  const isSaved = others.length === 0 && connectionName.safeParse(first).success;
-  const found = isSaved ? await savedTarget(first, home) : addressedTarget(given.to, environment);
+  const { cluster } = given;
+  const isSaved = 'connection' in cluster;
+  const found = isSaved
+    ? await savedTarget(await openBook(cluster, home))
+    : ok(addressedTarget(cluster.addresses, environment));
   const target = found.ok ? withEnvironment(found.value, environment, isSaved) : found;
   if (!target.ok) return target;
-  const settings = { ...target.value.settings, skipVerify: target.value.settings.skipVerify || given.skipVerify };
-  const { secrets } = target.value;
+  const { settings, secrets } = withSkipVerify(target.value, given.skipVerify);
   const { login, user, name, certificate } = settings;
   if (certificate !== null && typeof secrets.clientKey !== 'string')
     return err('the client certificate has no key; set KAPACITOR_CLIENT_KEY');
@@ -35,32 +49,89 @@ export async function targetOf(given: Given, environment: Environment, home: str
   return ok({ settings, secrets: { ...secrets, [login]: answer } });
 }
 
-async function savedTarget(name: string, home: string): Promise<Result<Target, string>> {
-  const opened = await openBook(name, home);
-  if (!opened.ok) return err(`${opened.error}. For an address, write http://${name}:9092`);
-  return ok({ settings: opened.value.settings, secrets: await opened.value.book.secretsOf(name) });
+/** Uses only the login in the address, or that of the connection. The one in the environment may be another cluster's. */
+export async function ownTargetOf(
+  cluster: NamedCluster,
+  skipVerify: boolean,
+  home: string,
+): Promise<Result<Target, string>> {
+  const found =
+    'connection' in cluster
+      ? await savedTarget(await openConnection(cluster, home))
+      : ok(addressedTarget(cluster.addresses, {}));
+  return found.ok ? ok(withSkipVerify(found.value, skipVerify)) : found;
 }
 
-/** As in KAPACITOR_URL, a whole URL without a port means the scheme's own port. */
-function addressOf(text: string): Result<Address, string> {
-  const read = readAddress(text);
-  if (!read.ok || !/^https?:\/\//i.test(text) || !URL.canParse(text)) return read;
-  return ok({ ...read.value, url: read.value.url.replace(/\/\/[^/]*/, `//${new URL(text).host}`) });
+function withSkipVerify({ settings, secrets }: Target, skipVerify: boolean): Target {
+  return { settings: { ...settings, skipVerify: settings.skipVerify || skipVerify }, secrets };
 }
 
-function addressedTarget(texts: readonly string[], environment: Environment): Result<Target, string> {
-  const addresses: Address[] = [];
-  for (const text of texts) {
-    const address = addressOf(text);
-    if (!address.ok) return err(`--to: ${address.error}`);
-    addresses.push(address.value);
+async function savedTarget(opened: Result<Opened, string>): Promise<Result<Target, string>> {
+  if (!opened.ok) return opened;
+  const { book, settings } = opened.value;
+  return ok({ settings, secrets: await book.secretsOf(settings.name) });
+}
+
+/** Opens a saved connection. Prompts for the password or token if it is not in the key store. */
+export async function openConnection(cluster: NamedCluster, home: string): Promise<Result<Opened, string>> {
+  const typed = new Map<string, string>();
+  const opened = await openBook(cluster, home, typed);
+  if (!opened.ok) return opened;
+  const { name, login, user, certificate } = opened.value.settings;
+  const secrets = await opened.value.book.secretsOf(name);
+  if (certificate !== null && typeof secrets.clientKey !== 'string')
+    return err(`the client certificate key for ${name} is not in this computer's key store`);
+  if (login !== 'none' && typeof secrets[login] !== 'string') {
+    const answer = await ask(login === 'token' ? `Token for ${name}: ` : `Password of ${user} for ${name}: `, true);
+    typed.set(name, JSON.stringify({ ...secrets, [login]: answer }));
   }
+  return opened;
+}
+
+/** `typed` has the secrets that the user types later, which are not saved. */
+async function openBook(
+  cluster: NamedCluster,
+  home: string,
+  typed = new Map<string, string>(),
+): Promise<Result<Opened, string>> {
+  const store = (await desktopSecrets()) ?? memorySecrets();
+  const book = await ConnectionBook.open(join(home, 'connections.json'), {
+    ...store,
+    get: async (key) => typed.get(key) ?? (await store.get(key)),
+  });
+  if (book.trouble !== null) return err(book.trouble);
+  const settings = savedIn(book, cluster);
+  return settings.ok ? ok({ book, settings: settings.value }) : settings;
+}
+
+/** Addresses stand for the only connection that has them all. */
+function savedIn(book: ConnectionBook, cluster: NamedCluster): Result<ConnectionSettings, string> {
+  const choice = (all: readonly ConnectionSettings[]): string =>
+    all.length === 0 ? 'add one in the window' : `choose from ${all.map(({ name }) => name).join(', ')}`;
+  if ('connection' in cluster) {
+    const { connection } = cluster;
+    const settings = book.find(connection);
+    return settings === undefined
+      ? err(
+          `there is no connection ${connection}; ${choice(book.all)}. For an address, write http://${connection}:9092`,
+        )
+      : ok(settings);
+  }
+  if (cluster.addresses.some(({ user }) => user !== null))
+    return err('this command uses the login of a saved connection; write the address without one');
+  const fitting = book.all.filter(({ urls }) => cluster.addresses.every(({ url }) => urls.includes(url)));
+  const [settings, other] = fitting;
+  if (other !== undefined) return err(`several connections have this address; ${choice(fitting)}`);
+  return settings === undefined
+    ? err(`this command needs a saved connection, and none has this address; ${choice(book.all)}`)
+    : ok(settings);
+}
+
+function addressedTarget(addresses: readonly Address[], environment: Environment): Target {
   const urls = [...new Set(addresses.map(({ url }) => url))];
-  const logins = addresses.filter(({ user }) => user !== null);
+  const login = addresses.find(({ user }) => user !== null);
   const usual = addressOf(environment['KAPACITOR_URL'] ?? '');
-  const { user = null, password = null } = logins[0] ?? (usual.ok && urls.includes(usual.value.url) ? usual.value : {});
-  if (logins.some((other) => other.user !== user || other.password !== password))
-    return err('the addresses in --to have different logins; all members must accept the same one');
+  const { user = null, password = null } = login ?? (usual.ok && urls.includes(usual.value.url) ? usual.value : {});
   const settings: ConnectionSettings = {
     name: urls.join(', '),
     hue: 1,
@@ -75,7 +146,7 @@ function addressedTarget(texts: readonly string[], environment: Environment): Re
     isProduction: false,
     notifies: false,
   };
-  return ok({ settings, secrets: { password } });
+  return { settings, secrets: { password } };
 }
 
 function withEnvironment(

@@ -119,15 +119,12 @@ describe('command line', () => {
     ['inbox list level=crit', 'level must be OK, INFO, WARNING or CRITICAL, not "crit"'],
     ['inbox wait --timeout 5', '--timeout must be a duration such as 30s or 5m, not "5"'],
     ['fault incident web-03 boom', 'An incident must be hot, gap, flapping or none, not "boom".'],
-    ['import', 'import needs --from URL, as in kapacitor-lab import --from http://localhost:9092'],
-    ['import --from localhost:9092', '--from must be an http or https URL, as in http://localhost:9092'],
-    [
-      'import --from http://a --to ftp://joe:secret@b',
-      '--to must be an http or https URL, as in http://localhost:9092',
-    ],
+    ['import', 'import needs a cluster, as in kapacitor-lab import --from http://localhost:9092'],
+    ['import --from ftp://localhost', '--from: The address must begin with http:// or https://.'],
+    ['import --from http://a --to ftp://joe:secret@b', '--to: The address must begin with http:// or https://.'],
     [
       'import --from http://a --to http://b --dir /x',
-      'import takes --dir DIR (into that lab) or --to URL (into that member), not both',
+      'import takes --dir DIR (into that lab) or --to ADDRESS (into that member), not both',
     ],
   ])('%s: says what is wrong and what is allowed', (line, error) => {
     expect(parsed(line)).toEqual({ ok: false, error });
@@ -151,7 +148,7 @@ describe('command line', () => {
     expect([parsed(''), parsed('help'), parsed('up --help'), parsed('help fault')]).toMatchObject(
       [null, null, 'up', 'fault'].map((command) => ({ value: { kind: 'help', command } })),
     );
-    expect(helpText(null)).toMatch(/\n  import --from URL +Copy tasks, templates, topic handlers/);
+    expect(helpText(null)).toMatch(/\n  import --from CLUSTER +Copy tasks, templates, topic handlers/);
     expect(helpText('fault')).toMatch(/^Usage: kapacitor-lab fault KIND … \[options\]\n/);
     expect(helpText('fault')).toContain('\n  delay A B DURATION [--one-way]');
     expect(helpText('import')).toContain('\n  --replace ');

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import type { Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import {
   canRollOut,
@@ -22,17 +22,13 @@ import { HostFailure } from '../host/host-failure.ts';
 import { serveContract } from '../host/transport/serve-contract.ts';
 import { newFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
 import type { Programs } from '../lab/processes/programs.ts';
-import { ConnectionBook } from '../connections/connection-book.ts';
-import { desktopSecrets } from '../connections/secrets/desktop-secrets.ts';
-import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import type { CopyCommand, RolloutCommand } from './arguments.ts';
+import { openConnection } from './cluster-target.ts';
 import { tellList, tellSummary } from './import-command.ts';
 import { refuse, showProgress, type Output } from './output.ts';
 import { ask } from './questions.ts';
 import { chosenChanges, tellChange } from './rollout-review.ts';
 import { startDetached } from './up.ts';
-import type { Definitions } from '../deploy/server/definitions.ts';
-import { readConnection, readDeployedTask } from '../connections/read-connection.ts';
 
 interface Surroundings {
   readonly home: string;
@@ -41,65 +37,12 @@ interface Surroundings {
   readonly programs: Programs;
 }
 
-interface Opened {
-  readonly book: ConnectionBook;
-  readonly settings: ConnectionSettings;
-}
-
-/** `typed` has the secrets that the user types later, which are not saved. */
-export async function openBook(
-  name: string,
-  home: string,
-  typed = new Map<string, string>(),
-): Promise<Result<Opened, string>> {
-  const store = (await desktopSecrets()) ?? memorySecrets();
-  const book = await ConnectionBook.open(join(home, 'connections.json'), {
-    ...store,
-    get: async (key) => typed.get(key) ?? (await store.get(key)),
-  });
-  if (book.trouble !== null) return err(book.trouble);
-  const settings = book.find(name);
-  const names = book.all.map((connection) => connection.name).join(', ');
-  if (settings === undefined)
-    return err(`there is no connection ${name}; ${names === '' ? 'add one in the window' : `choose from ${names}`}`);
-  return ok({ book, settings });
-}
-
-/** Prompts for the password or token if it is not in the key store. */
-async function openConnection(name: string, home: string): Promise<Result<Opened, string>> {
-  const typed = new Map<string, string>();
-  const opened = await openBook(name, home, typed);
-  if (!opened.ok) return opened;
-  const { book, settings } = opened.value;
-  const secrets = await book.secretsOf(name);
-  const { login, user, certificate } = settings;
-  if (certificate !== null && typeof secrets.clientKey !== 'string')
-    return err(`the client certificate key for ${name} is not in this computer's key store`);
-  if (login !== 'none' && typeof secrets[login] !== 'string') {
-    const answer = await ask(login === 'token' ? `Token for ${name}: ` : `Password of ${user} for ${name}: `, true);
-    typed.set(name, JSON.stringify({ ...secrets, [login]: answer }));
-  }
-  return ok({ book, settings });
-}
-
-/** Reads the definitions of a saved connection. Sends only GET requests. */
-export async function definitionsOfConnection(name: string, home: string): Promise<Result<Definitions, string>> {
-  const opened = await openConnection(name, home);
-  return opened.ok ? readConnection(opened.value.settings, await opened.value.book.secretsOf(name)) : opened;
-}
-
-/** Reads one task of a saved connection. Null if it has no such task. */
-export async function taskOfConnection(name: string, id: string, home: string): ReturnType<typeof readDeployedTask> {
-  const opened = await openConnection(name, home);
-  return opened.ok ? readDeployedTask(opened.value.settings, await opened.value.book.secretsOf(name), id) : opened;
-}
-
 /** Returns the exit code: 0 if every definition that can be copied is now in the lab. */
-export async function runCopy({ connection, lab }: CopyCommand, surroundings: Surroundings): Promise<number> {
+export async function runCopy({ cluster, lab }: CopyCommand, surroundings: Surroundings): Promise<number> {
   const { home, output } = surroundings;
-  const opened = await openConnection(connection, home);
+  const opened = await openConnection(cluster, home);
   if (!opened.ok) return refuse(opened.error, output);
-  const { book } = opened.value;
+  const { book, settings } = opened.value;
   const served = serveContract(
     connectionCalls({
       book,
@@ -114,14 +57,14 @@ export async function runCopy({ connection, lab }: CopyCommand, surroundings: Su
   const call = async <R extends RequestName>(name: R, input: RequestInput<R>) =>
     // The cast is safe, because each call returns the output type declared in the contract.
     (await served.answer(name, input)) as Result<RequestOutput<R>, { readonly message: string }>;
-  const contents = await call('connections.contents', { name: connection });
+  const contents = await call('connections.contents', { name: settings.name });
   if (!contents.ok) return refuse(contents.error.message, output);
   const { items: found, secrets, leftBehind } = contents.value;
   const unreadable = found.flatMap(({ kind, id, topic, problem }) =>
     problem === null ? [] : [{ kind, id, topic, outcome: 'failed' as const, reason: problem }],
   );
   const items = found.filter(({ problem }) => problem === null).map(({ kind, id, topic }) => ({ kind, id, topic }));
-  const copied = await call('connections.copy', { name: connection, into: lab, items });
+  const copied = await call('connections.copy', { name: settings.name, into: lab, items });
   if (!copied.ok) return refuse(copied.error.message, output);
   const all = [...copied.value.result.items, ...unreadable];
   const failed = all.filter(({ outcome }) => outcome === 'failed').length;
@@ -146,7 +89,7 @@ async function startLab(folder: LabFolder, surroundings: Surroundings): Promise<
 /** Returns the exit code: 0 if the cluster now has every change, apart from those that the user has left out. */
 export async function runRollout(command: RolloutCommand, surroundings: Surroundings): Promise<number> {
   const { home, output, programs, interrupted } = surroundings;
-  const opened = await openConnection(command.connection, home);
+  const opened = await openConnection(command.cluster, home);
   if (!opened.ok) return refuse(opened.error, output);
   const { book, settings } = opened.value;
   const gateway = new ConnectionGateway({

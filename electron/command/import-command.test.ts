@@ -1,8 +1,15 @@
-import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { aConnection } from '../contract/testing/states.ts';
 import { fakeKapacitor, type FakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { parseCommand } from './arguments.ts';
 import type { EventLine } from './event-lines.ts';
 import { runImport } from './import-command.ts';
+
+// Keeps the tests away from this computer's key store.
+vi.mock('../connections/secrets/desktop-secrets.ts', () => ({ desktopSecrets: async () => null }));
 
 const dbrps = [{ db: 'telegraf', rp: 'autogen' }];
 const template = { id: 'tpl', type: 'stream', script: 'var m string\nstream|from().measurement(m)' };
@@ -50,14 +57,18 @@ interface Ran {
   readonly trouble: readonly string[];
 }
 
-async function run(line: string, interrupted = new Promise<void>(() => undefined)): Promise<Ran> {
+async function run(
+  line: string,
+  interrupted = new Promise<void>(() => undefined),
+  home = '/nonexistent',
+): Promise<Ran> {
   const command = parseCommand(['import', ...line.split(' ')]);
   if (!command.ok || command.value.kind !== 'import') throw new Error(line);
   const events: EventLine[] = [];
   const texts: string[] = [];
   const trouble: string[] = [];
   const code = await runImport(command.value, {
-    home: '/nonexistent',
+    home,
     labDirVariable: undefined,
     interrupted,
     output: {
@@ -229,9 +240,22 @@ describe("a source that can't be used", () => {
 
   test('sends the credentials from the URL with every request', async () => {
     await run(`--from ${source.url}/?u=joe&p=secret --to ${target.url.replace('//', '//ann:word@')}`);
-    expect(new Set(source.asked.map(({ credentials }) => credentials))).toEqual(new Set(['joe:secret']));
-    const basic = `Basic ${Buffer.from('ann:word').toString('base64')}`;
-    expect(new Set(target.asked.map(({ credentials }) => credentials))).toEqual(new Set([basic]));
+    const basic = (login: string) => new Set([`Basic ${Buffer.from(login).toString('base64')}`]);
+    expect(new Set(source.asked.map(({ credentials }) => credentials))).toEqual(basic('joe:secret'));
+    expect(new Set(target.asked.map(({ credentials }) => credentials))).toEqual(basic('ann:word'));
+  });
+
+  test('reads a saved connection through its first address that answers', async () => {
+    const gone = await started({});
+    await gone.close();
+    const home = mkdtempSync(join(tmpdir(), 'import-'));
+    onTestFinished(() => rmSync(home, { recursive: true }));
+    const connections = [aConnection({ name: 'old', urls: [gone.url, source.url] })];
+    writeFileSync(join(home, 'connections.json'), JSON.stringify({ version: 1, connections }));
+    const ran = await run(`--from old --to ${new URL(target.url).host}`, undefined, home);
+    expect([ran.code, ran.trouble, writes(source)]).toEqual([0, [], []]);
+    expect(target.definitions.has('/tasks/cpu')).toBe(true);
+    expect(ran.text).toContain(`Stop ${source.url}, then start them`);
   });
 });
 

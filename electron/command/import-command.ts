@@ -11,8 +11,10 @@ import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { withoutSecrets } from '../deploy/secrets.ts';
 import type { ImportTarget } from '../contract/requests.ts';
 import { leftBehind, readServices, usedIn } from '../connections/alert-services.ts';
+import { fromAnyMember } from '../connections/read-connection.ts';
 import type { ImportCommand } from './arguments.ts';
 import { labDir, type ClientSurroundings } from './clients.ts';
+import { ownTargetOf } from './cluster-target.ts';
 import { table } from './human.ts';
 import { carriedText, carryAlerts } from './import-alerts.ts';
 import { importServices, type ImportedServices } from './import-services.ts';
@@ -22,17 +24,33 @@ type CopiedItem = CopyResult['items'][number];
 
 type Targets = readonly [Target, ...Target[]];
 
+/** The command, with the member that has answered. */
+type Import = Omit<ImportCommand, 'from'> & { readonly from: KapacitorApi };
+
 /** Returns the exit code: 0 if the target now has all the definitions. */
 export async function runImport(command: ImportCommand, surroundings: ClientSurroundings): Promise<number> {
-  const { output, interrupted } = surroundings;
-  const { from, to } = command;
+  const { home, output, interrupted } = surroundings;
+  const source = await ownTargetOf(command.from, command.skipVerify, home);
+  if (!source.ok) return refuse(source.error, output);
   const interruption = new AbortController();
   void interrupted.then(() => interruption.abort());
   const { signal } = interruption;
+  const code = await fromAnyMember(source.value.settings, source.value.secrets, async (from) => {
+    const read = await withFluxTasks(await readDefinitions(from, signal), from);
+    return read.ok ? ok(await importAll(read.value, { ...command, from }, surroundings, signal)) : read;
+  });
+  return code.ok ? code.value : refuse(`${code.error}; nothing was copied`, output);
+}
 
-  const read = await withFluxTasks(await readDefinitions(from, signal), from);
-  if (!read.ok) return refuse(`${read.error}; nothing was copied`, output);
-  const { templates, tasks, handlers, unreadable } = read.value;
+async function importAll(
+  definitions: Definitions,
+  command: Import,
+  surroundings: ClientSurroundings,
+  signal: AbortSignal,
+): Promise<number> {
+  const { output } = surroundings;
+  const { from, to } = command;
+  const { templates, tasks, handlers, unreadable } = definitions;
   const services = await readServices(from, to !== null);
   if ([templates, tasks, handlers, unreadable, usedIn(services)].every(({ length }) => length === 0)) {
     const left = leftBehind(services);
@@ -45,7 +63,7 @@ export async function runImport(command: ImportCommand, surroundings: ClientSurr
   if (!targets.ok) return refuse(targets.error, output);
   // Secrets are stripped when importing into a lab. They are kept when importing into a remote member, because that
   // member is meant to replace the source Kapacitor.
-  const clean = to === null ? withoutSecrets(read.value) : { definitions: read.value, removed: [] };
+  const clean = to === null ? withoutSecrets(definitions) : { definitions, removed: [] };
 
   const items: CopiedItem[] = [];
   const onItem = (item: CopiedItem): void => {
@@ -84,7 +102,7 @@ export async function runImport(command: ImportCommand, surroundings: ClientSurr
 }
 
 /** Redirects all of a running lab's alerts to its inbox from now on, and returns the lab's members. */
-async function labMembers(command: ImportCommand, surroundings: ClientSurroundings): Promise<Result<Targets, string>> {
+async function labMembers(command: Import, surroundings: ClientSurroundings): Promise<Result<Targets, string>> {
   const dir = await labDir(command, surroundings);
   const client = dir === null ? null : await connectControl(dir);
   if (client === null)
@@ -150,7 +168,7 @@ function nameOf({ kind, id, topic }: CopiedItem): string {
 
 /** Carries the open alerts to a member. Returns what follows for the user. */
 async function prepareTakeover(
-  { from, to }: ImportCommand,
+  { from, to }: Import,
   copied: Definitions['tasks'],
   output: Output,
 ): Promise<Result<string, string>> {

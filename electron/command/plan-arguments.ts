@@ -1,12 +1,12 @@
 /** Parses `kapacitor-lab plan` and `apply`. Has no side effects. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { PlanOrder } from '../deploy/plan.ts';
+import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { durationMs } from './duration-argument.ts';
 
 export interface PlanCommand extends PlanOrder {
   readonly kind: 'plan' | 'apply';
-  /** Addresses, or the name of one connection. */
-  readonly to: readonly string[];
+  readonly cluster: NamedCluster;
   readonly skipVerify: boolean;
   /** How long each member must stay healthy before the next one is changed. */
   readonly watchMs: number;
@@ -36,17 +36,17 @@ export function planCommand(
   if (dir === '') return err(`${kind} got an empty path; write . for the current folder`);
   // A surplus word is not repeated, because it may be an address with a password.
   if (words.length > 1) return err(`${kind} takes one folder; separate several addresses in --to with commas`);
-  const to = (values.get('to') ?? [environment['KAPACITOR_URL'] ?? ''])
-    .flatMap((text) => text.split(text.includes('@') ? /,(?=\s*https?:\/\/)/ : ','))
-    .map((text) => text.trim());
+  const to = values.get('to') ?? [environment['KAPACITOR_URL'] ?? ''];
   if (to.includes('')) return err(`${kind} needs a cluster, as in kapacitor-lab ${kind} . --to http://localhost:9092`);
+  const cluster = namedCluster('--to', to);
+  if (!cluster.ok) return cluster;
   if (values.has('markdown') && values.has('json')) return err('choose --markdown or --json, not both');
   const watchMs = pauseOf(values);
   if (!watchMs.ok) return watchMs;
   return ok({
     kind,
     dir,
-    to,
+    cluster: cluster.value,
     environment: values.get('env')?.at(-1) ?? null,
     prunes: values.has('prune'),
     skipVerify: values.has('skipVerify') || /^(1|t|true)$/i.test(environment['KAPACITOR_UNSAFE_SSL'] ?? ''),

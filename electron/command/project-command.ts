@@ -4,23 +4,23 @@ import type { Answer, LabBridge } from '../contract/bridge.ts';
 import type { ExportResult, ProjectState } from '../contract/project.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import { exportProject } from '../deploy/folder/export-project.ts';
-import type { Definitions } from '../deploy/server/definitions.ts';
 import { readConnection } from '../connections/read-connection.ts';
 import { labDir, type ClientSurroundings } from './clients.ts';
-import { definitionsOfConnection } from './connection-commands.ts';
 import { refuse, type Output } from './output.ts';
-import { targetOf } from './cluster-target.ts';
+import { ownTargetOf, targetOf } from './cluster-target.ts';
 import { projectText } from './project-text.ts';
 import type { ProjectCommand } from './script-arguments.ts';
 
 /** Returns the exit code. */
 export async function runProject(command: ProjectCommand, surroundings: ClientSurroundings): Promise<number> {
   const { output, home } = surroundings;
-  const { connection, from, folder } = command;
-  if (connection !== null || from !== null) {
-    const definitions = await (connection === null
-      ? definitionsAt(command, home)
-      : definitionsOfConnection(connection, home));
+  const { connection, from, folder, skipVerify } = command;
+  const cluster = connection === null ? from : { connection };
+  if (cluster !== null) {
+    const target = await (connection === null
+      ? targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home)
+      : ownTargetOf(cluster, false, home));
+    const definitions = target.ok ? await readConnection(target.value.settings, target.value.secrets) : target;
     return tellExport(
       definitions.ok ? await exportProject(definitions.value, folder ?? '', null) : definitions,
       output,
@@ -46,13 +46,6 @@ export async function runProject(command: ProjectCommand, surroundings: ClientSu
   } finally {
     client.close();
   }
-}
-
-/** Takes its login and certificates from the environment, as `plan` does. */
-async function definitionsAt({ from, skipVerify }: ProjectCommand, home: string): Promise<Result<Definitions, string>> {
-  const target = await targetOf({ to: [from ?? ''], skipVerify, isConfirmed: false }, process.env, home);
-  if (!target.ok) return err(target.error.replace(/^--to/, '--from'));
-  return readConnection(target.value.settings, target.value.secrets);
 }
 
 function plain<T>(answer: Answer<T>): Result<T, string> {

@@ -1,6 +1,7 @@
 /** Parses the commands of `kapacitor-lab` that work on script files and project folders. Has no side effects. */
 import { resolve } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { durationMs } from './duration-argument.ts';
 
 /** A command that one of the member's helper programs carries out on its own. */
@@ -19,7 +20,7 @@ export interface BacktestCommand {
   readonly lastMs: number;
   /** Null for now. */
   readonly untilMs: number | null;
-  /** A file, the URL of a Kapacitor, or the name of a connection. */
+  /** A file or a cluster. Only the disk can tell which. */
   readonly against: string | null;
   readonly dbrps: { readonly db: string; readonly rp: string }[];
   readonly skipVerify: boolean;
@@ -34,10 +35,10 @@ export interface ProjectCommand {
   readonly isTrusted: boolean;
   readonly environment?: string | undefined;
   readonly closes: boolean;
-  /** For `export`: the connection to read instead of a lab. */
+  /** For `export`: the cluster to read instead of a lab. */
+  readonly from: NamedCluster | null;
+  /** For `export`: the older way to name a connection. It takes no login from the environment. */
   readonly connection: string | null;
-  /** For `export`: the server to read instead of a lab. */
-  readonly from: string | null;
   readonly skipVerify: boolean;
   readonly isForOriginal: boolean;
   readonly isJson: boolean;
@@ -100,10 +101,12 @@ function projectCommand(
   if (kind === 'export' && folder === undefined)
     return err('export needs a folder, as in kapacitor-lab export alert-rules');
   if (values.has('from') && (values.has('connection') || values.has('dir')))
-    return err('export reads a server with --from, a connection or a lab; choose one');
+    return err('export reads one cluster or one lab; choose one');
   if (values.has('close') && (folder !== undefined || values.has('trust')))
     return err('project --close takes no folder and no --trust');
   if (values.has('close') && values.has('env')) return err('project --close takes no --env');
+  const from = values.has('from') ? namedCluster('--from', values.get('from')?.slice(-1) ?? []) : ok(null);
+  if (!from.ok) return from;
   return ok({
     kind,
     dir: values.get('dir')?.at(-1) ?? null,
@@ -112,7 +115,7 @@ function projectCommand(
     environment: values.get('env')?.at(-1),
     closes: values.has('close'),
     connection: values.get('connection')?.at(-1) ?? null,
-    from: values.get('from')?.at(-1) ?? null,
+    from: from.value,
     skipVerify: values.has('skipVerify') || /^(1|t|true)$/i.test(environment['KAPACITOR_UNSAFE_SSL'] ?? ''),
     isForOriginal: values.has('for'),
     isJson: values.has('json'),

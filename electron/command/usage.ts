@@ -35,8 +35,8 @@ export const options: Readonly<Record<string, Option>> = {
   for: option('MEMBER', 'the inbox fails only for this member'),
   seed: option('N', 'the same seed draws the same faults (default: a random one)'),
   after: option('DURATION', 'how long to wait before the shape begins (0s)'),
-  from: option('URL', 'the Kapacitor to copy from, as in http://user:password@host:9092; it is only read'),
-  to: option('URL', 'copy into this member instead of a lab; its new tasks stay disabled'),
+  from: option('CLUSTER', 'the cluster to copy from; it is only read'),
+  to: option('CLUSTER', 'the cluster that gets the definitions (KAPACITOR_URL)'),
   replace: option(null, 'replace existing definitions with the same name'),
   skipVerify: option(null, 'do not verify certificates; also KAPACITOR_UNSAFE_SSL=true'),
   like: option('MEMBER', 'the member to copy from'),
@@ -58,7 +58,7 @@ export const options: Readonly<Record<string, Option>> = {
   project: option('DIR', 'follow this folder of scripts: a saved file goes to every member'),
   trust: option(null, "let the folder's handlers reach their real targets and run programs"),
   close: option(null, 'stop following the folder, and remove its definitions from the members'),
-  connection: option('NAME', 'read this saved connection instead of a lab'),
+  connection: option('NAME', 'the name of a saved connection'),
   watch: option(null, 'run the tests again whenever a file changes'),
   coverage: option(null, 'list the rules and handlers that no test tries; the exit status is 1 if there are any'),
   update: option(null, 'write the present results into the tests that fail'),
@@ -70,7 +70,7 @@ export const options: Readonly<Record<string, Option>> = {
   influx: option('URL', 'the InfluxDB with the data, as in http://user:password@host:8086'),
   last: option('DURATION', 'how much data to read, such as 12h or 30d (7d)'),
   until: option('TIME', 'where the data ends, as in 2026-03-02T10:00:00Z (now)'),
-  against: option('FILE|URL|CONNECTION', 'the deployed version to compare with'),
+  against: option('VERSION', 'the deployed version to compare with: a file, or a CLUSTER'),
   dbrp: option('DB.RP', 'the database to read, if the script names none; may be repeated'),
   browser: option(null, 'use the browser, even if a desktop window is possible'),
   'no-open': option(null, 'in the browser, only print the link'),
@@ -83,9 +83,10 @@ const forOriginal = {
   for: option('1.5|1.8', 'the release of the original Kapacitor that will run the scripts'),
 };
 
-const forCluster = {
-  to: option('URL|CONNECTION', 'one member of a cluster, several servers with commas, or a connection (KAPACITOR_URL)'),
-};
+const clusterHelp =
+  'CLUSTER is the name of a saved connection, or an address such as kapacitor-1:9092, or several with commas.';
+
+const savedClusterHelp = 'CLUSTER is a saved connection: its name, or one of its addresses.';
 
 const loginHelp = [
   'The login comes from KAPACITOR_USERNAME and KAPACITOR_PASSWORD, or from KAPACITOR_TOKEN.',
@@ -95,6 +96,8 @@ const loginHelp = [
 interface CommandUsage extends Omit<CommandHelp, 'options'> {
   /** Keys of `options`. */
   readonly options: readonly string[];
+  /** Options of earlier releases. They still work, but the help and the completion leave them out. */
+  readonly formerOptions?: readonly string[];
   /** Options that mean something else in this command. */
   readonly meanings?: Readonly<Record<string, Option>>;
 }
@@ -282,23 +285,26 @@ export const commands = {
     words: 'SCRIPT|FOLDER --influx URL',
     text: 'Show how often a script, or each handler of a project, would have paged somebody. It only reads.',
     options: ['influx', 'last', 'until', 'against', 'env', 'dbrp', 'skipVerify', 'json'],
-    more: ['The login may also be in INFLUX_USERNAME and INFLUX_PASSWORD, or in INFLUX_TOKEN.'],
+    more: ['The login may also be in INFLUX_USERNAME and INFLUX_PASSWORD, or in INFLUX_TOKEN.', clusterHelp],
   },
   plan: {
-    words: '[FOLDER] --to URL',
+    words: '[FOLDER] --to CLUSTER',
     text: 'Show what would change on each member if it had the definitions in a folder. It only reads.',
     options: ['to', 'env', 'prune', 'strict', 'clear-alerts', 'skip-unreachable', 'markdown', 'skipVerify', 'json'],
-    meanings: forCluster,
-    more: ['The exit status is 0 for no change, 2 for changes, and 1 for any error or a blocked change.', ...loginHelp],
+    more: [
+      'The exit status is 0 for no change, 2 for changes, and 1 for any error or a blocked change.',
+      clusterHelp,
+      ...loginHelp,
+    ],
   },
   apply: {
-    words: '[FOLDER] --to URL',
+    words: '[FOLDER] --to CLUSTER',
     text: 'Carry out the plan, one member at a time.',
     options: ['to', 'env', 'prune', 'strict', 'clear-alerts', 'skip-unreachable', 'yes', 'pause', 'skipVerify', 'json'],
-    meanings: forCluster,
     more: [
       'If one change is blocked, nothing is applied. The exit status is 3 if it did what it could, and something is left to do.',
       'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
+      clusterHelp,
       ...loginHelp,
     ],
   },
@@ -314,9 +320,10 @@ export const commands = {
   export: {
     words: 'FOLDER',
     text: 'Write the tasks, templates and handlers to a folder in the layout of [load], without secrets.',
-    options: ['from', 'connection', 'for', 'skipVerify', 'lab', 'dir', 'json'],
-    meanings: { ...forOriginal, from: option('URL', 'read this server instead of a lab') },
-    more: ['With --for, tests are left out, because the original would try to load them.', ...loginHelp],
+    options: ['from', 'for', 'skipVerify', 'lab', 'dir', 'json'],
+    formerOptions: ['connection'],
+    meanings: { ...forOriginal, from: option('CLUSTER', 'read this cluster instead of a lab') },
+    more: ['With --for, tests are left out, because the original would try to load them.', clusterHelp, ...loginHelp],
   },
   replay: {
     words: 'RECORDING --task TASK',
@@ -336,19 +343,25 @@ export const commands = {
     more: ['The lab sends all its alerts to its own inbox, whatever their handlers say.'],
   },
   copy: {
-    words: 'CONNECTION [LAB]',
+    words: '--from CLUSTER',
     text: 'Copy tasks, templates, topic handlers and alert services from a saved connection into a lab.',
-    options: ['json'],
+    options: ['from', 'lab', 'json'],
+    meanings: { lab: option('NAME', 'the lab to copy into; it is started if it is not running (default: a new lab)') },
     more: [
-      'Starts the lab if it is not running. Without LAB, it makes a new one. The cluster is only read.',
+      savedClusterHelp,
       'From then on, the lab sends all its alerts to its own inbox, whatever their handlers say.',
     ],
   },
   rollout: {
-    words: 'LAB CONNECTION',
+    words: '--lab NAME --to CLUSTER',
     text: 'Roll out your changes from a copied lab to its cluster, one member at a time.',
-    options: ['pause', 'risky', 'env', 'undo', 'dry-run', 'json'],
+    options: ['lab', 'to', 'pause', 'risky', 'env', 'undo', 'dry-run', 'json'],
+    meanings: {
+      lab: option('NAME', 'the lab with your changes'),
+      to: option('CLUSTER', 'the cluster that gets them'),
+    },
     more: [
+      savedClusterHelp,
       'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
       'Without --risky, it asks about such changes in a terminal. With --json or in a pipe, it applies them.',
       'A project of version 2 is deployed as by apply. For an older one, --json or a pipe skips subfolders, and names them.',
@@ -356,10 +369,13 @@ export const commands = {
     ],
   },
   import: {
-    words: '--from URL',
+    words: '--from CLUSTER',
     text: 'Copy tasks, templates, topic handlers and alert services from a running Kapacitor into a lab.',
     options: ['from', 'to', 'replace', 'skipVerify', 'lab', 'dir', 'json'],
+    meanings: { to: option('ADDRESS', 'copy into this one member instead of a lab; its new tasks stay disabled') },
     more: [
+      clusterHelp,
+      'An address may have a login, as in http://user:password@host:9092.',
       'From then on, the lab sends all its alerts to its own inbox, whatever their handlers say.',
       'Lists what could not be copied and why, and then exits with status 1.',
       'Names the configuration that it leaves behind and, with --to, the secrets that you must enter again.',
@@ -374,7 +390,12 @@ export function isCommand(word: string): word is CommandName {
   return Object.hasOwn(commands, word);
 }
 
-function helpFor({ options: names, meanings, ...command }: CommandUsage): CommandHelp {
+export function acceptedOptions(name: CommandName): readonly string[] {
+  const { options: names, formerOptions = [] }: CommandUsage = commands[name];
+  return [...names, ...formerOptions];
+}
+
+function helpFor({ options: names, formerOptions: _former, meanings, ...command }: CommandUsage): CommandHelp {
   return {
     ...command,
     options: names.map((name) => ({ name, value: null, text: '', ...(meanings?.[name] ?? options[name]) })),
@@ -430,6 +451,7 @@ export function helpText(name: CommandName | null): string {
     'Usage: kapacitor-lab COMMAND [options]',
     commandList(),
     '',
+    clusterHelp,
     'A DURATION is a number with a unit, as in 200ms, 30s, 1h30m or 7d.',
     'Labs are kept in ~/.kapacitor-lab, or in the folder that KAPACITOR_LAB_HOME names.',
     'Commands use the lab that was used last. Choose another one with --lab NAME, or a lab in any other folder with --dir DIR.',

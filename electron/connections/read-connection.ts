@@ -54,7 +54,8 @@ export async function readTaskVersion(api: KapacitorApi, id: string): Promise<Re
   return ok({ task: id, script, dbrps, vars });
 }
 
-async function fromAnyMember<T>(
+/** Tries the addresses in turn, until `read` succeeds with one. */
+export async function fromAnyMember<T>(
   settings: ConnectionSettings,
   secrets: ConnectionSecrets,
   read: (api: KapacitorApi) => Promise<Result<T, string>>,

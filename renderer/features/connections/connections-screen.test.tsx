@@ -39,7 +39,7 @@ test('the copy dialog marks what cannot be copied, and offers the command only w
   await pass(100);
   const dialog = screen.getByRole('dialog');
   expect(dialog.textContent).toContain('cannot be copied: unknown node anomaly');
-  expect(screen.getByRole('button', { name: 'Copy as command' }).title).toBe('kapacitor-lab copy prod-eu');
+  expect(screen.getByRole('button', { name: 'Copy as command' }).title).toBe('kapacitor-lab copy --from prod-eu');
   await user.click(screen.getByRole('checkbox', { name: 'cpu_high' }));
   expect(screen.queryByRole('button', { name: 'Copy as command' })).toBeNull();
 });

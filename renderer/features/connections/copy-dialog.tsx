@@ -35,7 +35,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
   const target = copy.into === '' ? 'a new lab' : copy.into;
   // The `kapacitor-lab copy` command always copies everything, so it is only shown while every item is ticked.
   const isAll = contents?.items.every((item) => item.problem !== null || chosen.has(keyOf(item))) === true;
-  const words = copy.into === '' ? [from] : [from, copy.into];
+  const words = copy.into === '' ? ['--from', from] : ['--from', from, '--lab', copy.into];
   return (
     <Dialog
       label={`Copy ${from} into a lab`}

@@ -92,7 +92,7 @@ function Chooser({ isExport }: { readonly isExport: boolean }): ReactElement {
     if (problem === null) close();
     else setError(problem);
   };
-  const options = connection === null ? (isForOriginal ? ['--for', '1.5'] : []) : ['--connection', connection];
+  const options = connection === null ? (isForOriginal ? ['--for', '1.5'] : []) : ['--from', connection];
   const found =
     listing === null
       ? undefined
