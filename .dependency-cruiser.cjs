@@ -1,7 +1,6 @@
 // Which folders may import from which. This table defines the architecture, so do not relax a rule to make a build
 // pass.
 const { readdirSync } = require('node:fs');
-const { join } = require('node:path');
 
 /** Each core, and the other cores that it may import. */
 const arrows = {
@@ -71,7 +70,7 @@ const only = (name, from, allowed, comment) => ({
 
 /** One rule for each folder in `parent`: no file in `common` is imported from that folder alone. Tests don't count. */
 const usedBySeveral = (common, parent, exempt) =>
-  readdirSync(join(__dirname, parent), { withFileTypes: true })
+  readdirSync(`${__dirname}/${parent}`, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && `${parent}/${entry.name}` !== common)
     .map(({ name }) => ({
       name: `used-only-by-${parent.replaceAll('/', '-')}-${name}`,
