@@ -32,27 +32,20 @@ import type { Core, Now } from '../base/core.ts';
 import { never } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { ReadRow, StoreRows } from '../base/store.ts';
-import { noteLeap, pruneLeaps } from './step/age.ts';
-import type {
-  AlertsEvent,
-  AlertsOptions,
-  AlertsOutput,
-  CallResult,
-  EventState,
-  MembersView,
-  RestoredTables,
-} from './step/alerts-io.ts';
 import type { StepContext } from './context.ts';
 import { endInterval } from './delivery/aggregating.ts';
 import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts';
 import { dispatch, localFollowers, localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
 import { sendAgain } from './delivery/sending-again.ts';
 import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
-import { eventFacts, eventKey, eventRef } from './model/event-key.ts';
 import { takeCopied } from './history/copying.ts';
 import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
 import { recordDelivery } from './history/recording.ts';
-import { Outgoing } from './step/outgoing.ts';
+import { ofTask, type Origin } from './model/copy.ts';
+import { eventFacts, eventKey, eventRef } from './model/event-key.ts';
+import { isNodeKind, type Publication } from './model/publication.ts';
+import type { EventState } from './model/register.ts';
+import { fitForCluster } from './model/size.ts';
 import { answerAsk, pruneDisclaimed } from './ownership/answering.ts';
 import { askAgain, askAnswered, askFailed, doubtAll } from './ownership/asking.ts';
 import { advanceCatchUp, beginCatchUp, hearBacklog } from './ownership/catching-up.ts';
@@ -67,10 +60,7 @@ import { sharedStore } from './ownership/shared-deliveries.ts';
 import { noteLateness } from './ownership/starvation.ts';
 import { beginStopping } from './ownership/stopping.ts';
 import { followMembers } from './peers/membership.ts';
-import type { PeerAnswer, PeerRequest } from './wire/messages.ts';
 import { flushPeers, hear, noteFailedCall, peerAnswered, peerFailed, peersDeadlineMs, resume } from './peers/peers.ts';
-import { fromWireCopy, fromWireHeld } from './wire/events.ts';
-import { isNodeKind, type Publication } from './model/publication.ts';
 import { acknowledged, pruneOutbox, publishShared } from './publishing/outbox.ts';
 import { restoreTables } from './restore.ts';
 import {
@@ -85,8 +75,17 @@ import {
 import { checkHeld, disownHeld, holdInhibited, passGate, releaseHeld, toldOf } from './silences/gate.ts';
 import { dropAllHeld, heldIn } from './silences/held.ts';
 import { receiveHeld } from './silences/sharing.ts';
-import { fitForCluster } from './model/size.ts';
-import { emptyState, ofTask, type AlertsState, type Origin, type Peer, type TimerTask } from './state.ts';
+import { emptyState, type AlertsState, type Peer, type TimerTask } from './state.ts';
+import { noteLeap, pruneLeaps } from './step/age.ts';
+import type {
+  AlertsEvent,
+  AlertsOptions,
+  AlertsOutput,
+  CallResult,
+  MembersView,
+  RestoredTables,
+} from './step/alerts-io.ts';
+import { Outgoing } from './step/outgoing.ts';
 import { clearEvent } from './topics/clearing.ts';
 import { boundStates } from './topics/eviction.ts';
 import { expireRecovered } from './topics/expiry.ts';
@@ -94,6 +93,8 @@ import { closeInline, deleteInline, emptyInline, openInline, renameInline } from
 import { pruneAnnounced } from './topics/seen.ts';
 import { answerSync, applyDeletion, noteSynced, startSync, syncAnswered, syncFailed } from './topics/sync.ts';
 import { deletedWallMs, ensureTopic, forgetEvents, localRegister, originOf, setLocalState } from './topics/topics.ts';
+import { fromWireCopy, fromWireHeld } from './wire/events.ts';
+import type { PeerAnswer, PeerRequest } from './wire/messages.ts';
 
 /** How often a cluster member wakes up to check whether the event loop was blocked. */
 const heartbeatMs = 200;

@@ -1,7 +1,9 @@
-import type { Delivery, Outcome, Verdict } from './delivery/delivery.ts';
-import type { Outgoing } from './step/outgoing.ts';
+import type { Delivery, Verdict } from './delivery/delivery.ts';
+import type { Origin } from './model/copy.ts';
+import type { Outcome } from './model/handler-port.ts';
 import type { Publication } from './model/publication.ts';
-import type { AlertsState, Origin } from './state.ts';
+import type { AlertsState } from './state.ts';
+import type { Outgoing } from './step/outgoing.ts';
 
 /** What the functions in this folder work with during one step. The callbacks keep the imports free of cycles. */
 export interface StepContext {

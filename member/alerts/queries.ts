@@ -1,15 +1,17 @@
 /** Read-only access to the alerts core. Call these functions only between calls to its `step`. */
-import type { MemberStatus } from '../base/observation.ts';
 import { compileGlob } from '../base/glob.ts';
+import type { MemberStatus } from '../base/observation.ts';
 import { ok, type Result } from '../base/result.ts';
 import { isAggregate, untilSummaryMs } from './delivery/aggregating.ts';
 import { allQueues } from './delivery/sending.ts';
+import { ofTask } from './model/copy.ts';
 import { sourceOf } from './model/event-key.ts';
 import { levelRank } from './model/level.ts';
-import { ownersIn, type RankedOwner } from './step/owners.ts';
 import { levels, type Level, type Publication } from './model/publication.ts';
 import { isWithNoOwner } from './publishing/unreached.ts';
 import { findHeld } from './silences/held.ts';
+import type { AlertsState, Pending, Topic } from './state.ts';
+import { ownersIn, type RankedOwner } from './step/owners.ts';
 import {
   otherShownSources,
   possiblyOpen,
@@ -20,7 +22,6 @@ import {
   undeliveredIds,
   type SeenState,
 } from './topics/seen.ts';
-import { ofTask, type AlertsState, type Pending, type Topic } from './state.ts';
 
 export interface TopicSummary {
   readonly id: string;

@@ -3,11 +3,21 @@
  * unchanged.
  */
 import { memberId, type MemberId } from '../base/ids.ts';
-import type { AlertsTable, RestoredTables } from './step/alerts-io.ts';
 import { joinKey, twinKey } from './model/event-key.ts';
+import { publicationBytes } from './model/size.ts';
 import { completedLimit, hashCompletion } from './ownership/completed-events.ts';
 import { holdPending, newPending } from './ownership/pending.ts';
 import { indexTwin } from './ownership/twins.ts';
+import { holdEntry } from './publishing/outbox.ts';
+import { placeRecord } from './silences/book.ts';
+import { placeHeld } from './silences/held.ts';
+import type { AlertsState, OutboxEntry } from './state.ts';
+import type { AlertsTable, RestoredTables } from './step/alerts-io.ts';
+import { boundStates } from './topics/eviction.ts';
+import { registerBytes, Registers } from './topics/registers.ts';
+import { noteAnnounced } from './topics/seen.ts';
+import { ensureTopic, placeRegister } from './topics/topics.ts';
+import { fromWireCopy, fromWireHeld } from './wire/events.ts';
 import {
   areStoredLeaps,
   isStoredCompletion,
@@ -22,17 +32,7 @@ import {
   type StoredRegister,
 } from './wire/message-reader.ts';
 import type { PublicationCopy } from './wire/messages.ts';
-import { fromWireCopy, fromWireHeld } from './wire/events.ts';
-import { holdEntry } from './publishing/outbox.ts';
-import { placeRecord } from './silences/book.ts';
-import { placeHeld } from './silences/held.ts';
-import { publicationBytes, registerBytes } from './model/size.ts';
-import type { AlertsState, OutboxEntry } from './state.ts';
-import { boundStates } from './topics/eviction.ts';
 import { fromWireRegister } from './wire/registers.ts';
-import { Registers } from './topics/registers.ts';
-import { noteAnnounced } from './topics/seen.ts';
-import { ensureTopic, placeRegister } from './topics/topics.ts';
 
 export function restoreTables(state: AlertsState, tables: RestoredTables): void {
   state.leaps = [...rows(tables, 'alert-leaps', areStoredLeaps)].flat();

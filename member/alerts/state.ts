@@ -2,28 +2,27 @@ import { never, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
 import type { JsonValue, ReadRow } from '../base/store.ts';
-import type { Leap } from './step/age.ts';
-import type { AlertsOptions, EventState, MembersView } from './step/alerts-io.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery/delivery.ts';
+import { emptyStatusLog, type History } from './history/history.ts';
+import type { EventCopy, Held, Unsent } from './model/copy.ts';
+import type { Note } from './model/notes.ts';
+import type { Level } from './model/publication.ts';
+import type { Register } from './model/register.ts';
 import type { Headway } from './ownership/headway.ts';
+import { noSilences, type SilencesState } from './silences/records.ts';
+import type { AlertsOptions, MembersView } from './step/alerts-io.ts';
+import { Timers } from './step/timers.ts';
+import { Shelf, type Registers } from './topics/registers.ts';
 import type {
   Completion,
-  EventOrigin,
   Expiry,
   HandlerProgress,
-  OwnSend,
-  Sends,
+  Leap,
   SyncPosition,
   SyncRequest,
   WireHeld,
   WireRegister,
 } from './wire/messages.ts';
-import { emptyStatusLog, type History } from './history/history.ts';
-import type { Note } from './model/notes.ts';
-import type { Level, Publication } from './model/publication.ts';
-import { noSilences, type SilencesState } from './silences/records.ts';
-import { Timers } from './step/timers.ts';
-import { Shelf, type Registers } from './topics/registers.ts';
 
 /**
  * The core's complete state. Only functions in this folder change it, and only during `step`.
@@ -168,91 +167,6 @@ export interface Topic {
   collected: number;
   /** Cached hash of all event states (registers). Null after a change. */
   hash: string | null;
-}
-
-export interface PlacedState extends EventState {
-  /** See `Publication`. */
-  readonly placeNs: bigint;
-}
-
-/** The state of one event ID (rule D23). In a shared topic, it is that of the last complete event (see `seen.ts`). */
-export interface Register extends PlacedState {
-  readonly member: string;
-  readonly key: string;
-  readonly previousLevel: Level;
-  /** See `WireRegister`. */
-  readonly updatedWallMs: number;
-  /** When the event was completed, by the wall clock of the owner that did it. */
-  readonly completedMs: number;
-  /** See `sourceOf`. Null if no alert node and no owner has had a part in the event. */
-  readonly source: string | null;
-  /**
-   * When this member last sent this level. Null if another member sent it, or if it was sent before this member last
-   * started.
-   */
-  readonly confirmedMs: Millis | null;
-  readonly origin: EventOrigin | null;
-  /** The IDs of the handlers with `until-ok` that have got the alert since its last recovery (rule D43). */
-  followers: readonly string[];
-  sends: Sends;
-  ownSend: OwnSend | null;
-}
-
-/**
- * How a published event reached its topic. `via` lists the topics that it has already passed through. `ordinal` is a
- * sequence number that distinguishes otherwise identical events (rule D15).
- */
-export interface Trail {
-  readonly ordinal: string;
-  readonly via: readonly string[];
-  /**
-   * If the event was forwarded from another topic, the reason why that topic's owner handled it. If it came straight
-   * from a task, always `first-owner`.
-   */
-  readonly cause: HandlingCause;
-  /** Set if the event repeats the current level after an overtaken attempt. It holds the level of that attempt (rule D31). */
-  readonly corrects?: Level;
-  /** Set beside `corrects` if a person has asked to send the level again to this one handler. */
-  readonly only?: string;
-}
-
-/**
- * The context that a forwarded event carries to its new topic: the topics it has already passed through, and the event
- * ID's previous level in the forwarding topic.
- */
-export interface Origin {
-  readonly trail: Trail;
-  readonly previousLevel: Level;
-}
-
-/** The origin of an event that comes directly from a task. */
-export const ofTask: Origin = { trail: { ordinal: '0', via: [], cause: 'first-owner' }, previousLevel: 'OK' };
-
-/** An event that has not been published in its topic. */
-export interface Unsent {
-  readonly publication: Publication;
-  /** Set if a handler has forwarded it, or if it repeats a level. */
-  readonly origin: Origin | null;
-}
-
-/** The newest event of one source that was held back. */
-export interface Held extends Unsent {
-  /** True if a silence or an acknowledgement holds it. Otherwise its alert node does, and publishes the level itself later. */
-  readonly isSilenced: boolean;
-  /** When it was held back, by the wall clock of the member that did it, but after any deletion of its topic. */
-  readonly heldWallMs: number;
-}
-
-/** One copy of a published event, as the publisher sends it to an owner. */
-export interface EventCopy {
-  readonly key: string;
-  readonly trail: Trail;
-  readonly publication: Publication;
-  /** The topic's owners, as the publisher knew them. An owner's position in this list is its rank. */
-  readonly owners: readonly MemberId[];
-  readonly ownersVersion: number;
-  /** When it was first published, if that was long before an owner got this copy. Only the history uses it. */
-  readonly happenedWallMs?: number | null;
 }
 
 export interface OutboxEntry extends EventCopy {

@@ -4,9 +4,8 @@
  */
 import type { Millis } from '../base/deadline.ts';
 import type { JsonValue } from '../base/store.ts';
-import type { Level, Publication } from '../alerts/model/publication.ts';
+import type { InhibitingAlert, Level, Publication } from '../alerts/model/publication.ts';
 import type { Doubt, LateChange } from '../alerts/publishing/decision.ts';
-import type { InhibitingAlert } from '../alerts/publishing/inhibitors.ts';
 import type { Opinion, Question, WatchedGroup } from '../alerts/publishing/opinions.ts';
 import type { SeenState } from '../alerts/topics/seen.ts';
 import type { Dbrp } from './definition.ts';

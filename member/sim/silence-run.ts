@@ -2,7 +2,7 @@
  * Three members run one task while its alerts come and go, people make and end silences on any member, the network
  * splits and members crash. Nothing that every running member knows to be silenced may be sent, and nothing may be lost.
  */
-import type { Silence } from '../alerts/silences/records.ts';
+import type { Silence } from '../alerts/model/silence.ts';
 import { TaskCluster } from './task-cluster.ts';
 import type { TaskRunReport } from './task-run.ts';
 

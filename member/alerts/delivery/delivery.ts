@@ -5,12 +5,11 @@
  */
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import type { DropReason, EventRef } from '../../base/observation.ts';
+import type { EventRef } from '../../base/observation.ts';
 import type { HandlerSpec, PreparedHandler } from '../model/event.ts';
-import type { AttemptFailure } from '../model/handler-port.ts';
-import { noSends } from '../ownership/sends.ts';
-import type { Sends } from '../wire/messages.ts';
+import type { AttemptFailure, Outcome } from '../model/handler-port.ts';
 import { movesHeadUnchanged, type Level, type Publication } from '../model/publication.ts';
+import { noSends, type Sends } from '../model/sends.ts';
 import type { Pending } from '../state.ts';
 import { Timers } from '../step/timers.ts';
 import { Pace } from './pace.ts';
@@ -45,15 +44,6 @@ export interface Line {
   readonly deliveries: Delivery[];
   isRunning: boolean;
 }
-
-/** Why a handler needs no further attempt for an event. */
-export type Outcome =
-  | 'accepted'
-  /** The handler's `match` does not select the event. */
-  | 'unmatched'
-  | 'no-change'
-  | 'late'
-  | DropReason;
 
 /** Whether a delivery with this outcome has taken its place in the order of its line, so that no older one can follow. */
 export function holdsPlace(outcome: Outcome | null): boolean {

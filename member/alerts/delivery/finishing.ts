@@ -2,8 +2,9 @@
 import type { Millis } from '../../base/deadline.ts';
 import { dropReasons, type DropReason, type EventRef } from '../../base/observation.ts';
 import type { StepContext } from '../context.ts';
+import type { Outcome } from '../model/handler-port.ts';
 import type { AlertsState } from '../state.ts';
-import { holdsPlace, overtakes, type Delivery, type HandlerQueue, type Outcome } from './delivery.ts';
+import { holdsPlace, overtakes, type Delivery, type HandlerQueue } from './delivery.ts';
 
 /** Ends a delivery on this member's own decision. `matchError` is set if the handler's `match` has failed. */
 export function finish(

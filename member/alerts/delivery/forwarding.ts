@@ -1,7 +1,7 @@
 /** The handlers that pass an event on at once: `publish` and `group`. */
 import type { StepContext } from '../context.ts';
+import type { Origin } from '../model/copy.ts';
 import type { Publication } from '../model/publication.ts';
-import type { Origin } from '../state.ts';
 import type { HandlerQueue } from './delivery.ts';
 
 const maxHops = 16;

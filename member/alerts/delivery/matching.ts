@@ -1,6 +1,6 @@
 import { levelRank } from '../model/level.ts';
 import { levels, type Level, type Publication } from '../model/publication.ts';
-import type { Register } from '../state.ts';
+import { noFollowers, type Register } from '../model/register.ts';
 import type { HandlerQueue, Verdict } from './delivery.ts';
 
 /**
@@ -31,8 +31,6 @@ export function judgeMatch(
   if (result?.ok === false) return { kind: 'unmatched', error: `failed to evaluate match expression: ${result.error}` };
   return result?.value === false ? { kind: 'unmatched', error: null } : { kind: 'send', previousLevel };
 }
-
-export const noFollowers: readonly string[] = [];
 
 /** Whether the handler has `until-ok`, and has got this alert since its last recovery (rule D43). */
 export function follows({ prepared, spec }: HandlerQueue, last: Register | undefined): boolean {

@@ -2,14 +2,13 @@
 import { byteOrder } from '../../base/byte-order.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { HandlerQueue } from '../delivery/delivery.ts';
-import { sourceOf } from '../model/event-key.ts';
+import { alertKey, sourceOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
-import { fromWireValue, mapValues } from '../wire/events.ts';
 import type { Publication } from '../model/publication.ts';
 import { findHeld, heldIn } from '../silences/held.ts';
-import { alertKey } from '../silences/records.ts';
 import type { AlertsState } from '../state.ts';
 import { heldStates, otherOpenSources, possiblyOpen, seenState, shownState, type SeenState } from '../topics/seen.ts';
+import { fromWireValue, mapValues } from '../wire/events.ts';
 import { findCycle, type GroupHandler } from './group-handlers.ts';
 
 export interface GroupName {

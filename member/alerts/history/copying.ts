@@ -1,9 +1,9 @@
 /** A new member copies the history from the others, newest first, and knows from when its own is complete (rule D42). */
 import type { StepContext } from '../context.ts';
+import type { Change, Note, Position } from '../model/notes.ts';
 import type { AlertsState } from '../state.ts';
 import { historyLastsMs } from './log.ts';
-import type { Change, Note } from '../model/notes.ts';
-import { startOf, type Position } from './position.ts';
+import { startOf } from './position.ts';
 
 export type Copy = {
   /** When this member joined its cluster, or 0. */

@@ -1,6 +1,7 @@
 /** A change that reaches an owner late keeps the time at which it happened (rule D42). */
+import type { EventCopy } from '../model/copy.ts';
+import type { AlertsState, OutboxEntry, Pending } from '../state.ts';
 import { ageMs } from '../step/age.ts';
-import type { AlertsState, EventCopy, OutboxEntry, Pending } from '../state.ts';
 
 /** Members' clocks may differ by about as much, so a shorter wait is not worth a field in every copy. */
 const lateMs = 5_000;

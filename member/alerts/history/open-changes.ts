@@ -3,12 +3,11 @@
  * its results. The rows are written once a minute; after a crash, the notes since then are read again.
  */
 import type { StoreRows } from '../../base/store.ts';
-import { joinKey } from '../model/event-key.ts';
-import type { Outgoing } from '../step/outgoing.ts';
-import type { Publication } from '../model/publication.ts';
-import { alertKey } from '../silences/records.ts';
-import { isStoredOpen } from './note-reader.ts';
+import { alertKey, joinKey } from '../model/event-key.ts';
 import { identityOf, lastResults, mergeChanges, type Change, type HandlerResult } from '../model/notes.ts';
+import type { Publication } from '../model/publication.ts';
+import type { Outgoing } from '../step/outgoing.ts';
+import { isStoredOpen } from './note-reader.ts';
 
 export interface Open {
   change: Change;

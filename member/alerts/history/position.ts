@@ -1,10 +1,7 @@
 /** The order of the history, and the places at which its pages end. */
+import { identityOf, type Note, type Position } from '../model/notes.ts';
 import { isInt64 } from '../wire/events.ts';
-import { identityOf, type Note } from '../model/notes.ts';
 import { quickHash } from './terms.ts';
-
-/** Where a note stands in the history. */
-export type Position = { readonly ms: number; readonly placeNs: string; readonly hash: number };
 
 export function positionOf(note: Note): Position {
   return { ms: note.ms, placeNs: note.kind === 'change' ? note.placeNs : '0', hash: quickHash(identityOf(note)) };

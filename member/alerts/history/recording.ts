@@ -6,15 +6,16 @@
 import type { HistoryOutcome } from '../../base/history-words.ts';
 import type { DropReason } from '../../base/observation.ts';
 import type { StepContext } from '../context.ts';
-import type { Delivery, HandlerQueue, Outcome } from '../delivery/delivery.ts';
+import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';
 import { nameOf } from '../groups/open-alerts.ts';
-import { previousLevelOf } from '../ownership/verdict.ts';
+import type { Outcome } from '../model/handler-port.ts';
+import { isAlike, type Change, type HandlerResult, type Hold } from '../model/notes.ts';
 import type { Level, Publication } from '../model/publication.ts';
+import { previousLevelOf } from '../ownership/verdict.ts';
 import type { AlertsState } from '../state.ts';
 import { shownState } from '../topics/seen.ts';
 import { happenedMs } from './dating.ts';
 import { writeNote } from './keeping.ts';
-import { isAlike, type Change, type HandlerResult, type Hold } from '../model/notes.ts';
 
 /** An event, and what this member knows about it. */
 export interface Occasion {

@@ -2,13 +2,8 @@
 import { historyPageSize, type HistoryOutcome } from '../../base/history-words.ts';
 import type { ReadRow } from '../../base/store.ts';
 import { allQueues } from '../delivery/sending.ts';
-import { reasonToDrop } from '../ownership/verdict.ts';
 import { compileMatch, type Match } from '../matchers/matching.ts';
 import { unpackMatch, type PackedMatch } from '../matchers/packed-match.ts';
-import type { AlertsState } from '../state.ts';
-import { completeFromMs } from './copying.ts';
-import { noteFilter } from './filter.ts';
-import { readBlock, readNames, type BlockSummary, type LogSnapshot } from './log.ts';
 import {
   identityOf,
   lastResults,
@@ -17,9 +12,15 @@ import {
   worstOutcome,
   type Change,
   type Note,
+  type Position,
 } from '../model/notes.ts';
+import { reasonToDrop } from '../ownership/verdict.ts';
+import type { AlertsState } from '../state.ts';
+import { completeFromMs } from './copying.ts';
+import { noteFilter } from './filter.ts';
+import { readBlock, readNames, type BlockSummary, type LogSnapshot } from './log.ts';
 import { withCounts } from './open-changes.ts';
-import { comparePositions, newestFirst, positionOf, startOf, type Position } from './position.ts';
+import { comparePositions, newestFirst, positionOf, startOf } from './position.ts';
 import { changeOf, isEntry, occasionOf, resultOf } from './recording.ts';
 import { mayHave, namesFilter, termOf } from './terms.ts';
 

@@ -1,9 +1,10 @@
 /** Migrates the rows of the alerts core from store format 3 to 4. */
 import type { JsonValue, StoreRows, StoreWrite } from '../../base/store.ts';
+import { heldRowKey } from '../model/copy.ts';
 import { joinKey } from '../model/event-key.ts';
-import { isStoredRegister, type StoredRegister } from '../wire/message-reader.ts';
 import { ofNoNode, type Publication } from '../model/publication.ts';
-import { heldRowKey, toStoredHeld } from '../silences/held.ts';
+import { toStoredHeld } from '../wire/events.ts';
+import { isStoredRegister, type StoredRegister } from '../wire/message-reader.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 
 export function* toFormat4(rows: (table: string) => StoreRows): Iterable<StoreWrite> {

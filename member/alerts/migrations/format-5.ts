@@ -3,8 +3,8 @@ import { isObject } from '../../base/shape.ts';
 import type { StoreRows, StoreWrite } from '../../base/store.ts';
 import { fromStoredBlock, type StoredBlock } from '../history/block.ts';
 import { namesOf } from '../history/terms.ts';
+import { heldRowKey } from '../model/copy.ts';
 import { isStoredHeld } from '../wire/message-reader.ts';
-import { heldRowKey } from '../silences/held.ts';
 
 export function* toFormat5(rows: (table: string) => StoreRows): Iterable<StoreWrite> {
   // Held events are kept for each task. Their time only has to follow the deletions of their topic, which they have outlived.

@@ -78,3 +78,7 @@ export function eventFacts({ name, task, durationNs, tags, isStateOnly }: Public
   const facts = { name, task, duration: durationNs.toString(), tags };
   return isStateOnly ? { ...facts, isStateOnly } : facts;
 }
+
+export function alertKey({ topic, event }: Pick<Publication, 'topic' | 'event'>): string {
+  return `${topic.length} ${topic}${event}`;
+}

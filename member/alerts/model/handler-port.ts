@@ -1,4 +1,5 @@
 import type { Millis } from '../../base/deadline.ts';
+import type { DropReason } from '../../base/observation.ts';
 import type { AlertEvent, HandlerSpec } from './event.ts';
 
 /** Why an attempt failed. The kind decides what happens next (rule D18). */
@@ -43,3 +44,12 @@ export interface HandlerPort {
   /** Makes one attempt. Calls `done` exactly once, within the handler's timeout. */
   attempt(handler: HandlerSpec, event: AttemptedEvent, done: (result: AttemptResult) => void): void;
 }
+
+/** Why a handler needs no further attempt for an event. */
+export type Outcome =
+  | 'accepted'
+  /** The handler's `match` does not select the event. */
+  | 'unmatched'
+  | 'no-change'
+  | 'late'
+  | DropReason;

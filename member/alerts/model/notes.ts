@@ -159,3 +159,6 @@ export function noteBytes(note: Note): number {
   for (const name in tags) bytes += name.length + (tags[name]?.length ?? 0);
   return bytes + (note.kind === 'change' ? 60 * (note.reported?.length ?? 0) : 0);
 }
+
+/** Where a note stands in the history. */
+export type Position = { readonly ms: number; readonly placeNs: string; readonly hash: number };

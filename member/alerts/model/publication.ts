@@ -115,3 +115,8 @@ export const ofNoNode = {
 export function movesHeadUnchanged({ kind, stateChangesIntervalNs }: Publication): boolean {
   return kind === 'unplaced' && stateChangesIntervalNs === 0n;
 }
+
+export interface InhibitingAlert {
+  readonly task: string;
+  readonly id: string;
+}

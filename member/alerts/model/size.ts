@@ -1,23 +1,13 @@
 /** Estimates event sizes without encoding the events. This is accurate enough for queue and message limits. */
 import type { DataSeries, Publication } from './publication.ts';
-import type { Register } from '../state.ts';
-import type { Outline } from '../topics/registers.ts';
 
 /** The estimated fixed size of an event, not counting its message, details and data. */
-const frameBytes = 500;
-const outlineBytes = 200;
+export const frameBytes = 500;
 /**
  * The size of the largest event that is sent to other members in full. The size estimate counts one byte per character,
  * but a character can take three bytes. Even then, the event fits within the 16 MiB limit for messages between members.
  */
 const largestEventBytes = 4_000_000;
-
-/** Approximate memory used by an event ID's state. */
-export function registerBytes(event: string, register: Outline | Register): number {
-  if (!('message' in register)) return outlineBytes + event.length;
-  const { message, details, key, origin } = register;
-  return frameBytes + event.length + message.length + details.length + key.length + rosterBytes(origin?.roster);
-}
 
 /** Approximate size of the event in memory and in messages to other members. */
 export function publicationBytes({ message, details, series, fields, tags, roster }: Publication): number {
@@ -26,7 +16,7 @@ export function publicationBytes({ message, details, series, fields, tags, roste
   return bytes + rosterBytes(roster);
 }
 
-function rosterBytes(roster: Publication['roster']): number {
+export function rosterBytes(roster: Publication['roster']): number {
   return roster ? 40 * roster.alerts.length + 60 * (roster.news?.length ?? 0) : 0;
 }
 

@@ -1,15 +1,14 @@
 /** Answers another owner's question about pending events (see `asking.ts`). */
 import type { MemberId } from '../../base/ids.ts';
+import type { AlertsState, Pending } from '../state.ts';
+import { findHead } from '../topics/topics.ts';
+import type { AskAnswer, AskedState, AskRequest } from '../wire/messages.ts';
 import { toWireRegister } from '../wire/registers.ts';
 import { backlogAgeMs, backlogOf } from './catching-up.ts';
-import type { AskAnswer, AskedState, AskRequest } from '../wire/messages.ts';
-import { laneOf } from './pending.ts';
+import { laneOf, toHandlerProgress } from './pending.ts';
 import { noClaim } from './progress.ts';
-import type { AlertsState, Pending } from '../state.ts';
 import { leavesToOthers } from './stopping.ts';
-import { findHead } from '../topics/topics.ts';
 import { releaseIfStuck } from './turns.ts';
-import { toHandlerProgress } from '../wire/events.ts';
 
 export function answerAsk(
   state: AlertsState,

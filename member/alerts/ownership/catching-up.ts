@@ -4,10 +4,11 @@
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { ageMs } from '../step/age.ts';
+import type { EventCopy } from '../model/copy.ts';
 import { joinKey } from '../model/event-key.ts';
+import type { AlertsState, OutboxEntry, Peer } from '../state.ts';
+import { ageMs } from '../step/age.ts';
 import type { AskedEvent } from '../wire/messages.ts';
-import type { AlertsState, EventCopy, OutboxEntry, Peer } from '../state.ts';
 
 /** An answer names at most this many events, the oldest of each ID first. Later answers name the rest. */
 const namedLimit = 5_000;

@@ -4,24 +4,25 @@
  */
 import type { StepContext } from '../context.ts';
 import { unqueue } from '../delivery/finishing.ts';
-import { eventRef } from '../model/event-key.ts';
 import { happenedMs } from '../history/dating.ts';
 import { record } from '../history/recording.ts';
-import { countEvent } from '../peers/batching.ts';
-import type { Completion, OwnSend, WireRegister } from '../wire/messages.ts';
-import { tell } from '../peers/peers.ts';
+import { eventRef } from '../model/event-key.ts';
 import { movesHeadUnchanged } from '../model/publication.ts';
+import { registerOf, type Register } from '../model/register.ts';
+import { joinSends, noSends, type OwnSend } from '../model/sends.ts';
+import { countEvent } from '../peers/batching.ts';
+import { tell } from '../peers/peers.ts';
 import { currentOwners, forgetPublished } from '../publishing/outbox.ts';
-import type { AlertsState, Pending, Register } from '../state.ts';
-import { fromWireRegister, registerOf } from '../wire/registers.ts';
+import type { AlertsState, Pending } from '../state.ts';
 import { withdrawAnnounced } from '../topics/seen.ts';
 import { deletedWallMs, ensureTopic, originOf, sourceForPeers } from '../topics/topics.ts';
+import type { Completion, WireRegister } from '../wire/messages.ts';
+import { fromWireRegister } from '../wire/registers.ts';
 import { rememberCompletion } from './completed-events.ts';
 import { checkOwnSend, mergeComplete, ownSendOf, passOnSends, renewCorrection } from './corrections.ts';
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
 import { removePending } from './pending.ts';
-import { joinSends, noSends } from './sends.ts';
 import { lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
 
 /** Called when this member starts to send an event, or finds that no handler wants it. */

@@ -5,13 +5,15 @@
  * state with another level publishes that level again.
  */
 import type { StepContext } from '../context.ts';
-import type { OwnSend } from '../wire/messages.ts';
+import type { Unsent } from '../model/copy.ts';
+import type { Register } from '../model/register.ts';
+import { coversSends, hasSendAfter, joinSends, noSends, type OwnSend } from '../model/sends.ts';
 import { restatement } from '../publishing/restatement.ts';
 import { endHeld } from '../silences/held.ts';
-import type { AlertsState, Pending, Register, Unsent } from '../state.ts';
+import type { AlertsState, Pending } from '../state.ts';
 import { compareRegisters, findHead, mergeRegister, rewriteRegister } from '../topics/topics.ts';
 import { isDropped, laneOf, laterThan, pendingBefore } from './pending.ts';
-import { coversSends, hasSendAfter, hasSent, joinSends, noSends, sendOf } from './sends.ts';
+import { hasSent, sendOf } from './sends.ts';
 
 /** Stores the state of a complete event, unless a newer one is known. Returns true if it was stored. */
 export function mergeComplete(context: StepContext, topic: string, event: string, register: Register): boolean {

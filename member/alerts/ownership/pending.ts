@@ -4,17 +4,22 @@
  */
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
+import type { Delivery } from '../delivery/delivery.ts';
 import { unqueue } from '../delivery/finishing.ts';
+import type { EventCopy } from '../model/copy.ts';
 import { eventRef, sourceOf } from '../model/event-key.ts';
-import type { Outgoing } from '../step/outgoing.ts';
-import type { StoredPending } from '../wire/message-reader.ts';
-import { toHandlerProgress, toWireCopy } from '../wire/events.ts';
 import { isNodeKind, movesHeadUnchanged } from '../model/publication.ts';
-import { currentOwners } from '../publishing/outbox.ts';
+import type { Register } from '../model/register.ts';
+import { joinSends, noSends } from '../model/sends.ts';
 import { publicationBytes } from '../model/size.ts';
-import type { AlertsState, EventCopy, Pending, Register } from '../state.ts';
+import { currentOwners } from '../publishing/outbox.ts';
+import type { AlertsState, Pending } from '../state.ts';
+import type { Outgoing } from '../step/outgoing.ts';
 import { compareOrder, ensureTopic } from '../topics/topics.ts';
-import { joinSends, noSends, sendOf } from './sends.ts';
+import { toWireCopy } from '../wire/events.ts';
+import type { StoredPending } from '../wire/message-reader.ts';
+import type { HandlerProgress } from '../wire/messages.ts';
+import { sendOf } from './sends.ts';
 import { indexTwin } from './twins.ts';
 
 /**
@@ -161,4 +166,17 @@ export function persistPending({ options, changedPending }: AlertsState, out: Ou
     out.write('alert-pending', key, row);
   }
   changedPending.clear();
+}
+
+export function toHandlerProgress({
+  line,
+  status,
+  outcome,
+  claim,
+  timeouts,
+  refusedBy,
+  sends,
+}: Delivery): HandlerProgress {
+  const state = outcome ?? (status === 'queued' || status === 'running' ? 'trying' : 'waiting');
+  return { handler: line.queue.spec.id, state, claim, timeouts, refusedBy, sends };
 }

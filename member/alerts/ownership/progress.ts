@@ -5,11 +5,12 @@
 import type { StepContext } from '../context.ts';
 import type { Delivery } from '../delivery/delivery.ts';
 import { unqueue } from '../delivery/finishing.ts';
-import type { EventProgress, HandlerProgress } from '../wire/messages.ts';
+import { joinSends } from '../model/sends.ts';
 import { tell } from '../peers/peers.ts';
-import { noteAnnounced } from '../topics/seen.ts';
-import { joinSends, sendsOfEvent } from './sends.ts';
 import type { AlertsState, Pending } from '../state.ts';
+import { noteAnnounced } from '../topics/seen.ts';
+import type { EventProgress, HandlerProgress } from '../wire/messages.ts';
+import { sendsOfEvent } from './sends.ts';
 
 /** Merges what another owner, or this one before a restart, knew about a delivery. Returns true if it has ended. */
 export function takeProgress(state: AlertsState, delivery: Delivery, known: HandlerProgress): boolean {

@@ -1,9 +1,7 @@
-/** Works with `Sends`: which members have sent an alert's events to which handlers (see `corrections.ts`). */
+/** The `Sends` of one delivery. */
 import type { MemberId } from '../../base/ids.ts';
 import type { Delivery } from '../delivery/delivery.ts';
-import type { Sends } from '../wire/messages.ts';
-
-export const noSends: Sends = {};
+import type { Sends } from '../model/sends.ts';
 
 /**
  * A member ID has no spaces, so the handler's ID is whatever follows the first one. A correction has the place of the
@@ -35,24 +33,4 @@ function filterSends(sends: Sends, isKept: (key: string, placeNs: string) => boo
   const entries = Object.entries(sends);
   const kept = entries.filter(([key, placeNs]) => isKept(key, placeNs));
   return kept.length === entries.length ? sends : Object.fromEntries(kept);
-}
-
-/** Whether `sends` has each of the other sends, or a later one by the same member to the same handler. */
-export function coversSends(sends: Sends, others: Sends): boolean {
-  return Object.entries(others).every(([key, placeNs]) => covers(sends[key], placeNs));
-}
-
-export function hasSendAfter(sends: Sends, placeNs: bigint): boolean {
-  return Object.values(sends).some((sentNs) => BigInt(sentNs) > placeNs);
-}
-
-/** Returns `sends` itself if the others add nothing. */
-export function joinSends(sends: Sends, others: Sends): Sends {
-  if (sends === noSends) return others;
-  const added = Object.entries(others).filter(([key, placeNs]) => !covers(sends[key], placeNs));
-  return added.length === 0 ? sends : { ...sends, ...Object.fromEntries(added) };
-}
-
-function covers(known: string | undefined, placeNs: string): boolean {
-  return known !== undefined && (known === placeNs || BigInt(known) > BigInt(placeNs));
 }

@@ -9,13 +9,13 @@ import { addDelivery, holdsPlace, overtakes, type Delivery, type HandlerQueue } 
 import { unqueue } from '../delivery/finishing.ts';
 import { judgeMatch } from '../delivery/matching.ts';
 import { levelBeforeChange } from '../history/recording.ts';
-import type { Sends } from '../wire/messages.ts';
+import { joinSends, noSends, type Sends } from '../model/sends.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { complete, finishStraggler, noteSend } from './completing.ts';
 import { isOwedChange } from './followers.ts';
 import { laterThan, pendingBefore, wakePending } from './pending.ts';
 import { announce, takeProgress, tellOwners } from './progress.ts';
-import { joinSends, noSends, sendOf, sendsTo } from './sends.ts';
+import { sendOf, sendsTo } from './sends.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release } from './turns.ts';
 import { isLateAfter, lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';

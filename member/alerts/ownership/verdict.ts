@@ -6,9 +6,10 @@
 import { never } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { levelRank } from '../model/level.ts';
-import { canAnswer } from '../peers/peers.ts';
 import { isNodeKind, type Level, type Publication } from '../model/publication.ts';
-import type { AlertsState, Pending, Register } from '../state.ts';
+import type { Register } from '../model/register.ts';
+import { canAnswer } from '../peers/peers.ts';
+import type { AlertsState, Pending } from '../state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
 import { findHead, newerOf } from '../topics/topics.ts';
 import { isBefore, isDropped, laneOf, pendingBefore } from './pending.ts';

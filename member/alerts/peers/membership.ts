@@ -1,19 +1,21 @@
 import type { MemberId } from '../../base/ids.ts';
 import type { JsonValue } from '../../base/store.ts';
-import type { AlertsTable, MembersView } from '../step/alerts-io.ts';
 import type { StepContext } from '../context.ts';
 import { reviewQueues } from '../delivery/sending.ts';
+import { heldRowKey } from '../model/copy.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';
 import { beginCatchUp } from '../ownership/catching-up.ts';
 import { removePending } from '../ownership/pending.ts';
 import { currentOwners, reassignOutbox, sequenceRowKey, shareCopy } from '../publishing/outbox.ts';
-import { dropHeld, heldIn, heldRowKey, toStoredHeld } from '../silences/held.ts';
+import { dropHeld, heldIn } from '../silences/held.ts';
 import type { AlertsState } from '../state.ts';
+import type { AlertsTable, MembersView } from '../step/alerts-io.ts';
 import { saveExpiry } from '../topics/expiry.ts';
-import { toWireRegister } from '../wire/registers.ts';
 import { pruneAnnounced } from '../topics/seen.ts';
 import { startSync } from '../topics/sync.ts';
 import { registersOf } from '../topics/topics.ts';
+import { toStoredHeld } from '../wire/events.ts';
+import { toWireRegister } from '../wire/registers.ts';
 import { isNewcomer, setOwnStatesAside } from './joining.ts';
 import { isGone, newPeer, queueNote, resume } from './peers.ts';
 

@@ -5,25 +5,27 @@
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { MemberStatus } from '../../base/observation.ts';
-import { ageMs } from '../step/age.ts';
 import { datedCopy } from '../history/dating.ts';
-import type { AlertsOutput } from '../step/alerts-io.ts';
+import { heldRowKey, type Held } from '../model/copy.ts';
 import { noteBytes, type Note } from '../model/notes.ts';
-import type { Outgoing } from '../step/outgoing.ts';
+import { noFollowers, registerOf, type Register } from '../model/register.ts';
+import { noSends } from '../model/sends.ts';
+import { publicationBytes } from '../model/size.ts';
 import { beginCatchUp, isCatchingUp } from '../ownership/catching-up.ts';
 import { isSteady } from '../ownership/headway.ts';
-import { noFollowers } from '../delivery/matching.ts';
-import { noSends } from '../ownership/sends.ts';
+import { toHandlerProgress } from '../ownership/pending.ts';
 import { isStarved } from '../ownership/starvation.ts';
 import { recordsFor } from '../silences/book.ts';
-import { findHeld, heldRowKey } from '../silences/held.ts';
-import { publicationBytes } from '../model/size.ts';
-import type { AlertsState, Call, Held, OutboxEntry, Peer, Pending, Register } from '../state.ts';
-import { registerOf, toWireRegister } from '../wire/registers.ts';
+import { findHeld } from '../silences/held.ts';
+import type { AlertsState, Call, OutboxEntry, Peer, Pending } from '../state.ts';
+import { ageMs } from '../step/age.ts';
+import type { AlertsOutput } from '../step/alerts-io.ts';
+import type { Outgoing } from '../step/outgoing.ts';
 import { findHead, originOf, sourceForPeers } from '../topics/topics.ts';
-import { waitMs } from './batching.ts';
+import { toWireCopy, toWireHeld } from '../wire/events.ts';
 import type { Completion, CompletionsRequest, EventProgress, PeerRequest, PublicationCopy } from '../wire/messages.ts';
-import { toHandlerProgress, toWireCopy, toWireHeld } from '../wire/events.ts';
+import { toWireRegister } from '../wire/registers.ts';
+import { waitMs } from './batching.ts';
 
 /** Limits for one call. An entry that exceeds the size limit is sent on its own. */
 interface BatchLimit {

@@ -1,4 +1,5 @@
 import { ownOf } from '../../base/own-members.ts';
+import type { InhibitingAlert } from '../model/publication.ts';
 
 /**
  * Suppresses a category of alerts for certain tags (`.inhibit`, `.category`). Each member keeps one list of inhibitors
@@ -16,11 +17,6 @@ export interface Inhibitor {
   readonly tags: Readonly<Record<string, string>>;
   /** Whether that alert is open, and not stale. */
   readonly isActive: () => boolean;
-}
-
-export interface InhibitingAlert {
-  readonly task: string;
-  readonly id: string;
 }
 
 export class Inhibitors {

@@ -4,18 +4,19 @@
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { ageMs } from '../step/age.ts';
-import { eventFacts, eventKey, eventRef, twinKey } from '../model/event-key.ts';
 import { happenedMs } from '../history/dating.ts';
-import type { Outgoing } from '../step/outgoing.ts';
-import { ownersIn } from '../step/owners.ts';
-import { countEvent } from '../peers/batching.ts';
-import { queuePublication } from '../peers/peers.ts';
-import { toWireCopy } from '../wire/events.ts';
+import type { EventCopy, Trail } from '../model/copy.ts';
+import { eventFacts, eventKey, eventRef, twinKey } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import { publicationBytes } from '../model/size.ts';
-import type { AlertsState, EventCopy, OutboxEntry, Pending, Trail } from '../state.ts';
+import { countEvent } from '../peers/batching.ts';
+import { queuePublication } from '../peers/peers.ts';
+import type { AlertsState, OutboxEntry, Pending } from '../state.ts';
+import { ageMs } from '../step/age.ts';
+import type { Outgoing } from '../step/outgoing.ts';
+import { ownersIn } from '../step/owners.ts';
 import { ensureTopic } from '../topics/topics.ts';
+import { toWireCopy } from '../wire/events.ts';
 
 /** The topic's current owners, in rank order. */
 export function currentOwners(state: AlertsState, topic: string): readonly MemberId[] {

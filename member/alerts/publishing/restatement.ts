@@ -1,5 +1,5 @@
 import { ofNoNode, type Publication } from '../model/publication.ts';
-import type { PlacedState } from '../state.ts';
+import type { PlacedState } from '../model/register.ts';
 
 type Source = Pick<
   Publication,

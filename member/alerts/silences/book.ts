@@ -1,13 +1,16 @@
 /** Keeps the silences and acknowledgements, passes changes on to the other members, and finds those that apply. */
 import type { MemberId } from '../../base/ids.ts';
 import type { StepContext } from '../context.ts';
-import type { Publication } from '../model/publication.ts';
-import { shownState } from '../topics/seen.ts';
-import type { AlertsState, Held } from '../state.ts';
 import { MatchIndex } from '../matchers/matching.ts';
 import { unpackMatch } from '../matchers/packed-match.ts';
-import { alertKey, overMs, type ActiveSilences, type SilenceRecord } from './records.ts';
+import type { Held } from '../model/copy.ts';
+import { alertKey } from '../model/event-key.ts';
+import type { Publication } from '../model/publication.ts';
 import { windowAt } from '../model/schedule.ts';
+import { overMs, type SilenceRecord } from '../model/silence.ts';
+import type { AlertsState } from '../state.ts';
+import { shownState } from '../topics/seen.ts';
+import type { ActiveSilences } from './records.ts';
 
 /** An ended record must outlive the copies on members that are down, or they would bring it back. */
 const keptMs = 30 * 86_400_000;

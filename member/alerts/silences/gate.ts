@@ -4,20 +4,20 @@
  * shows the held level meanwhile (see `held.ts`).
  */
 import { personText } from '../../base/history-words.ts';
-import type { HeldVerdict } from '../step/alerts-io.ts';
 import type { StepContext } from '../context.ts';
-import { eventKey, eventRef, sourceOf } from '../model/event-key.ts';
-import { hasGrown } from '../model/roster.ts';
-import type { Hold } from '../model/notes.ts';
 import { recordHeld } from '../history/recording.ts';
-import type { Level, Publication } from '../model/publication.ts';
-import type { InhibitingAlert } from '../publishing/inhibitors.ts';
-import type { AlertsState, Held, Origin, Unsent } from '../state.ts';
+import { isSameSource, type Held, type Origin, type Unsent } from '../model/copy.ts';
+import { eventKey, eventRef, sourceOf } from '../model/event-key.ts';
+import type { Hold } from '../model/notes.ts';
+import type { InhibitingAlert, Level, Publication } from '../model/publication.ts';
+import { hasGrown } from '../model/roster.ts';
+import type { SilenceRecord } from '../model/silence.ts';
+import type { AlertsState } from '../state.ts';
+import type { HeldVerdict } from '../step/alerts-io.ts';
 import { seenHead, seenState, shownState, type SeenState } from '../topics/seen.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { acknowledgementsOf, activeSilences, armCheck, checkMs, checkSoon, endRecord, silenceOf } from './book.ts';
-import { allHeld, dropHeld, findHeld, isSameSource, storeHeld } from './held.ts';
-import type { SilenceRecord } from './records.ts';
+import { allHeld, dropHeld, findHeld, storeHeld } from './held.ts';
 import { hold, isAhead, isShared } from './sharing.ts';
 
 /** Returns the event to publish, or null if it is held back. */

@@ -5,22 +5,16 @@
  * tombstone.
  */
 import type { StepContext } from '../context.ts';
-import { joinKey, sourceOf } from '../model/event-key.ts';
-import type { StoredHeld } from '../wire/message-reader.ts';
-import { toWireHeld } from '../wire/events.ts';
+import { heldRowKey, isSameSource, type Held } from '../model/copy.ts';
+import { sourceOf } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
-import type { AlertsState, Held, Register } from '../state.ts';
+import type { Register } from '../model/register.ts';
+import type { AlertsState } from '../state.ts';
 import { ensureTopic } from '../topics/topics.ts';
+import { toStoredHeld } from '../wire/events.ts';
 
 type Source = Pick<Publication, 'task' | 'name' | 'group'>;
 type Alert = Pick<Publication, 'topic' | 'event'>;
-
-export const heldRowKey = ({ topic, event, name, group, task }: Alert & Source): string =>
-  joinKey([topic, event, name, group, task]);
-
-/** The node's number is left out, because an edit can change it. What it has held must still end then. */
-export const isSameSource = (a: Source, b: Source): boolean =>
-  a.group === b.group && a.name === b.name && a.task === b.task;
 
 /** Whether this complete event has made the held one out of date. */
 export function endsHeld({ origin, source, placeNs }: Register, { publication }: Held): boolean {
@@ -51,11 +45,6 @@ export function allHeld(state: AlertsState): readonly Held[] {
 export function storeHeld({ state, out }: StepContext, one: Held): void {
   placeHeld(state, one);
   out.write('alert-held', heldRowKey(one.publication), toStoredHeld(one));
-}
-
-export function toStoredHeld(one: Held): StoredHeld {
-  const { copy, previousLevel, isSilenced, heldWallMs } = toWireHeld(one);
-  return Object.assign(copy, { previousLevel, isSilenced, heldWallMs });
 }
 
 /** Like `storeHeld`, but only in memory. */

@@ -1,38 +1,6 @@
-/**
- * Silences and acknowledgements (rule D36). A record never changes, except that it can be ended. So any member can make
- * or end one without asking the others, and copies merge in any order.
- */
-import type { Level, Publication } from '../model/publication.ts';
 import type { MatchIndex } from '../matchers/matching.ts';
-import type { PackedMatch } from '../matchers/packed-match.ts';
-import type { Schedule, Window } from '../model/schedule.ts';
-
-export type Silence = Schedule & { readonly match: PackedMatch; readonly reason: string };
-
-/** Holds back the repeats of one alert while it stays on this level. `timeNs` is the place of its event at the time. */
-export type Acknowledgement = {
-  readonly topic: string;
-  readonly event: string;
-  readonly level: Level;
-  readonly timeNs: string;
-  /** When it expires. Members of 0.3.0 pass the record on without this. */
-  readonly untilMs?: number | null;
-};
-
-/** Either `silence` or `acknowledgement` is set. */
-export type SilenceRecord = {
-  readonly id: string;
-  readonly author: string;
-  /** The login that made it. Missing or empty without logins, and from earlier versions. */
-  readonly login?: string;
-  readonly createdMs: number;
-  /** When it was ended early. It then no longer applies, whatever this member's clock says. */
-  readonly endedMs: number | null;
-  /** Who ended it, as `personText` names them. */
-  readonly endedBy?: string;
-  readonly silence: Silence | null;
-  readonly acknowledgement: Acknowledgement | null;
-};
+import type { Window } from '../model/schedule.ts';
+import type { SilenceRecord } from '../model/silence.ts';
 
 /** The silences that apply between two times on the wall clock. */
 export interface ActiveSilences extends Window {
@@ -68,13 +36,4 @@ export function noSilences(): SilencesState {
     unknownUntilMs: 0,
     namedTopics: new Map(),
   };
-}
-
-export function alertKey({ topic, event }: Pick<Publication, 'topic' | 'event'>): string {
-  return `${topic.length} ${topic}${event}`;
-}
-
-/** When the record stopped applying, or will. Infinite if it has no end. */
-export function overMs({ endedMs, silence }: SilenceRecord): number {
-  return Math.min(endedMs ?? Infinity, silence?.endMs ?? Infinity);
 }

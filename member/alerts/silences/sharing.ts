@@ -1,14 +1,15 @@
 /** Gives every member a copy of each held event, so that none is lost with the member that has held it (rule D36). */
 import type { MemberId } from '../../base/ids.ts';
 import type { StepContext } from '../context.ts';
+import { heldRowKey, type Held, type Unsent } from '../model/copy.ts';
 import { levelRank } from '../model/level.ts';
 import { textHash } from '../model/murmur3.ts';
-import { queueHeld } from '../peers/peers.ts';
 import type { Publication } from '../model/publication.ts';
-import type { AlertsState, Held, Unsent } from '../state.ts';
+import { queueHeld } from '../peers/peers.ts';
+import type { AlertsState } from '../state.ts';
 import { deletedWallMs, headsOf } from '../topics/topics.ts';
 import { checkSoon } from './book.ts';
-import { endsHeld, findHeld, heldIn, heldRowKey, placeHeld, storeHeld } from './held.ts';
+import { endsHeld, findHeld, heldIn, placeHeld, storeHeld } from './held.ts';
 
 /** A group's own event is not shared, because its next review makes it again. */
 export function isShared({ view, topics }: AlertsState, { publication: { topic, roster }, origin }: Unsent): boolean {

@@ -7,12 +7,6 @@ import type { Millis } from '../../base/deadline.ts';
 import type { Outgoing } from './outgoing.ts';
 import type { AlertsState } from '../state.ts';
 
-/** A period that the wall clock skipped, because it was set forward while the member was running. */
-export interface Leap {
-  readonly fromWallMs: number;
-  readonly toWallMs: number;
-}
-
 /** Clock jumps shorter than this are ignored, because they are negligible compared with the one-hour retention time. */
 const smallestLeapMs = 1_000;
 

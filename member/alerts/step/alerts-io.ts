@@ -9,15 +9,14 @@ import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { MemberStatus, Observation } from '../../base/observation.ts';
 import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../../base/store.ts';
+import type { Held } from '../model/copy.ts';
 import type { AlertEvent, HandlerSpec, PrepareHandler } from '../model/event.ts';
 import type { AttemptResult } from '../model/handler-port.ts';
-import type { Position } from '../history/position.ts';
-import type { EventOrigin, PeerAnswer, PeerRequest } from '../wire/messages.ts';
-import type { Level, Publication } from '../model/publication.ts';
-import type { NewAct, Note } from '../model/notes.ts';
-import type { InhibitingAlert } from '../publishing/inhibitors.ts';
-import type { SilenceRecord } from '../silences/records.ts';
-import type { Held } from '../state.ts';
+import type { NewAct, Note, Position } from '../model/notes.ts';
+import type { InhibitingAlert, Publication } from '../model/publication.ts';
+import type { EventOrigin, EventState } from '../model/register.ts';
+import type { SilenceRecord } from '../model/silence.ts';
+import type { PeerAnswer, PeerRequest } from '../wire/messages.ts';
 
 export interface AlertsOptions {
   readonly self: MemberId;
@@ -222,12 +221,3 @@ export type AlertsOutput =
       readonly isJoining: boolean;
       readonly rows: readonly (readonly [table: AlertsTable, key: string, value: JsonValue])[];
     };
-
-/** The state that a topic stores for one event ID. */
-export interface EventState {
-  readonly level: Level;
-  readonly timeNs: bigint;
-  readonly durationNs: bigint;
-  readonly message: string;
-  readonly details: string;
-}

@@ -4,10 +4,9 @@
  * the least recently changed.
  */
 import { joinKey } from '../model/event-key.ts';
-import type { Outgoing } from '../step/outgoing.ts';
-import { registerBytes } from '../model/size.ts';
 import type { AlertsState, Topic } from '../state.ts';
-import type { Outline, Registers } from './registers.ts';
+import type { Outgoing } from '../step/outgoing.ts';
+import { registerBytes, type Outline, type Registers } from './registers.ts';
 import { forgetEvent } from './topics.ts';
 
 /**

@@ -5,13 +5,13 @@
  */
 import { memberId, type MemberId } from '../../base/ids.ts';
 import { ownOf } from '../../base/own-members.ts';
-import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../context.ts';
-import { joinKey } from '../model/event-key.ts';
-import type { Expiry, SyncAnswer, WireRegister } from '../wire/messages.ts';
+import { alertKey, joinKey } from '../model/event-key.ts';
+import type { Register } from '../model/register.ts';
 import { dropAllHeld, heldIn } from '../silences/held.ts';
-import { alertKey } from '../silences/records.ts';
-import type { AlertsState, Register } from '../state.ts';
+import type { AlertsState } from '../state.ts';
+import { ageMs } from '../step/age.ts';
+import type { Expiry, SyncAnswer, WireRegister } from '../wire/messages.ts';
 import type { Outline } from './registers.ts';
 import { undeliveredIds } from './seen.ts';
 import { forgetEvent } from './topics.ts';

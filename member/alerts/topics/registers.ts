@@ -7,8 +7,9 @@ import { present } from '../../base/assert.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { ReadRow } from '../../base/store.ts';
 import { joinKey } from '../model/event-key.ts';
+import type { Register } from '../model/register.ts';
+import { frameBytes, rosterBytes } from '../model/size.ts';
 import { isStoredRegister } from '../wire/message-reader.ts';
-import type { Register } from '../state.ts';
 import { fromWireRegister, toStoredRegister } from '../wire/registers.ts';
 
 /** What is needed to go through all of a topic's IDs, and what a row doesn't have. A whole state is one too. */
@@ -150,4 +151,13 @@ export class Shelf {
       this.#recovered.delete(register);
     }
   }
+}
+
+const outlineBytes = 200;
+
+/** Approximate memory used by an event ID's state. */
+export function registerBytes(event: string, register: Outline | Register): number {
+  if (!('message' in register)) return outlineBytes + event.length;
+  const { message, details, key, origin } = register;
+  return frameBytes + event.length + message.length + details.length + key.length + rosterBytes(origin?.roster);
 }

@@ -3,23 +3,16 @@
  * and only that can make another event late. People and alert nodes want the newest level, delivered or not, so queries
  * put the events that are still on their way on top of the stored ones.
  */
-import { ageMs } from '../step/age.ts';
+import { isSameSource, ofTask, type Held, type Trail } from '../model/copy.ts';
 import { joinKey, sourceOf } from '../model/event-key.ts';
-import type { Outgoing } from '../step/outgoing.ts';
-import { isBefore, isDropped, laneOf } from '../ownership/pending.ts';
-import type { Completion, EventOrigin, WireRegister } from '../wire/messages.ts';
 import type { Publication } from '../model/publication.ts';
-import { heldOf, isSameSource } from '../silences/held.ts';
-import {
-  ofTask,
-  type AlertsState,
-  type Held,
-  type Pending,
-  type PlacedState,
-  type Register,
-  type Topic,
-  type Trail,
-} from '../state.ts';
+import type { EventOrigin, PlacedState, Register } from '../model/register.ts';
+import { isBefore, isDropped, laneOf } from '../ownership/pending.ts';
+import { heldOf } from '../silences/held.ts';
+import type { AlertsState, Pending, Topic } from '../state.ts';
+import { ageMs } from '../step/age.ts';
+import type { Outgoing } from '../step/outgoing.ts';
+import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { deletedWallMs, ensureTopic, findHead, headsOf, newerOf, originOf } from './topics.ts';
 

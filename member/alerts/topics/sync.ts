@@ -6,13 +6,20 @@
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { StepContext } from '../context.ts';
-import { joinKey } from '../model/event-key.ts';
+import { heldRowKey } from '../model/copy.ts';
+import { alertKey, joinKey } from '../model/event-key.ts';
+import { hex8, textHash } from '../model/murmur3.ts';
 import { backlogAgeMs } from '../ownership/catching-up.ts';
 import { isCompletedForgotten } from '../ownership/completed-events.ts';
 import { receiveCompletion } from '../ownership/completing.ts';
 import { mergeComplete } from '../ownership/corrections.ts';
-import { hex8, textHash } from '../model/murmur3.ts';
+import { call, isReachable } from '../peers/peers.ts';
+import { mergeRecords, openRecords } from '../silences/book.ts';
+import { dropAllHeld, heldIn } from '../silences/held.ts';
+import { heldHash, receiveHeld, sharedIn } from '../silences/sharing.ts';
+import type { AlertsState, Peer, SyncEntry } from '../state.ts';
 import { ownersOf } from '../step/owners.ts';
+import { fromWireHeld, toWireHeld } from '../wire/events.ts';
 import type {
   Completion,
   SyncAnswer,
@@ -23,15 +30,8 @@ import type {
   WireHeld,
   WireRegister,
 } from '../wire/messages.ts';
-import { call, isReachable } from '../peers/peers.ts';
-import { fromWireHeld, toWireHeld } from '../wire/events.ts';
-import { mergeRecords, openRecords } from '../silences/book.ts';
-import { dropAllHeld, heldIn, heldRowKey } from '../silences/held.ts';
-import { alertKey } from '../silences/records.ts';
-import { heldHash, receiveHeld, sharedIn } from '../silences/sharing.ts';
-import type { AlertsState, Peer, SyncEntry } from '../state.ts';
-import { expiryFacts, followExpiry, hasMissedExpiry, wouldBringBack } from './expiry.ts';
 import { fromWireRegister, toWireRegister } from '../wire/registers.ts';
+import { expiryFacts, followExpiry, hasMissedExpiry, wouldBringBack } from './expiry.ts';
 import { forgetEvents, registersHash, sortedRegisters } from './topics.ts';
 
 /** A sync response ends with the entry that takes it past this size, measured as JSON. */

@@ -1,17 +1,16 @@
 import type { HandlerQueue } from '../delivery/delivery.ts';
-import { noFollowers } from '../delivery/matching.ts';
+import type { Trail } from '../model/copy.ts';
 import { groupOfSource, joinKey, sourceOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
-import type { Outgoing } from '../step/outgoing.ts';
 import { textHash } from '../model/murmur3.ts';
-import { noSends } from '../ownership/sends.ts';
-import type { EventOrigin } from '../wire/messages.ts';
-import { mapValues, toWireValue } from '../wire/events.ts';
 import type { Level, Publication } from '../model/publication.ts';
-import { registerBytes } from '../model/size.ts';
-import type { AlertsState, Pending, PlacedState, Register, Topic, Trail } from '../state.ts';
-import { registerOf, toStoredRegister } from '../wire/registers.ts';
-import { Registers } from './registers.ts';
+import { noFollowers, registerOf, type EventOrigin, type PlacedState, type Register } from '../model/register.ts';
+import { noSends } from '../model/sends.ts';
+import type { AlertsState, Pending, Topic } from '../state.ts';
+import type { Outgoing } from '../step/outgoing.ts';
+import { mapValues, toWireValue } from '../wire/events.ts';
+import { toStoredRegister } from '../wire/registers.ts';
+import { registerBytes, Registers } from './registers.ts';
 
 const noLevels = (): Topic['levelCounts'] => ({ OK: 0, INFO: 0, WARNING: 0, CRITICAL: 0 });
 

@@ -1,10 +1,10 @@
 import { setOwn } from '../../base/own-members.ts';
 import type { JsonValue } from '../../base/store.ts';
-import type { Delivery } from '../delivery/delivery.ts';
-import { fitForCluster } from '../model/size.ts';
-import type { HandlerProgress, PublicationCopy, WireHeld, WirePublication, WireSeries } from './messages.ts';
+import type { EventCopy, Held, Trail } from '../model/copy.ts';
 import { isNodeKind, type DataSeries, type DataValue, type EventKind, type Publication } from '../model/publication.ts';
-import type { EventCopy, Held, Trail } from '../state.ts';
+import { fitForCluster } from '../model/size.ts';
+import type { StoredHeld } from './message-reader.ts';
+import type { PublicationCopy, WireHeld, WirePublication, WireSeries } from './messages.ts';
 
 /**
  * Converts a data value to JSON. Integers, NaN and infinities are tagged, because JSON can't distinguish integers from
@@ -145,19 +145,6 @@ export function fromWireHeld({ copy, previousLevel, isSilenced, heldWallMs }: Wi
   return { publication, origin: trail.via.length === 0 ? null : { trail, previousLevel }, isSilenced, heldWallMs };
 }
 
-export function toHandlerProgress({
-  line,
-  status,
-  outcome,
-  claim,
-  timeouts,
-  refusedBy,
-  sends,
-}: Delivery): HandlerProgress {
-  const state = outcome ?? (status === 'queued' || status === 'running' ? 'trying' : 'waiting');
-  return { handler: line.queue.spec.id, state, claim, timeouts, refusedBy, sends };
-}
-
 function toWireSeries(series: DataSeries): WireSeries {
   return { ...series, values: series.values.map((row) => row.map(toWireValue)) };
 }
@@ -173,4 +160,9 @@ export function mapValues<From, To>(
   const changed: Record<string, To> = {};
   for (const [name, value] of Object.entries(record)) setOwn(changed, name, change(value));
   return changed;
+}
+
+export function toStoredHeld(one: Held): StoredHeld {
+  const { copy, previousLevel, isSilenced, heldWallMs } = toWireHeld(one);
+  return Object.assign(copy, { previousLevel, isSilenced, heldWallMs });
 }

@@ -23,24 +23,24 @@ import {
   written,
   type Check,
 } from '../../base/shape.ts';
-import type { Leap } from '../step/age.ts';
 import type { HandlerSpec } from '../model/event.ts';
-import type { Listed, Roster } from '../model/roster.ts';
-import { note } from '../history/note-reader.ts';
 import type { Level } from '../model/publication.ts';
-import type { Acknowledgement, Silence, SilenceRecord } from '../silences/records.ts';
+import type { EventOrigin } from '../model/register.ts';
+import type { Listed, Roster } from '../model/roster.ts';
 import type { Weekly } from '../model/schedule.ts';
+import type { OwnSend } from '../model/sends.ts';
+import type { Acknowledgement, Silence, SilenceRecord } from '../model/silence.ts';
+import { fromWireValue } from './events.ts';
 import { added, int64, level, match, number, reportedAlert } from './field-checks.ts';
 import type {
   AskedEvent,
   AskedState,
   Completion,
   CompletionsRequest,
-  EventOrigin,
   EventProgress,
   Expiry,
   HandlerProgress,
-  OwnSend,
+  Leap,
   PeerAnswer,
   PeerRequest,
   PublicationCopy,
@@ -53,7 +53,7 @@ import type {
   WireRegister,
   WireSeries,
 } from './messages.ts';
-import { fromWireValue } from './events.ts';
+import { note } from './note-fields.ts';
 
 /** Returns a peer's request, or the reason it is invalid. */
 export function readPeerRequest(value: unknown): Result<PeerRequest, string> {

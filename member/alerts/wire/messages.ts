@@ -5,10 +5,12 @@
 import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
 import type { JsonValue } from '../../base/store.ts';
-import type { Outcome } from '../delivery/delivery.ts';
+import type { Outcome } from '../model/handler-port.ts';
 import type { Note } from '../model/notes.ts';
 import type { DataSeries, Level, NodeKind, Publication } from '../model/publication.ts';
-import type { SilenceRecord } from '../silences/records.ts';
+import type { EventOrigin } from '../model/register.ts';
+import type { Sends } from '../model/sends.ts';
+import type { SilenceRecord } from '../model/silence.ts';
 
 export type PeerRequest = PublicationsRequest | CompletionsRequest | AskRequest | DeletionRequest | SyncRequest;
 /** `busy` means that the owner has no room for more events. The publisher keeps them and retries later. */
@@ -262,25 +264,6 @@ export type WireRegister = {
   readonly followers?: readonly string[];
 };
 
-/** The alert node and the group that an event came from. Only an open alert keeps its tags. */
-export type EventOrigin = Pick<Publication, 'task' | 'node' | 'name' | 'group' | 'tags' | 'isCleared' | 'roster'> & {
-  /** The topic that the node published to, if a handler has forwarded the event from there. */
-  readonly via: string | null;
-  /** Kept only for an open alert in a topic whose `group` handler has a `match`, which may read them. */
-  readonly fields?: WirePublication['fields'] | null;
-};
-
-/**
- * For each member and handler, the place of the newest event with this ID that the member has sent to the handler, and
- * that can't have left the receiver on another level (see `corrections.ts`).
- */
-export type Sends = { readonly [memberAndHandler: string]: string };
-
-/** What this member has, or may have, sent of an alert's current level. It is stored, but not sent to others. */
-export type OwnSend = Pick<Publication, 'level' | 'name' | 'group' | 'tags' | 'task' | 'recoverable'> & {
-  readonly sends: Sends;
-};
-
 /**
  * A `Publication` in JSON form, with 64-bit integers as strings. In `series` and `fields`, an integer is written as
  * `{"i":"12"}`, and a float that JSON can't represent as `{"f":"NaN"}`.
@@ -317,3 +300,9 @@ export type WirePublication = Omit<
 type AddedFields = 'node' | 'isCleared';
 
 export type WireSeries = Omit<DataSeries, 'values'> & { readonly values: readonly (readonly JsonValue[])[] };
+
+/** A period that the wall clock skipped, because it was set forward while the member was running. */
+export interface Leap {
+  readonly fromWallMs: number;
+  readonly toWallMs: number;
+}

@@ -1,35 +1,10 @@
-/** Makes the state of one event ID, and converts it to and from its row in the store and its form in calls. */
-import { noFollowers } from '../delivery/matching.ts';
+/** Converts the state of one event ID to and from its row in the store and its form in calls. */
 import { groupOf, sourceOf } from '../model/event-key.ts';
-import { noSends } from '../ownership/sends.ts';
+import { noFollowers, type Register } from '../model/register.ts';
+import { noSends } from '../model/sends.ts';
+import { toWirePlace } from './events.ts';
 import type { StoredRegister } from './message-reader.ts';
 import type { WireRegister } from './messages.ts';
-import { toWirePlace } from './events.ts';
-import type { PlacedState, Register } from '../state.ts';
-
-export function registerOf(given: PlacedState, facts: Omit<Register, keyof PlacedState>): Register {
-  const { level, timeNs, placeNs, durationNs, message, details } = given;
-  const { member, key, previousLevel, updatedWallMs, completedMs, source, confirmedMs, origin, sends, ownSend } = facts;
-  return {
-    level,
-    timeNs,
-    placeNs,
-    durationNs,
-    message,
-    details,
-    member,
-    key,
-    previousLevel,
-    updatedWallMs,
-    completedMs,
-    source,
-    confirmedMs,
-    origin,
-    followers: facts.followers,
-    sends,
-    ownSend,
-  };
-}
 
 export function toStoredRegister(topic: string, event: string, register: Register): StoredRegister {
   const wire = toWireRegister(topic, event, register);

@@ -1,7 +1,7 @@
 /** Describes what a person does, for the history. */
 import type { Act, NewAct, Person } from '../../alerts/model/notes.ts';
 import { eventState } from '../../alerts/queries.ts';
-import type { SilenceRecord } from '../../alerts/silences/records.ts';
+import type { SilenceRecord } from '../../alerts/model/silence.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 
 export function actOnAlert(

@@ -1,7 +1,7 @@
 /** Finds out whether, and from when on, any member can end an open alert (rules D32 and D35). */
 import type { Millis } from '../../base/deadline.ts';
 import { joinKey, sourceOf } from '../../alerts/model/event-key.ts';
-import type { EventOrigin } from '../../alerts/wire/messages.ts';
+import type { EventOrigin } from '../../alerts/model/register.ts';
 import type { Opinion, Question } from '../../alerts/publishing/opinions.ts';
 import type { SeenState } from '../../alerts/topics/seen.ts';
 import { askAll, type OpinionPeers } from './opinion-peers.ts';

@@ -3,7 +3,7 @@ import { keyOf } from '../../alerts/model/roster.ts';
 import type { Change, GroupAlert, HandlerResult, Note } from '../../alerts/model/notes.ts';
 import { startOf } from '../../alerts/history/position.ts';
 import type { Search } from '../../alerts/history/search.ts';
-import { alertKey } from '../../alerts/silences/records.ts';
+import { alertKey } from '../../alerts/model/event-key.ts';
 import { grouped } from '../../base/grouped.ts';
 import { mostApartMs, searchChanges, type AskAll } from './history-search.ts';
 

@@ -1,8 +1,8 @@
 /** Copies the history to a new member in the background, and keeps a removal from ending it (rule D42). */
 import { completeFromMs } from '../../alerts/history/copying.ts';
 import { historyLastsMs } from '../../alerts/history/log.ts';
-import type { Note } from '../../alerts/model/notes.ts';
-import { isEndOfPage, startOf, type Position } from '../../alerts/history/position.ts';
+import type { Note, Position } from '../../alerts/model/notes.ts';
+import { isEndOfPage, startOf } from '../../alerts/history/position.ts';
 import type { Search } from '../../alerts/history/search.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { AlertsLink } from './alerts-link.ts';

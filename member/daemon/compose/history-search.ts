@@ -2,8 +2,8 @@
  * Puts the members' answers to a search together. Members may date a change differently. It stands at the latest of its
  * dates, because a search goes back in time and meets that one first. So it is on exactly one page.
  */
-import { identityOf, lastResults, mergeInto, type Change, type Note } from '../../alerts/model/notes.ts';
-import { comparePositions, isEndOfPage, positionOf, startOf, type Position } from '../../alerts/history/position.ts';
+import { identityOf, lastResults, mergeInto, type Change, type Note, type Position } from '../../alerts/model/notes.ts';
+import { comparePositions, isEndOfPage, positionOf, startOf } from '../../alerts/history/position.ts';
 import { hasOutcome, type Found, type Search } from '../../alerts/history/search.ts';
 import { historyPageSize } from '../../base/history-words.ts';
 

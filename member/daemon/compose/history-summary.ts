@@ -6,7 +6,7 @@ import { completeFromMs } from '../../alerts/history/copying.ts';
 import { noteFilter } from '../../alerts/history/filter.ts';
 import { figuresByRule, type RuleFigures } from '../../alerts/history/incidents.ts';
 import { historyLastsMs, readBlock, readSteps, type BlockSummary } from '../../alerts/history/log.ts';
-import type { Position } from '../../alerts/history/position.ts';
+import type { Position } from '../../alerts/model/notes.ts';
 import { historySnapshot, type Search } from '../../alerts/history/search.ts';
 import { stepsOf, type StoredSteps } from '../../alerts/history/steps.ts';
 import { Tally, type Choice } from '../../alerts/history/tally.ts';

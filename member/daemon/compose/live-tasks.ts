@@ -3,7 +3,7 @@ import type { StoreWrite } from '../../base/store.ts';
 import { joinKey } from '../../alerts/model/event-key.ts';
 import { canGroupEnd } from '../../alerts/groups/group-handlers.ts';
 import { witnesses } from '../../alerts/groups/witnesses.ts';
-import type { EventOrigin } from '../../alerts/wire/messages.ts';
+import type { EventOrigin } from '../../alerts/model/register.ts';
 import type { Publication } from '../../alerts/model/publication.ts';
 import {
   noOpinion,

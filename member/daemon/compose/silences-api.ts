@@ -7,7 +7,7 @@ import { nobody, type Person } from '../../alerts/model/notes.ts';
 import { eventState } from '../../alerts/queries.ts';
 import { acknowledgementsOf } from '../../alerts/silences/book.ts';
 import { listsTag, unpackMatch } from '../../alerts/matchers/packed-match.ts';
-import { overMs, type Silence, type SilenceRecord } from '../../alerts/silences/records.ts';
+import { overMs, type Silence, type SilenceRecord } from '../../alerts/model/silence.ts';
 import { timeOfDay, weekDays, windowAt } from '../../alerts/model/schedule.ts';
 import type { OperationError } from '../../api/operation-error.ts';
 import type { SilenceView } from '../../api/silences.ts';

@@ -1,5 +1,5 @@
 /** The environment for a previewed task. Nothing is sent, every request succeeds, and the caller advances the clock. */
-import type { EventState } from '../../alerts/step/alerts-io.ts';
+import type { EventState } from '../../alerts/model/register.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { Inhibitors } from '../../alerts/publishing/inhibitors.ts';
 import type { Level, Publication } from '../../alerts/model/publication.ts';

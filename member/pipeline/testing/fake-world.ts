@@ -3,7 +3,7 @@
  * `post` handlers.
  */
 import { Inhibitors } from '../../alerts/publishing/inhibitors.ts';
-import type { EventState } from '../../alerts/step/alerts-io.ts';
+import type { EventState } from '../../alerts/model/register.ts';
 import { eventJson } from '../../handlers/event-json.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { Level, Publication } from '../../alerts/model/publication.ts';

@@ -1,7 +1,6 @@
 /** Decides whether an evaluation is an event, and renders and publishes it. */
 import { levelOfRank, levelRank } from '../../../alerts/model/level.ts';
-import type { Level, NodeKind, Publication } from '../../../alerts/model/publication.ts';
-import type { InhibitingAlert } from '../../../alerts/publishing/inhibitors.ts';
+import type { InhibitingAlert, Level, NodeKind, Publication } from '../../../alerts/model/publication.ts';
 import { nextPlace } from '../../../alerts/publishing/place.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
 import type { Group } from '../../engine/groups.ts';

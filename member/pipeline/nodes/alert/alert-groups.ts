@@ -1,7 +1,7 @@
 /** An alert node's groups: where each one's level comes from when the task starts, and what is remembered of it. */
 import { ownOf } from '../../../base/own-members.ts';
 import { levelOfRank } from '../../../alerts/model/level.ts';
-import type { EventOrigin } from '../../../alerts/wire/messages.ts';
+import type { EventOrigin } from '../../../alerts/model/register.ts';
 import type { Inhibitor } from '../../../alerts/publishing/inhibitors.ts';
 import { farNs, placeAfterSeconds } from '../../../alerts/publishing/place.ts';
 import { GroupStates } from '../../engine/group-states.ts';

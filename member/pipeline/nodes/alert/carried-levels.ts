@@ -2,7 +2,7 @@
  * Lets an alert node take over the alerts that were open on another server. A group starts on its carried level, so an
  * alert that goes on does not page again, and one that has ended gets its OK.
  */
-import type { EventState } from '../../../alerts/step/alerts-io.ts';
+import type { EventState } from '../../../alerts/model/register.ts';
 import { ofNoNode } from '../../../alerts/model/publication.ts';
 import type { MachineContext } from '../../engine/machine.ts';
 import type { NodeTopics } from './alert-groups.ts';

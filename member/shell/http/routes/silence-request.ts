@@ -1,7 +1,7 @@
 /** Checks the request for a new silence. A misspelled field is refused, because ignoring it would silence too much. */
 import type { Matched } from '../../../alerts/matchers/matching.ts';
 import { packMatch } from '../../../alerts/matchers/packed-match.ts';
-import type { Silence } from '../../../alerts/silences/records.ts';
+import type { Silence } from '../../../alerts/model/silence.ts';
 import { isZone, minutesOf, weekDays, windowAt, type Schedule, type Weekly } from '../../../alerts/model/schedule.ts';
 import type { SilenceRequest } from '../../../api/silences.ts';
 import { parseGoDuration } from '../../../base/duration.ts';

@@ -1,7 +1,7 @@
 /** What is firing, and the ways to keep it quiet (http-api.md#firing and #silences). */
 import type { Person } from '../../../alerts/model/notes.ts';
 import type { Matched } from '../../../alerts/matchers/matching.ts';
-import type { Silence } from '../../../alerts/silences/records.ts';
+import type { Silence } from '../../../alerts/model/silence.ts';
 import type { FiringAlert } from '../../../api/firing.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import { acknowledgementsPath, basePath, firingPath, silencesPath } from '../../../api/paths.ts';

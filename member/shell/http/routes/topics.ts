@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../../base/result.ts';
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import type { JsonValue } from '../../../base/store.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import type { EventState } from '../../../alerts/step/alerts-io.ts';
+import type { EventState } from '../../../alerts/model/register.ts';
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import type { Person } from '../../../alerts/model/notes.ts';
 import { levels, type Level } from '../../../alerts/model/publication.ts';

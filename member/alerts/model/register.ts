@@ -1,0 +1,76 @@
+/** What a topic stores about one alert. */
+import type { Millis } from '../../base/deadline.ts';
+import type { JsonValue } from '../../base/store.ts';
+import type { Level, Publication } from './publication.ts';
+import type { OwnSend, Sends } from './sends.ts';
+
+/** The state that a topic stores for one event ID. */
+export interface EventState {
+  readonly level: Level;
+  readonly timeNs: bigint;
+  readonly durationNs: bigint;
+  readonly message: string;
+  readonly details: string;
+}
+
+export interface PlacedState extends EventState {
+  /** See `Publication`. */
+  readonly placeNs: bigint;
+}
+
+/** The state of one event ID (rule D23). In a shared topic, it is that of the last complete event (see `seen.ts`). */
+export interface Register extends PlacedState {
+  readonly member: string;
+  readonly key: string;
+  readonly previousLevel: Level;
+  /** See `WireRegister`. */
+  readonly updatedWallMs: number;
+  /** When the event was completed, by the wall clock of the owner that did it. */
+  readonly completedMs: number;
+  /** See `sourceOf`. Null if no alert node and no owner has had a part in the event. */
+  readonly source: string | null;
+  /**
+   * When this member last sent this level. Null if another member sent it, or if it was sent before this member last
+   * started.
+   */
+  readonly confirmedMs: Millis | null;
+  readonly origin: EventOrigin | null;
+  /** The IDs of the handlers with `until-ok` that have got the alert since its last recovery (rule D43). */
+  followers: readonly string[];
+  sends: Sends;
+  ownSend: OwnSend | null;
+}
+
+/** The alert node and the group that an event came from. Only an open alert keeps its tags. */
+export type EventOrigin = Pick<Publication, 'task' | 'node' | 'name' | 'group' | 'tags' | 'isCleared' | 'roster'> & {
+  /** The topic that the node published to, if a handler has forwarded the event from there. */
+  readonly via: string | null;
+  /** Kept only for an open alert in a topic whose `group` handler has a `match`, which may read them. */
+  readonly fields?: { readonly [name: string]: JsonValue } | null;
+};
+
+export const noFollowers: readonly string[] = [];
+
+export function registerOf(given: PlacedState, facts: Omit<Register, keyof PlacedState>): Register {
+  const { level, timeNs, placeNs, durationNs, message, details } = given;
+  const { member, key, previousLevel, updatedWallMs, completedMs, source, confirmedMs, origin, sends, ownSend } = facts;
+  return {
+    level,
+    timeNs,
+    placeNs,
+    durationNs,
+    message,
+    details,
+    member,
+    key,
+    previousLevel,
+    updatedWallMs,
+    completedMs,
+    source,
+    confirmedMs,
+    origin,
+    followers: facts.followers,
+    sends,
+    ownSend,
+  };
+}

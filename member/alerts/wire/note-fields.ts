@@ -1,0 +1,57 @@
+/** The fields of the history's notes, in messages between members and in the store. */
+import { historyActs, historyOutcomes } from '../../base/history-words.ts';
+import { flag, integer, list, message, messageOneOf, nullable, text, words } from '../../base/shape.ts';
+import { record } from '../../base/shape.ts';
+import type { Act, Change, GroupAlert, HandlerResult, Hold, RepeatCount } from '../model/notes.ts';
+import { added, int64, level, match, number, reportedAlert } from './field-checks.ts';
+
+export const count = integer(0, 2 ** 32 - 1);
+export const outcome = words(...historyOutcomes);
+const hold = message<Hold>({
+  kind: [1, words('silence', 'acknowledgement', 'inhibitor')],
+  id: [2, text],
+  by: [3, text],
+  reason: [4, text],
+});
+export const result = message<HandlerResult>({
+  handler: [1, text],
+  kind: [2, text],
+  outcome: [3, outcome],
+  ms: [4, number],
+  member: [5, text],
+  error: [6, added(nullable(text))],
+  reason: [7, added(nullable(text))],
+  hold: [8, added(nullable(hold))],
+  group: [9, added(nullable(message<GroupAlert>({ topic: [1, text], id: [2, text] })))],
+});
+const repeatCount = message<RepeatCount>({ member: [1, text], passed: [2, count], held: [3, count] });
+export const change = message<Omit<Change, 'kind'>>({
+  ms: [2, number],
+  member: [3, text],
+  topic: [4, text],
+  event: [5, text],
+  task: [6, text],
+  tags: [7, record(text)],
+  level: [8, level],
+  previous: [9, level],
+  placeNs: [10, int64],
+  timeNs: [11, int64],
+  message: [12, text],
+  isHeld: [13, flag],
+  handlerCount: [14, count],
+  results: [15, list(result)],
+  counts: [16, added(list(repeatCount))],
+  lastedMs: [30, added(nullable(number))],
+  reported: [40, added(list(reportedAlert))],
+});
+const act = message<Omit<Act, 'kind'>>({
+  ms: [2, number],
+  member: [3, text],
+  match: [17, match],
+  login: [18, text],
+  author: [19, text],
+  subject: [20, text],
+  reason: [21, text],
+  untilMs: [41, added(nullable(number))],
+});
+export const note = messageOneOf({ change, ...Object.fromEntries(historyActs.map((kind) => [kind, act])) });
