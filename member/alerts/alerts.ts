@@ -43,9 +43,10 @@ import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keep
 import { recordDelivery } from './history/recording.ts';
 import { ofTask, type Origin } from './model/copy.ts';
 import { eventFacts, eventKey, eventRef } from './model/event-key.ts';
-import { isNodeKind, type Publication } from './model/publication.ts';
+import type { Publication } from './model/publication.ts';
 import type { EventState } from './model/register.ts';
 import { fitForCluster } from './model/size.ts';
+import { allKnowPlaces, withoutPlace, wouldBeSentByMistake } from './older-members.ts';
 import { answerAsk, pruneDisclaimed } from './ownership/answering.ts';
 import { askAgain, askAnswered, askFailed, doubtAll } from './ownership/asking.ts';
 import { advanceCatchUp, beginCatchUp, hearBacklog } from './ownership/catching-up.ts';
@@ -359,25 +360,16 @@ function publish(context: StepContext, given: Publication, origin: Origin | null
   if (publication === null) return;
   const isShared =
     state.view.isInitialized && state.topics.get(publication.topic)?.isInline !== true && publication.replay === null;
-  if (isShared && publication.isStateOnly && state.view.hasOldMembers)
-    return holdInhibited(context, publication, undefined);
+  if (isShared && wouldBeSentByMistake(state.view, publication)) return holdInhibited(context, publication, undefined);
   if (!isShared) {
     handleHere(context, publication, origin ?? ofTask);
     return;
   }
-  const placed = state.view.hasPlaces ? publication : withoutPlace(state, publication);
+  const placed = allKnowPlaces(state.view)
+    ? publication
+    : withoutPlace(publication, publication.level === 'OK' ? toldOf(state, publication) : undefined);
   const copy = publishShared(state, out, fitForCluster(placed), origin?.trail ?? null);
   if (copy !== null) receiveCopy(context, copy, state.options.self, state.wallMs);
-}
-
-/** While some member knows no places, owners order events by their time, and drop only those of `stateChangesOnly`. */
-function withoutPlace(state: AlertsState, publication: Publication): Publication {
-  const { level, kind, timeNs } = publication;
-  if (!isNodeKind(kind)) return { ...publication, placeNs: timeNs };
-  const told = level === 'OK' ? toldOf(state, publication) : undefined;
-  // Another member has ended the alert before, for example while this one was down.
-  const stateChangesOnly = publication.stateChangesOnly || (told?.level === 'OK' && told.timeNs < timeNs);
-  return { ...publication, placeNs: timeNs, kind: 'unplaced', afterNs: 0n, stateChangesOnly };
 }
 
 /**

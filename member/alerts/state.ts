@@ -8,6 +8,7 @@ import type { EventCopy, Held, Unsent } from './model/copy.ts';
 import type { Note } from './model/notes.ts';
 import type { Level } from './model/publication.ts';
 import type { Register } from './model/register.ts';
+import { allCurrent } from './older-members.ts';
 import type { Headway } from './ownership/headway.ts';
 import { noSilences, type SilencesState } from './silences/records.ts';
 import type { AlertsOptions, MembersView } from './step/alerts-io.ts';
@@ -353,8 +354,7 @@ export type TimerTask =
 const aloneView: MembersView = {
   isInitialized: false,
   members: [],
-  hasOldMembers: false,
-  hasPlaces: true,
+  ...allCurrent,
   ownersVersion: 0,
   redundancy: 0,
   delayPerMemberMs: 10_000,

@@ -1,8 +1,9 @@
 /** Finds the `group` handlers, and follows events from one topic to the next. */
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import type { GroupEffect, HandlerEffect, HandlerSpec } from '../model/event.ts';
-import type { AlertsState } from '../state.ts';
 import { areAllStale, type Roster } from '../model/roster.ts';
+import { allKnowPlaces } from '../older-members.ts';
+import type { AlertsState } from '../state.ts';
 
 export interface GroupHandler {
   readonly queue: HandlerQueue;
@@ -57,7 +58,7 @@ export function groupRefusal(state: AlertsState, spec: HandlerSpec, replaced: st
   const prepared = state.options.prepareHandler(spec);
   if (!prepared.ok) return null;
   const { effect } = prepared.value;
-  if (effect.kind === 'group' && !state.view.hasPlaces)
+  if (effect.kind === 'group' && !allKnowPlaces(state.view))
     return 'a member runs an earlier version, which has no handlers of kind "group": upgrade all members first';
   if (effect.kind === 'group' && effect.flaw !== null) return effect.flaw;
   const cycle = findCycle(state, spec, effect, replaced);
@@ -71,6 +72,8 @@ export function groupWarnings(state: AlertsState): readonly string[] {
     const cycle = findCycle(state, spec, effect);
     if (cycle !== null)
       return [`${name} is part of a cycle (${cycle.join(' -> ')}), so it leaves out other groups: remove the cycle`];
-    return state.view.hasPlaces ? [] : [`${name} may repeat or miss changes, because a member runs an earlier version`];
+    return allKnowPlaces(state.view)
+      ? []
+      : [`${name} may repeat or miss changes, because a member runs an earlier version`];
   });
 }

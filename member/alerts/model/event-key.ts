@@ -62,11 +62,6 @@ export function sourceOf(source: Source): string {
   return source.task === '' ? groupOf(source) : `${groupOf(source)}|${source.node}@${source.task}`;
 }
 
-/** What `groupOf` returns for the events of this source. */
-export function groupOfSource(source: string): string {
-  return source.replace(/\|\d+@[^|=]*$/, '');
-}
-
 export function eventRef(
   key: string,
   event: { topic: string; event: string; level: string; timeNs: bigint },

@@ -8,8 +8,9 @@ import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
 import type { StepContext } from '../context.ts';
 import { untilSummaryMs } from '../delivery/aggregating.ts';
-import { groupOfSource, joinKey } from '../model/event-key.ts';
+import { joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
+import { claimOnWholeEvent, groupOfSource } from '../older-members.ts';
 import { callTimeoutMs, canAnswer, isDead, isKnownDead, possibleHolders } from '../peers/peers.ts';
 import { shareCopy } from '../publishing/outbox.ts';
 import type { AlertsState, AskReason, AskRound, Pending } from '../state.ts';
@@ -198,11 +199,10 @@ function hearClaims(
   const beats = (claim: number, own: number): boolean => claim < own || (claim === own && from < state.options.self);
   mergeProgress(state, pending, asked.handlers);
   if (asked.state === 'handling' || beats(asked.rank, claimOf(pending))) round.isOutranked = true;
-  // An earlier version answers for the whole event, not for each handler.
-  const whole = { state: asked.state === 'handling' ? 'trying' : 'waiting', claim: asked.rank };
   for (const delivery of pending.deliveries) {
     const { id } = delivery.line.queue.spec;
-    const theirs = asked.handlers.length === 0 ? whole : asked.handlers.find(({ handler }) => handler === id);
+    const theirs =
+      asked.handlers.length === 0 ? claimOnWholeEvent(asked) : asked.handlers.find(({ handler }) => handler === id);
     if (theirs === undefined || delivery.status === 'finished') continue;
     const isBetter = beats(theirs.claim, delivery.claim);
     if (theirs.state === 'trying' || isBetter) round.taken.add(delivery);

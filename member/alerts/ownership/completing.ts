@@ -10,12 +10,13 @@ import { eventRef } from '../model/event-key.ts';
 import { movesHeadUnchanged } from '../model/publication.ts';
 import { registerOf, type Register } from '../model/register.ts';
 import { joinSends, noSends, type OwnSend } from '../model/sends.ts';
+import { sourceForPeers } from '../older-members.ts';
 import { countEvent } from '../peers/batching.ts';
 import { tell } from '../peers/peers.ts';
 import { currentOwners, forgetPublished } from '../publishing/outbox.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { withdrawAnnounced } from '../topics/seen.ts';
-import { deletedWallMs, ensureTopic, originOf, sourceForPeers } from '../topics/topics.ts';
+import { deletedWallMs, ensureTopic, originOf } from '../topics/topics.ts';
 import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { rememberCompletion } from './completed-events.ts';
@@ -62,7 +63,7 @@ export function complete(context: StepContext, pending: Pending): void {
     cause,
     atWallMs: state.wallMs,
     owners: [...pending.union].sort(),
-    group: sourceForPeers(state, pending),
+    group: sourceForPeers(state.view, pending.source),
   });
   for (const peer of state.peers.values()) tell(state, peer, key, pending.union.has(peer.id));
   if (outcome === 'handled')

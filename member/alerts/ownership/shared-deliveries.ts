@@ -10,6 +10,7 @@ import { unqueue } from '../delivery/finishing.ts';
 import { judgeMatch } from '../delivery/matching.ts';
 import { levelBeforeChange } from '../history/recording.ts';
 import { joinSends, noSends, type Sends } from '../model/sends.ts';
+import { isUnplacedChange } from '../older-members.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { complete, finishStraggler, noteSend } from './completing.ts';
 import { isOwedChange } from './followers.ts';
@@ -107,9 +108,8 @@ export const sharedStore: DeliveryStore = {
 function isLateInLine(state: AlertsState, delivery: Delivery): boolean {
   const { publication } = delivery;
   // The newer event may be complete by now, and is then no longer in the lane.
-  const { kind, stateChangesOnly } = publication;
-  if (kind === 'repeat' || kind === 'change' || kind === 'correction' || (kind === 'unplaced' && stateChangesOnly))
-    return true;
+  const { kind } = publication;
+  if (kind === 'repeat' || kind === 'change' || kind === 'correction' || isUnplacedChange(publication)) return true;
   const newest = overtakerOf(state, delivery);
   return newest !== undefined && isLateAfter(state, publication, newest.publication);
 }

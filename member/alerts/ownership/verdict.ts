@@ -8,6 +8,7 @@ import type { MemberId } from '../../base/ids.ts';
 import { levelRank } from '../model/level.ts';
 import { isNodeKind, type Level, type Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
+import { allKnowPlaces, isUnplacedChange, repeatsUnplaced } from '../older-members.ts';
 import { canAnswer } from '../peers/peers.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
@@ -74,12 +75,12 @@ export function isLateAfter({ view }: AlertsState, event: Publication, head: Pla
     case 'cleared':
     case 'carried':
     case 'resent':
-      return view.hasPlaces && isPointLate(event, head);
+      return allKnowPlaces(view) && isPointLate(event, head);
     // It speaks of other events than the later summary does, so it is only left out if it would be a false recovery.
     case 'summary':
-      return view.hasPlaces && event.placeNs < head.placeNs && event.level === 'OK' && head.level !== 'OK';
+      return allKnowPlaces(view) && event.placeNs < head.placeNs && event.level === 'OK' && head.level !== 'OK';
     case 'unplaced':
-      return event.stateChangesOnly && event.placeNs < head.placeNs;
+      return isUnplacedChange(event) && event.placeNs < head.placeNs;
     case 'correction':
       return event.placeNs < head.placeNs;
     case 'repeat':
@@ -95,12 +96,11 @@ function isPointLate(point: Placed, head: Placed): boolean {
 }
 
 function reasonForOtherKind(state: AlertsState, pending: Pending, complete: Register | undefined): DropReason | null {
-  const { kind, stateChangesOnly, stateChangesIntervalNs: intervalNs, level, placeNs } = pending.publication;
-  if (complete !== undefined && isLateAfter(state, pending.publication, complete)) return 'late';
-  const head = kind === 'unplaced' && stateChangesOnly ? headBefore(state, pending, complete) : undefined;
+  const { publication } = pending;
+  if (complete !== undefined && isLateAfter(state, publication, complete)) return 'late';
+  const head = isUnplacedChange(publication) ? headBefore(state, pending, complete) : undefined;
   if (head === undefined) return null;
-  const isSame = level === head.level && (intervalNs === 0n || placeNs - head.placeNs < intervalNs);
-  return isSame && !mayHaveChanged(state, pending, head) ? 'no-change' : null;
+  return repeatsUnplaced(publication, head) && !mayHaveChanged(state, pending, head) ? 'no-change' : null;
 }
 
 function headBefore(state: AlertsState, pending: Pending, complete: Register | undefined): Head | undefined {

@@ -11,6 +11,7 @@ import { noteBytes, type Note } from '../model/notes.ts';
 import { noFollowers, registerOf, type Register } from '../model/register.ts';
 import { noSends } from '../model/sends.ts';
 import { publicationBytes } from '../model/size.ts';
+import { sourceForPeers } from '../older-members.ts';
 import { beginCatchUp, isCatchingUp } from '../ownership/catching-up.ts';
 import { isSteady } from '../ownership/headway.ts';
 import { toHandlerProgress } from '../ownership/pending.ts';
@@ -21,7 +22,7 @@ import type { AlertsState, Call, OutboxEntry, Peer, Pending } from '../state.ts'
 import { ageMs } from '../step/age.ts';
 import type { AlertsOutput } from '../step/alerts-io.ts';
 import type { Outgoing } from '../step/outgoing.ts';
-import { findHead, originOf, sourceForPeers } from '../topics/topics.ts';
+import { findHead, originOf } from '../topics/topics.ts';
 import { toWireCopy, toWireHeld } from '../wire/events.ts';
 import type { Completion, CompletionsRequest, EventProgress, PeerRequest, PublicationCopy } from '../wire/messages.ts';
 import { toWireRegister } from '../wire/registers.ts';
@@ -310,7 +311,11 @@ function sendAsk(state: AlertsState, out: Outgoing, peer: Peer): void {
     const pending = state.pending.get(key);
     if (pending === undefined) return [];
     return [
-      { topic: pending.publication.topic, event: pending.publication.event, group: sourceForPeers(state, pending) },
+      {
+        topic: pending.publication.topic,
+        event: pending.publication.event,
+        group: sourceForPeers(state.view, pending.source),
+      },
     ];
   });
   peer.askCalls++;

@@ -5,6 +5,7 @@ import { heldRowKey, type Held, type Unsent } from '../model/copy.ts';
 import { levelRank } from '../model/level.ts';
 import { textHash } from '../model/murmur3.ts';
 import type { Publication } from '../model/publication.ts';
+import { allKnowPlaces } from '../older-members.ts';
 import { queueHeld } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
 import { deletedWallMs, headsOf } from '../topics/topics.ts';
@@ -14,7 +15,7 @@ import { endsHeld, findHeld, heldIn, placeHeld, storeHeld } from './held.ts';
 /** A group's own event is not shared, because its next review makes it again. */
 export function isShared({ view, topics }: AlertsState, { publication: { topic, roster }, origin }: Unsent): boolean {
   const isInline = topic.startsWith('main:') || topics.get(topic)?.isInline === true;
-  return view.isInitialized && view.hasPlaces && !isInline && !(roster && origin === null);
+  return view.isInitialized && allKnowPlaces(view) && !isInline && !(roster && origin === null);
 }
 
 /** Whether another member has held back a later event than this one. This member is lagging then. */

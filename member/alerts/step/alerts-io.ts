@@ -16,6 +16,7 @@ import type { NewAct, Note, Position } from '../model/notes.ts';
 import type { InhibitingAlert, Publication } from '../model/publication.ts';
 import type { EventOrigin, EventState } from '../model/register.ts';
 import type { SilenceRecord } from '../model/silence.ts';
+import type { Versions } from '../older-members.ts';
 import type { PeerAnswer, PeerRequest } from '../wire/messages.ts';
 
 export interface AlertsOptions {
@@ -73,14 +74,10 @@ export type AlertsTable =
   | 'history-tail'
   | 'history-open';
 
-export interface MembersView {
+export interface MembersView extends Versions {
   readonly isInitialized: boolean;
   /** Every member that has not been removed, including dead ones and this one. */
   readonly members: readonly MemberSeen[];
-  /** True while some member is too old to know state-only events. As an owner, it would deliver them. */
-  readonly hasOldMembers: boolean;
-  /** True once every member orders events by their place, and knows that recovered alerts expire. */
-  readonly hasPlaces: boolean;
   /**
    * Increases with each change to the set of owners. The value is the same on all members that agree about the owners
    * (rule D20).

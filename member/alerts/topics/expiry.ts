@@ -8,6 +8,7 @@ import { ownOf } from '../../base/own-members.ts';
 import type { StepContext } from '../context.ts';
 import { alertKey, joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
+import { allKnowPlaces } from '../older-members.ts';
 import { dropAllHeld, heldIn } from '../silences/held.ts';
 import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
@@ -39,7 +40,7 @@ export function expireRecovered({ state, out }: StepContext): void {
 
 /** In a cluster, all members must know of expiry, and this one must not have missed anything. */
 function isExpiring({ options, view, syncedWallMs }: AlertsState): boolean {
-  return options.keepRecoveredMs > 0 && (!view.isInitialized || (view.hasPlaces && syncedWallMs !== null));
+  return options.keepRecoveredMs > 0 && (!view.isInitialized || (allKnowPlaces(view) && syncedWallMs !== null));
 }
 
 function isExpired(state: AlertsState, { level, completedMs }: Outline): boolean {
@@ -54,7 +55,7 @@ function isQueued({ handlers }: AlertsState, topic: string, event: string): bool
 export function hasOutlivedRecoveries(state: AlertsState, receivedWallMs: number): boolean {
   const { keepRecoveredMs, handlerRetryForMs } = state.options;
   const isOld = keepRecoveredMs > 0 && ageMs(state, receivedWallMs) > Math.max(keepRecoveredMs, 2 * handlerRetryForMs);
-  return isOld && state.peers.size > 0 && state.view.hasPlaces;
+  return isOld && state.peers.size > 0 && allKnowPlaces(state.view);
 }
 
 type Facts = Pick<SyncAnswer, 'expiredMs' | 'syncedMs'>;

@@ -1,12 +1,13 @@
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import type { Trail } from '../model/copy.ts';
-import { groupOfSource, joinKey, sourceOf } from '../model/event-key.ts';
+import { joinKey, sourceOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
 import { textHash } from '../model/murmur3.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import { noFollowers, registerOf, type EventOrigin, type PlacedState, type Register } from '../model/register.ts';
 import { noSends } from '../model/sends.ts';
-import type { AlertsState, Pending, Topic } from '../state.ts';
+import { allKnowPlaces, areOneSource, headsOfGroup } from '../older-members.ts';
+import type { AlertsState, Topic } from '../state.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { mapValues, toWireValue } from '../wire/events.ts';
 import { toStoredRegister } from '../wire/registers.ts';
@@ -69,11 +70,6 @@ export function compareOrder(a: Ordered, b: Ordered): number {
   return areOneSource(a.source, b.source) ? byPlace || byArrival : byArrival || byPlace;
 }
 
-/** The states from members of 0.1.0 name no task. */
-function areOneSource(a: string | null, b: string | null): boolean {
-  return a === b || (a !== null && b !== null && (groupOfSource(a) === b || a === groupOfSource(b)));
-}
-
 /** Positive if `a` wins. All members decide alike, so they end on the same state (rule D23). */
 export function compareRegisters(a: Register, b: Register): number {
   const byName = (x: string, y: string): number => (x === y ? 0 : x > y ? 1 : -1);
@@ -101,24 +97,13 @@ function storedHead(topic: Topic, event: string, source: string): Register | und
   return newest === undefined || newest.source === source ? newest : topic.otherSources.get(event)?.get(source);
 }
 
-/**
- * The last complete event of a source that was not dropped. A member that knows no places asks by group instead of by
- * source, and the oldest versions also store their states that way.
- */
+/** The last complete event of a source that was not dropped. */
 export function findHead(state: AlertsState, id: string, event: string, source: string | null): Register | undefined {
   const topic = state.topics.get(id);
   if (topic === undefined || source === null || !topic.events.has(event)) return undefined;
   const exact = storedHead(topic, event, source);
-  if (exact !== undefined && (state.view.hasPlaces || !topic.otherSources.has(event))) return exact;
-  const group = groupOfSource(source);
-  if (group !== source) return newerOf(exact, storedHead(topic, event, group));
-  const ofGroup = headsOf(topic, event).filter((head) => areOneSource(head.source, group));
-  return ofGroup.reduce(newerOf, undefined);
-}
-
-/** How an event's source is named in calls, so that every member can look it up. */
-export function sourceForPeers({ view }: AlertsState, { source }: Pending): string {
-  return view.hasPlaces ? source : groupOfSource(source);
+  if (exact !== undefined && (allKnowPlaces(state.view) || !topic.otherSources.has(event))) return exact;
+  return headsOfGroup(headsOf(topic, event), source).reduce(newerOf, undefined);
 }
 
 /** Stores an event's state if it is newer than the head of its source. Returns true if it was stored. */

@@ -183,7 +183,7 @@ export const fleetBugs: readonly PlantedBug[] = [
   {
     name: 'a held event stays on the member that has held it',
     file: 'alerts/silences/sharing.ts',
-    right: 'view.isInitialized && view.hasPlaces && !isInline',
+    right: 'view.isInitialized && allKnowPlaces(view) && !isInline',
     wrong: 'origin === null && view.isInitialized && !isInline',
     seed: 20,
   },
