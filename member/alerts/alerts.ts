@@ -27,13 +27,14 @@
  * wakeAt(alerts.nextDeadline());
  * ```
  */
-import { assert, unreachable } from '../base/assert.ts';
+import { unreachable } from '../base/assert.ts';
 import type { Core, Now } from '../base/core.ts';
 import { never } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { ReadRow, StoreRows } from '../base/store.ts';
 import type { StepContext } from './context.ts';
 import { endInterval } from './delivery/aggregating.ts';
+import type { QueueTimer } from './delivery/delivery.ts';
 import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts';
 import { dispatch, localFollowers, localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
 import { sendAgain } from './delivery/sending-again.ts';
@@ -76,8 +77,8 @@ import {
 import { checkHeld, disownHeld, holdInhibited, passGate, releaseHeld, toldOf } from './silences/gate.ts';
 import { dropAllHeld, heldIn } from './silences/held.ts';
 import { receiveHeld } from './silences/sharing.ts';
-import { emptyState, type AlertsState, type Peer, type TimerTask } from './state.ts';
-import { noteLeap, pruneLeaps } from './step/age.ts';
+import { emptyState, type AlertsState, type Peer } from './state.ts';
+import { pruneLeaps, setClocks } from './step/age.ts';
 import type {
   AlertsEvent,
   AlertsOptions,
@@ -87,6 +88,7 @@ import type {
   RestoredTables,
 } from './step/alerts-io.ts';
 import { Outgoing } from './step/outgoing.ts';
+import type { TimerTask } from './step/state.ts';
 import { clearEvent } from './topics/clearing.ts';
 import { boundStates } from './topics/eviction.ts';
 import { expireRecovered } from './topics/expiry.ts';
@@ -184,14 +186,9 @@ const storeOf: StepContext['storeOf'] = ({ pending }) => (pending === null ? loc
  * clock jumped ahead of the monotonic one, as it does when the computer sleeps.
  */
 function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): boolean {
-  assert(nowMs >= state.nowMs, 'the monotonic clock never goes back');
   const isFirst = state.wallMs === 0;
-  const slept = wallMs - state.wallMs - (nowMs - state.nowMs);
-  state.nowMs = nowMs;
-  state.wallMs = wallMs;
-  if (isFirst) state.startedMs = nowMs;
+  const slept = setClocks(state, out, { nowMs, wallMs });
   if (isFirst) state.timers.set('prune', nowMs + pruneIntervalMs, { kind: 'prune' });
-  else noteLeap(state, out, slept);
   // The recoveries that have followed such old events may have expired.
   if (isFirst && state.options.keepRecoveredMs > 0) pruneOutbox(state, out, state.options.keepRecoveredMs);
   if (isFirst && state.held.size > 0) armCheck(state, firstCheckMs);
@@ -301,7 +298,7 @@ function runDueTimers(context: StepContext): void {
   for (let task = timers.take(nowMs); task !== undefined; task = timers.take(nowMs)) runTimer(context, task);
 }
 
-function runTimer(context: StepContext, task: TimerTask): void {
+function runTimer(context: StepContext, task: TimerTask | QueueTimer): void {
   const { state } = context;
   switch (task.kind) {
     case 'pending':

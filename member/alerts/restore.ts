@@ -12,6 +12,7 @@ import { holdEntry } from './publishing/outbox.ts';
 import { placeRecord } from './silences/book.ts';
 import { placeHeld } from './silences/held.ts';
 import type { AlertsState, OutboxEntry } from './state.ts';
+import { restoreLeaps } from './step/age.ts';
 import type { AlertsTable, RestoredTables } from './step/alerts-io.ts';
 import { boundStates } from './topics/eviction.ts';
 import { registerBytes, Registers } from './topics/registers.ts';
@@ -35,7 +36,7 @@ import type { PublicationCopy } from './wire/messages.ts';
 import { fromWireRegister } from './wire/registers.ts';
 
 export function restoreTables(state: AlertsState, tables: RestoredTables): void {
-  state.leaps = [...rows(tables, 'alert-leaps', areStoredLeaps)].flat();
+  restoreLeaps(state, [...rows(tables, 'alert-leaps', areStoredLeaps)].flat());
   for (const table of ['alert-registers', 'alert-inline'] as const)
     for (const [key, row] of tables[table] ?? [])
       if (isStoredRegister(row)) restoreRegister(state, key, row, table === 'alert-inline');

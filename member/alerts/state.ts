@@ -1,24 +1,23 @@
-import { never, type Millis } from '../base/deadline.ts';
+import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
 import type { JsonValue, ReadRow } from '../base/store.ts';
-import type { Delivery, HandlerQueue, Line } from './delivery/delivery.ts';
+import type { Delivery, HandlerQueue, Line, QueueTimer } from './delivery/delivery.ts';
 import { emptyStatusLog, type History } from './history/history.ts';
 import type { EventCopy, Held, Unsent } from './model/copy.ts';
 import type { Note } from './model/notes.ts';
 import type { Level } from './model/publication.ts';
 import type { Register } from './model/register.ts';
-import { allCurrent } from './older-members.ts';
 import type { Headway } from './ownership/headway.ts';
 import { noSilences, type SilencesState } from './silences/records.ts';
-import type { AlertsOptions, MembersView } from './step/alerts-io.ts';
+import type { AlertsOptions } from './step/alerts-io.ts';
+import { beforeFirstStep, type StepState, type TimerTask } from './step/state.ts';
 import { Timers } from './step/timers.ts';
 import { Shelf, type Registers } from './topics/registers.ts';
 import type {
   Completion,
   Expiry,
   HandlerProgress,
-  Leap,
   SyncPosition,
   SyncRequest,
   WireHeld,
@@ -34,18 +33,9 @@ import type {
  * 3. `announced`: the same, but only others own the topic.
  * 4. `topics`, or `closedInline` while an inline topic's task is stopped: it is complete.
  */
-export interface AlertsState {
-  readonly options: Required<AlertsOptions>;
-  view: MembersView;
-  nowMs: Millis;
-  wallMs: number;
-  /** Periods that the wall clock skipped because it was set forward while this member was running. */
-  leaps: readonly Leap[];
-  /** The timers of pending events are named by the event's key, and those of handlers by their queue. */
-  readonly timers: Timers<TimerTask, string | HandlerQueue>;
+export interface AlertsState extends StepState {
+  readonly timers: Timers<TimerTask | QueueTimer, string | HandlerQueue>;
 
-  /** The owners of each topic, cached until the members change. */
-  readonly owners: Map<string, readonly MemberId[]>;
   readonly topics: Map<string, Topic>;
   /**
    * Event states from the inline topics (a task's own topics) of tasks that are not running. They are restored when the
@@ -127,9 +117,6 @@ export interface AlertsState {
   /** A moving average of the shared events that this member publishes or completes (see `batching.ts`). */
   eventRate: { readonly perSecond: number; readonly atMs: Millis };
 
-  /** True if this member is about to stop. Other owners then handle the events that it has not begun to handle. */
-  isStopping: boolean;
-  stopSendingAtMs: Millis;
   /**
    * When this member finished its first sync with all other live members after startup. Events published before then
    * may already have been handled by those members (rule D19).
@@ -140,8 +127,6 @@ export interface AlertsState {
    * a buffer, so this member asks the other owners before handling it.
    */
   doubtUntilMs: Millis;
-  /** The time of this core's first step. */
-  startedMs: Millis;
   /** When this member last noticed that it had stalled. */
   stalledMs: Millis;
   /**
@@ -340,50 +325,12 @@ export type Call = { readonly to: MemberId } & (
   | { readonly kind: 'sync'; readonly sentMs: Millis }
 );
 
-export type TimerTask =
-  | { readonly kind: 'pending'; readonly key: string }
-  | { readonly kind: 'aggregate'; readonly queue: HandlerQueue }
-  | { readonly kind: 'queue'; readonly queue: HandlerQueue }
-  | { readonly kind: 'ask-again'; readonly key: string; readonly peer: MemberId }
-  | { readonly kind: 'sync'; readonly peer: MemberId | null }
-  | { readonly kind: 'silenced' }
-  | { readonly kind: 'acknowledged' }
-  | { readonly kind: 'history' }
-  | { readonly kind: 'prune' };
-
-const aloneView: MembersView = {
-  isInitialized: false,
-  members: [],
-  ...allCurrent,
-  ownersVersion: 0,
-  redundancy: 0,
-  delayPerMemberMs: 10_000,
-  fullSyncIntervalMs: 300_000,
-};
-
-const defaultOptions = {
-  keepRecoveredMs: 7 * 86_400_000,
-  retentionMs: 3_600_000,
-  outboxLimit: 100_000,
-  outboxBytesLimit: 256e6,
-  queueLimit: 5000,
-  queueBytesLimit: 256e6,
-  statesBytesLimit: 256e6,
-  wholeRecoveries: 2_000,
-  historyBytes: 500e6,
-  storePageBytes: 4096,
-};
-
 export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState {
-  const options = { ...defaultOptions, ...given };
+  const step = beforeFirstStep(given);
+  const { options } = step;
   return {
-    options,
-    view: aloneView,
-    nowMs: 0,
-    wallMs: 0,
-    leaps: [],
+    ...step,
     timers: new Timers(),
-    owners: new Map(),
     topics: new Map(),
     closedInline: new Map(),
     shelf: new Shelf(readRow, options.wholeRecoveries),
@@ -425,11 +372,8 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     calls: new Map(),
     nextToken: 1,
     eventRate: { perSecond: 0, atMs: 0 },
-    isStopping: false,
-    stopSendingAtMs: never,
     syncedWallMs: null,
     doubtUntilMs: Number.NEGATIVE_INFINITY,
-    startedMs: 0,
     stalledMs: Number.NEGATIVE_INFINITY,
     expectedByMs: Number.POSITIVE_INFINITY,
     lateness: { ms: 0, atMs: 0 },

@@ -184,3 +184,6 @@ export function addDelivery(
 export function handlerName({ topic, id }: Pick<HandlerSpec, 'topic' | 'id'>): string {
   return JSON.stringify([topic, id]);
 }
+
+/** The timers of handlers are named by their queue. */
+export type QueueTimer = { readonly kind: 'aggregate' | 'queue'; readonly queue: HandlerQueue };

@@ -2,8 +2,8 @@
 import type { Millis } from '../../base/deadline.ts';
 import { catchUpPatienceMs } from '../ownership/catching-up.ts';
 import { isDead, isReachable, possibleHolders } from '../peers/peers.ts';
-import { currentOwners } from '../publishing/outbox.ts';
 import type { AlertsState } from '../state.ts';
+import { currentOwners } from '../step/owners.ts';
 
 export function isOwner(state: AlertsState, topic: string): boolean {
   return !state.view.isInitialized || currentOwners(state, topic).includes(state.options.self);

@@ -5,16 +5,13 @@
  * D18).
  */
 import { canAnswer } from '../peers/peers.ts';
-import { reasonToDrop } from './verdict.ts';
 import type { AlertsState, Peer, Pending } from '../state.ts';
+import { noteStopping } from '../step/state.ts';
 import { release } from './turns.ts';
-
-/** Attempts that start later would often be cut off by the end of the process, and then be made again. */
-const keepSendingMs = 1_500;
+import { reasonToDrop } from './verdict.ts';
 
 export function beginStopping(state: AlertsState): void {
-  state.isStopping = true;
-  state.stopSendingAtMs = state.nowMs + keepSendingMs;
+  noteStopping(state);
   for (const pending of state.pending.values()) {
     // The next owner would send an unchanged level again, because it can't ask this member any more (rule D16).
     const isLeft = leavesToOthers(state, pending) && reasonToDrop(state, pending) === null;

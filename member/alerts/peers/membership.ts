@@ -6,10 +6,12 @@ import { heldRowKey } from '../model/copy.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';
 import { beginCatchUp } from '../ownership/catching-up.ts';
 import { removePending } from '../ownership/pending.ts';
-import { currentOwners, reassignOutbox, sequenceRowKey, shareCopy } from '../publishing/outbox.ts';
+import { reassignOutbox, sequenceRowKey, shareCopy } from '../publishing/outbox.ts';
 import { dropHeld, heldIn } from '../silences/held.ts';
 import type { AlertsState } from '../state.ts';
 import type { AlertsTable, MembersView } from '../step/alerts-io.ts';
+import { currentOwners } from '../step/owners.ts';
+import { setView } from '../step/state.ts';
 import { saveExpiry } from '../topics/expiry.ts';
 import { pruneAnnounced } from '../topics/seen.ts';
 import { startSync } from '../topics/sync.ts';
@@ -26,8 +28,7 @@ import { isGone, newPeer, queueNote, resume } from './peers.ts';
 export function followMembers(context: StepContext, view: MembersView): void {
   const { state } = context;
   const before = state.view;
-  state.view = view;
-  state.owners.clear();
+  setView(state, view);
   if (!view.isInitialized) {
     if (before.isInitialized) setAside(context);
     return;

@@ -14,18 +14,9 @@ import { queuePublication } from '../peers/peers.ts';
 import type { AlertsState, OutboxEntry, Pending } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { Outgoing } from '../step/outgoing.ts';
-import { ownersIn } from '../step/owners.ts';
+import { currentOwners } from '../step/owners.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { toWireCopy } from '../wire/events.ts';
-
-/** The topic's current owners, in rank order. */
-export function currentOwners(state: AlertsState, topic: string): readonly MemberId[] {
-  const known = state.owners.get(topic);
-  if (known !== undefined) return known;
-  const owners = ownersIn(state.view, topic).map(({ id }) => id);
-  state.owners.set(topic, owners);
-  return owners;
-}
 
 /**
  * Whether this owner is still below its size limit for pending events. If not, publishers keep new events in their

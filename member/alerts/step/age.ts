@@ -3,24 +3,43 @@
  * time is subtracted. In effect, running time is measured by the monotonic clock, and only downtime by the wall clock
  * (rule D17).
  */
+import { assert } from '../../base/assert.ts';
+import type { Now } from '../../base/core.ts';
 import type { Millis } from '../../base/deadline.ts';
+import type { Leap } from '../wire/messages.ts';
 import type { Outgoing } from './outgoing.ts';
-import type { AlertsState } from '../state.ts';
+import type { StepState } from './state.ts';
 
 /** Clock jumps shorter than this are ignored, because they are negligible compared with the one-hour retention time. */
 const smallestLeapMs = 1_000;
 
-export function ageMs({ wallMs, leaps }: AlertsState, sinceWallMs: number): Millis {
+export function ageMs({ wallMs, leaps }: StepState, sinceWallMs: number): Millis {
   let age = wallMs - sinceWallMs;
   for (const { fromWallMs, toWallMs } of leaps) age -= Math.max(0, toWallMs - Math.max(fromWallMs, sinceWallMs));
   return Math.max(0, age);
+}
+
+/** Returns how far the wall clock has jumped ahead of the monotonic one since the last step. */
+export function setClocks(state: StepState, out: Outgoing, { nowMs, wallMs }: Now): Millis {
+  assert(nowMs >= state.nowMs, 'the monotonic clock never goes back');
+  const isFirst = state.wallMs === 0;
+  const jumpMs = wallMs - state.wallMs - (nowMs - state.nowMs);
+  state.nowMs = nowMs;
+  state.wallMs = wallMs;
+  if (isFirst) state.startedMs = nowMs;
+  else noteLeap(state, out, jumpMs);
+  return jumpMs;
+}
+
+export function restoreLeaps(state: StepState, leaps: readonly Leap[]): void {
+  state.leaps = leaps;
 }
 
 /**
  * Call this when the wall clock has just jumped by `byMs` relative to the monotonic clock. A negative value means that
  * it was set back.
  */
-export function noteLeap(state: AlertsState, out: Outgoing, byMs: Millis): void {
+function noteLeap(state: StepState, out: Outgoing, byMs: Millis): void {
   if (Math.abs(byMs) < smallestLeapMs) return;
   const { wallMs, leaps } = state;
   // If the clock was set back, it will now run through times that an earlier forward jump skipped. Remove those times
@@ -33,13 +52,13 @@ export function noteLeap(state: AlertsState, out: Outgoing, byMs: Millis): void 
 }
 
 /** Forgets wall-clock jumps (`Leap`) that happened more than `keepMs` ago. */
-export function pruneLeaps(state: AlertsState, out: Outgoing, keepMs: Millis): void {
+export function pruneLeaps(state: StepState, out: Outgoing, keepMs: Millis): void {
   const kept = state.leaps.filter(({ toWallMs }) => state.wallMs - toWallMs < keepMs);
   if (kept.length === state.leaps.length) return;
   state.leaps = kept;
   writeLeaps(state, out);
 }
 
-function writeLeaps({ leaps }: AlertsState, out: Outgoing): void {
+function writeLeaps({ leaps }: StepState, out: Outgoing): void {
   out.write('alert-leaps', 'all', leaps.length === 0 ? null : leaps.map((leap) => ({ ...leap })));
 }

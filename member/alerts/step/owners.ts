@@ -1,6 +1,7 @@
 import { uuidBytes, type MemberId } from '../../base/ids.ts';
-import type { MembersView } from './alerts-io.ts';
 import { murmur3 } from '../model/murmur3.ts';
+import type { MembersView } from './alerts-io.ts';
+import type { StepState } from './state.ts';
 
 export interface RankedOwner {
   readonly id: MemberId;
@@ -42,4 +43,13 @@ export function ownersIn({ members, redundancy }: MembersView, topic: string): r
   const able = members.filter(({ mayOwn }) => mayOwn);
   const candidates = (able.length > 0 ? able : members).map(({ id }) => id);
   return ownersOf(topic, candidates, redundancy);
+}
+
+/** The topic's current owners, in rank order. */
+export function currentOwners(state: StepState, topic: string): readonly MemberId[] {
+  const known = state.owners.get(topic);
+  if (known !== undefined) return known;
+  const owners = ownersIn(state.view, topic).map(({ id }) => id);
+  state.owners.set(topic, owners);
+  return owners;
 }

@@ -1,0 +1,92 @@
+/** What every folder of the alerts core reads: the options, the members and the clocks. */
+import { never, type Millis } from '../../base/deadline.ts';
+import type { MemberId } from '../../base/ids.ts';
+import { allCurrent } from '../older-members.ts';
+import type { Leap } from '../wire/messages.ts';
+import type { AlertsOptions, MembersView } from './alerts-io.ts';
+import type { Outgoing } from './outgoing.ts';
+import type { Timers } from './timers.ts';
+
+export interface StepState {
+  readonly options: Required<AlertsOptions>;
+  view: MembersView;
+  nowMs: Millis;
+  wallMs: number;
+  /** The time of this core's first step. */
+  startedMs: Millis;
+  /** Periods that the wall clock skipped because it was set forward while this member was running. */
+  leaps: readonly Leap[];
+  /** The owners of each topic, cached until the members change. */
+  readonly owners: Map<string, readonly MemberId[]>;
+  /** True if this member is about to stop. Other owners then handle the events that it has not begun to handle. */
+  isStopping: boolean;
+  stopSendingAtMs: Millis;
+  /** `alerts.ts` runs the timers that are due. */
+  readonly timers: Pick<Timers<TimerTask>, 'set' | 'clear'>;
+}
+
+/** What a function works with during one step. `State` is the part of the core's state that it needs. */
+export interface Step<State> {
+  readonly state: State;
+  readonly out: Outgoing;
+}
+
+/** The timers of pending events are named by the event's key. */
+export type TimerTask =
+  | { readonly kind: 'pending'; readonly key: string }
+  | { readonly kind: 'ask-again'; readonly key: string; readonly peer: MemberId }
+  | { readonly kind: 'sync'; readonly peer: MemberId | null }
+  | { readonly kind: 'silenced' }
+  | { readonly kind: 'acknowledged' }
+  | { readonly kind: 'history' }
+  | { readonly kind: 'prune' };
+
+const aloneView: MembersView = {
+  isInitialized: false,
+  members: [],
+  ...allCurrent,
+  ownersVersion: 0,
+  redundancy: 0,
+  delayPerMemberMs: 10_000,
+  fullSyncIntervalMs: 300_000,
+};
+
+const defaultOptions = {
+  keepRecoveredMs: 7 * 86_400_000,
+  retentionMs: 3_600_000,
+  outboxLimit: 100_000,
+  outboxBytesLimit: 256e6,
+  queueLimit: 5000,
+  queueBytesLimit: 256e6,
+  statesBytesLimit: 256e6,
+  wholeRecoveries: 2_000,
+  historyBytes: 500e6,
+  storePageBytes: 4096,
+};
+
+export function beforeFirstStep(given: AlertsOptions): Omit<StepState, 'timers'> {
+  return {
+    options: { ...defaultOptions, ...given },
+    view: aloneView,
+    nowMs: 0,
+    wallMs: 0,
+    startedMs: 0,
+    leaps: [],
+    owners: new Map(),
+    isStopping: false,
+    stopSendingAtMs: never,
+  };
+}
+
+export function setView(state: StepState, view: MembersView): void {
+  state.view = view;
+  state.owners.clear();
+}
+
+/** Attempts that start later would often be cut off by the end of the process, and then be made again. */
+const keepSendingMs = 1_500;
+
+export function noteStopping(state: StepState): void {
+  state.isStopping = true;
+  state.stopSendingAtMs = state.nowMs + keepSendingMs;
+}
