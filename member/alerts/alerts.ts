@@ -36,24 +36,21 @@ import type { StepContext } from './context.ts';
 import { endInterval } from './delivery/aggregating.ts';
 import type { QueueTimer } from './delivery/delivery.ts';
 import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts';
-import { dispatch, localFollowers, localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
-import { sendAgain } from './delivery/sending-again.ts';
+import { localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
 import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
+import { clearEvent } from './flows/clearing.ts';
+import { publish, publishCorrections, publishUnsent } from './flows/publishing.ts';
+import { sendAgain } from './flows/sending-again.ts';
 import { takeCopied } from './history/copying.ts';
 import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
 import { recordDelivery } from './history/recording.ts';
-import { ofTask, type Origin } from './model/copy.ts';
-import { eventFacts, eventKey, eventRef } from './model/event-key.ts';
-import type { Publication } from './model/publication.ts';
+import { eventKey, eventRef } from './model/event-key.ts';
 import type { EventState } from './model/register.ts';
-import { fitForCluster } from './model/size.ts';
-import { allKnowPlaces, withoutPlace, wouldBeSentByMistake } from './older-members.ts';
 import { answerAsk, pruneDisclaimed } from './ownership/answering.ts';
 import { askAgain, askAnswered, askFailed, doubtAll } from './ownership/asking.ts';
 import { advanceCatchUp, beginCatchUp, hearBacklog } from './ownership/catching-up.ts';
 import { completedKeptMs, pruneCompleted } from './ownership/completed-events.ts';
 import { receiveCompletion } from './ownership/completing.ts';
-import { takeCorrections } from './ownership/corrections.ts';
 import { noteHeadway } from './ownership/headway.ts';
 import { begin, pendingDue, receiveCopy, receiveOwn } from './ownership/owning.ts';
 import { persistPending } from './ownership/pending.ts';
@@ -63,7 +60,7 @@ import { noteLateness } from './ownership/starvation.ts';
 import { beginStopping } from './ownership/stopping.ts';
 import { followMembers } from './peers/membership.ts';
 import { flushPeers, hear, noteFailedCall, peerAnswered, peerFailed, peersDeadlineMs, resume } from './peers/peers.ts';
-import { acknowledged, pruneOutbox, publishShared } from './publishing/outbox.ts';
+import { acknowledged, pruneOutbox } from './publishing/outbox.ts';
 import { restoreTables } from './restore.ts';
 import {
   armCheck,
@@ -74,7 +71,7 @@ import {
   pruneRecords,
   shareRecords,
 } from './silences/book.ts';
-import { checkHeld, disownHeld, holdInhibited, passGate, releaseHeld, toldOf } from './silences/gate.ts';
+import { checkHeld, disownHeld, holdInhibited, releaseHeld } from './silences/gate.ts';
 import { dropAllHeld, heldIn } from './silences/held.ts';
 import { receiveHeld } from './silences/sharing.ts';
 import { emptyState, type AlertsState, type Peer } from './state.ts';
@@ -89,13 +86,12 @@ import type {
 } from './step/alerts-io.ts';
 import { Outgoing } from './step/outgoing.ts';
 import type { TimerTask } from './step/state.ts';
-import { clearEvent } from './topics/clearing.ts';
 import { boundStates } from './topics/eviction.ts';
 import { expireRecovered } from './topics/expiry.ts';
 import { closeInline, deleteInline, emptyInline, openInline, renameInline } from './topics/inline-topics.ts';
 import { pruneAnnounced } from './topics/seen.ts';
 import { answerSync, applyDeletion, noteSynced, startSync, syncAnswered, syncFailed } from './topics/sync.ts';
-import { deletedWallMs, ensureTopic, forgetEvents, localRegister, originOf, setLocalState } from './topics/topics.ts';
+import { deletedWallMs, ensureTopic, forgetEvents, localRegister, setLocalState } from './topics/topics.ts';
 import { fromWireCopy, fromWireHeld } from './wire/events.ts';
 import type { PeerAnswer, PeerRequest } from './wire/messages.ts';
 
@@ -161,18 +157,10 @@ function step(
   return out.finish();
 }
 
-/** Returns true if there was one. */
-function publishCorrections(context: StepContext): boolean {
-  const corrections = takeCorrections(context.state);
-  for (const { publication, origin } of corrections) publish(context, publication, origin);
-  return corrections.length > 0;
-}
-
 function contextOf(state: AlertsState, out: Outgoing): StepContext {
   const context: StepContext = {
     state,
     out,
-    publish: (publication, origin) => publish(context, publication, origin),
     recordDelivery: (delivery, outcome, matchError) => recordDelivery(context, delivery, outcome, matchError),
     storeOf,
   };
@@ -260,7 +248,7 @@ function take(context: StepContext, input: AlertsEvent): void {
       mergeRecords(context, input.records, null);
       return out.afterDisk({ kind: 'acknowledge', token: input.token, message: { kind: 'accepted' } });
     case 'release':
-      return releaseHeld(context, input.held, input.verdict, input.by);
+      return publishUnsent(context, releaseHeld(context, input.held, input.verdict, input.by));
     case 'acts':
       return writeActs(context, input.acts);
     case 'copied':
@@ -288,7 +276,7 @@ function take(context: StepContext, input: AlertsEvent): void {
 }
 
 function takeInhibited(context: StepContext, { publication, by }: AlertsEvent & { kind: 'inhibited' }): void {
-  holdInhibited(context, publication, by);
+  publishUnsent(context, holdInhibited(context, publication, by));
   const ref = eventRef(eventKey(publication, '0'), publication);
   context.out.observe({ kind: 'inhibited', ...ref, task: publication.task });
 }
@@ -304,7 +292,7 @@ function runTimer(context: StepContext, task: TimerTask | QueueTimer): void {
     case 'pending':
       return pendingDue(context, task.key);
     case 'aggregate':
-      return endInterval(context, task.queue);
+      return publishUnsent(context, endInterval(context, task.queue));
     case 'queue':
       return void state.changedQueues.add(task.queue);
     case 'ask-again':
@@ -348,61 +336,6 @@ function syncDue(context: StepContext, id: MemberId | null): void {
 
 function armFullSync(state: AlertsState): void {
   state.timers.set('sync', state.nowMs + state.view.fullSyncIntervalMs, { kind: 'sync', peer: null });
-}
-
-/** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
-function publish(context: StepContext, given: Publication, origin: Origin | null): void {
-  const { state, out } = context;
-  const publication = passGate(context, given, origin);
-  if (publication === null) return;
-  const isShared =
-    state.view.isInitialized && state.topics.get(publication.topic)?.isInline !== true && publication.replay === null;
-  if (isShared && wouldBeSentByMistake(state.view, publication)) return holdInhibited(context, publication, undefined);
-  if (!isShared) {
-    handleHere(context, publication, origin ?? ofTask);
-    return;
-  }
-  const placed = allKnowPlaces(state.view)
-    ? publication
-    : withoutPlace(publication, publication.level === 'OK' ? toldOf(state, publication) : undefined);
-  const copy = publishShared(state, out, fitForCluster(placed), origin?.trail ?? null);
-  if (copy !== null) receiveCopy(context, copy, state.options.self, state.wallMs);
-}
-
-/**
- * Handles an event on this member, without involving the topic's owners. As in Kapacitor 1.5.4, the last event to
- * arrive determines the topic's state, and every handler gets the event immediately.
- */
-function handleHere(
-  context: StepContext,
-  publication: Publication,
-  { trail, previousLevel: givenLevel }: Origin,
-): void {
-  const { state, out } = context;
-  const topic = ensureTopic(state, publication.topic);
-  // If the topic has no state for this event ID yet, use the previous level that came with the event, as Kapacitor
-  // 1.5.4 does.
-  const last = topic.events.get(publication.event);
-  const previousLevel = last?.level ?? (publication.isStateOnly ? 'OK' : givenLevel);
-  const origin = { previousLevel, trail };
-  const followers = localFollowers(state, publication, origin, last);
-  const key = eventKey(publication, trail.ordinal);
-  // In a cluster, events from a replay do not change the shared state (rule D22).
-  if (publication.replay === null || topic.isInline || !state.view.isInitialized)
-    setLocalState(
-      state,
-      out,
-      topic,
-      publication.event,
-      localRegister(state, publication, previousLevel, originOf(state, publication, trail), followers),
-    );
-  topic.collected++;
-  const ref = eventRef(key, publication);
-  const { topic: id, event, level, eventTime } = ref;
-  if (topic.isInline)
-    out.observe({ kind: 'inline-handled', topic: id, event, level, eventTime, key, task: publication.task });
-  else out.observe({ kind: 'handled', ...ref, ...eventFacts(publication), rank: 0, latencyMs: 0 });
-  dispatch(context, publication, ref, origin, last);
 }
 
 /** Handles a request from a peer. The response is sent once the data it acknowledges is on disk. */

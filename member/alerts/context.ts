@@ -1,7 +1,5 @@
 import type { Delivery, Verdict } from './delivery/delivery.ts';
-import type { Origin } from './model/copy.ts';
 import type { Outcome } from './model/handler-port.ts';
-import type { Publication } from './model/publication.ts';
 import type { AlertsState } from './state.ts';
 import type { Outgoing } from './step/outgoing.ts';
 
@@ -9,8 +7,6 @@ import type { Outgoing } from './step/outgoing.ts';
 export interface StepContext {
   readonly state: AlertsState;
   readonly out: Outgoing;
-  /** Publishes an event that the core itself has made, for example for a `publish` handler. */
-  readonly publish: (publication: Publication, origin: Origin | null) => void;
   /** Writes into the history how this member has ended a delivery. */
   readonly recordDelivery: (delivery: Delivery, outcome: Outcome, matchError: string | null) => void;
   /** How handler queues treat the deliveries of this member's own events, and those of events that owners share. */

@@ -1,5 +1,5 @@
 /**
- * What is needed only while the cluster has a member of an earlier release (rule D32). Such a member may know no places,
+ * What is needed only while the cluster has a member of an earlier release (rule D7). Such a member may know no places,
  * no sources and no state-only events, and may not follow each handler by itself.
  */
 import { isNodeKind, type Level, type Publication } from './model/publication.ts';

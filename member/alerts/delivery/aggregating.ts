@@ -4,12 +4,13 @@
  */
 import { never, type Millis } from '../../base/deadline.ts';
 import { zeroTimeNs } from '../../base/rfc3339.ts';
-import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../context.ts';
+import type { Unsent } from '../model/copy.ts';
 import type { HandlerEffect } from '../model/event.ts';
 import { levelRank } from '../model/level.ts';
 import { ofNoNode, type Level, type Publication } from '../model/publication.ts';
 import type { AlertsState, Pending } from '../state.ts';
+import { ageMs } from '../step/age.ts';
 import { shownState } from '../topics/seen.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery.ts';
 import { finish, mustSend } from './finishing.ts';
@@ -71,7 +72,8 @@ function collect(context: StepContext, { deliveries }: Line): void {
   }
 }
 
-export function endInterval(context: StepContext, queue: HandlerQueue): void {
+/** Returns the summary to publish, if there is one. */
+export function endInterval(context: StepContext, queue: HandlerQueue): Unsent | null {
   const { state } = context;
   const { effect } = queue.prepared;
   const gathered: Delivery[] = [];
@@ -85,7 +87,8 @@ export function endInterval(context: StepContext, queue: HandlerQueue): void {
   if (state.handlers.get(queue.spec.topic)?.includes(queue) === true) beginInterval(state, queue);
   else queue.summaryAtMs = never;
   const events = gathered.sort((a, b) => a.sequence - b.sequence).map(({ publication }) => publication);
-  if (effect.kind === 'aggregate' && events.length > 0) context.publish(summaryOf(state, effect, events), null);
+  if (effect.kind !== 'aggregate' || events.length === 0) return null;
+  return { publication: summaryOf(state, effect, events), origin: null };
 }
 
 /**

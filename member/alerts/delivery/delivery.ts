@@ -10,7 +10,7 @@ import type { HandlerSpec, PreparedHandler } from '../model/event.ts';
 import type { AttemptFailure, Outcome } from '../model/handler-port.ts';
 import { movesHeadUnchanged, type Level, type Publication } from '../model/publication.ts';
 import { noSends, type Sends } from '../model/sends.ts';
-import type { Pending } from '../state.ts';
+import type { AlertsState, Pending } from '../state.ts';
 import { Timers } from '../step/timers.ts';
 import { Pace } from './pace.ts';
 
@@ -187,3 +187,8 @@ export function handlerName({ topic, id }: Pick<HandlerSpec, 'topic' | 'id'>): s
 
 /** The timers of handlers are named by their queue. */
 export type QueueTimer = { readonly kind: 'aggregate' | 'queue'; readonly queue: HandlerQueue };
+
+/** A number that no other delivery of this member has. */
+export function nextSequence(state: AlertsState): number {
+  return state.nextDelivery++;
+}

@@ -3,9 +3,9 @@
  * old events would reach another handler's receiver, or its own after newer ones (rule D18).
  */
 import type { StepContext } from '../context.ts';
-import { handlerName, type HandlerQueue } from './delivery.ts';
-import { persistQueue } from './local-deliveries.ts';
 import type { HandlerSpec } from '../model/event.ts';
+import { handlerName, nextSequence, type HandlerQueue } from './delivery.ts';
+import { persistQueue } from './local-deliveries.ts';
 
 /** Call this with the new name of each inline topic whose node has been renumbered. */
 export function followRenamedTopics(context: StepContext, names: ReadonlyMap<string, string>): void {
@@ -46,7 +46,7 @@ function isAlike({ spec }: HandlerQueue, { kind, options }: HandlerSpec): boolea
 
 /** A unique name for the backlog of a removed handler, whose place another one has taken. */
 function outOfTheWay({ state }: StepContext, { spec }: HandlerQueue): HandlerSpec {
-  return { ...spec, id: `${spec.kind}-removed-${state.nextDelivery++}` };
+  return { ...spec, id: `${spec.kind}-removed-${nextSequence(state)}` };
 }
 
 /** All move at once, because one may get the former name of another. */

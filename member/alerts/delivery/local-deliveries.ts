@@ -2,11 +2,9 @@
  * Deliveries of events that only this member has: those of a standalone member, of inline handlers and of replays. Each
  * is stored in the same transaction as its alert's state, so a restart can't remember the level and forget the message.
  */
-import { goQuote } from '../../base/go-quote.ts';
-import type { EventRef } from '../../base/observation.ts';
 import type { StoreRows } from '../../base/store.ts';
 import type { DeliveryStore, StepContext } from '../context.ts';
-import { handlersOf, levelBeforeChange, record, recordOutcome } from '../history/recording.ts';
+import { handlersOf } from '../history/recording.ts';
 import type { Origin } from '../model/copy.ts';
 import { eventKey, eventRef } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
@@ -17,9 +15,8 @@ import type { AlertsState } from '../state.ts';
 import { fromWirePublication, toWirePublication } from '../wire/events.ts';
 import { isStoredDelivery, isStoredRetry, type StoredDelivery } from '../wire/message-reader.ts';
 import { isAggregate } from './aggregating.ts';
-import { addDelivery, handlerName, newQueue, type Delivery, type HandlerQueue } from './delivery.ts';
-import { finish, noteAttempt, noteDrop } from './finishing.ts';
-import { passOn } from './forwarding.ts';
+import { addDelivery, handlerName, newQueue, nextSequence, type Delivery, type HandlerQueue } from './delivery.ts';
+import { finish, noteDrop } from './finishing.ts';
 import { followersAfter, follows, judgeMatch } from './matching.ts';
 
 export const localStore: DeliveryStore = {
@@ -50,60 +47,30 @@ export function localFollowers(
   return followersAfter(handlersOf(state, publication), publication, (queue) => follows(queue, last) || isGiven(queue));
 }
 
-/** Passes an event to each of its topic's handlers whose `match` accepts it, or that follows the alert. */
-export function dispatch(
-  context: StepContext,
-  publication: Publication,
-  ref: EventRef,
-  origin: Origin,
-  last: Register | undefined,
-): void {
-  const { state } = context;
-  const { trail } = origin;
-  const queues = handlersOf(state, publication);
-  const isResent = trail.only !== undefined;
-  const previousLevel = isResent ? levelBeforeChange(state, publication) : origin.previousLevel;
-  const sinceWallMs = state.wallMs;
-  const occasion = { publication, previousLevel, sinceWallMs, isShared: false, handlerCount: queues.length, isResent };
-  if (queues.length === 0) record(context, occasion, []);
-  for (const queue of isResent ? queues.filter(({ spec }) => spec.id === trail.only) : queues) {
-    const isOwedChange = publication.level !== previousLevel && follows(queue, last);
-    const verdict = isResent ? null : judgeMatch(queue, publication, previousLevel, isOwedChange);
-    if (verdict?.kind === 'unmatched') {
-      if (verdict.error !== null) noteAttempt(context, queue, ref, { durationMs: 0, error: verdict.error });
-      recordOutcome(context, occasion, queue, 'unmatched', verdict.error);
-    } else if (queue.prepared.effect.kind !== 'send' && !isAggregate(queue)) {
-      recordOutcome(context, occasion, queue, 'accepted', null);
-      passOn(context, queue, publication, origin);
-    } else if (isFull(state, queue, publication)) {
-      const error = `failed to deliver event ${goQuote(publication.event)} to handler`;
-      noteAttempt(context, queue, ref, { durationMs: 0, error });
-      noteDrop(context, queue, ref, 'queue-full');
-      recordOutcome(context, occasion, queue, 'queue-full', queue.lastFailure?.message ?? null);
-    } else {
-      const delivery = hold(state, queue, {
-        sequence: state.nextDelivery++,
-        publication,
-        ref,
-        previousLevel,
-        sinceWallMs,
-      });
-      delivery.isResent = isResent;
-      persist(context, delivery);
-    }
-  }
-}
-
 /**
  * Each handler may queue `queueLimit` events, and more while all queues together fit in memory. If a failing handler
  * already has an event with this ID, the new one replaces it (see `thinning.ts`).
  */
-function isFull({ queuedBytes, options }: AlertsState, queue: HandlerQueue, { event }: Publication): boolean {
+export function isFull({ queuedBytes, options }: AlertsState, queue: HandlerQueue, { event }: Publication): boolean {
   if (queue.size < options.queueLimit || queuedBytes < options.queueBytesLimit) return false;
   return queue.pace.failing === null || !queue.lines.has(event);
 }
 
 type LocalFacts = Pick<Delivery, 'sequence' | 'publication' | 'ref' | 'sinceWallMs' | 'previousLevel'>;
+
+/** Queues a new event, and stores it. */
+export function queueLocal(
+  context: StepContext,
+  queue: HandlerQueue,
+  facts: Omit<LocalFacts, 'sequence'>,
+  isResent = false,
+): void {
+  const { publication, ref, previousLevel, sinceWallMs } = facts;
+  const sequence = nextSequence(context.state);
+  const delivery = hold(context.state, queue, { sequence, publication, ref, previousLevel, sinceWallMs });
+  delivery.isResent = isResent;
+  persist(context, delivery);
+}
 
 function hold(state: AlertsState, queue: HandlerQueue, facts: LocalFacts): Delivery {
   const { sequence, publication, ref, sinceWallMs, previousLevel } = facts;
@@ -177,6 +144,6 @@ export function adoptOldRetries(context: StepContext, queue: HandlerQueue): void
     const facts = { publication, ref, previousLevel: row.previousLevel, sinceWallMs: row.atWallMs ?? state.wallMs };
     if (!isAggregate(queue) && (level !== publication.level || queue.prepared.effect.kind !== 'send'))
       noteDrop(context, queue, ref, 'superseded');
-    else persist(context, hold(state, queue, { ...facts, sequence: state.nextDelivery++ }));
+    else queueLocal(context, queue, facts);
   }
 }

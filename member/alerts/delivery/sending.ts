@@ -5,17 +5,17 @@
  */
 import { present } from '../../base/assert.ts';
 import { never } from '../../base/deadline.ts';
-import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../context.ts';
+import { passOn } from '../flows/publishing.ts';
+import { recordDelay } from '../history/recording.ts';
 import { toAlertEvent } from '../model/event.ts';
 import type { AttemptedEvent, AttemptFailure, AttemptResult } from '../model/handler-port.ts';
-import { recordDelay } from '../history/recording.ts';
 import type { AlertsState } from '../state.ts';
+import { ageMs } from '../step/age.ts';
 import { awaitSummary, isAggregate } from './aggregating.ts';
 import { handlerName, type Delivery, type HandlerQueue, type Line } from './delivery.ts';
 import { finish, mustSend, noteAttempt } from './finishing.ts';
 import { hasNewFollower, offerFollowing } from './following.ts';
-import { passOn } from './forwarding.ts';
 import { retryDelayMs } from './pace.ts';
 import { thinOut } from './thinning.ts';
 

@@ -5,7 +5,14 @@
 import { present } from '../../base/assert.ts';
 import type { DeliveryStore, StepContext } from '../context.ts';
 import { isAggregate } from '../delivery/aggregating.ts';
-import { addDelivery, holdsPlace, overtakes, type Delivery, type HandlerQueue } from '../delivery/delivery.ts';
+import {
+  addDelivery,
+  holdsPlace,
+  nextSequence,
+  overtakes,
+  type Delivery,
+  type HandlerQueue,
+} from '../delivery/delivery.ts';
 import { unqueue } from '../delivery/finishing.ts';
 import { judgeMatch } from '../delivery/matching.ts';
 import { levelBeforeChange } from '../history/recording.ts';
@@ -157,7 +164,7 @@ export function queueForHandlers(state: AlertsState, pending: Pending): void {
 
 function queueFor(state: AlertsState, pending: Pending, queue: HandlerQueue): Delivery {
   const { publication, ref, receivedWallMs: sinceWallMs } = pending;
-  const sequence = state.nextDelivery++;
+  const sequence = nextSequence(state);
   const delivery = addDelivery(queue, { sequence, publication, ref, sinceWallMs, pending, previousLevel: null });
   pending.deliveries.push(delivery);
   delivery.isOvertaken = overtakerOf(state, delivery) !== undefined;

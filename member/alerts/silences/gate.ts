@@ -112,10 +112,14 @@ function hasGroupGrown(state: AlertsState, { topic: id, event, roster }: Publica
   return before ? hasGrown(before, roster) : false;
 }
 
-/** Keeps an event that its alert node has not published, so that the topic shows it. */
-export function holdInhibited(context: StepContext, publication: Publication, by: InhibitingAlert | undefined): void {
+/** Keeps an event that its alert node has not published, so that the topic shows it. May return one to publish. */
+export function holdInhibited(
+  context: StepContext,
+  publication: Publication,
+  by: InhibitingAlert | undefined,
+): Unsent | null {
   const { state } = context;
-  if (publication.replay !== null) return;
+  if (publication.replay !== null) return null;
   ensureTopic(state, publication.topic);
   const known = findHeld(state, publication);
   // The node believes that it has sent the silenced level, and learns better when the silence ends.
@@ -123,18 +127,21 @@ export function holdInhibited(context: StepContext, publication: Publication, by
   const isNews = publication.level !== levelTold(state, publication);
   const isBack = !isNews && known !== undefined && known.publication.level !== publication.level;
   recordHeld(context, publication, isBack || by === undefined ? null : inhibitedBy(by));
-  if (isSilenced || isNews) return hold(context, { publication, origin: null }, isSilenced);
-  if (known === undefined || isAhead(state, known, publication)) return;
+  if (isSilenced || isNews) hold(context, { publication, origin: null }, isSilenced);
+  if (isSilenced || isNews || known === undefined || isAhead(state, known, publication)) return null;
   dropHeld(context, known);
-  moveHead(context, { publication, origin: null });
+  return headMover(state, { publication, origin: null });
 }
 
 /**
- * Tells the owners that a level has returned to the last one sent. That ends the held event on the other members, and a
- * member that lags can't reopen the past.
+ * The event that tells the owners that a level has returned to the last one sent. That ends the held event on the other
+ * members, and a member that lags can't reopen the past.
  */
-function moveHead({ state, publish }: StepContext, unsent: Unsent): void {
-  if (isShared(state, unsent)) publish({ ...unsent.publication, kind: 'change', isStateOnly: true }, unsent.origin);
+function headMover(state: AlertsState, unsent: Unsent): Unsent | null {
+  const { publication, origin } = unsent;
+  return isShared(state, unsent)
+    ? { publication: { ...publication, kind: 'change', isStateOnly: true }, origin }
+    : null;
 }
 
 /** A deleted task's alerts stay, as stale ones. A new task with its name must not send them when their silence ends. */
@@ -156,28 +163,30 @@ export function checkHeld({ state, out }: StepContext): void {
   if (state.held.size > 0) armCheck(state, checkMs);
 }
 
+/** Returns the event to publish, if there is one. */
 export function releaseHeld(
   context: StepContext,
   held: Held,
   verdict: HeldVerdict,
   by: InhibitingAlert | undefined,
-): void {
+): Unsent | null {
   const { state } = context;
   const { publication, origin } = held;
   if (findHeld(state, publication) !== held || holderOf(state, publication) !== undefined) {
     state.silences.checked = null;
-    return;
+    return null;
   }
   const isNews = publication.level !== levelTold(state, publication);
   if (isNews && verdict === 'inhibited') {
     if (by !== undefined) recordHeld(context, publication, inhibitedBy(by));
-    return storeHeld(context, { ...held, isSilenced: false });
+    storeHeld(context, { ...held, isSilenced: false });
+    return null;
   }
   dropHeld(context, held);
-  if (verdict === 'gone') return;
-  if (!isNews) return moveHead(context, held);
+  if (verdict === 'gone') return null;
+  if (!isNews) return headMover(state, held);
   // Each member publishes its own last event. The owners send only one of them.
   const asChange = { kind: 'change', stateChangesOnly: true, stateChangesIntervalNs: 0n } as const;
   // The handlers of this topic have not heard the level that the forwarding topic had before.
-  context.publish({ ...publication, ...asChange }, origin && { ...origin, previousLevel: 'OK' });
+  return { publication: { ...publication, ...asChange }, origin: origin && { ...origin, previousLevel: 'OK' } };
 }

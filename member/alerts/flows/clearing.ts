@@ -3,7 +3,8 @@ import type { StepContext } from '../context.ts';
 import { ofNoNode, type Publication } from '../model/publication.ts';
 import { dropAllHeld, heldOf } from '../silences/held.ts';
 import type { Topic } from '../state.ts';
-import { otherShownSources, seenState, shownState, type SeenState } from './seen.ts';
+import { otherShownSources, seenState, shownState, type SeenState } from '../topics/seen.ts';
+import { publish } from './publishing.ts';
 
 export function clearEvent(context: StepContext, id: string, event: string, evaluatedNs: bigint): void {
   const { state } = context;
@@ -60,7 +61,8 @@ function publishCleared(
 ): void {
   const { task = '', node = 0, name = '', group = '', tags = {} } = origin ?? {};
   const message = `${event} is OK: it was cleared by hand`;
-  context.publish(
+  publish(
+    context,
     {
       ...ofNoNode,
       kind: 'cleared',

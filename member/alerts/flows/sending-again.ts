@@ -3,8 +3,10 @@
  * other, so it can't overtake a newer level or be overtaken by one (rule D42).
  */
 import type { StepContext } from '../context.ts';
+import { nextSequence } from '../delivery/delivery.ts';
 import { restatement } from '../publishing/restatement.ts';
 import { seenState } from '../topics/seen.ts';
+import { publish } from './publishing.ts';
 
 export function sendAgain(context: StepContext, topic: string, event: string, handler: string): void {
   const { state } = context;
@@ -15,8 +17,9 @@ export function sendAgain(context: StepContext, topic: string, event: string, ha
   const { task = '', node = 0, name = '', group = '', via = null, roster = null } = origin ?? {};
   // The state of a recovered alert keeps no tags.
   const { tags = origin?.tags ?? {} } = state.history.open.get({ topic, event })?.change ?? {};
-  const ordinal = `again from ${state.options.self} at ${state.wallMs}.${state.nextDelivery++}`;
-  context.publish(
+  const ordinal = `again from ${state.options.self} at ${state.wallMs}.${nextSequence(state)}`;
+  publish(
+    context,
     restatement('resent', seen, { topic, event, task, node, name, group, tags, recoverable: true, roster }),
     {
       trail: { ordinal, via: via === null ? [] : [via], cause: 'first-owner', corrects: level, only: handler },

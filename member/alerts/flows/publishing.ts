@@ -1,0 +1,137 @@
+/**
+ * The way of a new event: through the gate of silences, and then to its topic's owners, or straight to this member's
+ * handlers. A handler that passes an event on starts this way again.
+ */
+import { goQuote } from '../../base/go-quote.ts';
+import type { EventRef } from '../../base/observation.ts';
+import type { StepContext } from '../context.ts';
+import { isAggregate } from '../delivery/aggregating.ts';
+import type { HandlerQueue } from '../delivery/delivery.ts';
+import { noteAttempt, noteDrop } from '../delivery/finishing.ts';
+import { forwarded } from '../delivery/forwarding.ts';
+import { isFull, localFollowers, queueLocal } from '../delivery/local-deliveries.ts';
+import { follows, judgeMatch } from '../delivery/matching.ts';
+import { handlersOf, levelBeforeChange, record, recordOutcome } from '../history/recording.ts';
+import { ofTask, type Origin, type Unsent } from '../model/copy.ts';
+import { eventFacts, eventKey, eventRef } from '../model/event-key.ts';
+import type { Publication } from '../model/publication.ts';
+import type { Register } from '../model/register.ts';
+import { fitForCluster } from '../model/size.ts';
+import { allKnowPlaces, withoutPlace, wouldBeSentByMistake } from '../older-members.ts';
+import { takeCorrections } from '../ownership/corrections.ts';
+import { receiveCopy } from '../ownership/owning.ts';
+import { publishShared } from '../publishing/outbox.ts';
+import { holdInhibited, passGate, toldOf } from '../silences/gate.ts';
+import { ensureTopic, localRegister, originOf, setLocalState } from '../topics/topics.ts';
+
+/** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
+export function publish(context: StepContext, given: Publication, origin: Origin | null): void {
+  const { state, out } = context;
+  const publication = passGate(context, given, origin);
+  if (publication === null) return;
+  const isShared =
+    state.view.isInitialized && state.topics.get(publication.topic)?.isInline !== true && publication.replay === null;
+  if (isShared && wouldBeSentByMistake(state.view, publication))
+    return publishUnsent(context, holdInhibited(context, publication, undefined));
+  if (!isShared) {
+    handleHere(context, publication, origin ?? ofTask);
+    return;
+  }
+  const placed = allKnowPlaces(state.view)
+    ? publication
+    : withoutPlace(publication, publication.level === 'OK' ? toldOf(state, publication) : undefined);
+  const copy = publishShared(state, out, fitForCluster(placed), origin?.trail ?? null);
+  if (copy !== null) receiveCopy(context, copy, state.options.self, state.wallMs);
+}
+
+/** For an event that another folder has returned. */
+export function publishUnsent(context: StepContext, unsent: Unsent | null): void {
+  if (unsent !== null) publish(context, unsent.publication, unsent.origin);
+}
+
+/**
+ * Handles an event on this member, without involving the topic's owners. As in Kapacitor 1.5.4, the last event to
+ * arrive determines the topic's state, and every handler gets the event immediately.
+ */
+function handleHere(
+  context: StepContext,
+  publication: Publication,
+  { trail, previousLevel: givenLevel }: Origin,
+): void {
+  const { state, out } = context;
+  const topic = ensureTopic(state, publication.topic);
+  // If the topic has no state for this event ID yet, use the previous level that came with the event, as Kapacitor
+  // 1.5.4 does.
+  const last = topic.events.get(publication.event);
+  const previousLevel = last?.level ?? (publication.isStateOnly ? 'OK' : givenLevel);
+  const origin = { previousLevel, trail };
+  const followers = localFollowers(state, publication, origin, last);
+  const key = eventKey(publication, trail.ordinal);
+  // In a cluster, events from a replay do not change the shared state (rule D22).
+  if (publication.replay === null || topic.isInline || !state.view.isInitialized)
+    setLocalState(
+      state,
+      out,
+      topic,
+      publication.event,
+      localRegister(state, publication, previousLevel, originOf(state, publication, trail), followers),
+    );
+  topic.collected++;
+  const ref = eventRef(key, publication);
+  const { topic: id, event, level, eventTime } = ref;
+  if (topic.isInline)
+    out.observe({ kind: 'inline-handled', topic: id, event, level, eventTime, key, task: publication.task });
+  else out.observe({ kind: 'handled', ...ref, ...eventFacts(publication), rank: 0, latencyMs: 0 });
+  dispatch(context, publication, ref, origin, last);
+}
+
+/** Passes an event to each of its topic's handlers whose `match` accepts it, or that follows the alert. */
+function dispatch(
+  context: StepContext,
+  publication: Publication,
+  ref: EventRef,
+  origin: Origin,
+  last: Register | undefined,
+): void {
+  const { state } = context;
+  const { trail } = origin;
+  const queues = handlersOf(state, publication);
+  const isResent = trail.only !== undefined;
+  const previousLevel = isResent ? levelBeforeChange(state, publication) : origin.previousLevel;
+  const sinceWallMs = state.wallMs;
+  const occasion = { publication, previousLevel, sinceWallMs, isShared: false, handlerCount: queues.length, isResent };
+  if (queues.length === 0) record(context, occasion, []);
+  for (const queue of isResent ? queues.filter(({ spec }) => spec.id === trail.only) : queues) {
+    const isOwedChange = publication.level !== previousLevel && follows(queue, last);
+    const verdict = isResent ? null : judgeMatch(queue, publication, previousLevel, isOwedChange);
+    if (verdict?.kind === 'unmatched') {
+      if (verdict.error !== null) noteAttempt(context, queue, ref, { durationMs: 0, error: verdict.error });
+      recordOutcome(context, occasion, queue, 'unmatched', verdict.error);
+    } else if (queue.prepared.effect.kind !== 'send' && !isAggregate(queue)) {
+      recordOutcome(context, occasion, queue, 'accepted', null);
+      passOn(context, queue, publication, origin);
+    } else if (isFull(state, queue, publication)) {
+      const error = `failed to deliver event ${goQuote(publication.event)} to handler`;
+      noteAttempt(context, queue, ref, { durationMs: 0, error });
+      noteDrop(context, queue, ref, 'queue-full');
+      recordOutcome(context, occasion, queue, 'queue-full', queue.lastFailure?.message ?? null);
+    } else {
+      queueLocal(context, queue, { publication, ref, previousLevel, sinceWallMs }, isResent);
+    }
+  }
+}
+
+/** Gives an event to a handler that passes it on at once: `publish` or `group`. */
+export function passOn(context: StepContext, queue: HandlerQueue, publication: Publication, origin: Origin): void {
+  const { effect } = queue.prepared;
+  // A group is computed from the topic's state, which this event has changed.
+  if (effect.kind !== 'publish') return context.out.now({ kind: 'regroup' });
+  for (const next of forwarded(context.out, publication, effect.topics, origin)) publishUnsent(context, next);
+}
+
+/** Returns true if there was one. */
+export function publishCorrections(context: StepContext): boolean {
+  const corrections = takeCorrections(context.state);
+  for (const correction of corrections) publishUnsent(context, correction);
+  return corrections.length > 0;
+}
