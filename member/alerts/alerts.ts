@@ -32,18 +32,15 @@ import type { Core, Now } from '../base/core.ts';
 import { never } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { ReadRow, StoreRows } from '../base/store.ts';
-import type { StepContext } from './context.ts';
-import { endInterval } from './delivery/aggregating.ts';
-import type { QueueTimer } from './delivery/delivery.ts';
-import { reconfigureHandlers, replaceHandlers } from './delivery/handler-set.ts';
-import { localStore, restoreDeliveries } from './delivery/local-deliveries.ts';
-import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
+import type { StepContext } from './step/state.ts';
+import { markQueue, type QueueTimer } from './delivery/delivery.ts';
+import { reconfigureHandlers, replaceHandlers, reviewQueues } from './delivery/handler-set.ts';
+import { restoreDeliveries } from './delivery/local-deliveries.ts';
 import { clearEvent } from './flows/clearing.ts';
 import { publish, publishCorrections, publishUnsent } from './flows/publishing.ts';
 import { sendAgain } from './flows/sending-again.ts';
 import { takeCopied } from './history/copying.ts';
 import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
-import { recordDelivery } from './history/recording.ts';
 import { eventKey, eventRef } from './model/event-key.ts';
 import type { EventState } from './model/register.ts';
 import { answerAsk, pruneDisclaimed } from './ownership/answering.ts';
@@ -55,13 +52,14 @@ import { noteHeadway } from './ownership/headway.ts';
 import { begin, pendingDue, receiveCopy, receiveOwn } from './ownership/owning.ts';
 import { persistPending } from './ownership/pending.ts';
 import { receiveProgress } from './ownership/progress.ts';
-import { sharedStore } from './ownership/shared-deliveries.ts';
 import { noteLateness } from './ownership/starvation.ts';
 import { beginStopping } from './ownership/stopping.ts';
 import { followMembers } from './peers/membership.ts';
 import { flushPeers, hear, noteFailedCall, peerAnswered, peerFailed, peersDeadlineMs, resume } from './peers/peers.ts';
 import { acknowledged, pruneOutbox } from './publishing/outbox.ts';
 import { restoreTables } from './restore.ts';
+import { endInterval } from './sending/aggregating.ts';
+import { attemptEnded, runQueues } from './sending/sending.ts';
 import {
   armCheck,
   armExpiry,
@@ -141,7 +139,7 @@ function step(
   stored: StoreRows | undefined,
 ): readonly AlertsOutput[] {
   const out = new Outgoing();
-  const context = contextOf(state, out);
+  const context = { state, out };
   const isStalled = readClocks(state, out, clocks);
   if (stored !== undefined) restoreDeliveries(context, stored);
   if (isStalled) noteStall(context);
@@ -156,18 +154,6 @@ function step(
   state.shelf.tidy(state.nowMs);
   return out.finish();
 }
-
-function contextOf(state: AlertsState, out: Outgoing): StepContext {
-  const context: StepContext = {
-    state,
-    out,
-    recordDelivery: (delivery, outcome, matchError) => recordDelivery(context, delivery, outcome, matchError),
-    storeOf,
-  };
-  return context;
-}
-
-const storeOf: StepContext['storeOf'] = ({ pending }) => (pending === null ? localStore : sharedStore);
 
 /**
  * Updates the clocks. Returns true if this cluster member has stalled: either the event loop was blocked, or the wall
@@ -184,7 +170,7 @@ function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): 
   return !isFirst && state.view.isInitialized && Math.max(nowMs - state.expectedByMs, slept) > stallLimitMs(state);
 }
 
-function noteStall(context: StepContext): void {
+function noteStall(context: StepContext<AlertsState>): void {
   const { state } = context;
   state.stalledMs = state.nowMs;
   state.doubtUntilMs = state.nowMs + state.view.delayPerMemberMs;
@@ -206,7 +192,7 @@ function deadline(state: AlertsState): number {
   return Math.max(next, state.nowMs);
 }
 
-function take(context: StepContext, input: AlertsEvent): void {
+function take(context: StepContext<AlertsState>, input: AlertsEvent): void {
   const { state, out } = context;
   switch (input.kind) {
     case 'publish':
@@ -275,18 +261,21 @@ function take(context: StepContext, input: AlertsEvent): void {
   }
 }
 
-function takeInhibited(context: StepContext, { publication, by }: AlertsEvent & { kind: 'inhibited' }): void {
+function takeInhibited(
+  context: StepContext<AlertsState>,
+  { publication, by }: AlertsEvent & { kind: 'inhibited' },
+): void {
   publishUnsent(context, holdInhibited(context, publication, by));
   const ref = eventRef(eventKey(publication, '0'), publication);
   context.out.observe({ kind: 'inhibited', ...ref, task: publication.task });
 }
 
-function runDueTimers(context: StepContext): void {
+function runDueTimers(context: StepContext<AlertsState>): void {
   const { timers, nowMs } = context.state;
   for (let task = timers.take(nowMs); task !== undefined; task = timers.take(nowMs)) runTimer(context, task);
 }
 
-function runTimer(context: StepContext, task: TimerTask | QueueTimer): void {
+function runTimer(context: StepContext<AlertsState>, task: TimerTask | QueueTimer): void {
   const { state } = context;
   switch (task.kind) {
     case 'pending':
@@ -294,7 +283,7 @@ function runTimer(context: StepContext, task: TimerTask | QueueTimer): void {
     case 'aggregate':
       return publishUnsent(context, endInterval(context, task.queue));
     case 'queue':
-      return void state.changedQueues.add(task.queue);
+      return markQueue(state, task.queue);
     case 'ask-again':
       return askAgain(context, task.key, task.peer);
     case 'sync':
@@ -328,7 +317,7 @@ function longestAgeMs(state: AlertsState): number {
   return completedKeptMs(state) + state.options.handlerRetryForMs;
 }
 
-function syncDue(context: StepContext, id: MemberId | null): void {
+function syncDue(context: StepContext<AlertsState>, id: MemberId | null): void {
   const { state } = context;
   if (id === null) armFullSync(state);
   for (const peer of state.peers.values()) if (id === null || peer.id === id) startSync(context, peer);
@@ -339,7 +328,7 @@ function armFullSync(state: AlertsState): void {
 }
 
 /** Handles a request from a peer. The response is sent once the data it acknowledges is on disk. */
-function answer(context: StepContext, from: MemberId, request: PeerRequest): PeerAnswer {
+function answer(context: StepContext<AlertsState>, from: MemberId, request: PeerRequest): PeerAnswer {
   const { state } = context;
   const peer = state.peers.get(from);
   if (peer !== undefined) peer.hasCalled = true;
@@ -382,11 +371,11 @@ function answer(context: StepContext, from: MemberId, request: PeerRequest): Pee
  * events that are about to arrive. So, as after a blocked event loop, it asks those owners before handling them (rule
  * D19).
  */
-function hearFrom(context: StepContext, peer: Peer | undefined): void {
+function hearFrom(context: StepContext<AlertsState>, peer: Peer | undefined): void {
   if (peer !== undefined && hear(context.state, peer)) noteStall(context);
 }
 
-function takeAnswer(context: StepContext, from: MemberId, token: number, message: CallResult): void {
+function takeAnswer(context: StepContext<AlertsState>, from: MemberId, token: number, message: CallResult): void {
   const { state, out } = context;
   const details = state.calls.get(token);
   const peer = state.peers.get(from);
@@ -412,7 +401,7 @@ function takeAnswer(context: StepContext, from: MemberId, token: number, message
   else if (message.kind === 'sync-part') syncAnswered(context, peer, message);
 }
 
-function takeMembers(context: StepContext, view: MembersView): void {
+function takeMembers(context: StepContext<AlertsState>, view: MembersView): void {
   const { state } = context;
   const before = state.view;
   const restored = before.isInitialized ? [] : Array.from(state.pending.values());
@@ -425,7 +414,7 @@ function takeMembers(context: StepContext, view: MembersView): void {
 }
 
 /** Deletes the topic's events and state. Its handlers stay, and get the next events. */
-function deleteTopic(context: StepContext, id: string): void {
+function deleteTopic(context: StepContext<AlertsState>, id: string): void {
   const { state, out } = context;
   dropAllHeld(context, heldIn(state, id));
   const topic = state.topics.get(id);
@@ -440,7 +429,12 @@ function deleteTopic(context: StepContext, id: string): void {
   state.topics.delete(id);
 }
 
-function updateEvent({ state, out }: StepContext, topicId: string, event: string, given: EventState): void {
+function updateEvent(
+  { state, out }: StepContext<AlertsState>,
+  topicId: string,
+  event: string,
+  given: EventState,
+): void {
   const topic = ensureTopic(state, topicId);
   if (state.view.isInitialized && !topic.isInline) return;
   setLocalState(

@@ -2,8 +2,8 @@
 import { compileGlob } from '../base/glob.ts';
 import type { MemberStatus } from '../base/observation.ts';
 import { ok, type Result } from '../base/result.ts';
-import { isAggregate, untilSummaryMs } from './delivery/aggregating.ts';
-import { allQueues } from './delivery/sending.ts';
+import { allQueues } from './delivery/handler-set.ts';
+import { isAggregate, untilSummaryMs } from './delivery/intervals.ts';
 import { ofTask } from './model/copy.ts';
 import { sourceOf } from './model/event-key.ts';
 import { levelRank } from './model/level.ts';

@@ -1,38 +1,12 @@
 /** Takes deliveries out of their queue, and reports attempts and the events that a handler gives up on. */
 import type { Millis } from '../../base/deadline.ts';
 import { dropReasons, type DropReason, type EventRef } from '../../base/observation.ts';
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import type { Outcome } from '../model/handler-port.ts';
 import type { AlertsState } from '../state.ts';
 import { holdsPlace, overtakes, type Delivery, type HandlerQueue } from './delivery.ts';
 
-/** Ends a delivery on this member's own decision. `matchError` is set if the handler's `match` has failed. */
-export function finish(
-  context: StepContext,
-  delivery: Delivery,
-  outcome: Outcome,
-  matchError: string | null = null,
-): void {
-  context.recordDelivery(delivery, outcome, matchError);
-  unqueue(context.state, delivery, outcome);
-  if (isDropReason(outcome)) noteDrop(context, delivery.line.queue, delivery.ref, outcome);
-  context.storeOf(delivery).finished(context, delivery);
-}
-
-/** Ends the delivery if its handler must not get the event, and returns false then. */
-export function mustSend(context: StepContext, delivery: Delivery): boolean {
-  const verdict = context.storeOf(delivery).judge(context.state, delivery);
-  if (verdict.kind === 'send') {
-    delivery.previousLevel = verdict.previousLevel;
-    return true;
-  }
-  const error = verdict.kind === 'unmatched' ? verdict.error : null;
-  if (error !== null) noteAttempt(context, delivery.line.queue, delivery.ref, { durationMs: 0, error });
-  finish(context, delivery, verdict.kind, error);
-  return false;
-}
-
-/** Only takes the delivery out of its line. For an event that another owner has dealt with. */
+/** Only takes the delivery out of its line. Without an outcome, another owner has dealt with the event. */
 export function unqueue(state: AlertsState, delivery: Delivery, outcome: Outcome | null): void {
   if (delivery.status === 'finished') return;
   const { line } = delivery;
@@ -53,11 +27,16 @@ export function unqueue(state: AlertsState, delivery: Delivery, outcome: Outcome
   state.changedLines.add(line);
 }
 
-function isDropReason(outcome: Outcome): outcome is DropReason {
+export function isDropReason(outcome: Outcome): outcome is DropReason {
   return dropReasons.some((reason) => reason === outcome);
 }
 
-export function noteDrop({ state, out }: StepContext, queue: HandlerQueue, ref: EventRef, reason: DropReason): void {
+export function noteDrop(
+  { state, out }: StepContext<AlertsState>,
+  queue: HandlerQueue,
+  ref: EventRef,
+  reason: DropReason,
+): void {
   const { id: handler, kind: handlerKind } = queue.spec;
   const error = queue.lastFailure?.message ?? null;
   out.observe({ kind: 'delivery-dropped', ...ref, handler, handlerKind, reason, error });
@@ -68,7 +47,7 @@ export function noteDrop({ state, out }: StepContext, queue: HandlerQueue, ref: 
 }
 
 export function noteAttempt(
-  { out }: StepContext,
+  { out }: StepContext<AlertsState>,
   { spec }: HandlerQueue,
   { topic, event, level, eventTime, key }: EventRef,
   result: { readonly durationMs: Millis; readonly error: string | null; readonly retryInMs?: Millis | undefined },

@@ -2,8 +2,6 @@
  * A mail server may defer one recipient for hours. That recipient's mails stay in their line, on disk and in order. So
  * that the other recipients don't wait too, each retry carries the line's later events along (rule D18).
  */
-import type { StepContext } from '../context.ts';
-import { toAlertEvent, type AlertEvent } from '../model/event.ts';
 import type { Delivery } from './delivery.ts';
 
 /** Whether an event has joined the line since the last attempt for its partly delivered first event. */
@@ -12,12 +10,10 @@ export function hasNewFollower(first: Delivery): boolean {
 }
 
 /** The later events that an attempt for `first` carries along. Usually none. */
-export function offerFollowing(context: StepContext, first: Delivery): readonly AlertEvent[] {
-  return followersOf(first).flatMap((delivery) => {
-    delivery.wasOffered = true;
-    const verdict = context.storeOf(delivery).judge(context.state, delivery);
-    return verdict.kind === 'send' ? [toAlertEvent(delivery.publication, verdict.previousLevel)] : [];
-  });
+export function offerFollowers(first: Delivery): readonly Delivery[] {
+  const followers = followersOf(first);
+  for (const delivery of followers) delivery.wasOffered = true;
+  return followers;
 }
 
 /** They end before the first event whose turn this member doesn't have. */

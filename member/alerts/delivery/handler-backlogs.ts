@@ -1,11 +1,11 @@
 /** Reports what each handler has not delivered, so that nothing is delayed or given up silently (rule D18). */
 import type { Millis } from '../../base/deadline.ts';
 import { formatGoDuration } from '../../base/duration.ts';
-import { ageMs } from '../step/age.ts';
-import { isAggregate } from './aggregating.ts';
-import type { HandlerQueue } from './delivery.ts';
-import { allQueues } from './sending.ts';
 import type { AlertsState } from '../state.ts';
+import { ageMs } from '../step/age.ts';
+import type { HandlerQueue } from './delivery.ts';
+import { allQueues } from './handler-set.ts';
+import { isAggregate } from './intervals.ts';
 
 export interface HandlerBacklog {
   readonly topic: string;

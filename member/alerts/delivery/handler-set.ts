@@ -1,16 +1,15 @@
 /** Starts, changes and stops the handlers of topics. A queue outlives its handler until it is empty. */
-import type { StepContext } from '../context.ts';
-import { beginInterval, isAggregate } from './aggregating.ts';
-import { handlerName, newQueue, type HandlerQueue } from './delivery.ts';
-import { adoptOldRetries } from './local-deliveries.ts';
-import { retryNow } from './sending.ts';
+import type { StepContext } from '../step/state.ts';
 import type { HandlerSpec } from '../model/event.ts';
 import { followHandler, leaveHandler } from '../ownership/shared-deliveries.ts';
 import type { AlertsState } from '../state.ts';
 import { ensureTopic } from '../topics/topics.ts';
+import { handlerName, newQueue, type HandlerQueue } from './delivery.ts';
+import { beginInterval, isAggregate } from './intervals.ts';
+import { adoptOldRetries } from './local-deliveries.ts';
 
 /** Replaces the handlers that are defined on topics, not in scripts. */
-export function replaceHandlers(context: StepContext, specs: readonly HandlerSpec[]): void {
+export function replaceHandlers(context: StepContext<AlertsState>, specs: readonly HandlerSpec[]): void {
   const { state } = context;
   const wanted = new Map(specs.map((spec) => [handlerName(spec), spec]));
   for (const topic of state.handlers.keys())
@@ -28,7 +27,7 @@ export function replaceHandlers(context: StepContext, specs: readonly HandlerSpe
 }
 
 /** Starts a handler, with the backlog of the last one that had its ID. Reports a definition that is invalid. */
-export function addHandler(context: StepContext, spec: HandlerSpec, isInline: boolean): void {
+export function addHandler(context: StepContext<AlertsState>, spec: HandlerSpec, isInline: boolean): void {
   const { state, out } = context;
   const prepared = state.options.prepareHandler(spec);
   if (!prepared.ok) {
@@ -53,7 +52,7 @@ export function addHandler(context: StepContext, spec: HandlerSpec, isInline: bo
 }
 
 /** Applies a changed configuration to the handlers' limits, and retries what the old configuration could not send. */
-export function reconfigureHandlers({ state }: StepContext): void {
+export function reconfigureHandlers({ state }: StepContext<AlertsState>): void {
   for (const queue of [...state.handlers.values()].flat()) {
     const prepared = state.options.prepareHandler(queue.spec);
     if (prepared.ok) queue.prepared = prepared.value;
@@ -77,11 +76,34 @@ export function stopHandlers(state: AlertsState, topic: string, isChosen: (queue
 }
 
 /** Marks stopped handlers as gone for good. Their events are still sent, as in Kapacitor 1.5.4, but not retried. */
-export function deleteStopped(context: StepContext, isChosen: (queue: HandlerQueue) => boolean): void {
+export function deleteStopped(context: StepContext<AlertsState>, isChosen: (queue: HandlerQueue) => boolean): void {
   for (const queue of context.state.drainingQueues.values()) {
     if (queue.isDeleted || !isChosen(queue)) continue;
     queue.isDeleted = true;
     leaveHandler(context, queue);
     for (const line of queue.lines.values()) context.state.changedLines.add(line);
   }
+}
+
+/** Retries everything at once. For a handler whose definition has changed. */
+function retryNow(state: AlertsState, queue: HandlerQueue): void {
+  queue.pace.reset();
+  for (const line of queue.lines.values()) {
+    for (const delivery of line.deliveries) {
+      if (delivery.dueMs > 0) delivery.dueMs = state.nowMs;
+      delivery.refusedBy = [];
+    }
+    state.changedLines.add(line);
+  }
+}
+
+/** Looks at every line again, because events expire with age. Forgets the queues that only drained, and are empty. */
+export function reviewQueues(state: AlertsState): void {
+  for (const queue of state.drainingQueues.values())
+    if (queue.size === 0) state.drainingQueues.delete(handlerName(queue.spec));
+  for (const queue of allQueues(state)) for (const line of queue.lines.values()) state.changedLines.add(line);
+}
+
+export function allQueues({ handlers, drainingQueues }: AlertsState): readonly HandlerQueue[] {
+  return [...[...handlers.values()].flat(), ...drainingQueues.values()];
 }

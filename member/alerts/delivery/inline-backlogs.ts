@@ -2,13 +2,14 @@
  * An inline handler is named after its place in the script, which an edit can change. Its backlog must move with it, or
  * old events would reach another handler's receiver, or its own after newer ones (rule D18).
  */
-import type { StepContext } from '../context.ts';
 import type { HandlerSpec } from '../model/event.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { handlerName, nextSequence, type HandlerQueue } from './delivery.ts';
 import { persistQueue } from './local-deliveries.ts';
 
 /** Call this with the new name of each inline topic whose node has been renumbered. */
-export function followRenamedTopics(context: StepContext, names: ReadonlyMap<string, string>): void {
+export function followRenamedTopics(context: StepContext<AlertsState>, names: ReadonlyMap<string, string>): void {
   const taken = new Set(names.values());
   const moves = new Map<HandlerQueue, HandlerSpec>();
   for (const queue of stoppedQueues(context)) {
@@ -20,7 +21,11 @@ export function followRenamedTopics(context: StepContext, names: ReadonlyMap<str
 }
 
 /** Call this before a topic's handlers start. A backlog goes to the handler with the same options, if there is one. */
-export function followMovedHandlers(context: StepContext, topic: string, specs: readonly HandlerSpec[]): void {
+export function followMovedHandlers(
+  context: StepContext<AlertsState>,
+  topic: string,
+  specs: readonly HandlerSpec[],
+): void {
   const queues = stoppedQueues(context).filter(({ spec }) => spec.topic === topic);
   const isInPlace = (queue: HandlerQueue, spec: HandlerSpec): boolean =>
     queue.spec.id === spec.id && isAlike(queue, spec);
@@ -36,7 +41,7 @@ export function followMovedHandlers(context: StepContext, topic: string, specs: 
   move(context, moves);
 }
 
-function stoppedQueues({ state }: StepContext): readonly HandlerQueue[] {
+function stoppedQueues({ state }: StepContext<AlertsState>): readonly HandlerQueue[] {
   return [...state.drainingQueues.values()].filter(({ isInline }) => isInline);
 }
 
@@ -45,12 +50,12 @@ function isAlike({ spec }: HandlerQueue, { kind, options }: HandlerSpec): boolea
 }
 
 /** A unique name for the backlog of a removed handler, whose place another one has taken. */
-function outOfTheWay({ state }: StepContext, { spec }: HandlerQueue): HandlerSpec {
+function outOfTheWay({ state }: StepContext<AlertsState>, { spec }: HandlerQueue): HandlerSpec {
   return { ...spec, id: `${spec.kind}-removed-${nextSequence(state)}` };
 }
 
 /** All move at once, because one may get the former name of another. */
-function move(context: StepContext, moves: ReadonlyMap<HandlerQueue, HandlerSpec>): void {
+function move(context: StepContext<AlertsState>, moves: ReadonlyMap<HandlerQueue, HandlerSpec>): void {
   const { drainingQueues } = context.state;
   for (const { spec } of moves.keys()) drainingQueues.delete(handlerName(spec));
   for (const [queue, spec] of moves) {

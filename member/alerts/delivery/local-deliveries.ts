@@ -3,7 +3,7 @@
  * is stored in the same transaction as its alert's state, so a restart can't remember the level and forget the message.
  */
 import type { StoreRows } from '../../base/store.ts';
-import type { DeliveryStore, StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { handlersOf } from '../history/recording.ts';
 import type { Origin } from '../model/copy.ts';
 import { eventKey, eventRef } from '../model/event-key.ts';
@@ -14,24 +14,15 @@ import { sequenceRowKey } from '../publishing/outbox.ts';
 import type { AlertsState } from '../state.ts';
 import { fromWirePublication, toWirePublication } from '../wire/events.ts';
 import { isStoredDelivery, isStoredRetry, type StoredDelivery } from '../wire/message-reader.ts';
-import { isAggregate } from './aggregating.ts';
 import { addDelivery, handlerName, newQueue, nextSequence, type Delivery, type HandlerQueue } from './delivery.ts';
-import { finish, noteDrop } from './finishing.ts';
+import { noteDrop } from './finishing.ts';
+import { isAggregate } from './intervals.ts';
 import { followersAfter, follows, judgeMatch } from './matching.ts';
 
-export const localStore: DeliveryStore = {
-  // The `match` expression was applied when the event was queued.
-  judge: (_state, { previousLevel }) => ({ kind: 'send', previousLevel: previousLevel ?? 'OK' }),
-  starting: () => undefined,
-  failed(context, delivery) {
-    // This member is the only sender, so its refusal is final.
-    if (delivery.failure?.kind === 'sender-refused') finish(context, delivery, 'refused');
-  },
-  finished({ state, out }, { publication, sequence }) {
-    state.queuedBytes -= publicationBytes(publication);
-    out.write('alert-deliveries', sequenceRowKey(sequence), null);
-  },
-};
+export function forgetLocal({ state, out }: StepContext<AlertsState>, { publication, sequence }: Delivery): void {
+  state.queuedBytes -= publicationBytes(publication);
+  out.write('alert-deliveries', sequenceRowKey(sequence), null);
+}
 
 /** The handlers that follow the alert after this event (rule D43). `last` is the alert's state before it. */
 export function localFollowers(
@@ -60,7 +51,7 @@ type LocalFacts = Pick<Delivery, 'sequence' | 'publication' | 'ref' | 'sinceWall
 
 /** Queues a new event, and stores it. */
 export function queueLocal(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   queue: HandlerQueue,
   facts: Omit<LocalFacts, 'sequence'>,
   isResent = false,
@@ -82,7 +73,7 @@ function hold(state: AlertsState, queue: HandlerQueue, facts: LocalFacts): Deliv
 
 /** The row includes the handler's definition, because an inline handler's task may not run after a restart. */
 function persist(
-  { out }: StepContext,
+  { out }: StepContext<AlertsState>,
   { sequence, publication, ref, previousLevel, sinceWallMs, line }: Delivery,
 ): void {
   const { spec, isInline } = line.queue;
@@ -98,12 +89,12 @@ function persist(
 }
 
 /** Writes an inline handler's rows again, after it has got another name. */
-export function persistQueue(context: StepContext, { lines }: HandlerQueue): void {
+export function persistQueue(context: StepContext<AlertsState>, { lines }: HandlerQueue): void {
   for (const { deliveries } of lines.values()) for (const delivery of deliveries) persist(context, delivery);
 }
 
 /** Queues the deliveries from before a restart. They are sent whether or not their handler comes back. */
-export function restoreDeliveries(context: StepContext, rows: StoreRows): void {
+export function restoreDeliveries(context: StepContext<AlertsState>, rows: StoreRows): void {
   const { state, out } = context;
   for (const [rowKey, row] of rows) {
     const sequence = Number(rowKey);
@@ -132,7 +123,7 @@ export function restoreDeliveries(context: StepContext, rows: StoreRows): void {
  * a newer event was sent after them, so one is dropped if the alert has a different level by now. What an `aggregate`
  * handler had collected in store format 4 comes the same way, and is all kept.
  */
-export function adoptOldRetries(context: StepContext, queue: HandlerQueue): void {
+export function adoptOldRetries(context: StepContext<AlertsState>, queue: HandlerQueue): void {
   const { state, out } = context;
   for (const [rowKey, row] of state.oldRetries) {
     if (!isStoredRetry(row) || row.handler !== queue.spec.id || row.publication.topic !== queue.spec.topic) continue;

@@ -1,12 +1,12 @@
 /** Ends an alert because a person says so, for example that of a retired host (rule D35). */
-import type { StepContext } from '../context.ts';
 import { ofNoNode, type Publication } from '../model/publication.ts';
 import { dropAllHeld, heldOf } from '../silences/held.ts';
-import type { Topic } from '../state.ts';
+import type { AlertsState, Topic } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { otherShownSources, seenState, shownState, type SeenState } from '../topics/seen.ts';
 import { publish } from './publishing.ts';
 
-export function clearEvent(context: StepContext, id: string, event: string, evaluatedNs: bigint): void {
+export function clearEvent(context: StepContext<AlertsState>, id: string, event: string, evaluatedNs: bigint): void {
   const { state } = context;
   const topic = state.topics.get(id);
   const shown = topic === undefined ? undefined : shownState(state, topic, event);
@@ -22,7 +22,7 @@ export function clearEvent(context: StepContext, id: string, event: string, eval
 }
 
 /** Publishes OK for every open source with this ID. The handlers are told once, and only if they knew of the alert. */
-function clearHere(context: StepContext, topic: Topic, event: string, evaluatedNs: bigint): void {
+function clearHere(context: StepContext<AlertsState>, topic: Topic, event: string, evaluatedNs: bigint): void {
   const { state } = context;
   const { id } = topic;
   const shown = shownState(state, topic, event);
@@ -52,7 +52,7 @@ function clearHere(context: StepContext, topic: Topic, event: string, evaluatedN
 type ClearedAt = Pick<Publication, 'timeNs' | 'placeNs'>;
 
 function publishCleared(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   topic: string,
   event: string,
   { origin, durationNs }: SeenState,

@@ -4,11 +4,10 @@
  */
 import { goQuote } from '../../base/go-quote.ts';
 import type { EventRef } from '../../base/observation.ts';
-import type { StepContext } from '../context.ts';
-import { isAggregate } from '../delivery/aggregating.ts';
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import { noteAttempt, noteDrop } from '../delivery/finishing.ts';
 import { forwarded } from '../delivery/forwarding.ts';
+import { isAggregate } from '../delivery/intervals.ts';
 import { isFull, localFollowers, queueLocal } from '../delivery/local-deliveries.ts';
 import { follows, judgeMatch } from '../delivery/matching.ts';
 import { handlersOf, levelBeforeChange, record, recordOutcome } from '../history/recording.ts';
@@ -22,10 +21,12 @@ import { takeCorrections } from '../ownership/corrections.ts';
 import { receiveCopy } from '../ownership/owning.ts';
 import { publishShared } from '../publishing/outbox.ts';
 import { holdInhibited, passGate, toldOf } from '../silences/gate.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { ensureTopic, localRegister, originOf, setLocalState } from '../topics/topics.ts';
 
 /** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
-export function publish(context: StepContext, given: Publication, origin: Origin | null): void {
+export function publish(context: StepContext<AlertsState>, given: Publication, origin: Origin | null): void {
   const { state, out } = context;
   const publication = passGate(context, given, origin);
   if (publication === null) return;
@@ -45,7 +46,7 @@ export function publish(context: StepContext, given: Publication, origin: Origin
 }
 
 /** For an event that another folder has returned. */
-export function publishUnsent(context: StepContext, unsent: Unsent | null): void {
+export function publishUnsent(context: StepContext<AlertsState>, unsent: Unsent | null): void {
   if (unsent !== null) publish(context, unsent.publication, unsent.origin);
 }
 
@@ -54,7 +55,7 @@ export function publishUnsent(context: StepContext, unsent: Unsent | null): void
  * arrive determines the topic's state, and every handler gets the event immediately.
  */
 function handleHere(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   publication: Publication,
   { trail, previousLevel: givenLevel }: Origin,
 ): void {
@@ -87,7 +88,7 @@ function handleHere(
 
 /** Passes an event to each of its topic's handlers whose `match` accepts it, or that follows the alert. */
 function dispatch(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   publication: Publication,
   ref: EventRef,
   origin: Origin,
@@ -122,7 +123,12 @@ function dispatch(
 }
 
 /** Gives an event to a handler that passes it on at once: `publish` or `group`. */
-export function passOn(context: StepContext, queue: HandlerQueue, publication: Publication, origin: Origin): void {
+export function passOn(
+  context: StepContext<AlertsState>,
+  queue: HandlerQueue,
+  publication: Publication,
+  origin: Origin,
+): void {
   const { effect } = queue.prepared;
   // A group is computed from the topic's state, which this event has changed.
   if (effect.kind !== 'publish') return context.out.now({ kind: 'regroup' });
@@ -130,7 +136,7 @@ export function passOn(context: StepContext, queue: HandlerQueue, publication: P
 }
 
 /** Returns true if there was one. */
-export function publishCorrections(context: StepContext): boolean {
+export function publishCorrections(context: StepContext<AlertsState>): boolean {
   const corrections = takeCorrections(context.state);
   for (const correction of corrections) publishUnsent(context, correction);
   return corrections.length > 0;

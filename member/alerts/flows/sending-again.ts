@@ -2,13 +2,14 @@
  * Gives one handler an alert's current level again, because a person asks for it. The event takes the same way as any
  * other, so it can't overtake a newer level or be overtaken by one (rule D42).
  */
-import type { StepContext } from '../context.ts';
 import { nextSequence } from '../delivery/delivery.ts';
 import { restatement } from '../publishing/restatement.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { seenState } from '../topics/seen.ts';
 import { publish } from './publishing.ts';
 
-export function sendAgain(context: StepContext, topic: string, event: string, handler: string): void {
+export function sendAgain(context: StepContext<AlertsState>, topic: string, event: string, handler: string): void {
   const { state } = context;
   const known = state.topics.get(topic);
   const seen = known && seenState(state, known, event);

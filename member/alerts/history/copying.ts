@@ -1,5 +1,5 @@
 /** A new member copies the history from the others, newest first, and knows from when its own is complete (rule D42). */
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import type { Change, Note, Position } from '../model/notes.ts';
 import type { AlertsState } from '../state.ts';
 import { historyLastsMs } from './log.ts';
@@ -15,7 +15,7 @@ export type Copy = {
 /** The row is in the table `history-open`. */
 export const copyKey = 'copy';
 
-export function beginCopy(context: StepContext): void {
+export function beginCopy(context: StepContext<AlertsState>): void {
   const { state, out } = context;
   const joinedMs = Math.floor(state.wallMs);
   saveCopy(context, { joinedMs, reached: startOf(joinedMs) });
@@ -27,13 +27,13 @@ export function isFromBeforeJoining({ history }: AlertsState, { member, topic, m
   return member !== '' && ms <= history.copy.joinedMs && !topic.startsWith('main:');
 }
 
-export function takeCopied(context: StepContext, notes: readonly Note[], reached: Position | null): void {
+export function takeCopied(context: StepContext<AlertsState>, notes: readonly Note[], reached: Position | null): void {
   const { log, copy } = context.state.history;
   const hasRoom = notes.length === 0 || log.addCopied(context.out, notes);
   saveCopy(context, { ...copy, reached: hasRoom ? reached : null });
 }
 
-function saveCopy({ state, out }: StepContext, copy: Copy): void {
+function saveCopy({ state, out }: StepContext<AlertsState>, copy: Copy): void {
   state.history.copy = copy;
   out.write('history-open', copyKey, copy);
 }

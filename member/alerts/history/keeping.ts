@@ -1,18 +1,16 @@
 /** Takes in the notes of this member and of the others, passes them on, and forgets the old ones (rule D42). */
 import type { ReadRow } from '../../base/store.ts';
-import { ageMs } from '../step/age.ts';
-import type { RestoredTables } from '../step/alerts-io.ts';
-import type { StepContext } from '../context.ts';
+import { identityOf, worstOutcome, type Change, type NewAct, type Note } from '../model/notes.ts';
 import { queueNote } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
+import { ageMs } from '../step/age.ts';
+import type { RestoredTables } from '../step/alerts-io.ts';
+import type { StepContext } from '../step/state.ts';
 import { shownState } from '../topics/seen.ts';
 import { copyKey, isFromBeforeJoining } from './copying.ts';
 import { historyLastsMs, readBlock } from './log.ts';
 import { isCopy } from './note-reader.ts';
-import { identityOf, worstOutcome, type Change, type NewAct, type Note } from '../model/notes.ts';
 import { withCounts, type Open } from './open-changes.ts';
-
-type Step = Pick<StepContext, 'state' | 'out'>;
 
 const mostFiled = 10_000;
 const saveSliceMs = 50;
@@ -33,21 +31,21 @@ export function restoreHistory(state: AlertsState, tables: RestoredTables, readR
 }
 
 /** Keeps a note that this member has written, and sends it to all others. */
-export function writeNote(step: Step, note: Note): void {
-  share(step.state, note);
-  keepNote(step, note);
+export function writeNote(context: StepContext<AlertsState>, note: Note): void {
+  share(context.state, note);
+  keepNote(context, note);
 }
 
-export function writeActs(step: Step, acts: readonly NewAct[]): void {
-  const { wallMs, options } = step.state;
-  for (const act of acts) writeNote(step, { ...act, ms: Math.floor(wallMs), member: options.self });
+export function writeActs(context: StepContext<AlertsState>, acts: readonly NewAct[]): void {
+  const { wallMs, options } = context.state;
+  for (const act of acts) writeNote(context, { ...act, ms: Math.floor(wallMs), member: options.self });
 }
 
-export function keepNote(step: Step, given: Note): void {
-  const { state, out } = step;
+export function keepNote(context: StepContext<AlertsState>, given: Note): void {
+  const { state, out } = context;
   const note = given.kind === 'change' ? filed(state, given) : given;
   state.history.log.append(out, note);
-  if (concernsSelf(state, note) && !isOutdated(state, note)) closeAll(step, state.history.open.take(out, note));
+  if (concernsSelf(state, note) && !isOutdated(state, note)) closeAll(context, state.history.open.take(out, note));
 }
 
 /** An alert that another member keeps for itself has the same name as this member's, but its own outcomes. */
@@ -61,7 +59,7 @@ function share(state: AlertsState, note: Note): void {
 }
 
 /** The counts of an ended change are final, so they go into a note. */
-function closeAll({ state, out }: Step, ended: readonly Open[]): void {
+function closeAll({ state, out }: StepContext<AlertsState>, ended: readonly Open[]): void {
   for (const open of ended) {
     if (open.passed + open.held === 0) continue;
     const note = withCounts(open, state.options.self);
@@ -89,8 +87,8 @@ function isOutdated(state: AlertsState, { topic, event, level, placeNs }: Change
 }
 
 /** Call this once a minute, and when the timer `history` is due. */
-export function tendHistory(step: Step): void {
-  const { state, out } = step;
+export function tendHistory(context: StepContext<AlertsState>): void {
+  const { state, out } = context;
   const { log, open } = state.history;
   const isOver = (change: Change): boolean => {
     const { topic, event, level, ms } = change;
@@ -105,7 +103,7 @@ export function tendHistory(step: Step): void {
       (shown === undefined ? ageMs(state, ms) > state.options.handlerRetryForMs : shown.level === 'OK')
     );
   };
-  closeAll(step, open.saveSome(out, log.nextBlock, isOver));
+  closeAll(context, open.saveSome(out, log.nextBlock, isOver));
   if (open.isSaving) state.timers.set('history', state.nowMs + saveSliceMs, { kind: 'history' });
   else log.expire(out, (ms) => ageMs(state, ms) > historyLastsMs);
 }

@@ -5,16 +5,14 @@
  */
 import type { HistoryOutcome } from '../../base/history-words.ts';
 import type { DropReason } from '../../base/observation.ts';
-import type { StepContext } from '../context.ts';
-import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';
+import type { StepContext } from '../step/state.ts';
+import type { HandlerQueue } from '../delivery/delivery.ts';
 import { nameOf } from '../groups/open-alerts.ts';
 import type { Outcome } from '../model/handler-port.ts';
 import { isAlike, type Change, type HandlerResult, type Hold } from '../model/notes.ts';
 import type { Level, Publication } from '../model/publication.ts';
-import { previousLevelOf } from '../ownership/verdict.ts';
 import type { AlertsState } from '../state.ts';
 import { shownState } from '../topics/seen.ts';
-import { happenedMs } from './dating.ts';
 import { writeNote } from './keeping.ts';
 
 /** An event, and what this member knows about it. */
@@ -38,20 +36,6 @@ const givenUpReasons: Readonly<Record<Exclude<DropReason, 'refused' | 'merged'> 
   'handler-deleted': 'the handler was deleted',
 };
 
-export function occasionOf(
-  state: AlertsState,
-  { publication, pending, previousLevel, sinceWallMs, isResent }: Delivery,
-): Occasion {
-  return {
-    publication,
-    previousLevel: previousLevel ?? (pending === null ? 'OK' : previousLevelOf(state, pending)),
-    sinceWallMs: pending === null ? sinceWallMs : happenedMs(pending),
-    isShared: pending !== null,
-    handlerCount: pending?.deliveries.length ?? handlersOf(state, publication).length,
-    isResent,
-  };
-}
-
 /** A receiver may act only on a change, so an alert that is sent again looks like the change that it has missed. */
 export function levelBeforeChange({ history }: AlertsState, publication: Publication): Level {
   const open = history.open.get(publication);
@@ -67,32 +51,8 @@ export function handlersOf({ handlers }: AlertsState, { topic }: Publication): r
   return handlers.get(topic) ?? [];
 }
 
-/** For a delivery that this member has ended. `matchError` is set if the handler's `match` has failed. */
-export function recordDelivery(
-  context: StepContext,
-  delivery: Delivery,
-  outcome: Outcome,
-  matchError: string | null,
-): void {
-  const { pending, line, failure } = delivery;
-  if (outcome === 'no-change') return;
-  // An event that is late for all handlers is no change.
-  if (outcome === 'late' && pending?.deliveries.some((other) => other.outcome === 'accepted') !== true) return;
-  const occasion = occasionOf(context.state, delivery);
-  if (outcome === 'merged' && !delivery.publication.roster) return record(context, occasion, []);
-  if (pending?.trail.only !== undefined && !delivery.isResent) return;
-  const error = outcome === 'unmatched' ? matchError : (failure ?? line.queue.lastFailure)?.message;
-  recordOutcome(context, occasion, line.queue, outcome === 'merged' ? 'superseded' : outcome, error ?? null);
-}
-
-/** Opens a change whose first attempt has failed, so that its repeats have something to be counted with. */
-export function recordDelay(context: StepContext, delivery: Delivery): void {
-  const occasion = occasionOf(context.state, delivery);
-  if (isEntry(delivery.publication, occasion.previousLevel) && !delivery.isResent) record(context, occasion, []);
-}
-
 export function recordOutcome(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   occasion: Occasion,
   queue: HandlerQueue,
   outcome: Exclude<Outcome, 'no-change' | 'merged'>,
@@ -120,7 +80,7 @@ function whyUntold({ isStateOnly, recoverable }: Publication): string | null {
 }
 
 /** For an event that is not published. `hold` is null if its level is the one that the handlers already have. */
-export function recordHeld(context: StepContext, publication: Publication, hold: Hold | null): void {
+export function recordHeld(context: StepContext<AlertsState>, publication: Publication, hold: Hold | null): void {
   const { state } = context;
   const topic = state.topics.get(publication.topic);
   const queues = handlersOf(state, publication);
@@ -147,7 +107,7 @@ export function resultOf({ options, wallMs }: AlertsState, { spec }: HandlerQueu
 }
 
 export function record(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   occasion: Occasion,
   results: readonly HandlerResult[],
   isHeld = false,

@@ -1,7 +1,7 @@
 /** Searches what one member knows. `daemon/compose/history-api.ts` puts the members' answers together. */
 import { historyPageSize, type HistoryOutcome } from '../../base/history-words.ts';
 import type { ReadRow } from '../../base/store.ts';
-import { allQueues } from '../delivery/sending.ts';
+import { allQueues } from '../delivery/handler-set.ts';
 import { compileMatch, type Match } from '../matchers/matching.ts';
 import { unpackMatch, type PackedMatch } from '../matchers/packed-match.ts';
 import {
@@ -14,6 +14,7 @@ import {
   type Note,
   type Position,
 } from '../model/notes.ts';
+import { occasionOf } from '../ownership/recording.ts';
 import { reasonToDrop } from '../ownership/verdict.ts';
 import type { AlertsState } from '../state.ts';
 import { completeFromMs } from './copying.ts';
@@ -21,7 +22,7 @@ import { noteFilter } from './filter.ts';
 import { readBlock, readNames, type BlockSummary, type LogSnapshot } from './log.ts';
 import { withCounts } from './open-changes.ts';
 import { comparePositions, newestFirst, positionOf, startOf } from './position.ts';
-import { changeOf, isEntry, occasionOf, resultOf } from './recording.ts';
+import { changeOf, isEntry, resultOf } from './recording.ts';
 import { mayHave, namesFilter, termOf } from './terms.ts';
 
 export type Search = {

@@ -6,8 +6,8 @@
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
-import type { StepContext } from '../context.ts';
-import { untilSummaryMs } from '../delivery/aggregating.ts';
+import type { StepContext } from '../step/state.ts';
+import { untilSummaryMs } from '../delivery/intervals.ts';
 import { joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
 import { claimOnWholeEvent, groupOfSource } from '../older-members.ts';
@@ -41,7 +41,7 @@ export function untilTurnMs(state: AlertsState, pending: Pending): Millis {
 }
 
 /** Called when an owner is declared dead, so that pending events stop waiting for it. */
-export function skipDead({ state }: StepContext): void {
+export function skipDead({ state }: StepContext<AlertsState>): void {
   for (const pending of state.pending.values())
     if (pending.asking === null)
       wakePending(
@@ -52,7 +52,7 @@ export function skipDead({ state }: StepContext): void {
 }
 
 /** Asks the other owners about the event, and whoever may hold an earlier one. Members that can't respond are skipped. */
-export function ask(context: StepContext, pending: Pending): void {
+export function ask(context: StepContext<AlertsState>, pending: Pending): void {
   const { state, out } = context;
   const { askFirst: reason, rank } = pending;
   const owners = [...pending.union].filter((id) => state.peers.has(id));
@@ -103,7 +103,7 @@ function isFresh(reason: AskReason | null): reason is 'same-level' | 'catching-u
 }
 
 /** Takes the turns that no other owner has or may have first. Call this when all have responded or timed out. */
-export function settle(context: StepContext, pending: Pending, round: AskRound): void {
+export function settle(context: StepContext<AlertsState>, pending: Pending, round: AskRound): void {
   const { state } = context;
   const { deliveries } = pending;
   pending.asking = null;
@@ -130,7 +130,7 @@ export function settle(context: StepContext, pending: Pending, round: AskRound):
 }
 
 function noteTakeover(
-  { state, out }: StepContext,
+  { state, out }: StepContext<AlertsState>,
   { ref, rank, receivedMs }: Pending,
   silent: readonly MemberId[],
   unable: readonly MemberId[],
@@ -148,7 +148,11 @@ function causeOf(state: AlertsState, reason: AskReason | null, silent: readonly 
   return silent.some(hasFailed) ? 'owner-failed' : 'delay-ran-out';
 }
 
-export function askAnswered(context: StepContext, from: MemberId, { states, registers, held }: AskAnswer): void {
+export function askAnswered(
+  context: StepContext<AlertsState>,
+  from: MemberId,
+  { states, registers, held }: AskAnswer,
+): void {
   const { state, out } = context;
   const told = new Map<string, Register>();
   for (const wire of registers) {
@@ -190,7 +194,7 @@ function firstMissingNs(
 }
 
 function hearClaims(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   { pending, round, from }: { readonly pending: Pending; readonly round: AskRound; readonly from: MemberId },
   asked: Extract<AskedState, { state: 'waiting' | 'handling' }>,
 ): void {
@@ -214,7 +218,7 @@ function hearClaims(
 }
 
 /** Called when an `ask` request gets no response. Retries if there is time left and the member may still respond. */
-export function askFailed(context: StepContext, from: MemberId, keys: readonly string[]): void {
+export function askFailed(context: StepContext<AlertsState>, from: MemberId, keys: readonly string[]): void {
   const { state } = context;
   const againMs = state.nowMs + 20;
   for (const key of keys) {
@@ -226,16 +230,16 @@ export function askFailed(context: StepContext, from: MemberId, keys: readonly s
   }
 }
 
-export function askAgain({ state }: StepContext, key: string, peer: MemberId): void {
+export function askAgain({ state }: StepContext<AlertsState>, key: string, peer: MemberId): void {
   if (state.pending.get(key)?.asking?.awaited.has(peer) === true) state.peers.get(peer)?.asks.add(key);
 }
 
 /** Stops waiting for responses from owners that were removed. */
-export function forgetAsked(context: StepContext, gone: ReadonlySet<MemberId>): void {
+export function forgetAsked(context: StepContext<AlertsState>, gone: ReadonlySet<MemberId>): void {
   for (const pending of context.state.pending.values()) for (const id of gone) notAsked(context, pending, id);
 }
 
-function notAsked(context: StepContext, pending: Pending, id: MemberId): void {
+function notAsked(context: StepContext<AlertsState>, pending: Pending, id: MemberId): void {
   const round = pending.asking;
   if (round?.awaited.delete(id) !== true) return;
   round.unanswered.push(id);
@@ -246,7 +250,7 @@ function notAsked(context: StepContext, pending: Pending, id: MemberId): void {
  * Called after the event loop was blocked. During the stall, other owners may have taken over, so this member gives up
  * its turns and asks before it sends anything more (rule D19).
  */
-export function doubtAll(context: StepContext): void {
+export function doubtAll(context: StepContext<AlertsState>): void {
   const { state } = context;
   for (const pending of state.pending.values()) {
     const wasSending = pending.deliveries.some(({ status }) => status === 'queued');

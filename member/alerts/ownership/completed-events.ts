@@ -2,7 +2,7 @@
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../step/age.ts';
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import type { Completion } from '../wire/messages.ts';
 import { tell } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
@@ -13,7 +13,7 @@ const minuteMs = 60_000;
 /** Approximate memory used by a completed event. */
 const completionBytes = 1000;
 
-export function rememberCompletion({ state, out }: StepContext, completion: Completion): void {
+export function rememberCompletion({ state, out }: StepContext<AlertsState>, completion: Completion): void {
   if (!state.completed.has(completion.key)) hashCompletion(state, completion, 1);
   state.completed.set(completion.key, completion);
   indexTwin(state, completion.key);
@@ -28,7 +28,7 @@ export function completedLimit({ options }: AlertsState): number {
 }
 
 /** Evicts the oldest completed events to limit memory use. */
-function forgetCompleted({ state, out }: Pick<StepContext, 'state' | 'out'>, count: number): void {
+function forgetCompleted({ state, out }: StepContext<AlertsState>, count: number): void {
   let left = count;
   for (const completion of state.completed.values()) {
     if (left-- === 0) return;
@@ -37,7 +37,7 @@ function forgetCompleted({ state, out }: Pick<StepContext, 'state' | 'out'>, cou
   }
 }
 
-function forgetCompletion({ state, out }: Pick<StepContext, 'state' | 'out'>, completion: Completion): void {
+function forgetCompletion({ state, out }: StepContext<AlertsState>, completion: Completion): void {
   state.completed.delete(completion.key);
   hashCompletion(state, completion, -1);
   indexTwin(state, completion.key);
@@ -70,7 +70,11 @@ export function hashCompletion(state: AlertsState, { topic, key, atWallMs }: Com
  * Call this when another copy of an already completed event arrives. If it lists additional owners, they are told of
  * the completion too (rule D20).
  */
-export function widenCompletion(context: StepContext, completion: Completion, owners: readonly MemberId[]): void {
+export function widenCompletion(
+  context: StepContext<AlertsState>,
+  completion: Completion,
+  owners: readonly MemberId[],
+): void {
   const { state, out } = context;
   const added = owners.filter((id) => !completion.owners.includes(id));
   // The copy is acknowledged only when the completion is on disk.
@@ -98,7 +102,7 @@ export function completedKeptMs({ view, options }: AlertsState): Millis {
   return Math.max(2 * view.fullSyncIntervalMs, options.retentionMs);
 }
 
-export function pruneCompleted(context: StepContext): void {
+export function pruneCompleted(context: StepContext<AlertsState>): void {
   const { state } = context;
   const keepMs = completedKeptMs(state);
   for (const completion of state.completed.values())

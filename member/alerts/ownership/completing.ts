@@ -2,7 +2,7 @@
  * Completes shared events. An event is complete when every handler's receiver has accepted it or refused it for good
  * (rule D18). Only then does it become the stored state of its ID, and the other members are told.
  */
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { unqueue } from '../delivery/finishing.ts';
 import { happenedMs } from '../history/dating.ts';
 import { record } from '../history/recording.ts';
@@ -35,7 +35,7 @@ export function noteSend(state: AlertsState, pending: Pending): void {
 }
 
 /** Call this when no handler needs the event any more, and it is this member's turn to say so. */
-export function complete(context: StepContext, pending: Pending): void {
+export function complete(context: StepContext<AlertsState>, pending: Pending): void {
   const { state, out } = context;
   const { publication, key, rank, cause, ref } = pending;
   const { topic, event, level } = publication;
@@ -116,7 +116,7 @@ function arrivalOf(state: AlertsState, { publication, source, updatedWallMs }: P
   return Math.max(updatedWallMs, shown.updatedWallMs + (followsByPlace ? 0 : 1));
 }
 
-function remember(context: StepContext, completion: Completion): void {
+function remember(context: StepContext<AlertsState>, completion: Completion): void {
   rememberCompletion(context, completion);
   forgetPublished(context.state, context.out, completion.key);
 }
@@ -125,7 +125,11 @@ function remember(context: StepContext, completion: Completion): void {
  * Processes another member's report that an event is complete. The report can arrive in three ways: unprompted from the
  * owner that handled the event, in response to this member's `AskRequest`, or during a sync.
  */
-export function receiveCompletion(context: StepContext, completion: Completion, register: WireRegister | null): void {
+export function receiveCompletion(
+  context: StepContext<AlertsState>,
+  completion: Completion,
+  register: WireRegister | null,
+): void {
   const { state, out } = context;
   const { key, topic, event } = completion;
   const pending = state.pending.get(key);
@@ -156,7 +160,7 @@ export function receiveCompletion(context: StepContext, completion: Completion, 
  * Called when an attempt ends although another owner has completed its event. If it got through, this member reports a
  * completion of its own. The two completions then show that the event was delivered twice.
  */
-export function finishStraggler(context: StepContext, pending: Pending): void {
+export function finishStraggler(context: StepContext<AlertsState>, pending: Pending): void {
   const { completion, deliveries, key } = pending;
   if (completion === null || deliveries.some(({ status }) => status !== 'finished')) return;
   if (!deliveries.some(({ outcome }) => outcome === 'accepted')) return adopt(context, pending, completion);
@@ -165,7 +169,7 @@ export function finishStraggler(context: StepContext, pending: Pending): void {
   if (own !== undefined) noteSecondDelivery(context, own, completion);
 }
 
-function adopt(context: StepContext, pending: Pending, completion: Completion): void {
+function adopt(context: StepContext<AlertsState>, pending: Pending, completion: Completion): void {
   const { state, out } = context;
   passOnSends(state, pending);
   removePending(state, out, pending);
@@ -178,7 +182,7 @@ function adopt(context: StepContext, pending: Pending, completion: Completion): 
   if (own !== null) checkOwnSend(context, pending, own);
 }
 
-function noteSecondDelivery({ state, out }: StepContext, known: Completion, other: Completion): void {
+function noteSecondDelivery({ state, out }: StepContext<AlertsState>, known: Completion, other: Completion): void {
   if (known.by === other.by || known.outcome !== 'handled' || other.outcome !== 'handled') return;
   if (known.by !== state.options.self && other.by !== state.options.self) return;
   const cause =

@@ -4,7 +4,7 @@
  * lists the sends that its sender knew to be over (`sends`). A member that finds its own last send missing from a newer
  * state with another level publishes that level again.
  */
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import type { Unsent } from '../model/copy.ts';
 import type { Register } from '../model/register.ts';
 import { coversSends, hasSendAfter, joinSends, noSends, type OwnSend } from '../model/sends.ts';
@@ -16,7 +16,12 @@ import { isDropped, laneOf, laterThan, pendingBefore } from './pending.ts';
 import { hasSent, sendOf } from './sends.ts';
 
 /** Stores the state of a complete event, unless a newer one is known. Returns true if it was stored. */
-export function mergeComplete(context: StepContext, topic: string, event: string, register: Register): boolean {
+export function mergeComplete(
+  context: StepContext<AlertsState>,
+  topic: string,
+  event: string,
+  register: Register,
+): boolean {
   const { state, out } = context;
   if (state.held.size > 0) endHeld(context, { topic, event }, register);
   const known = findHead(state, topic, event, register.source);
@@ -83,7 +88,7 @@ export function ownSendOf({ options: { self } }: AlertsState, { publication, del
 }
 
 /** Called when an event is complete that this member may have sent, and has not become the alert's state here. */
-export function checkOwnSend(context: StepContext, pending: Pending, own: OwnSend): void {
+export function checkOwnSend(context: StepContext<AlertsState>, pending: Pending, own: OwnSend): void {
   const { state, out } = context;
   const { topic, event, level, placeNs } = pending.publication;
   const known = findHead(state, topic, event, pending.source);
@@ -108,7 +113,7 @@ export function checkOwnSend(context: StepContext, pending: Pending, own: OwnSen
 const mostRenewals = 8;
 
 /** A newer event has overtaken a correction. That event may have arrived before the overtaken attempt, so try again. */
-export function renewCorrection(context: StepContext, { publication, trail, source }: Pending): void {
+export function renewCorrection(context: StepContext<AlertsState>, { publication, trail, source }: Pending): void {
   const { topic, event } = publication;
   const known = findHead(context.state, topic, event, source);
   const renewals = trail.ordinal.split('+').length;
@@ -126,7 +131,7 @@ export function renewCorrection(context: StepContext, { publication, trail, sour
  * no data, so the correction has only the overtaken event's tags.
  */
 function correct(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   { topic, event }: { readonly topic: string; readonly event: string },
   overtaken: Omit<OwnSend, 'sends'>,
   stored: Register,

@@ -3,7 +3,7 @@
  * event immediately, while the others wait for it to report completion. If no report arrives, they ask (`asking.ts`).
  */
 import type { MemberId } from '../../base/ids.ts';
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { datedCopy } from '../history/dating.ts';
 import type { EventCopy } from '../model/copy.ts';
 import { eventRef } from '../model/event-key.ts';
@@ -25,7 +25,12 @@ import { reasonToDrop } from './verdict.ts';
  * Accepts a copy of a publication from a peer or from one of this member's tasks. Returns false if this member has no
  * room for it. The sender then keeps the copy and retries later.
  */
-export function receiveCopy(context: StepContext, copy: EventCopy, from: MemberId, sentWallMs: number): boolean {
+export function receiveCopy(
+  context: StepContext<AlertsState>,
+  copy: EventCopy,
+  from: MemberId,
+  sentWallMs: number,
+): boolean {
   const { state, out } = context;
   const { key, publication } = copy;
   const done = state.completed.get(key);
@@ -63,7 +68,7 @@ export function receiveCopy(context: StepContext, copy: EventCopy, from: MemberI
  * Accepts the events that this member has published to topics it owns. Each event waits in the outbox until the member
  * has room for another pending event. Returns true if there was one.
  */
-export function receiveOwn(context: StepContext): boolean {
+export function receiveOwn(context: StepContext<AlertsState>): boolean {
   const { state, out } = context;
   const { self } = state.options;
   const first = nextOwn(state);
@@ -94,7 +99,7 @@ function doubt(
  * ask the other owners first. Also used after a restart, when this member or another owner may already have sent the
  * event.
  */
-export function begin(context: StepContext, pending: Pending): void {
+export function begin(context: StepContext<AlertsState>, pending: Pending): void {
   const { state, out } = context;
   const { ref, rank } = pending;
   const waitMs = untilTurnMs(state, pending);
@@ -109,7 +114,7 @@ export function begin(context: StepContext, pending: Pending): void {
 }
 
 /** Called when it is time to ask the other owners, or when they have not all responded in time. */
-export function pendingDue(context: StepContext, key: string): void {
+export function pendingDue(context: StepContext<AlertsState>, key: string): void {
   const pending = context.state.pending.get(key);
   if (pending === undefined) return;
   const working = pending.asking === null ? workingTowards(context.state, pending) : undefined;

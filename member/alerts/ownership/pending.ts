@@ -2,6 +2,7 @@
  * Pending events. A topic's owner keeps each event in memory and on disk until it knows that the event is complete for
  * every handler. The pending events with one ID form a lane, sorted by their place.
  */
+import { present } from '../../base/assert.ts';
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Delivery } from '../delivery/delivery.ts';
@@ -180,3 +181,5 @@ export function toHandlerProgress({
   const state = outcome ?? (status === 'queued' || status === 'running' ? 'trying' : 'waiting');
   return { handler: line.queue.spec.id, state, claim, timeouts, refusedBy, sends };
 }
+
+export const pendingOf = ({ pending }: Delivery): Pending => present(pending, 'a shared delivery has an event');

@@ -2,7 +2,7 @@
  * What owners tell each other about an event that is not complete yet: which handlers have it, and who is trying.
  * Another owner then sends the event only to the handlers that still lack it (rule D18).
  */
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import type { Delivery } from '../delivery/delivery.ts';
 import { unqueue } from '../delivery/finishing.ts';
 import { joinSends } from '../model/sends.ts';
@@ -40,7 +40,7 @@ export function mergeProgress(state: AlertsState, pending: Pending, handlers: re
   if (hasEnded) state.changedPending.add(pending);
 }
 
-export function receiveProgress({ state, out }: StepContext, progress: EventProgress): void {
+export function receiveProgress({ state, out }: StepContext<AlertsState>, progress: EventProgress): void {
   const pending = state.pending.get(progress.key);
   if (pending !== undefined) mergeProgress(state, pending, progress.handlers);
   else if (progress.seen !== null) noteAnnounced(state, out, progress.seen);

@@ -4,20 +4,20 @@
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
-import { isAggregate } from '../delivery/aggregating.ts';
-import { complete } from './completing.ts';
-import type { StepContext } from '../context.ts';
-import type { Delivery } from '../delivery/delivery.ts';
-import { finish } from '../delivery/finishing.ts';
+import type { StepContext } from '../step/state.ts';
+import { activate, scheduleAttempt, standBy, type Delivery } from '../delivery/delivery.ts';
+import { isAggregate } from '../delivery/intervals.ts';
 import { timeoutDelayMs } from '../delivery/pace.ts';
 import { isDead } from '../peers/peers.ts';
 import type { AlertsState, Pending } from '../state.ts';
+import { complete } from './completing.ts';
+import { finishShared } from './finishing.ts';
 import { turnShareOfDelay } from './headway.ts';
 import { announce } from './progress.ts';
 
 /** Makes this member the sender of these deliveries. Completes the event if no handler needs it. */
 export function takeTurn(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   pending: Pending,
   deliveries: readonly Delivery[],
   cause: HandlingCause,
@@ -28,13 +28,10 @@ export function takeTurn(
   pending.hasHadTurn = true;
   if (deliveries.length === 0) return complete(context, pending);
   for (const delivery of deliveries) {
-    delivery.status = 'queued';
-    delivery.turnSinceMs = state.nowMs;
-    delivery.failure = null;
+    activate(state, delivery);
     // The first timeout may be one owner's problem. After that, the receiver may be getting every request.
     if (delivery.timeouts > 1 && !hasRefused(state, delivery))
-      delivery.dueMs = state.nowMs + timeoutDelayMs(delivery.timeouts);
-    state.changedLines.add(delivery.line);
+      scheduleAttempt(delivery, state.nowMs + timeoutDelayMs(delivery.timeouts));
     if (isAggregate(delivery.line.queue)) announce(state, pending);
   }
 }
@@ -42,11 +39,9 @@ export function takeTurn(
 /** Puts a delivery back on standby. This member must ask the other owners before it tries again. */
 export function release(state: AlertsState, delivery: Delivery): void {
   if (delivery.status !== 'queued') return;
-  delivery.status = 'standby';
-  delivery.isCollected = false;
+  standBy(state, delivery);
   // The answers to a question that is under way were given while this member had the turn.
   delivery.pending?.asking?.taken.add(delivery);
-  state.changedLines.add(delivery.line);
 }
 
 /** Called when another owner asks about an event. Gives up the turns in which this member does not get through. */
@@ -79,7 +74,7 @@ function hasRefused({ options }: AlertsState, { refusedBy }: Delivery): boolean 
  * Ends a delivery that every owner has been refused, and returns true if it did. A dead owner is waited for only until
  * a newer event with the same ID needs the line.
  */
-export function checkRefusal(context: StepContext, delivery: Delivery): boolean {
+export function checkRefusal(context: StepContext<AlertsState>, delivery: Delivery): boolean {
   const { state } = context;
   const { pending, refusedBy, line } = delivery;
   if (pending === null || delivery.status !== 'queued' || !hasRefused(state, delivery)) return false;
@@ -88,6 +83,6 @@ export function checkRefusal(context: StepContext, delivery: Delivery): boolean 
     return peer !== undefined && !refusedBy.includes(id) && !(line.deliveries.length > 1 && isDead(state, peer));
   };
   if ([...pending.union].some(mayStillTry)) return false;
-  finish(context, delivery, 'refused');
+  finishShared(context, delivery, 'refused');
   return true;
 }

@@ -1,7 +1,7 @@
 /** What becomes of a member's own alerts when it joins a cluster (rule D9). */
 import type { JsonValue } from '../../base/store.ts';
 import type { AlertsTable } from '../step/alerts-io.ts';
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { beginCopy } from '../history/copying.ts';
 import type { AlertsState } from '../state.ts';
 import { toWireRegister } from '../wire/registers.ts';
@@ -16,7 +16,7 @@ export function isNewcomer({ view, options, expiry }: AlertsState): boolean {
 }
 
 /** What this member has handled alone, the cluster's handlers were never told. It must not pass for their state. */
-export function setOwnStatesAside(context: StepContext): void {
+export function setOwnStatesAside(context: StepContext<AlertsState>): void {
   const { state, out } = context;
   const rows: [AlertsTable, string, JsonValue][] = [];
   for (const topic of state.topics.values()) {

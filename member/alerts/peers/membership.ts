@@ -1,7 +1,7 @@
 import type { MemberId } from '../../base/ids.ts';
 import type { JsonValue } from '../../base/store.ts';
-import type { StepContext } from '../context.ts';
-import { reviewQueues } from '../delivery/sending.ts';
+import type { StepContext } from '../step/state.ts';
+import { reviewQueues } from '../delivery/handler-set.ts';
 import { heldRowKey } from '../model/copy.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';
 import { beginCatchUp } from '../ownership/catching-up.ts';
@@ -25,7 +25,7 @@ import { isGone, newPeer, queueNote, resume } from './peers.ts';
  * Applies a change to the list of members. Adds a `Peer` for each new member, and resumes sending to members that have
  * returned. Syncs with new and returning members, or with all live members if the owners have changed.
  */
-export function followMembers(context: StepContext, view: MembersView): void {
+export function followMembers(context: StepContext<AlertsState>, view: MembersView): void {
   const { state } = context;
   const before = state.view;
   setView(state, view);
@@ -74,7 +74,7 @@ export function followMembers(context: StepContext, view: MembersView): void {
 }
 
 /** A backlog can outlive its owners, for example if members are replaced while a receiver is down (rule D20). */
-function shareWithNewOwners({ state, out }: StepContext): void {
+function shareWithNewOwners({ state, out }: StepContext<AlertsState>): void {
   for (const pending of state.pending.values()) {
     const added = currentOwners(state, pending.publication.topic).filter((id) => !pending.union.has(id));
     if (added.length === 0) continue;
@@ -97,7 +97,7 @@ function addPeer(state: AlertsState, id: MemberId): ReturnType<typeof newPeer> {
  * Called when this member is removed from the cluster. Outputs the member's shared alert data so that it can be backed
  * up for the operator, then deletes that data from its state and store (rule D11).
  */
-function setAside(context: StepContext): void {
+function setAside(context: StepContext<AlertsState>): void {
   const { state, out } = context;
   const rows: [AlertsTable, string, JsonValue][] = [];
   for (const topic of state.topics.values()) {

@@ -1,6 +1,6 @@
 /** Keeps the silences and acknowledgements, passes changes on to the other members, and finds those that apply. */
 import type { MemberId } from '../../base/ids.ts';
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { MatchIndex } from '../matchers/matching.ts';
 import { unpackMatch } from '../matchers/packed-match.ts';
 import type { Held } from '../model/copy.ts';
@@ -24,7 +24,11 @@ export const checkMs = 1_000;
 const longestExpiryWaitMs = 10_000;
 
 /** Merges new or ended records. `from` is the member that sent them. */
-export function mergeRecords(context: StepContext, records: readonly SilenceRecord[], from: MemberId | null): void {
+export function mergeRecords(
+  context: StepContext<AlertsState>,
+  records: readonly SilenceRecord[],
+  from: MemberId | null,
+): void {
   const { state, out } = context;
   for (const record of records) {
     const known = state.silences.records.get(record.id);
@@ -49,7 +53,7 @@ export function armExpiry(state: AlertsState, afterMs: number): void {
 }
 
 /** An expired acknowledgement is ended like any other, so that it also ends on the members that know no expiry. */
-export function expireAcknowledgements(context: StepContext): void {
+export function expireAcknowledgements(context: StepContext<AlertsState>): void {
   const { state } = context;
   const { expiring, records } = state.silences;
   let nextMs = longestExpiryWaitMs;
@@ -118,7 +122,7 @@ export function shareRecords({ peers, silences }: AlertsState, to: MemberId): vo
   for (const id of silences.records.keys()) peers.get(to)?.silences.add(id);
 }
 
-export function pruneRecords(context: StepContext): void {
+export function pruneRecords(context: StepContext<AlertsState>): void {
   const { state, out } = context;
   for (const record of state.silences.records.values()) {
     if (state.wallMs - overMs(record) > keptMs) {
@@ -135,7 +139,7 @@ function isOrphan(state: AlertsState, { acknowledgement, endedMs, createdMs }: S
   return topic === undefined || shownState(state, topic, acknowledgement.event)?.level !== acknowledgement.level;
 }
 
-export function endRecord(context: StepContext, record: SilenceRecord): void {
+export function endRecord(context: StepContext<AlertsState>, record: SilenceRecord): void {
   mergeRecords(context, [{ ...record, endedMs: context.state.wallMs }], null);
 }
 

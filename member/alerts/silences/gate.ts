@@ -4,7 +4,7 @@
  * shows the held level meanwhile (see `held.ts`).
  */
 import { personText } from '../../base/history-words.ts';
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { recordHeld } from '../history/recording.ts';
 import { isSameSource, type Held, type Origin, type Unsent } from '../model/copy.ts';
 import { eventKey, eventRef, sourceOf } from '../model/event-key.ts';
@@ -21,7 +21,11 @@ import { allHeld, dropHeld, findHeld, storeHeld } from './held.ts';
 import { hold, isAhead, isShared } from './sharing.ts';
 
 /** Returns the event to publish, or null if it is held back. */
-export function passGate(context: StepContext, publication: Publication, origin: Origin | null): Publication | null {
+export function passGate(
+  context: StepContext<AlertsState>,
+  publication: Publication,
+  origin: Origin | null,
+): Publication | null {
   const { state } = context;
   const isUnsure = state.nowMs < state.silences.unknownUntilMs;
   if (state.silences.records.size === 0 && state.held.size === 0 && !isUnsure) return publication;
@@ -67,7 +71,7 @@ function holdOf({ id, login = '', author, silence }: SilenceRecord): Hold {
   return { kind, id, by: personText({ login, author }), reason: silence?.reason.slice(0, 200) ?? '' };
 }
 
-function observeHeld({ out }: StepContext, publication: Publication, holder: SilenceRecord): void {
+function observeHeld({ out }: StepContext<AlertsState>, publication: Publication, holder: SilenceRecord): void {
   const by = holder.silence === null ? 'acknowledgement' : 'silence';
   const ref = eventRef(eventKey(publication, '0'), publication);
   out.observe({ kind: 'held', ...ref, task: publication.task, by, reason: holdOf(holder).reason });
@@ -96,7 +100,7 @@ export function levelTold(state: AlertsState, publication: Publication): Level {
  * An acknowledgement ends with the next other level, or if the alert has begun anew without this member noticing. That
  * of a group also ends when an alert joins.
  */
-function endAcknowledgements(context: StepContext, publication: Publication): void {
+function endAcknowledgements(context: StepContext<AlertsState>, publication: Publication): void {
   const { level, timeNs, placeNs, durationNs } = publication;
   for (const record of acknowledgementsOf(context.state, publication)) {
     const atNs = BigInt(record.acknowledgement?.timeNs ?? 0);
@@ -114,7 +118,7 @@ function hasGroupGrown(state: AlertsState, { topic: id, event, roster }: Publica
 
 /** Keeps an event that its alert node has not published, so that the topic shows it. May return one to publish. */
 export function holdInhibited(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   publication: Publication,
   by: InhibitingAlert | undefined,
 ): Unsent | null {
@@ -145,13 +149,13 @@ function headMover(state: AlertsState, unsent: Unsent): Unsent | null {
 }
 
 /** A deleted task's alerts stay, as stale ones. A new task with its name must not send them when their silence ends. */
-export function disownHeld(context: StepContext, task: string): void {
+export function disownHeld(context: StepContext<AlertsState>, task: string): void {
   for (const one of allHeld(context.state))
     if (one.isSilenced && one.publication.task === task) storeHeld(context, { ...one, isSilenced: false });
 }
 
 /** Hands the events whose silence is over back to their alert nodes, which answer through `releaseHeld`. */
-export function checkHeld({ state, out }: StepContext): void {
+export function checkHeld({ state, out }: StepContext<AlertsState>): void {
   const { silences } = state;
   const active = activeSilences(state, state.wallMs);
   if (silences.checked !== active && state.nowMs >= silences.unknownUntilMs) {
@@ -165,7 +169,7 @@ export function checkHeld({ state, out }: StepContext): void {
 
 /** Returns the event to publish, if there is one. */
 export function releaseHeld(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   held: Held,
   verdict: HeldVerdict,
   by: InhibitingAlert | undefined,

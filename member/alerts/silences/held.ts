@@ -4,7 +4,7 @@
  * a copy (see `sharing.ts`). The later place wins, and a complete event from that place on ends it, so it needs no
  * tombstone.
  */
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { heldRowKey, isSameSource, type Held } from '../model/copy.ts';
 import { sourceOf } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
@@ -42,7 +42,7 @@ export function allHeld(state: AlertsState): readonly Held[] {
 }
 
 /** Replaces the source's held event on this member alone. */
-export function storeHeld({ state, out }: StepContext, one: Held): void {
+export function storeHeld({ state, out }: StepContext<AlertsState>, one: Held): void {
   placeHeld(state, one);
   out.write('alert-held', heldRowKey(one.publication), toStoredHeld(one));
 }
@@ -57,7 +57,7 @@ export function placeHeld(state: AlertsState, one: Held): void {
   state.held.set(topic, (state.held.get(topic) ?? new Map()).set(event, [...others, one]));
 }
 
-export function dropHeld({ state, out }: StepContext, { publication: of }: Held): void {
+export function dropHeld({ state, out }: StepContext<AlertsState>, { publication: of }: Held): void {
   const events = state.held.get(of.topic);
   const rest = heldOf(state, of).filter(({ publication }) => !isSameSource(publication, of));
   if (rest.length > 0) events?.set(of.event, rest);
@@ -66,11 +66,11 @@ export function dropHeld({ state, out }: StepContext, { publication: of }: Held)
   out.write('alert-held', heldRowKey(of), null);
 }
 
-export function dropAllHeld(context: StepContext, all: readonly Held[]): void {
+export function dropAllHeld(context: StepContext<AlertsState>, all: readonly Held[]): void {
   for (const one of all) dropHeld(context, one);
 }
 
 /** Call this when an event is complete. */
-export function endHeld(context: StepContext, alert: Alert, complete: Register): void {
+export function endHeld(context: StepContext<AlertsState>, alert: Alert, complete: Register): void {
   for (const one of heldOf(context.state, alert)) if (endsHeld(complete, one)) dropHeld(context, one);
 }

@@ -1,6 +1,6 @@
 /** Gives every member a copy of each held event, so that none is lost with the member that has held it (rule D36). */
 import type { MemberId } from '../../base/ids.ts';
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { heldRowKey, type Held, type Unsent } from '../model/copy.ts';
 import { levelRank } from '../model/level.ts';
 import { textHash } from '../model/murmur3.ts';
@@ -24,7 +24,7 @@ export function isAhead(state: AlertsState, held: Held, { placeNs }: Publication
 }
 
 /** Holds back one of this member's events, unless a later one is known. */
-export function hold(context: StepContext, unsent: Unsent, isSilenced: boolean): void {
+export function hold(context: StepContext<AlertsState>, unsent: Unsent, isSilenced: boolean): void {
   const { state } = context;
   const { publication, origin } = unsent;
   const heldWallMs = Math.max(state.wallMs, deletedWallMs(state, publication.topic) + 1);
@@ -43,7 +43,7 @@ export function hold(context: StepContext, unsent: Unsent, isSilenced: boolean):
 }
 
 /** Takes a copy from another member. Its silence may be over by now. */
-export function receiveHeld(context: StepContext, one: Held, from: MemberId): void {
+export function receiveHeld(context: StepContext<AlertsState>, one: Held, from: MemberId): void {
   const { state } = context;
   const { publication } = one;
   if (!isShared(state, one) || one.heldWallMs <= deletedWallMs(state, publication.topic) || isOver(state, one)) return;

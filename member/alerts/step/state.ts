@@ -26,7 +26,7 @@ export interface StepState {
 }
 
 /** What a function works with during one step. `State` is the part of the core's state that it needs. */
-export interface Step<State> {
+export interface StepContext<State> {
   readonly state: State;
   readonly out: Outgoing;
 }

@@ -5,7 +5,7 @@
  */
 import { memberId, type MemberId } from '../../base/ids.ts';
 import { ownOf } from '../../base/own-members.ts';
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { alertKey, joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
 import { allKnowPlaces } from '../older-members.ts';
@@ -18,7 +18,7 @@ import { undeliveredIds } from './seen.ts';
 import { forgetEvent } from './topics.ts';
 
 /** Call this regularly. */
-export function expireRecovered({ state, out }: StepContext): void {
+export function expireRecovered({ state, out }: StepContext<AlertsState>): void {
   if (!isExpiring(state)) return;
   let { expiredMs } = state.expiry;
   for (const topic of state.topics.values()) {
@@ -88,7 +88,7 @@ export function wouldBringBack(
 
 /** Call this at the end of a sync. `theirs` is set if this member has missed an expiry, and lists the peer's alerts. */
 export function followExpiry(
-  context: StepContext,
+  context: StepContext<AlertsState>,
   peer: MemberId,
   facts: Facts,
   theirs: ReadonlySet<string> | null,
@@ -112,7 +112,7 @@ export function followExpiry(
   });
 }
 
-export function saveExpiry({ state, out }: Pick<StepContext, 'state' | 'out'>, expiry: Expiry): void {
+export function saveExpiry({ state, out }: StepContext<AlertsState>, expiry: Expiry): void {
   state.expiry = expiry;
   out.write('alert-expiry', 'all', expiry);
 }

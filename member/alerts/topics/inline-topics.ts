@@ -1,5 +1,5 @@
 /** A task's own topics, which hold the handlers in its script (rule D13). Their state outlives each run of the task. */
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { addHandler, deleteStopped, stopHandlers } from '../delivery/handler-set.ts';
 import { followMovedHandlers, followRenamedTopics } from '../delivery/inline-backlogs.ts';
 import { joinKey } from '../model/event-key.ts';
@@ -9,7 +9,7 @@ import type { AlertsState, Topic } from '../state.ts';
 import { newTopic, registersOf, setLocalState } from './topics.ts';
 
 /** Called when the task starts. The topic's count of collected events starts again at 0. */
-export function openInline(context: StepContext, id: string, handlers: readonly HandlerSpec[]): void {
+export function openInline(context: StepContext<AlertsState>, id: string, handlers: readonly HandlerSpec[]): void {
   const { state } = context;
   closeInline(state, id);
   state.topics.set(id, newTopic(state, id, true, state.closedInline.get(id)));
@@ -27,20 +27,20 @@ export function closeInline(state: AlertsState, id: string): void {
   stopHandlers(state, id, ({ isInline }) => isInline);
 }
 
-export function deleteInline(context: StepContext, id: string): void {
+export function deleteInline(context: StepContext<AlertsState>, id: string): void {
   closeInline(context.state, id);
   deleteStopped(context, ({ spec }) => spec.topic === id);
   forgetClosed(context, id);
 }
 
 /** Deletes the states of a running task's topic. Its handlers stay. */
-export function emptyInline({ state, out }: StepContext, { id, events }: Topic): void {
+export function emptyInline({ state, out }: StepContext<AlertsState>, { id, events }: Topic): void {
   for (const event of events.keys()) out.write('alert-inline', joinKey([id, event]), null);
   state.topics.set(id, newTopic(state, id, true));
 }
 
 /** All states move at once, because one node may get the former name of another. */
-export function renameInline(context: StepContext, names: ReadonlyMap<string, string>): void {
+export function renameInline(context: StepContext<AlertsState>, names: ReadonlyMap<string, string>): void {
   const { state, out } = context;
   followRenamedTopics(context, names);
   const moving = [...names].map(([from, to]) => ({
@@ -57,7 +57,7 @@ export function renameInline(context: StepContext, names: ReadonlyMap<string, st
   }
 }
 
-function forgetClosed(context: StepContext, id: string): void {
+function forgetClosed(context: StepContext<AlertsState>, id: string): void {
   const { state, out } = context;
   for (const event of state.closedInline.get(id)?.keys() ?? []) out.write('alert-inline', joinKey([id, event]), null);
   state.closedInline.delete(id);

@@ -5,7 +5,7 @@
  * The keys of completed events are grouped by minute, with one hash per group.
  */
 import type { MemberId } from '../../base/ids.ts';
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
 import { heldRowKey } from '../model/copy.ts';
 import { alertKey, joinKey } from '../model/event-key.ts';
 import { hex8, textHash } from '../model/murmur3.ts';
@@ -42,13 +42,13 @@ const callTimeoutMs = 10_000;
 const parts: readonly SyncPosition['part'][] = ['registers', 'held', 'completions'];
 
 /** Starts fetching missing data from a peer, unless a sync with that peer is already in progress. */
-export function startSync(context: StepContext, peer: Peer): void {
+export function startSync(context: StepContext<AlertsState>, peer: Peer): void {
   if (peer.sync !== null) return;
   peer.sync = { after: null, digests: null, resume: null, registers: 0, completions: 0, received: null };
   requestPart(context, peer);
 }
 
-function requestPart({ state, out }: StepContext, peer: Peer): void {
+function requestPart({ state, out }: StepContext<AlertsState>, peer: Peer): void {
   const round = peer.sync;
   if (round === null) return;
   // Hashing a topic again for each part would take quadratic time.
@@ -181,7 +181,7 @@ function completionsByTopic({ completed }: AlertsState): ReadonlyMap<string, rea
 }
 
 /** Merges a peer's sync response, then requests the next part or ends the round. */
-export function syncAnswered(context: StepContext, peer: Peer, answer: SyncAnswer): void {
+export function syncAnswered(context: StepContext<AlertsState>, peer: Peer, answer: SyncAnswer): void {
   const { state, out } = context;
   const round = peer.sync;
   if (round === null) return;
@@ -223,7 +223,7 @@ export function syncAnswered(context: StepContext, peer: Peer, answer: SyncAnswe
 }
 
 /** Marks this member as up to date once it has synced with all other live, responsive members. */
-export function noteSynced({ state, out }: StepContext): void {
+export function noteSynced({ state, out }: StepContext<AlertsState>): void {
   if (state.syncedWallMs !== null || !state.view.isInitialized) return;
   const alive = state.view.members.filter(({ id, status }) => id !== state.options.self && status === 'alive');
   const peers = alive.flatMap(({ id }) => state.peers.get(id) ?? []);
@@ -235,7 +235,7 @@ export function noteSynced({ state, out }: StepContext): void {
 }
 
 /** Called when a sync request fails. Retries soon if the peer seems alive, and otherwise when it comes back. */
-export function syncFailed({ state }: StepContext, peer: Peer): void {
+export function syncFailed({ state }: StepContext<AlertsState>, peer: Peer): void {
   peer.sync = null;
   const isAlive = state.view.members.some(({ id, status }) => id === peer.id && status === 'alive');
   if (isAlive)
@@ -249,7 +249,7 @@ export function syncFailed({ state }: StepContext, peer: Peer): void {
  * Applies a topic deletion, which may have been made on this member or another one. Does nothing if this deletion, or
  * a later one, is already known (rule D23).
  */
-export function applyDeletion(context: StepContext, { topic, atWallMs }: TopicDeletion): void {
+export function applyDeletion(context: StepContext<AlertsState>, { topic, atWallMs }: TopicDeletion): void {
   const { state, out } = context;
   if ((state.deletions.get(topic) ?? Number.NEGATIVE_INFINITY) >= atWallMs) return;
   state.deletions.set(topic, atWallMs);

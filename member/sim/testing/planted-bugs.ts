@@ -43,14 +43,14 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a failed attempt counts as delivered',
-    file: 'alerts/delivery/sending.ts',
+    file: 'alerts/sending/sending.ts',
     right: 'if (failure !== null) return attemptFailed(context, delivery, failure, durationMs);',
     wrong: '',
     seed: 3,
   },
   {
     name: 'a retry lets newer events of its ID go first',
-    file: 'alerts/delivery/sending.ts',
+    file: 'alerts/delivery/attempts.ts',
     right: 'delivery.failure = failure;',
     wrong: 'delivery.failure = failure; delivery.line.deliveries.push(delivery.line.deliveries.shift());',
     seed: 3,
@@ -164,7 +164,7 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
 export const historyBugs: readonly PlantedBug[] = [
   {
     name: 'the history takes a failed attempt for a send',
-    file: 'alerts/history/recording.ts',
+    file: 'alerts/ownership/recording.ts',
     right: 'delivery.isResent) record(context, occasion, []);',
     wrong: "delivery.isResent) record(context, occasion, [resultOf(context.state, delivery.line.queue, 'accepted')]);",
     seed: 6,
@@ -196,7 +196,7 @@ export const fleetBugs: readonly PlantedBug[] = [
   },
   {
     name: 'only the first owner sums events up',
-    file: 'alerts/delivery/aggregating.ts',
+    file: 'alerts/sending/aggregating.ts',
     right: 'gathered.push(first);',
     wrong: 'if (first.pending?.rank !== 1) gathered.push(first);',
     seed: 36,

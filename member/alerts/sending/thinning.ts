@@ -1,15 +1,16 @@
 /** Keeps the backlog of a failing receiver small, and never drops an ID's newest event before it expires (rule D18). */
-import { ageMs } from '../step/age.ts';
-import type { StepContext } from '../context.ts';
+import type { Delivery, Line } from '../delivery/delivery.ts';
 import { sourceOf, twinKeyOf } from '../model/event-key.ts';
 import { gainsFollower } from '../ownership/followers.ts';
-import type { Delivery, Line } from './delivery.ts';
-import { finish } from './finishing.ts';
+import type { AlertsState } from '../state.ts';
+import { ageMs } from '../step/age.ts';
+import type { StepContext } from '../step/state.ts';
+import { finish, judge } from './deciding.ts';
 
 /** After this time, only each ID's newest event is kept. */
 const keepAllForMs = 3_600_000;
 
-export function thinOut(context: StepContext, line: Line): void {
+export function thinOut(context: StepContext<AlertsState>, line: Line): void {
   const { state } = context;
   const [first] = line.deliveries;
   if (first === undefined) return;
@@ -25,17 +26,17 @@ export function thinOut(context: StepContext, line: Line): void {
 }
 
 /** Drops the deliveries of at least this age that come before the newest one that the handler would get. */
-function dropSuperseded(context: StepContext, { deliveries }: Line, minAgeMs: number): void {
+function dropSuperseded(context: StepContext<AlertsState>, { deliveries }: Line, minAgeMs: number): void {
   const newest = deliveries.findLastIndex((delivery) => wouldSend(context, delivery));
   for (const delivery of deliveries.slice(0, Math.max(0, newest))) {
     if (delivery.status !== 'queued' || ageMs(context.state, delivery.sinceWallMs) < minAgeMs) return;
-    const { kind } = context.storeOf(delivery).judge(context.state, delivery);
+    const { kind } = judge(context.state, delivery);
     finish(context, delivery, kind === 'send' ? 'superseded' : kind);
   }
 }
 
 /** Of the repeats at the end of a line, keeps the first, which is the change of level, and the newest. */
-function mergeRepeats(context: StepContext, { deliveries }: Line): void {
+function mergeRepeats(context: StepContext<AlertsState>, { deliveries }: Line): void {
   for (let at = deliveries.length - 2; at >= 1; at--) {
     const [before, middle, after] = deliveries.slice(at - 1, at + 2);
     if (before === undefined || middle === undefined || after === undefined) return;
@@ -59,6 +60,6 @@ function isRepeat({ publication: earlier }: Delivery, { publication: later }: De
   );
 }
 
-function wouldSend(context: StepContext, delivery: Delivery): boolean {
-  return context.storeOf(delivery).judge(context.state, delivery).kind === 'send';
+function wouldSend(context: StepContext<AlertsState>, delivery: Delivery): boolean {
+  return judge(context.state, delivery).kind === 'send';
 }

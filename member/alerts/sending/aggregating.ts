@@ -2,56 +2,25 @@
  * The `aggregate` handler. Its events wait in its queue, as for a receiver that takes them all at once when an interval
  * ends. So they stay on the disks of all owners until their summary is published (rule D18).
  */
-import { never, type Millis } from '../../base/deadline.ts';
 import { zeroTimeNs } from '../../base/rfc3339.ts';
-import type { StepContext } from '../context.ts';
+import type { StepContext } from '../step/state.ts';
+import type { Delivery, HandlerQueue, Line } from '../delivery/delivery.ts';
+import { collectForSummary, endIntervalAt, intervalMs, leftMs, nextInterval } from '../delivery/intervals.ts';
 import type { Unsent } from '../model/copy.ts';
 import type { HandlerEffect } from '../model/event.ts';
 import { levelRank } from '../model/level.ts';
 import { ofNoNode, type Level, type Publication } from '../model/publication.ts';
-import type { AlertsState, Pending } from '../state.ts';
-import { ageMs } from '../step/age.ts';
+import type { AlertsState } from '../state.ts';
 import { shownState } from '../topics/seen.ts';
-import type { Delivery, HandlerQueue, Line } from './delivery.ts';
-import { finish, mustSend } from './finishing.ts';
+import { finish, judge, mustSend, noteStart } from './deciding.ts';
 
 type Aggregate = Extract<HandlerEffect, { kind: 'aggregate' }>;
 
 /** After a start or a takeover, an overdue summary waits for the rest of its events. */
 const gatherMs = 3_000;
 
-export function isAggregate({ prepared }: HandlerQueue): boolean {
-  return prepared.effect.kind === 'aggregate';
-}
-
-function intervalMs({ prepared: { effect } }: HandlerQueue): Millis {
-  return effect.kind === 'aggregate' ? Math.max(1, Number(effect.intervalNs / 1_000_000n)) : never;
-}
-
-function leftMs(state: AlertsState, { line, sinceWallMs }: Delivery): Millis {
-  return intervalMs(line.queue) - ageMs(state, sinceWallMs);
-}
-
-/** If only summaries still need this event, how long the first of them may take. Otherwise null. */
-export function untilSummaryMs(state: AlertsState, { deliveries }: Pending): Millis | null {
-  const open = deliveries.filter(({ status }) => status !== 'finished');
-  if (open.length === 0 || !open.every(({ line }) => isAggregate(line.queue))) return null;
-  return Math.min(...open.map((delivery) => leftMs(state, delivery)));
-}
-
-export function beginInterval(state: AlertsState, queue: HandlerQueue): void {
-  if (!isAggregate(queue)) return;
-  endIntervalAt(state, queue, state.nowMs + intervalMs(queue));
-  for (const line of queue.lines.values()) state.changedLines.add(line);
-}
-
-function endIntervalAt({ timers }: AlertsState, queue: HandlerQueue, atMs: Millis): void {
-  queue.summaryAtMs = atMs;
-  timers.set(queue, atMs, { kind: 'aggregate', queue });
-}
-
 /** A restart, an edit or a takeover doesn't make an event wait for a whole further interval. */
-export function awaitSummary(context: StepContext, delivery: Delivery): void {
+export function awaitSummary(context: StepContext<AlertsState>, delivery: Delivery): void {
   const { state } = context;
   const { queue } = delivery.line;
   if (queue.isDeleted) return finish(context, delivery, 'handler-deleted');
@@ -64,28 +33,27 @@ export function awaitSummary(context: StepContext, delivery: Delivery): void {
 }
 
 /** Judges the newest events of a line. Those that the handler must not get stay, so that all leave it in order. */
-function collect(context: StepContext, { deliveries }: Line): void {
+function collect(context: StepContext<AlertsState>, { deliveries }: Line): void {
   for (const delivery of deliveries.slice(deliveries.findLastIndex(({ isCollected }) => isCollected) + 1)) {
     if (delivery.status !== 'queued') return;
-    const verdict = context.storeOf(delivery).judge(context.state, delivery);
-    if (verdict.kind === 'send') Object.assign(delivery, { isCollected: true, previousLevel: verdict.previousLevel });
+    const verdict = judge(context.state, delivery);
+    if (verdict.kind === 'send') collectForSummary(delivery, verdict.previousLevel);
   }
 }
 
 /** Returns the summary to publish, if there is one. */
-export function endInterval(context: StepContext, queue: HandlerQueue): Unsent | null {
+export function endInterval(context: StepContext<AlertsState>, queue: HandlerQueue): Unsent | null {
   const { state } = context;
   const { effect } = queue.prepared;
   const gathered: Delivery[] = [];
   for (const { deliveries } of queue.lines.values())
     for (let [first] = deliveries; first?.status === 'queued'; [first] = deliveries) {
       if (!first.isCollected && !mustSend(context, first)) continue;
-      context.storeOf(first).starting(context, first);
+      noteStart(context.state, first);
       finish(context, first, 'accepted');
       gathered.push(first);
     }
-  if (state.handlers.get(queue.spec.topic)?.includes(queue) === true) beginInterval(state, queue);
-  else queue.summaryAtMs = never;
+  nextInterval(state, queue);
   const events = gathered.sort((a, b) => a.sequence - b.sequence).map(({ publication }) => publication);
   if (effect.kind !== 'aggregate' || events.length === 0) return null;
   return { publication: summaryOf(state, effect, events), origin: null };

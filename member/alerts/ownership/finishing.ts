@@ -1,0 +1,61 @@
+/** Ends the deliveries of shared events, and works out which sends the receiver has had by then (see `corrections.ts`). */
+import type { StepContext } from '../step/state.ts';
+import { holdsPlace, type Delivery } from '../delivery/delivery.ts';
+import type { Outcome } from '../model/handler-port.ts';
+import { joinSends, noSends, type Sends } from '../model/sends.ts';
+import type { AlertsState, Pending } from '../state.ts';
+import { complete, finishStraggler } from './completing.ts';
+import { laterThan, pendingBefore, pendingOf } from './pending.ts';
+import { tellOwners } from './progress.ts';
+import { endDelivery } from './recording.ts';
+import { sendOf, sendsTo } from './sends.ts';
+import { lastComplete } from './verdict.ts';
+
+/** Ends a delivery on this member's own decision. `matchError` is set if the handler's `match` has failed. */
+export function finishShared(
+  context: StepContext<AlertsState>,
+  delivery: Delivery,
+  outcome: Outcome,
+  matchError: string | null = null,
+): void {
+  endDelivery(context, delivery, outcome, matchError);
+  const { state } = context;
+  const pending = pendingOf(delivery);
+  const isAccepted = delivery.outcome === 'accepted' && delivery.line.queue.prepared.effect.kind === 'send';
+  const before = isAccepted ? delivery.sendsBefore : null;
+  delivery.sends = joinSends(before ?? sendsBefore(state, delivery), delivery.sends);
+  if (isAccepted || delivery.failure?.kind === 'timeout') mayHaveArrived(state, delivery);
+  if (pending.completion !== null) return finishStraggler(context, pending);
+  if (pending.deliveries.every(({ status }) => status === 'finished')) return complete(context, pending);
+  state.changedPending.add(pending);
+  tellOwners(state, pending);
+}
+
+export function mayHaveArrived(state: AlertsState, delivery: Delivery): void {
+  const pending = pendingOf(delivery);
+  const { placeNs } = pending.publication;
+  delivery.sends = joinSends(delivery.sends, sendOf(state.options.self, delivery));
+  pending.wasSentLate ||= delivery.isOvertaken || (lastComplete(state, pending)?.placeNs ?? placeNs) > placeNs;
+}
+
+/**
+ * The sends to this handler that the receiver had got before this event: those of the event before it, or of the newer
+ * one that has made it late.
+ */
+export function sendsBefore(state: AlertsState, delivery: Delivery): Sends {
+  const pending = pendingOf(delivery);
+  const isPlaced = (one: Pending): boolean => one.source === pending.source && placedIn(one, delivery) !== undefined;
+  const other =
+    delivery.outcome === 'late' ? laterThan(state, pending).find(isPlaced) : pendingBefore(state, pending, isPlaced);
+  const last = lastComplete(state, pending);
+  if (other !== undefined && (last === undefined || other.publication.placeNs >= last.placeNs))
+    return placedIn(other, delivery)?.sends ?? noSends;
+  return sendsTo(delivery, last?.sends ?? noSends);
+}
+
+/** The event's delivery to the same handler, if it has taken its place in the order of the line. */
+export function placedIn({ deliveries }: Pending, { line: { queue } }: Delivery): Delivery | undefined {
+  return deliveries.find(
+    ({ line, outcome, isCollected }) => line.queue === queue && (isCollected || holdsPlace(outcome)),
+  );
+}

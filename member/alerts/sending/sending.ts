@@ -1,0 +1,115 @@
+/**
+ * Starts the attempts of all handlers, and retries those that fail (rule D18). Whoever changes a line marks it,
+ * and `runQueues` looks at these lines at the end of the step. So a delivery that finishes never
+ * starts the next one from inside its own call, however long the line is.
+ */
+import { present } from '../../base/assert.ts';
+import {
+  beginAttempt,
+  endAttempt,
+  listLine,
+  noteAccepted,
+  noteFailure,
+  takeDue,
+  unlistLine,
+} from '../delivery/attempts.ts';
+import {
+  takeChangedLines,
+  takeChangedQueues,
+  type Delivery,
+  type HandlerQueue,
+  type Line,
+} from '../delivery/delivery.ts';
+import { offerFollowers } from '../delivery/following.ts';
+import { isAggregate } from '../delivery/intervals.ts';
+import { passOn } from '../flows/publishing.ts';
+import { toAlertEvent } from '../model/event.ts';
+import type { AttemptedEvent, AttemptFailure, AttemptResult } from '../model/handler-port.ts';
+import { recordDelay } from '../ownership/recording.ts';
+import { failShared } from '../ownership/shared-deliveries.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
+import { awaitSummary } from './aggregating.ts';
+import { finish, judge, mustSend, noteStart } from './deciding.ts';
+import { thinOut } from './thinning.ts';
+
+export function runQueues(context: StepContext<AlertsState>): void {
+  const { state } = context;
+  while (state.changedLines.size > 0 || state.changedQueues.size > 0) {
+    for (const line of takeChangedLines(state)) advance(context, line);
+    for (const queue of takeChangedQueues(state)) startAttempts(context, queue);
+  }
+}
+
+/** Finishes the first delivery of a line if it needs no attempt, and otherwise lists the line for one. */
+function advance(context: StepContext<AlertsState>, line: Line): void {
+  const { state } = context;
+  if (!isAggregate(line.queue)) thinOut(context, line);
+  unlistLine(state, line);
+  const [first] = line.deliveries;
+  if (first?.status === 'queued' && !line.isRunning && needsAttempt(context, first)) listLine(state, first);
+}
+
+function needsAttempt(context: StepContext<AlertsState>, delivery: Delivery): boolean {
+  const { queue } = delivery.line;
+  if (!delivery.isCollected && !mustSend(context, delivery)) return false;
+  if (queue.prepared.effect.kind === 'send') return true;
+  if (isAggregate(queue)) {
+    awaitSummary(context, delivery);
+    return false;
+  }
+  noteStart(context.state, delivery);
+  const { trail, cause } = present(delivery.pending, 'only shared events queue to be passed on');
+  passOn(context, queue, delivery.publication, {
+    trail: { ...trail, cause },
+    previousLevel: delivery.previousLevel ?? 'OK',
+  });
+  finish(context, delivery, 'accepted');
+  return false;
+}
+
+function startAttempts(context: StepContext<AlertsState>, queue: HandlerQueue): void {
+  const { state } = context;
+  if (state.nowMs >= state.stopSendingAtMs) return;
+  // Another owner may have sent a newer event while this one was waiting.
+  for (let due = takeDue(state, queue); due !== undefined; due = takeDue(state, queue))
+    if (needsAttempt(context, due)) start(context, due);
+}
+
+function start({ state, out }: StepContext<AlertsState>, delivery: Delivery): void {
+  const attempt = beginAttempt(state, delivery);
+  noteStart(state, delivery);
+  const own = toAlertEvent(delivery.publication, delivery.previousLevel ?? 'OK');
+  const following = offerFollowers(delivery).flatMap((later) => {
+    const verdict = judge(state, later);
+    return verdict.kind === 'send' ? [toAlertEvent(later.publication, verdict.previousLevel)] : [];
+  });
+  const event: AttemptedEvent = following.length === 0 ? own : { ...own, following };
+  out.now({ kind: 'attempt', attempt, handler: delivery.line.queue.spec, event });
+}
+
+export function attemptEnded(
+  context: StepContext<AlertsState>,
+  attempt: number,
+  { failure, durationMs }: AttemptResult,
+): void {
+  const delivery = endAttempt(context.state, attempt);
+  if (delivery === undefined) return;
+  if (failure !== null) return attemptFailed(context, delivery, failure, durationMs);
+  noteAccepted(context, delivery, durationMs);
+  finish(context, delivery, 'accepted');
+}
+
+function attemptFailed(
+  context: StepContext<AlertsState>,
+  delivery: Delivery,
+  failure: AttemptFailure,
+  durationMs: number,
+): void {
+  const reason = noteFailure(context, delivery, failure, durationMs);
+  if (reason !== null) return finish(context, delivery, reason);
+  if (delivery.tries === 1) recordDelay(context, delivery);
+  if (delivery.pending !== null) failShared(context, delivery);
+  // This member is the only sender, so its refusal is final.
+  else if (failure.kind === 'sender-refused') finish(context, delivery, 'refused');
+}
