@@ -32,11 +32,12 @@ import type { Core, Now } from '../base/core.ts';
 import { never } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { ReadRow, StoreRows } from '../base/store.ts';
-import type { StepContext } from './step/state.ts';
 import { markQueue, type QueueTimer } from './delivery/delivery.ts';
-import { reconfigureHandlers, replaceHandlers, reviewQueues } from './delivery/handler-set.ts';
+import { reconfigureHandlers, reviewQueues } from './delivery/handler-set.ts';
 import { restoreDeliveries } from './delivery/local-deliveries.ts';
 import { clearEvent } from './flows/clearing.ts';
+import { replaceHandlers } from './flows/handlers.ts';
+import { closeInline, deleteInline, openInline, renameInline } from './flows/inline-topics.ts';
 import { publish, publishCorrections, publishUnsent } from './flows/publishing.ts';
 import { sendAgain } from './flows/sending-again.ts';
 import { takeCopied } from './history/copying.ts';
@@ -83,10 +84,10 @@ import type {
   RestoredTables,
 } from './step/alerts-io.ts';
 import { Outgoing } from './step/outgoing.ts';
-import type { TimerTask } from './step/state.ts';
+import type { StepContext, TimerTask } from './step/state.ts';
 import { boundStates } from './topics/eviction.ts';
 import { expireRecovered } from './topics/expiry.ts';
-import { closeInline, deleteInline, emptyInline, openInline, renameInline } from './topics/inline-topics.ts';
+import { emptyInline } from './topics/inline-topics.ts';
 import { pruneAnnounced } from './topics/seen.ts';
 import { answerSync, applyDeletion, noteSynced, startSync, syncAnswered, syncFailed } from './topics/sync.ts';
 import { deletedWallMs, ensureTopic, forgetEvents, localRegister, setLocalState } from './topics/topics.ts';

@@ -1,16 +1,12 @@
 /** Starts, changes and stops the handlers of topics. A queue outlives its handler until it is empty. */
-import type { StepContext } from '../step/state.ts';
 import type { HandlerSpec } from '../model/event.ts';
-import { followHandler, leaveHandler } from '../ownership/shared-deliveries.ts';
 import type { AlertsState } from '../state.ts';
-import { ensureTopic } from '../topics/topics.ts';
-import { handlerName, newQueue, type HandlerQueue } from './delivery.ts';
+import type { StepContext } from '../step/state.ts';
+import { handlerName, markLine, newQueue, type HandlerQueue } from './delivery.ts';
 import { beginInterval, isAggregate } from './intervals.ts';
-import { adoptOldRetries } from './local-deliveries.ts';
 
-/** Replaces the handlers that are defined on topics, not in scripts. */
-export function replaceHandlers(context: StepContext<AlertsState>, specs: readonly HandlerSpec[]): void {
-  const { state } = context;
+/** Stops the topics' handlers that differ from these, and returns those that have to be started. */
+export function stopChangedHandlers(state: AlertsState, specs: readonly HandlerSpec[]): Iterable<HandlerSpec> {
   const wanted = new Map(specs.map((spec) => [handlerName(spec), spec]));
   for (const topic of state.handlers.keys())
     stopHandlers(state, topic, (queue) => {
@@ -19,20 +15,20 @@ export function replaceHandlers(context: StepContext<AlertsState>, specs: readon
       if (isUnchanged) wanted.delete(name);
       return !queue.isInline && !isUnchanged;
     });
-  for (const spec of wanted.values()) {
-    ensureTopic(state, spec.topic);
-    addHandler(context, spec, false);
-  }
-  deleteStopped(context, (queue) => !queue.isInline);
+  return wanted.values();
 }
 
 /** Starts a handler, with the backlog of the last one that had its ID. Reports a definition that is invalid. */
-export function addHandler(context: StepContext<AlertsState>, spec: HandlerSpec, isInline: boolean): void {
+export function addHandler(
+  context: StepContext<AlertsState>,
+  spec: HandlerSpec,
+  isInline: boolean,
+): HandlerQueue | undefined {
   const { state, out } = context;
   const prepared = state.options.prepareHandler(spec);
   if (!prepared.ok) {
     out.observe({ kind: 'handler-set-aside', topic: spec.topic, handler: spec.id, reason: prepared.error });
-    return;
+    return undefined;
   }
   const name = handlerName(spec);
   const before = state.drainingQueues.get(name);
@@ -45,10 +41,7 @@ export function addHandler(context: StepContext<AlertsState>, spec: HandlerSpec,
   }
   state.handlers.set(spec.topic, [...(state.handlers.get(spec.topic) ?? []), queue]);
   beginInterval(state, queue);
-  // People must be able to give the target topic its handlers before the first group fires.
-  if (queue.prepared.effect.kind === 'group') ensureTopic(state, queue.prepared.effect.topic);
-  adoptOldRetries(context, queue);
-  followHandler(context, queue);
+  return queue;
 }
 
 /** Applies a changed configuration to the handlers' limits, and retries what the old configuration could not send. */
@@ -75,14 +68,9 @@ export function stopHandlers(state: AlertsState, topic: string, isChosen: (queue
   else state.handlers.set(topic, kept);
 }
 
-/** Marks stopped handlers as gone for good. Their events are still sent, as in Kapacitor 1.5.4, but not retried. */
-export function deleteStopped(context: StepContext<AlertsState>, isChosen: (queue: HandlerQueue) => boolean): void {
-  for (const queue of context.state.drainingQueues.values()) {
-    if (queue.isDeleted || !isChosen(queue)) continue;
-    queue.isDeleted = true;
-    leaveHandler(context, queue);
-    for (const line of queue.lines.values()) context.state.changedLines.add(line);
-  }
+export function markDeleted(state: AlertsState, queue: HandlerQueue): void {
+  queue.isDeleted = true;
+  for (const line of queue.lines.values()) markLine(state, line);
 }
 
 /** Retries everything at once. For a handler whose definition has changed. */

@@ -1,36 +1,22 @@
 /** A task's own topics, which hold the handlers in its script (rule D13). Their state outlives each run of the task. */
-import type { StepContext } from '../step/state.ts';
-import { addHandler, deleteStopped, stopHandlers } from '../delivery/handler-set.ts';
-import { followMovedHandlers, followRenamedTopics } from '../delivery/inline-backlogs.ts';
 import { joinKey } from '../model/event-key.ts';
-import type { HandlerSpec } from '../model/event.ts';
 import { dropAllHeld, heldIn, storeHeld } from '../silences/held.ts';
 import type { AlertsState, Topic } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { newTopic, registersOf, setLocalState } from './topics.ts';
 
 /** Called when the task starts. The topic's count of collected events starts again at 0. */
-export function openInline(context: StepContext<AlertsState>, id: string, handlers: readonly HandlerSpec[]): void {
-  const { state } = context;
-  closeInline(state, id);
+export function reopenTopic(state: AlertsState, id: string): void {
   state.topics.set(id, newTopic(state, id, true, state.closedInline.get(id)));
   state.closedInline.delete(id);
-  followMovedHandlers(context, id, handlers);
-  for (const spec of handlers) addHandler(context, spec, true);
-  deleteStopped(context, ({ spec }) => spec.topic === id);
 }
 
-export function closeInline(state: AlertsState, id: string): void {
+/** Returns false if no such topic was open. */
+export function closeTopic(state: AlertsState, id: string): boolean {
   const topic = state.topics.get(id);
-  if (topic?.isInline !== true) return;
+  if (topic?.isInline !== true) return false;
   state.closedInline.set(id, topic.events);
-  state.topics.delete(id);
-  stopHandlers(state, id, ({ isInline }) => isInline);
-}
-
-export function deleteInline(context: StepContext<AlertsState>, id: string): void {
-  closeInline(context.state, id);
-  deleteStopped(context, ({ spec }) => spec.topic === id);
-  forgetClosed(context, id);
+  return state.topics.delete(id);
 }
 
 /** Deletes the states of a running task's topic. Its handlers stay. */
@@ -40,9 +26,8 @@ export function emptyInline({ state, out }: StepContext<AlertsState>, { id, even
 }
 
 /** All states move at once, because one node may get the former name of another. */
-export function renameInline(context: StepContext<AlertsState>, names: ReadonlyMap<string, string>): void {
+export function renameClosed(context: StepContext<AlertsState>, names: ReadonlyMap<string, string>): void {
   const { state, out } = context;
-  followRenamedTopics(context, names);
   const moving = [...names].map(([from, to]) => ({
     to,
     events: registersOf(newTopic(state, from, true, state.closedInline.get(from))),
@@ -57,7 +42,7 @@ export function renameInline(context: StepContext<AlertsState>, names: ReadonlyM
   }
 }
 
-function forgetClosed(context: StepContext<AlertsState>, id: string): void {
+export function forgetClosed(context: StepContext<AlertsState>, id: string): void {
   const { state, out } = context;
   for (const event of state.closedInline.get(id)?.keys() ?? []) out.write('alert-inline', joinKey([id, event]), null);
   state.closedInline.delete(id);

@@ -1,0 +1,36 @@
+/** Applies changes to a topic's handlers, and to the events that are pending for them. */
+import type { HandlerQueue } from '../delivery/delivery.ts';
+import { addHandler, markDeleted, stopChangedHandlers } from '../delivery/handler-set.ts';
+import { adoptOldRetries } from '../delivery/local-deliveries.ts';
+import type { HandlerSpec } from '../model/event.ts';
+import { followHandler, leaveHandler } from '../ownership/shared-deliveries.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
+import { ensureTopic } from '../topics/topics.ts';
+
+/** Replaces the handlers that are defined on topics, not in scripts. */
+export function replaceHandlers(context: StepContext<AlertsState>, specs: readonly HandlerSpec[]): void {
+  for (const spec of stopChangedHandlers(context.state, specs)) {
+    ensureTopic(context.state, spec.topic);
+    startHandler(context, spec, false);
+  }
+  deleteStopped(context, (queue) => !queue.isInline);
+}
+
+export function startHandler(context: StepContext<AlertsState>, spec: HandlerSpec, isInline: boolean): void {
+  const queue = addHandler(context, spec, isInline);
+  if (queue === undefined) return;
+  // People must be able to give the target topic its handlers before the first group fires.
+  if (queue.prepared.effect.kind === 'group') ensureTopic(context.state, queue.prepared.effect.topic);
+  adoptOldRetries(context, queue);
+  followHandler(context, queue);
+}
+
+/** Marks stopped handlers as gone for good. Their events are still sent, as in Kapacitor 1.5.4, but not retried. */
+export function deleteStopped(context: StepContext<AlertsState>, isChosen: (queue: HandlerQueue) => boolean): void {
+  for (const queue of context.state.drainingQueues.values()) {
+    if (queue.isDeleted || !isChosen(queue)) continue;
+    leaveHandler(context, queue);
+    markDeleted(context.state, queue);
+  }
+}

@@ -1,0 +1,31 @@
+/** Starts and stops a task's own topics together with the handlers in its script (rule D13). */
+import { stopHandlers } from '../delivery/handler-set.ts';
+import { followMovedHandlers, followRenamedTopics } from '../delivery/inline-backlogs.ts';
+import type { HandlerSpec } from '../model/event.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
+import { closeTopic, forgetClosed, renameClosed, reopenTopic } from '../topics/inline-topics.ts';
+import { deleteStopped, startHandler } from './handlers.ts';
+
+export function openInline(context: StepContext<AlertsState>, id: string, handlers: readonly HandlerSpec[]): void {
+  closeInline(context.state, id);
+  reopenTopic(context.state, id);
+  followMovedHandlers(context, id, handlers);
+  for (const spec of handlers) startHandler(context, spec, true);
+  deleteStopped(context, ({ spec }) => spec.topic === id);
+}
+
+export function closeInline(state: AlertsState, id: string): void {
+  if (closeTopic(state, id)) stopHandlers(state, id, ({ isInline }) => isInline);
+}
+
+export function renameInline(context: StepContext<AlertsState>, names: ReadonlyMap<string, string>): void {
+  followRenamedTopics(context, names);
+  renameClosed(context, names);
+}
+
+export function deleteInline(context: StepContext<AlertsState>, id: string): void {
+  closeInline(context.state, id);
+  deleteStopped(context, ({ spec }) => spec.topic === id);
+  forgetClosed(context, id);
+}
