@@ -53,6 +53,7 @@ import { noteHeadway } from './ownership/headway.ts';
 import { begin, pendingDue, receiveCopy, receiveOwn } from './ownership/owning.ts';
 import { persistPending } from './ownership/pending.ts';
 import { receiveProgress } from './ownership/progress.ts';
+import { isUnderWay, pruneAnnounced } from './ownership/seen.ts';
 import { noteLateness } from './ownership/starvation.ts';
 import { beginStopping } from './ownership/stopping.ts';
 import { followMembers } from './peers/membership.ts';
@@ -71,7 +72,6 @@ import {
   shareRecords,
 } from './silences/book.ts';
 import { checkHeld, disownHeld, holdInhibited, releaseHeld } from './silences/gate.ts';
-import { dropAllHeld, heldIn } from './silences/held.ts';
 import { receiveHeld } from './silences/sharing.ts';
 import { emptyState, type AlertsState, type Peer } from './state.ts';
 import { pruneLeaps, setClocks } from './step/age.ts';
@@ -87,8 +87,8 @@ import { Outgoing } from './step/outgoing.ts';
 import type { StepContext, TimerTask } from './step/state.ts';
 import { boundStates } from './topics/eviction.ts';
 import { expireRecovered } from './topics/expiry.ts';
+import { dropAllHeld, heldIn } from './topics/held.ts';
 import { emptyInline } from './topics/inline-topics.ts';
-import { pruneAnnounced } from './topics/seen.ts';
 import { answerSync, applyDeletion, noteSynced, startSync, syncAnswered, syncFailed } from './topics/sync.ts';
 import { deletedWallMs, ensureTopic, forgetEvents, localRegister, setLocalState } from './topics/topics.ts';
 import { fromWireCopy, fromWireHeld } from './wire/events.ts';
@@ -302,7 +302,7 @@ function runTimer(context: StepContext<AlertsState>, task: TimerTask | QueueTime
       pruneDisclaimed(state);
       for (const [topic, { atMs }] of state.headways)
         if (state.nowMs - atMs > pruneIntervalMs) state.headways.delete(topic);
-      expireRecovered(context);
+      expireRecovered(context, (topic, event) => isUnderWay(state, topic, event));
       pruneRecords(context);
       reviewQueues(state);
       tendHistory(context);

@@ -9,7 +9,7 @@ import { sourceOf } from './model/event-key.ts';
 import { levelRank } from './model/level.ts';
 import { levels, type Level, type Publication } from './model/publication.ts';
 import { isWithNoOwner } from './publishing/unreached.ts';
-import { findHeld } from './silences/held.ts';
+import { findHeld } from './topics/held.ts';
 import type { AlertsState, Pending, Topic } from './state.ts';
 import { ownersIn, type RankedOwner } from './step/owners.ts';
 import {
@@ -21,7 +21,7 @@ import {
   stateOfPublication,
   undeliveredIds,
   type SeenState,
-} from './topics/seen.ts';
+} from './ownership/seen.ts';
 
 export interface TopicSummary {
   readonly id: string;

@@ -10,13 +10,13 @@ import { holdPending, newPending } from './ownership/pending.ts';
 import { indexTwin } from './ownership/twins.ts';
 import { holdEntry } from './publishing/outbox.ts';
 import { placeRecord } from './silences/book.ts';
-import { placeHeld } from './silences/held.ts';
+import { placeHeld } from './topics/held.ts';
 import type { AlertsState, OutboxEntry } from './state.ts';
 import { restoreLeaps } from './step/age.ts';
 import type { AlertsTable, RestoredTables } from './step/alerts-io.ts';
 import { boundStates } from './topics/eviction.ts';
 import { registerBytes, Registers } from './topics/registers.ts';
-import { noteAnnounced } from './topics/seen.ts';
+import { noteAnnounced } from './ownership/seen.ts';
 import { ensureTopic, placeRegister } from './topics/topics.ts';
 import { fromWireCopy, fromWireHeld } from './wire/events.ts';
 import {

@@ -27,7 +27,7 @@ import type {
 /**
  * The core's complete state. Only functions in this folder change it, and only during `step`.
  *
- * An alert's level is in one of four places, by how far its event has come. `topics/seen.ts` combines them.
+ * An alert's level is in one of four places, by how far its event has come. `ownership/seen.ts` combines them.
  * 1. `held`: it was computed, and is silenced or inhibited. Every member has it.
  * 2. `pending`, sorted in `lanes`: it was published, and this member is one of the owners that have yet to deliver it.
  * 3. `announced`: the same, but only others own the topic.
@@ -50,7 +50,7 @@ export interface AlertsState extends StepState {
   expiry: Expiry;
   /** For each topic that this member doesn't own, the events that the owners have not been able to deliver yet. */
   readonly announced: Map<string, Map<string, Register>>;
-  /** The events that are held back, by topic and ID (see `silences/held.ts`). */
+  /** The events that are held back, by topic and ID (see `topics/held.ts`). */
   readonly held: Map<string, Map<string, readonly Held[]>>;
   readonly silences: SilencesState;
   readonly history: History;

@@ -10,7 +10,7 @@ import type { EventState } from '../alerts/model/register.ts';
 import type { HandlerSpec } from '../alerts/model/event.ts';
 import type { InhibitingAlert, Publication } from '../alerts/model/publication.ts';
 import type { Inhibitors } from '../alerts/publishing/inhibitors.ts';
-import type { SeenState } from '../alerts/topics/seen.ts';
+import type { SeenState } from '../alerts/ownership/seen.ts';
 import type { InfluxQuery } from '../influx/query.ts';
 import type { LambdaOptions } from '../tick/lambda/compiled.ts';
 import type { LiveTask } from './live-task.ts';

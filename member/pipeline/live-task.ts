@@ -7,7 +7,7 @@ import type { JsonValue } from '../base/store.ts';
 import type { InhibitingAlert, Level, Publication } from '../alerts/model/publication.ts';
 import type { Doubt, LateChange } from '../alerts/publishing/decision.ts';
 import type { Opinion, Question, WatchedGroup } from '../alerts/publishing/opinions.ts';
-import type { SeenState } from '../alerts/topics/seen.ts';
+import type { SeenState } from '../alerts/ownership/seen.ts';
 import type { Dbrp } from './definition.ts';
 
 export interface LiveTask {

@@ -10,6 +10,7 @@ import { forwarded } from '../delivery/forwarding.ts';
 import { isAggregate } from '../delivery/intervals.ts';
 import { isFull, localFollowers, queueLocal } from '../delivery/local-deliveries.ts';
 import { follows, judgeMatch } from '../delivery/matching.ts';
+import { originOf } from '../delivery/origin.ts';
 import { handlersOf, levelBeforeChange, record, recordOutcome } from '../history/recording.ts';
 import { ofTask, type Origin, type Unsent } from '../model/copy.ts';
 import { eventFacts, eventKey, eventRef } from '../model/event-key.ts';
@@ -23,7 +24,7 @@ import { publishShared } from '../publishing/outbox.ts';
 import { holdInhibited, passGate, toldOf } from '../silences/gate.ts';
 import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
-import { ensureTopic, localRegister, originOf, setLocalState } from '../topics/topics.ts';
+import { ensureTopic, localRegister, setLocalState } from '../topics/topics.ts';
 
 /** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
 export function publish(context: StepContext<AlertsState>, given: Publication, origin: Origin | null): void {

@@ -6,7 +6,7 @@ import { nextSequence } from '../delivery/delivery.ts';
 import { restatement } from '../publishing/restatement.ts';
 import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
-import { seenState } from '../topics/seen.ts';
+import { seenState } from '../ownership/seen.ts';
 import { publish } from './publishing.ts';
 
 export function sendAgain(context: StepContext<AlertsState>, topic: string, event: string, handler: string): void {

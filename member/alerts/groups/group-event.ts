@@ -1,7 +1,7 @@
 /** Writes the event that reports a group to its target topic. */
 import type { GroupedAlert } from '../model/event.ts';
 import { ofNoNode, type Level, type Publication } from '../model/publication.ts';
-import type { SeenState } from '../topics/seen.ts';
+import type { SeenState } from '../ownership/seen.ts';
 import type { GroupHandler } from './group-handlers.ts';
 import type { GroupName } from './open-alerts.ts';
 import { liveAndWorstFirst, type Listed, type Reported } from '../model/roster.ts';

@@ -5,9 +5,16 @@ import type { HandlerQueue } from '../delivery/delivery.ts';
 import { alertKey, sourceOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
 import type { Publication } from '../model/publication.ts';
-import { findHeld, heldIn } from '../silences/held.ts';
+import { findHeld, heldIn } from '../topics/held.ts';
 import type { AlertsState } from '../state.ts';
-import { heldStates, otherOpenSources, possiblyOpen, seenState, shownState, type SeenState } from '../topics/seen.ts';
+import {
+  heldStates,
+  otherOpenSources,
+  possiblyOpen,
+  seenState,
+  shownState,
+  type SeenState,
+} from '../ownership/seen.ts';
 import { fromWireValue, mapValues } from '../wire/events.ts';
 import { findCycle, type GroupHandler } from './group-handlers.ts';
 

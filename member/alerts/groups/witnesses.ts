@@ -5,7 +5,7 @@
 import type { MemberId } from '../../base/ids.ts';
 import type { Witness } from '../publishing/opinions.ts';
 import type { AlertsState } from '../state.ts';
-import { seenState, type SeenState } from '../topics/seen.ts';
+import { seenState, type SeenState } from '../ownership/seen.ts';
 import { groupHandlers } from './group-handlers.ts';
 import { heldAlerts, openAlerts, type OpenAlert } from './open-alerts.ts';
 import { isAbove } from '../model/roster.ts';

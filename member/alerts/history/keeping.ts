@@ -6,7 +6,7 @@ import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { RestoredTables } from '../step/alerts-io.ts';
 import type { StepContext } from '../step/state.ts';
-import { shownState } from '../topics/seen.ts';
+import { shownState } from '../ownership/seen.ts';
 import { copyKey, isFromBeforeJoining } from './copying.ts';
 import { historyLastsMs, readBlock } from './log.ts';
 import { isCopy } from './note-reader.ts';

@@ -12,7 +12,7 @@ import type { Outcome } from '../model/handler-port.ts';
 import { isAlike, type Change, type HandlerResult, type Hold } from '../model/notes.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import type { AlertsState } from '../state.ts';
-import { shownState } from '../topics/seen.ts';
+import { shownState } from '../ownership/seen.ts';
 import { writeNote } from './keeping.ts';
 
 /** An event, and what this member knows about it. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toFormat4 } from './format-4.ts';
 import { toFormat5 } from './format-5.ts';
-import { heldIn } from '../silences/held.ts';
+import { heldIn } from '../topics/held.ts';
 import { A, Bench } from '../testing/bench.ts';
 import stored from './testdata/format-3.json' with { type: 'json' };
 import { findHead } from '../topics/topics.ts';

@@ -2,8 +2,8 @@
  * Completes shared events. An event is complete when every handler's receiver has accepted it or refused it for good
  * (rule D18). Only then does it become the stored state of its ID, and the other members are told.
  */
-import type { StepContext } from '../step/state.ts';
 import { unqueue } from '../delivery/finishing.ts';
+import { originOf } from '../delivery/origin.ts';
 import { happenedMs } from '../history/dating.ts';
 import { record } from '../history/recording.ts';
 import { eventRef } from '../model/event-key.ts';
@@ -16,8 +16,8 @@ import { tell } from '../peers/peers.ts';
 import { forgetPublished } from '../publishing/outbox.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { currentOwners } from '../step/owners.ts';
-import { withdrawAnnounced } from '../topics/seen.ts';
-import { deletedWallMs, ensureTopic, originOf } from '../topics/topics.ts';
+import type { StepContext } from '../step/state.ts';
+import { deletedWallMs, ensureTopic } from '../topics/topics.ts';
 import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { rememberCompletion } from './completed-events.ts';
@@ -25,6 +25,7 @@ import { checkOwnSend, mergeComplete, ownSendOf, passOnSends, renewCorrection } 
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
 import { removePending } from './pending.ts';
+import { withdrawAnnounced } from './seen.ts';
 import { lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
 
 /** Called when this member starts to send an event, or finds that no handler wants it. */

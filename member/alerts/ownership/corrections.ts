@@ -9,7 +9,7 @@ import type { Unsent } from '../model/copy.ts';
 import type { Register } from '../model/register.ts';
 import { coversSends, hasSendAfter, joinSends, noSends, type OwnSend } from '../model/sends.ts';
 import { restatement } from '../publishing/restatement.ts';
-import { endHeld } from '../silences/held.ts';
+import { endHeld } from '../topics/held.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { compareRegisters, findHead, mergeRegister, rewriteRegister } from '../topics/topics.ts';
 import { isDropped, laneOf, laterThan, pendingBefore } from './pending.ts';

@@ -8,7 +8,7 @@ import { unqueue } from '../delivery/finishing.ts';
 import { joinSends } from '../model/sends.ts';
 import { tell } from '../peers/peers.ts';
 import type { AlertsState, Pending } from '../state.ts';
-import { noteAnnounced } from '../topics/seen.ts';
+import { noteAnnounced } from './seen.ts';
 import type { EventProgress, HandlerProgress } from '../wire/messages.ts';
 import { sendsOfEvent } from './sends.ts';
 

@@ -11,7 +11,7 @@ import type { HandlerEffect } from '../model/event.ts';
 import { levelRank } from '../model/level.ts';
 import { ofNoNode, type Level, type Publication } from '../model/publication.ts';
 import type { AlertsState } from '../state.ts';
-import { shownState } from '../topics/seen.ts';
+import { shownState } from '../ownership/seen.ts';
 import { finish, judge, mustSend, noteStart } from './deciding.ts';
 
 type Aggregate = Extract<HandlerEffect, { kind: 'aggregate' }>;

@@ -9,7 +9,7 @@ import type { Publication } from '../model/publication.ts';
 import { windowAt } from '../model/schedule.ts';
 import { overMs, type SilenceRecord } from '../model/silence.ts';
 import type { AlertsState } from '../state.ts';
-import { shownState } from '../topics/seen.ts';
+import { shownState } from '../ownership/seen.ts';
 import type { ActiveSilences } from './records.ts';
 
 /** An ended record must outlive the copies on members that are down, or they would bring it back. */

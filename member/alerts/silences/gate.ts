@@ -14,10 +14,10 @@ import { hasGrown } from '../model/roster.ts';
 import type { SilenceRecord } from '../model/silence.ts';
 import type { AlertsState } from '../state.ts';
 import type { HeldVerdict } from '../step/alerts-io.ts';
-import { seenHead, seenState, shownState, type SeenState } from '../topics/seen.ts';
+import { seenHead, seenState, shownState, type SeenState } from '../ownership/seen.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { acknowledgementsOf, activeSilences, armCheck, checkMs, checkSoon, endRecord, silenceOf } from './book.ts';
-import { allHeld, dropHeld, findHeld, storeHeld } from './held.ts';
+import { allHeld, dropHeld, findHeld, storeHeld } from '../topics/held.ts';
 import { hold, isAhead, isShared } from './sharing.ts';
 
 /** Returns the event to publish, or null if it is held back. */

@@ -10,7 +10,7 @@ import { queueHeld } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
 import { deletedWallMs, headsOf } from '../topics/topics.ts';
 import { checkSoon } from './book.ts';
-import { endsHeld, findHeld, heldIn, placeHeld, storeHeld } from './held.ts';
+import { endsHeld, findHeld, heldIn, placeHeld, storeHeld } from '../topics/held.ts';
 
 /** A group's own event is not shared, because its next review makes it again. */
 export function isShared({ view, topics }: AlertsState, { publication: { topic, roster }, origin }: Unsent): boolean {

@@ -5,27 +5,28 @@
  */
 import { memberId, type MemberId } from '../../base/ids.ts';
 import { ownOf } from '../../base/own-members.ts';
-import type { StepContext } from '../step/state.ts';
 import { alertKey, joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
 import { allKnowPlaces } from '../older-members.ts';
-import { dropAllHeld, heldIn } from '../silences/held.ts';
 import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
+import type { StepContext } from '../step/state.ts';
 import type { Expiry, SyncAnswer, WireRegister } from '../wire/messages.ts';
+import { dropAllHeld, heldIn } from './held.ts';
 import type { Outline } from './registers.ts';
-import { undeliveredIds } from './seen.ts';
 import { forgetEvent } from './topics.ts';
 
-/** Call this regularly. */
-export function expireRecovered({ state, out }: StepContext<AlertsState>): void {
+/** Call this regularly. An alert that is still in use stays. */
+export function expireRecovered(
+  { state, out }: StepContext<AlertsState>,
+  isInUse: (topic: string, event: string) => boolean,
+): void {
   if (!isExpiring(state)) return;
   let { expiredMs } = state.expiry;
   for (const topic of state.topics.values()) {
     if (topic.levelCounts.OK === 0) continue;
-    const undelivered = undeliveredIds(state, topic.id);
     for (const [event, newest] of topic.events.outlines()) {
-      if (!isExpired(state, newest) || undelivered.has(event) || isQueued(state, topic.id, event)) continue;
+      if (!isExpired(state, newest) || isInUse(topic.id, event)) continue;
       const heads = [newest, ...(topic.otherSources.get(event)?.values() ?? [])];
       if (!heads.every((head) => isExpired(state, head))) continue;
       if (!topic.isInline) expiredMs = Math.max(expiredMs, ...heads.map(({ completedMs }) => completedMs));
@@ -45,10 +46,6 @@ function isExpiring({ options, view, syncedWallMs }: AlertsState): boolean {
 
 function isExpired(state: AlertsState, { level, completedMs }: Outline): boolean {
   return level === 'OK' && ageMs(state, completedMs) >= state.options.keepRecoveredMs;
-}
-
-function isQueued({ handlers }: AlertsState, topic: string, event: string): boolean {
-  return handlers.get(topic)?.some(({ lines }) => lines.has(event)) === true;
 }
 
 /** Whether an event has waited so long that a recovery after it may have expired. Its retries are over by then. */

@@ -15,7 +15,7 @@ import { receiveCompletion } from '../ownership/completing.ts';
 import { mergeComplete } from '../ownership/corrections.ts';
 import { call, isReachable } from '../peers/peers.ts';
 import { mergeRecords, openRecords } from '../silences/book.ts';
-import { dropAllHeld, heldIn } from '../silences/held.ts';
+import { dropAllHeld, heldIn } from './held.ts';
 import { heldHash, receiveHeld, sharedIn } from '../silences/sharing.ts';
 import type { AlertsState, Peer, SyncEntry } from '../state.ts';
 import { ownersOf } from '../step/owners.ts';

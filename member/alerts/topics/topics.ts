@@ -1,15 +1,12 @@
-import type { HandlerQueue } from '../delivery/delivery.ts';
-import type { Trail } from '../model/copy.ts';
 import { joinKey, sourceOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
 import { textHash } from '../model/murmur3.ts';
-import type { Level, Publication } from '../model/publication.ts';
+import type { Level } from '../model/publication.ts';
 import { noFollowers, registerOf, type EventOrigin, type PlacedState, type Register } from '../model/register.ts';
 import { noSends } from '../model/sends.ts';
 import { allKnowPlaces, areOneSource, headsOfGroup } from '../older-members.ts';
 import type { AlertsState, Topic } from '../state.ts';
 import type { Outgoing } from '../step/outgoing.ts';
-import { mapValues, toWireValue } from '../wire/events.ts';
 import { toStoredRegister } from '../wire/registers.ts';
 import { registerBytes, Registers } from './registers.ts';
 
@@ -265,22 +262,6 @@ export function localRegister(
 
 function noteCleared(out: Outgoing, { id }: Topic, event: string, { origin }: Register): void {
   if (origin?.isCleared === true) out.now({ kind: 'cleared', topic: id, event, origin });
-}
-
-const noTags = {};
-
-/** Null for an event that comes from neither a task nor a group, such as that of an `aggregate` handler. */
-export function originOf({ handlers }: AlertsState, publication: Publication, { via }: Trail): EventOrigin | null {
-  const { topic, task, node, name, group, tags, fields, level, isCleared, roster } = publication;
-  if (task === '' && !roster) return null;
-  const origin = { task, node, name, group, tags: level === 'OK' ? noTags : tags, isCleared, via: via[0] ?? null };
-  if (level !== 'OK' && handlers.get(topic)?.some(mayReadFields) === true)
-    return { ...origin, roster: roster ?? null, fields: mapValues(fields, toWireValue) };
-  return roster ? { ...origin, roster } : origin;
-}
-
-function mayReadFields({ prepared }: HandlerQueue): boolean {
-  return prepared.effect.kind === 'group' && prepared.matches !== null;
 }
 
 function persistRegister(state: AlertsState, out: Outgoing, topic: Topic, event: string, register: Register): void {

@@ -3,7 +3,7 @@ import type { Millis } from '../../base/deadline.ts';
 import { joinKey, sourceOf } from '../../alerts/model/event-key.ts';
 import type { EventOrigin } from '../../alerts/model/register.ts';
 import type { Opinion, Question } from '../../alerts/publishing/opinions.ts';
-import type { SeenState } from '../../alerts/topics/seen.ts';
+import type { SeenState } from '../../alerts/ownership/seen.ts';
 import { askAll, type OpinionPeers } from './opinion-peers.ts';
 import type { ClockPort } from './ports.ts';
 import { mostQuestions } from './second-opinions.ts';

@@ -15,7 +15,7 @@ import {
   shownState,
   stateOfPublication,
   type SeenState,
-} from '../../alerts/topics/seen.ts';
+} from '../../alerts/ownership/seen.ts';
 import type { FiringAlert } from '../../api/firing.ts';
 import type { Outlook } from './alert-outlooks.ts';
 

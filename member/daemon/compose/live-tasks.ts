@@ -15,7 +15,7 @@ import {
 } from '../../alerts/publishing/opinions.ts';
 import { placeAfterSeconds } from '../../alerts/publishing/place.ts';
 import { eventState, headForNode, publishedState, topicEvents } from '../../alerts/queries.ts';
-import type { SeenState } from '../../alerts/topics/seen.ts';
+import type { SeenState } from '../../alerts/ownership/seen.ts';
 import type { AttachedAlert, AttachedRun, LiveTask } from '../../pipeline/live-task.ts';
 import { memoryTable, TaskMemories } from '../../tasks/task-memories.ts';
 import { aboutTasks } from '../../tasks/task-warnings.ts';

@@ -10,7 +10,7 @@ import type { HandlerSpec, PrepareHandler } from '../../alerts/model/event.ts';
 import type { Person } from '../../alerts/model/notes.ts';
 import type { InhibitingAlert, Level, Publication } from '../../alerts/model/publication.ts';
 import type { Backlog, TopicSummary, Waiting } from '../../alerts/queries.ts';
-import type { SeenState } from '../../alerts/topics/seen.ts';
+import type { SeenState } from '../../alerts/ownership/seen.ts';
 import type { ClusterTopics, ClusterView } from '../../api/cluster-routes.ts';
 import type { FiringAlert } from '../../api/firing.ts';
 import type { ClusterOptions } from '../../cluster/cluster-io.ts';

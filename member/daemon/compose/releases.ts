@@ -4,7 +4,7 @@ import type { InhibitingAlert } from '../../alerts/model/publication.ts';
 import type { Held } from '../../alerts/model/copy.ts';
 import type { Question } from '../../alerts/publishing/opinions.ts';
 import { levelTold } from '../../alerts/silences/gate.ts';
-import { findHeld } from '../../alerts/silences/held.ts';
+import { findHeld } from '../../alerts/topics/held.ts';
 import { isShared } from '../../alerts/silences/sharing.ts';
 import type { AttachedAlert } from '../../pipeline/live-task.ts';
 import type { AlertsLink } from './alerts-link.ts';

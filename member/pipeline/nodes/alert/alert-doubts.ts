@@ -7,7 +7,7 @@ import { never, type Millis } from '../../../base/deadline.ts';
 import { levelRank } from '../../../alerts/model/level.ts';
 import { decide, standingLevel, type Head, type Situation } from '../../../alerts/publishing/decision.ts';
 import { farNs } from '../../../alerts/publishing/place.ts';
-import type { SeenState } from '../../../alerts/topics/seen.ts';
+import type { SeenState } from '../../../alerts/ownership/seen.ts';
 import { PartBatch } from '../../engine/batch.ts';
 import type { MachineContext } from '../../engine/machine.ts';
 import type { LiveTask } from '../../live-task.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { keyOf, type Roster } from '../../../alerts/model/roster.ts';
 import { startOf } from '../../../alerts/history/position.ts';
 import { compileMatch, type Matched } from '../../../alerts/matchers/matching.ts';
-import type { SeenState } from '../../../alerts/topics/seen.ts';
+import type { SeenState } from '../../../alerts/ownership/seen.ts';
 import type { FiringAlert } from '../../../api/firing.ts';
 import { mergeFiring, type Firing } from '../../../api/firing-account.ts';
 import type { HistoryChange, HistoryEntry, HistoryPage } from '../../../api/history.ts';

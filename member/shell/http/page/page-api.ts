@@ -1,5 +1,5 @@
 /** What the page needs from the member: the functions that the API's routes call. */
-import type { SeenState } from '../../../alerts/topics/seen.ts';
+import type { SeenState } from '../../../alerts/ownership/seen.ts';
 import type { ClusterView } from '../../../api/cluster-routes.ts';
 import type { FiringAlert } from '../../../api/firing.ts';
 import type { HistoryRoutesApi } from '../routes/history.ts';

@@ -3,18 +3,19 @@
  * and only that can make another event late. People and alert nodes want the newest level, delivered or not, so queries
  * put the events that are still on their way on top of the stored ones.
  */
+import { originOf } from '../delivery/origin.ts';
 import { isSameSource, ofTask, type Held, type Trail } from '../model/copy.ts';
 import { joinKey, sourceOf } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import type { EventOrigin, PlacedState, Register } from '../model/register.ts';
-import { isBefore, isDropped, laneOf } from '../ownership/pending.ts';
-import { heldOf } from '../silences/held.ts';
 import type { AlertsState, Pending, Topic } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { Outgoing } from '../step/outgoing.ts';
+import { heldOf } from '../topics/held.ts';
+import { deletedWallMs, ensureTopic, findHead, headsOf, newerOf } from '../topics/topics.ts';
 import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
-import { deletedWallMs, ensureTopic, findHead, headsOf, newerOf, originOf } from './topics.ts';
+import { isBefore, isDropped, laneOf } from './pending.ts';
 
 /** An event's state, with the node that it came from. */
 export interface SeenState extends PlacedState {
@@ -158,4 +159,10 @@ export function pruneAnnounced(state: AlertsState, out: Outgoing, keepMs: number
     }
     if (events.size === 0) state.announced.delete(id);
   }
+}
+
+/** Whether an event with this ID is on its way, held back, or waiting for a handler. */
+export function isUnderWay({ lanes, announced, held, handlers }: AlertsState, topic: string, event: string): boolean {
+  const isQueued = handlers.get(topic)?.some(({ lines }) => lines.has(event)) === true;
+  return isQueued || [lanes, announced, held].some((events) => events.get(topic)?.has(event) === true);
 }

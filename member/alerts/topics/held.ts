@@ -10,7 +10,7 @@ import { sourceOf } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import type { AlertsState } from '../state.ts';
-import { ensureTopic } from '../topics/topics.ts';
+import { ensureTopic } from './topics.ts';
 import { toStoredHeld } from '../wire/events.ts';
 
 type Source = Pick<Publication, 'task' | 'name' | 'group'>;
