@@ -43,7 +43,6 @@ import { sendAgain } from './flows/sending-again.ts';
 import { takeCopied } from './history/copying.ts';
 import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
 import { eventKey, eventRef } from './model/event-key.ts';
-import type { EventState } from './model/register.ts';
 import { answerAsk, pruneDisclaimed } from './ownership/answering.ts';
 import { askAgain, askAnswered, askFailed, doubtAll } from './ownership/asking.ts';
 import { advanceCatchUp, beginCatchUp, hearBacklog } from './ownership/catching-up.ts';
@@ -85,12 +84,11 @@ import type {
 } from './step/alerts-io.ts';
 import { Outgoing } from './step/outgoing.ts';
 import type { StepContext, TimerTask } from './step/state.ts';
-import { boundStates } from './topics/eviction.ts';
+import { applyDeletion, deleteTopic } from './topics/deleting.ts';
+import { limitMemory } from './topics/eviction.ts';
 import { expireRecovered } from './topics/expiry.ts';
-import { dropAllHeld, heldIn } from './topics/held.ts';
-import { emptyInline } from './topics/inline-topics.ts';
-import { answerSync, applyDeletion, noteSynced, startSync, syncAnswered, syncFailed } from './topics/sync.ts';
-import { deletedWallMs, ensureTopic, forgetEvents, localRegister, setLocalState } from './topics/topics.ts';
+import { answerSync, noteSynced, startSync, syncAnswered, syncFailed } from './topics/sync.ts';
+import { updateEvent } from './topics/topics.ts';
 import { fromWireCopy, fromWireHeld } from './wire/events.ts';
 import type { PeerAnswer, PeerRequest } from './wire/messages.ts';
 
@@ -151,8 +149,7 @@ function step(
   if (state.changedPending.size > 0) persistPending(state, out);
   state.history.log.save(out);
   flushPeers(state, out);
-  boundStates(state, out);
-  state.shelf.tidy(state.nowMs);
+  limitMemory(state, out);
   return out.finish();
 }
 
@@ -412,37 +409,4 @@ function takeMembers(context: StepContext<AlertsState>, view: MembersView): void
     armFullSync(state);
     for (const pending of restored) if (state.pending.has(pending.key)) begin(context, pending);
   }
-}
-
-/** Deletes the topic's events and state. Its handlers stay, and get the next events. */
-function deleteTopic(context: StepContext<AlertsState>, id: string): void {
-  const { state, out } = context;
-  dropAllHeld(context, heldIn(state, id));
-  const topic = state.topics.get(id);
-  if (topic?.isInline === true) return emptyInline(context, topic);
-  if (state.view.isInitialized) {
-    // An earlier deletion, and the events since, may be dated by a clock that is ahead of this one.
-    let atWallMs = Math.max(state.wallMs, deletedWallMs(state, id) + 1);
-    for (const [, { updatedWallMs }] of topic?.events.outlines() ?? []) atWallMs = Math.max(atWallMs, updatedWallMs);
-    applyDeletion(context, { topic: id, atWallMs });
-    for (const peer of state.peers.values()) peer.deletions.add(id);
-  } else forgetEvents(state, out, id, Number.POSITIVE_INFINITY);
-  state.topics.delete(id);
-}
-
-function updateEvent(
-  { state, out }: StepContext<AlertsState>,
-  topicId: string,
-  event: string,
-  given: EventState,
-): void {
-  const topic = ensureTopic(state, topicId);
-  if (state.view.isInitialized && !topic.isInline) return;
-  setLocalState(
-    state,
-    out,
-    topic,
-    event,
-    localRegister(state, { ...given, placeNs: given.timeNs }, topic.events.get(event)?.level ?? 'OK', null),
-  );
 }

@@ -3,21 +3,19 @@
  * unchanged.
  */
 import { memberId, type MemberId } from '../base/ids.ts';
-import { joinKey, twinKey } from './model/event-key.ts';
+import { twinKey } from './model/event-key.ts';
 import { publicationBytes } from './model/size.ts';
 import { completedLimit, hashCompletion } from './ownership/completed-events.ts';
 import { holdPending, newPending } from './ownership/pending.ts';
+import { noteAnnounced } from './ownership/seen.ts';
 import { indexTwin } from './ownership/twins.ts';
 import { holdEntry } from './publishing/outbox.ts';
 import { placeRecord } from './silences/book.ts';
-import { placeHeld } from './topics/held.ts';
 import type { AlertsState, OutboxEntry } from './state.ts';
 import { restoreLeaps } from './step/age.ts';
 import type { AlertsTable, RestoredTables } from './step/alerts-io.ts';
-import { boundStates } from './topics/eviction.ts';
-import { registerBytes, Registers } from './topics/registers.ts';
-import { noteAnnounced } from './ownership/seen.ts';
-import { ensureTopic, placeRegister } from './topics/topics.ts';
+import { placeHeld } from './topics/held.ts';
+import { restoreDeletion, restoreExpiry, restoreRegister } from './topics/restoring.ts';
 import { fromWireCopy, fromWireHeld } from './wire/events.ts';
 import {
   areStoredLeaps,
@@ -30,18 +28,16 @@ import {
   isStoredRegister,
   isStoredSilence,
   type StoredPending,
-  type StoredRegister,
 } from './wire/message-reader.ts';
 import type { PublicationCopy } from './wire/messages.ts';
-import { fromWireRegister } from './wire/registers.ts';
 
 export function restoreTables(state: AlertsState, tables: RestoredTables): void {
   restoreLeaps(state, [...rows(tables, 'alert-leaps', areStoredLeaps)].flat());
   for (const table of ['alert-registers', 'alert-inline'] as const)
     for (const [key, row] of tables[table] ?? [])
       if (isStoredRegister(row)) restoreRegister(state, key, row, table === 'alert-inline');
-  for (const row of rows(tables, 'alert-deletions', isStoredDeletion)) state.deletions.set(row.topic, row.atWallMs);
-  for (const row of rows(tables, 'alert-expiry', isStoredExpiry)) state.expiry = row;
+  for (const row of rows(tables, 'alert-deletions', isStoredDeletion)) restoreDeletion(state, row);
+  for (const row of rows(tables, 'alert-expiry', isStoredExpiry)) restoreExpiry(state, row);
   const limit = completedLimit(state);
   for (const row of rows(tables, 'alert-completed', isStoredCompletion)) {
     if (state.completed.size >= limit) break;
@@ -66,22 +62,6 @@ function* rows<Row>(
   isRow: (value: unknown) => value is Row,
 ): Iterable<Row> {
   for (const [, value] of tables[table] ?? []) if (isRow(value)) yield value;
-}
-
-function restoreRegister(state: AlertsState, key: string, row: StoredRegister, isInline: boolean): void {
-  const { topic, event } = row;
-  const register = fromWireRegister(row);
-  const events = isInline
-    ? (state.closedInline.get(topic) ?? new Registers(state.shelf, topic, true))
-    : ensureTopic(state, topic).events;
-  if (isInline) {
-    state.closedInline.set(topic, events);
-    events.set(event, register);
-  } else placeRegister(ensureTopic(state, topic), event, register);
-  // The rows of an ID's other sources have longer keys.
-  if (key === joinKey([topic, event])) events.shelve(event, register);
-  state.newStatesBytes += registerBytes(event, events.outline(event) ?? register);
-  boundStates(state, null);
 }
 
 function restoreOutbox(state: AlertsState, sequence: number, value: unknown): void {

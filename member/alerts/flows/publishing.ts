@@ -24,7 +24,7 @@ import { publishShared } from '../publishing/outbox.ts';
 import { holdInhibited, passGate, toldOf } from '../silences/gate.ts';
 import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
-import { ensureTopic, localRegister, setLocalState } from '../topics/topics.ts';
+import { countCollected, ensureTopic, localRegister, setLocalState } from '../topics/topics.ts';
 
 /** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
 export function publish(context: StepContext<AlertsState>, given: Publication, origin: Origin | null): void {
@@ -78,7 +78,7 @@ function handleHere(
       publication.event,
       localRegister(state, publication, previousLevel, originOf(state, publication, trail), followers),
     );
-  topic.collected++;
+  countCollected(topic);
   const ref = eventRef(key, publication);
   const { topic: id, event, level, eventTime } = ref;
   if (topic.isInline)

@@ -17,7 +17,7 @@ import { forgetPublished } from '../publishing/outbox.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { currentOwners } from '../step/owners.ts';
 import type { StepContext } from '../step/state.ts';
-import { deletedWallMs, ensureTopic } from '../topics/topics.ts';
+import { countCollected, deletedWallMs, ensureTopic } from '../topics/topics.ts';
 import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { rememberCompletion } from './completed-events.ts';
@@ -31,7 +31,7 @@ import { lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
 /** Called when this member starts to send an event, or finds that no handler wants it. */
 export function noteSend(state: AlertsState, pending: Pending): void {
   pending.confirmedMs = state.nowMs;
-  if (!pending.isCounted) ensureTopic(state, pending.publication.topic).collected++;
+  if (!pending.isCounted) countCollected(ensureTopic(state, pending.publication.topic));
   pending.isCounted = true;
 }
 
@@ -140,7 +140,7 @@ export function receiveCompletion(
   const isNewer = register !== null && mergeComplete(context, topic, event, fromWireRegister(register));
   const isNew = pending === undefined ? isNewer && known === undefined : !pending.isCounted;
   const counted = state.topics.get(topic);
-  if (isNew && isHandled && counted !== undefined) counted.collected++;
+  if (isNew && isHandled && counted !== undefined) countCollected(counted);
   if (known !== undefined) {
     noteSecondDelivery(context, known, completion);
     return out.flush();

@@ -4,14 +4,14 @@
  * lists the sends that its sender knew to be over (`sends`). A member that finds its own last send missing from a newer
  * state with another level publishes that level again.
  */
-import type { StepContext } from '../step/state.ts';
 import type { Unsent } from '../model/copy.ts';
 import type { Register } from '../model/register.ts';
-import { coversSends, hasSendAfter, joinSends, noSends, type OwnSend } from '../model/sends.ts';
+import { coversSends, joinSends, noSends, type OwnSend } from '../model/sends.ts';
 import { restatement } from '../publishing/restatement.ts';
-import { endHeld } from '../topics/held.ts';
 import type { AlertsState, Pending } from '../state.ts';
-import { compareRegisters, findHead, mergeRegister, rewriteRegister } from '../topics/topics.ts';
+import type { StepContext } from '../step/state.ts';
+import { addOwnSend, isUnknownTo, mergeHead } from '../topics/merging.ts';
+import { findHead } from '../topics/topics.ts';
 import { isDropped, laneOf, laterThan, pendingBefore } from './pending.ts';
 import { hasSent, sendOf } from './sends.ts';
 
@@ -22,45 +22,9 @@ export function mergeComplete(
   event: string,
   register: Register,
 ): boolean {
-  const { state, out } = context;
-  if (state.held.size > 0) endHeld(context, { topic, event }, register);
-  const known = findHead(state, topic, event, register.source);
-  if (known === undefined) return mergeRegister(state, out, topic, event, register);
-  const isNewer = compareRegisters(register, known) > 0;
-  const [winner, loser] = isNewer ? [register, known] : [known, register];
-  if (adoptFollowers(winner, loser) && !isNewer) rewriteRegister(state, out, topic, event, known);
-  if (known.level === register.level) {
-    // It doesn't matter in which order two sends of the same level have arrived.
-    const before = winner.sends;
-    winner.sends = joinSends(before, loser.sends);
-    if (!isNewer && winner.sends !== before) rewriteRegister(state, out, topic, event, known);
-  }
-  const own = known.ownSend;
-  // Each send is judged once, by the first later state with another level. Otherwise its correction would be corrected.
-  const isJudged = own !== null && own.level !== register.level && !hasSendAfter(own.sends, register.placeNs);
-  if (own !== null && !isJudged)
-    register.ownSend =
-      own.level === register.level ? joinOwnSends(register.ownSend, own) : joinOwnSends(own, register.ownSend);
-  if (!isNewer || !mergeRegister(state, out, topic, event, register)) return false;
-  if (isJudged && isUnknownTo(register, own)) correct(context, { topic, event }, own, register);
-  return true;
-}
-
-/** On the other side of a split, a handler may have begun to follow the alert (rule D43). Returns true if one was added. */
-function adoptFollowers(winner: Register, loser: Register): boolean {
-  if (loser.followers.length === 0 || winner.level === 'OK' || coversSends(winner.sends, loser.sends)) return false;
-  const added = loser.followers.filter((id) => !winner.followers.includes(id));
-  if (added.length > 0) winner.followers = [...winner.followers, ...added];
-  return added.length > 0;
-}
-
-/** An earlier version lists no sends at all, and can't be judged. */
-function isUnknownTo({ sends }: Register, own: OwnSend): boolean {
-  return !coversSends(sends, own.sends) && Object.keys(sends).length > 0;
-}
-
-function joinOwnSends(newer: OwnSend | null, older: OwnSend | null): OwnSend | null {
-  return newer === null || older === null ? (newer ?? older) : { ...newer, sends: joinSends(older.sends, newer.sends) };
+  const { isStored, overtaken } = mergeHead(context, topic, event, register);
+  if (overtaken !== null) correct(context, { topic, event }, overtaken, register);
+  return isStored;
 }
 
 /**
@@ -89,23 +53,20 @@ export function ownSendOf({ options: { self } }: AlertsState, { publication, del
 
 /** Called when an event is complete that this member may have sent, and has not become the alert's state here. */
 export function checkOwnSend(context: StepContext<AlertsState>, pending: Pending, own: OwnSend): void {
-  const { state, out } = context;
+  const { state } = context;
   const { topic, event, level, placeNs } = pending.publication;
   const known = findHead(state, topic, event, pending.source);
   if (known === undefined) return;
   if (known.placeNs < placeNs) {
     if (pending.completion?.outcome !== 'handled') return;
     // The event's own state was already replaced on the member that completed it. The newer one will be compared.
-    known.ownSend = joinOwnSends(own, known.ownSend);
-    rewriteRegister(state, out, topic, event, known);
+    addOwnSend(context, pending.publication, known, own, false);
   } else if (known.level !== level && known.placeNs > placeNs) {
     // Old data, such as a backfill, is not an overtaken attempt: its level is what the task computed last.
     if (!pending.isBackdated && (pending.wasSentLate || isUnknownTo(known, own)))
       correct(context, { topic, event }, own, known);
   } else if (known.level === level && !coversSends(known.ownSend?.sends ?? noSends, own.sends)) {
-    known.ownSend = joinOwnSends(own, known.ownSend);
-    known.sends = joinSends(known.sends, own.sends);
-    rewriteRegister(state, out, topic, event, known);
+    addOwnSend(context, pending.publication, known, own, true);
   }
 }
 

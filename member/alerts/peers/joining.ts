@@ -1,11 +1,10 @@
 /** What becomes of a member's own alerts when it joins a cluster (rule D9). */
-import type { JsonValue } from '../../base/store.ts';
-import type { AlertsTable } from '../step/alerts-io.ts';
-import type { StepContext } from '../step/state.ts';
 import { beginCopy } from '../history/copying.ts';
 import type { AlertsState } from '../state.ts';
-import { toWireRegister } from '../wire/registers.ts';
+import type { StepContext } from '../step/state.ts';
+import type { SetAsideRow } from '../topics/deleting.ts';
 import { forgetEvent, registersOf } from '../topics/topics.ts';
+import { toWireRegister } from '../wire/registers.ts';
 
 const silencesWaitMs = 2_500;
 
@@ -18,7 +17,7 @@ export function isNewcomer({ view, options, expiry }: AlertsState): boolean {
 /** What this member has handled alone, the cluster's handlers were never told. It must not pass for their state. */
 export function setOwnStatesAside(context: StepContext<AlertsState>): void {
   const { state, out } = context;
-  const rows: [AlertsTable, string, JsonValue][] = [];
+  const rows: SetAsideRow[] = [];
   for (const topic of state.topics.values()) {
     const own = topic.isInline ? [] : registersOf(topic).filter(({ register }) => register.key === '');
     for (const { row, event, register } of own.filter((one) => one.register.member === state.options.self)) {

@@ -1,23 +1,17 @@
 import type { MemberId } from '../../base/ids.ts';
-import type { JsonValue } from '../../base/store.ts';
-import type { StepContext } from '../step/state.ts';
 import { reviewQueues } from '../delivery/handler-set.ts';
-import { heldRowKey } from '../model/copy.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';
 import { beginCatchUp } from '../ownership/catching-up.ts';
 import { removePending } from '../ownership/pending.ts';
-import { reassignOutbox, sequenceRowKey, shareCopy } from '../publishing/outbox.ts';
-import { dropHeld, heldIn } from '../topics/held.ts';
-import type { AlertsState } from '../state.ts';
-import type { AlertsTable, MembersView } from '../step/alerts-io.ts';
-import { currentOwners } from '../step/owners.ts';
-import { setView } from '../step/state.ts';
-import { saveExpiry } from '../topics/expiry.ts';
 import { pruneAnnounced } from '../ownership/seen.ts';
+import { reassignOutbox, sequenceRowKey, shareCopy } from '../publishing/outbox.ts';
+import type { AlertsState } from '../state.ts';
+import type { MembersView } from '../step/alerts-io.ts';
+import { currentOwners } from '../step/owners.ts';
+import { setView, type StepContext } from '../step/state.ts';
+import { forgetDeletions, takeSharedTopics } from '../topics/deleting.ts';
+import { saveExpiry } from '../topics/expiry.ts';
 import { startSync } from '../topics/sync.ts';
-import { registersOf } from '../topics/topics.ts';
-import { toStoredHeld } from '../wire/events.ts';
-import { toWireRegister } from '../wire/registers.ts';
 import { isNewcomer, setOwnStatesAside } from './joining.ts';
 import { isGone, newPeer, queueNote, resume } from './peers.ts';
 
@@ -99,23 +93,12 @@ function addPeer(state: AlertsState, id: MemberId): ReturnType<typeof newPeer> {
  */
 function setAside(context: StepContext<AlertsState>): void {
   const { state, out } = context;
-  const rows: [AlertsTable, string, JsonValue][] = [];
-  for (const topic of state.topics.values()) {
-    if (topic.isInline) continue;
-    for (const { row, event, register } of registersOf(topic))
-      rows.push(['alert-registers', row, { ...toWireRegister(topic.id, event, register) }]);
-    for (const one of heldIn(state, topic.id)) {
-      rows.push(['alert-held', heldRowKey(one.publication), toStoredHeld(one)]);
-      dropHeld(context, one);
-    }
-    state.topics.delete(topic.id);
-  }
-  for (const [table, key] of rows) out.write(table, key, null);
+  const rows = takeSharedTopics(context);
   for (const sequence of state.outbox.keys()) out.write('alert-outbox', sequenceRowKey(sequence), null);
   for (const pending of state.pending.values()) removePending(state, out, pending);
   pruneAnnounced(state, out, 0);
   for (const key of state.completed.keys()) out.write('alert-completed', key, null);
-  for (const topic of state.deletions.keys()) out.write('alert-deletions', topic.slice(0, 300), null);
+  forgetDeletions(context);
   for (const map of [
     state.outbox,
     state.outboxKeys,
@@ -123,7 +106,6 @@ function setAside(context: StepContext<AlertsState>): void {
     state.completed,
     state.completedHashes,
     state.twins,
-    state.deletions,
     state.peers,
     state.calls,
   ])

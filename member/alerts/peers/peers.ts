@@ -482,3 +482,7 @@ export function peerFailed(state: AlertsState, peer: Peer, failed: Call, isRejec
 function mergeSorted(failed: readonly number[], waiting: readonly number[]): number[] {
   return [...new Set([...failed, ...waiting])].sort((a, b) => a - b);
 }
+
+export function queueDeletion(peer: Peer, topic: string): void {
+  peer.deletions.add(topic);
+}

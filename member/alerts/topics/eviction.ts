@@ -48,6 +48,12 @@ export function boundStates(state: AlertsState, out: Outgoing | null): void {
   state.hasForgottenStates = true;
 }
 
+/** Call this at the end of each step. */
+export function limitMemory(state: AlertsState, out: Outgoing): void {
+  boundStates(state, out);
+  state.shelf.tidy(state.nowMs);
+}
+
 function holdersOf({ topics, closedInline }: AlertsState): readonly Holder[] {
   return [
     ...Array.from(topics.values(), (topic) => ({ id: topic.id, events: topic.events, topic })),

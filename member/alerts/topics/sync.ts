@@ -5,7 +5,6 @@
  * The keys of completed events are grouped by minute, with one hash per group.
  */
 import type { MemberId } from '../../base/ids.ts';
-import type { StepContext } from '../step/state.ts';
 import { heldRowKey } from '../model/copy.ts';
 import { alertKey, joinKey } from '../model/event-key.ts';
 import { hex8, textHash } from '../model/murmur3.ts';
@@ -15,10 +14,10 @@ import { receiveCompletion } from '../ownership/completing.ts';
 import { mergeComplete } from '../ownership/corrections.ts';
 import { call, isReachable } from '../peers/peers.ts';
 import { mergeRecords, openRecords } from '../silences/book.ts';
-import { dropAllHeld, heldIn } from './held.ts';
 import { heldHash, receiveHeld, sharedIn } from '../silences/sharing.ts';
 import type { AlertsState, Peer, SyncEntry } from '../state.ts';
 import { ownersOf } from '../step/owners.ts';
+import type { StepContext } from '../step/state.ts';
 import { fromWireHeld, toWireHeld } from '../wire/events.ts';
 import type {
   Completion,
@@ -31,8 +30,9 @@ import type {
   WireRegister,
 } from '../wire/messages.ts';
 import { fromWireRegister, toWireRegister } from '../wire/registers.ts';
+import { applyDeletion } from './deleting.ts';
 import { expiryFacts, followExpiry, hasMissedExpiry, wouldBringBack } from './expiry.ts';
-import { forgetEvents, registersHash, sortedRegisters } from './topics.ts';
+import { registersHash, sortedRegisters } from './topics.ts';
 
 /** A sync response ends with the entry that takes it past this size, measured as JSON. */
 const answerLimitBytes = 700_000;
@@ -243,17 +243,4 @@ export function syncFailed({ state }: StepContext<AlertsState>, peer: Peer): voi
       kind: 'sync',
       peer: peer.id,
     });
-}
-
-/**
- * Applies a topic deletion, which may have been made on this member or another one. Does nothing if this deletion, or
- * a later one, is already known (rule D23).
- */
-export function applyDeletion(context: StepContext<AlertsState>, { topic, atWallMs }: TopicDeletion): void {
-  const { state, out } = context;
-  if ((state.deletions.get(topic) ?? Number.NEGATIVE_INFINITY) >= atWallMs) return;
-  state.deletions.set(topic, atWallMs);
-  out.write('alert-deletions', topic.slice(0, 300), { topic, atWallMs });
-  forgetEvents(state, out, topic, atWallMs);
-  dropAllHeld(context, heldIn(state, topic));
 }

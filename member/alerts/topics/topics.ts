@@ -2,11 +2,19 @@ import { joinKey, sourceOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
 import { textHash } from '../model/murmur3.ts';
 import type { Level } from '../model/publication.ts';
-import { noFollowers, registerOf, type EventOrigin, type PlacedState, type Register } from '../model/register.ts';
+import {
+  noFollowers,
+  registerOf,
+  type EventOrigin,
+  type EventState,
+  type PlacedState,
+  type Register,
+} from '../model/register.ts';
 import { noSends } from '../model/sends.ts';
 import { allKnowPlaces, areOneSource, headsOfGroup } from '../older-members.ts';
 import type { AlertsState, Topic } from '../state.ts';
 import type { Outgoing } from '../step/outgoing.ts';
+import type { StepContext } from '../step/state.ts';
 import { toStoredRegister } from '../wire/registers.ts';
 import { registerBytes, Registers } from './registers.ts';
 
@@ -35,6 +43,10 @@ export function ensureTopic(state: AlertsState, id: string): Topic {
   const made = newTopic(state, id, false);
   state.topics.set(id, made);
   return made;
+}
+
+export function countCollected(topic: Topic): void {
+  topic.collected++;
 }
 
 function setRegister(topic: Topic, event: string, register: Register): void {
@@ -306,4 +318,21 @@ export function forgetEvents(state: AlertsState, out: Outgoing, topicId: string,
   }
   for (const row of before.keys()) out.write('alert-registers', row, null);
   if (topic.events.size === 0) state.topics.delete(topicId);
+}
+
+export function updateEvent(
+  { state, out }: StepContext<AlertsState>,
+  topicId: string,
+  event: string,
+  given: EventState,
+): void {
+  const topic = ensureTopic(state, topicId);
+  if (state.view.isInitialized && !topic.isInline) return;
+  setLocalState(
+    state,
+    out,
+    topic,
+    event,
+    localRegister(state, { ...given, placeNs: given.timeNs }, topic.events.get(event)?.level ?? 'OK', null),
+  );
 }

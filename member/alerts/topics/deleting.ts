@@ -1,0 +1,67 @@
+/** Deletes a topic's states: because a person says so (rule D23), or because this member joins or leaves a cluster. */
+import type { JsonValue } from '../../base/store.ts';
+import { heldRowKey } from '../model/copy.ts';
+import { queueDeletion } from '../peers/peers.ts';
+import type { AlertsState } from '../state.ts';
+import type { AlertsTable } from '../step/alerts-io.ts';
+import type { StepContext } from '../step/state.ts';
+import { toStoredHeld } from '../wire/events.ts';
+import type { TopicDeletion } from '../wire/messages.ts';
+import { toWireRegister } from '../wire/registers.ts';
+import { dropAllHeld, dropHeld, heldIn } from './held.ts';
+import { emptyInline } from './inline-topics.ts';
+import { deletedWallMs, forgetEvents, registersOf } from './topics.ts';
+
+/**
+ * Applies a topic deletion, which may have been made on this member or another one. Does nothing if this deletion, or
+ * a later one, is already known (rule D23).
+ */
+export function applyDeletion(context: StepContext<AlertsState>, { topic, atWallMs }: TopicDeletion): void {
+  const { state, out } = context;
+  if ((state.deletions.get(topic) ?? Number.NEGATIVE_INFINITY) >= atWallMs) return;
+  state.deletions.set(topic, atWallMs);
+  out.write('alert-deletions', topic.slice(0, 300), { topic, atWallMs });
+  forgetEvents(state, out, topic, atWallMs);
+  dropAllHeld(context, heldIn(state, topic));
+}
+
+/** Deletes the topic's events and state. Its handlers stay, and get the next events. */
+export function deleteTopic(context: StepContext<AlertsState>, id: string): void {
+  const { state, out } = context;
+  dropAllHeld(context, heldIn(state, id));
+  const topic = state.topics.get(id);
+  if (topic?.isInline === true) return emptyInline(context, topic);
+  if (state.view.isInitialized) {
+    // An earlier deletion, and the events since, may be dated by a clock that is ahead of this one.
+    let atWallMs = Math.max(state.wallMs, deletedWallMs(state, id) + 1);
+    for (const [, { updatedWallMs }] of topic?.events.outlines() ?? []) atWallMs = Math.max(atWallMs, updatedWallMs);
+    applyDeletion(context, { topic: id, atWallMs });
+    for (const peer of state.peers.values()) queueDeletion(peer, id);
+  } else forgetEvents(state, out, id, Number.POSITIVE_INFINITY);
+  state.topics.delete(id);
+}
+
+export type SetAsideRow = [AlertsTable, string, JsonValue];
+
+/** Takes out the states and held events of all shared topics, and returns their rows. */
+export function takeSharedTopics(context: StepContext<AlertsState>): readonly SetAsideRow[] {
+  const { state, out } = context;
+  const rows: SetAsideRow[] = [];
+  for (const topic of state.topics.values()) {
+    if (topic.isInline) continue;
+    for (const { row, event, register } of registersOf(topic))
+      rows.push(['alert-registers', row, { ...toWireRegister(topic.id, event, register) }]);
+    for (const one of heldIn(state, topic.id)) {
+      rows.push(['alert-held', heldRowKey(one.publication), toStoredHeld(one)]);
+      dropHeld(context, one);
+    }
+    state.topics.delete(topic.id);
+  }
+  for (const [table, key] of rows) out.write(table, key, null);
+  return rows;
+}
+
+export function forgetDeletions({ state, out }: StepContext<AlertsState>): void {
+  for (const topic of state.deletions.keys()) out.write('alert-deletions', topic.slice(0, 300), null);
+  state.deletions.clear();
+}
