@@ -41,7 +41,7 @@ import { closeInline, deleteInline, openInline, renameInline } from './flows/inl
 import { publish, publishCorrections, publishUnsent } from './flows/publishing.ts';
 import { sendAgain } from './flows/sending-again.ts';
 import { takeCopied } from './history/copying.ts';
-import { keepNote, restoreHistory, tendHistory, writeActs } from './history/keeping.ts';
+import { keepNote, restoreHistory, saveHistory, saveRepeatCounts, tendHistory, writeActs } from './history/keeping.ts';
 import { eventKey, eventRef } from './model/event-key.ts';
 import { answerAsk, pruneDisclaimed } from './ownership/answering.ts';
 import { askAgain, askAnswered, askFailed, doubtAll } from './ownership/asking.ts';
@@ -52,7 +52,7 @@ import { noteHeadway } from './ownership/headway.ts';
 import { begin, pendingDue, receiveCopy, receiveOwn } from './ownership/owning.ts';
 import { persistPending } from './ownership/pending.ts';
 import { receiveProgress } from './ownership/progress.ts';
-import { isUnderWay, pruneAnnounced } from './ownership/seen.ts';
+import { isUnderWay, pruneAnnounced, shownAlert } from './ownership/seen.ts';
 import { noteLateness } from './ownership/starvation.ts';
 import { beginStopping } from './ownership/stopping.ts';
 import { followMembers } from './peers/membership.ts';
@@ -147,7 +147,7 @@ function step(
   do runQueues(context);
   while (publishCorrections(context) || receiveOwn(context));
   if (state.changedPending.size > 0) persistPending(state, out);
-  state.history.log.save(out);
+  saveHistory(context);
   flushPeers(state, out);
   limitMemory(state, out);
   return out.finish();
@@ -250,7 +250,7 @@ function take(context: StepContext<AlertsState>, input: AlertsEvent): void {
     case 'stall':
       return input.stalledMs > stallLimitMs(state) && state.view.isInitialized ? noteStall(context) : undefined;
     case 'stopping':
-      state.history.open.saveCounts(out);
+      saveRepeatCounts(context);
       return beginStopping(state);
     case 'wake':
       return undefined;
@@ -291,7 +291,7 @@ function runTimer(context: StepContext<AlertsState>, task: TimerTask | QueueTime
     case 'acknowledged':
       return expireAcknowledgements(context);
     case 'history':
-      return tendHistory(context);
+      return tendHistory(context, (change) => shownAlert(state, change));
     case 'prune':
       state.timers.set('prune', state.nowMs + pruneIntervalMs, task);
       pruneOutbox(state, context.out, state.options.retentionMs);
@@ -302,7 +302,7 @@ function runTimer(context: StepContext<AlertsState>, task: TimerTask | QueueTime
       expireRecovered(context, (topic, event) => isUnderWay(state, topic, event));
       pruneRecords(context);
       reviewQueues(state);
-      tendHistory(context);
+      tendHistory(context, (change) => shownAlert(state, change));
       pruneAnnounced(state, context.out, longestAgeMs(state));
       return pruneLeaps(state, context.out, longestAgeMs(state) + state.options.keepRecoveredMs);
     default:
@@ -347,7 +347,8 @@ function answer(context: StepContext<AlertsState>, from: MemberId, request: Peer
         receiveCompletion(context, completion, register);
       }
       for (const progress of request.progress) receiveProgress(context, progress);
-      for (const note of request.notes ?? []) keepNote(context, note);
+      for (const note of request.notes ?? [])
+        keepNote(context, note, note.kind === 'change' ? shownAlert(state, note) : undefined);
       return { kind: 'accepted' };
     case 'deletion':
       applyDeletion(context, request.deletion);

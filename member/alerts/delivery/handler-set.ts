@@ -1,5 +1,6 @@
 /** Starts, changes and stops the handlers of topics. A queue outlives its handler until it is empty. */
 import type { HandlerSpec } from '../model/event.ts';
+import type { Publication } from '../model/publication.ts';
 import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { handlerName, markLine, newQueue, type HandlerQueue } from './delivery.ts';
@@ -94,4 +95,8 @@ export function reviewQueues(state: AlertsState): void {
 
 export function allQueues({ handlers, drainingQueues }: AlertsState): readonly HandlerQueue[] {
   return [...[...handlers.values()].flat(), ...drainingQueues.values()];
+}
+
+export function handlersOf({ handlers }: AlertsState, { topic }: Publication): readonly HandlerQueue[] {
+  return handlers.get(topic) ?? [];
 }

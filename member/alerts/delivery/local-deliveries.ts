@@ -3,8 +3,6 @@
  * is stored in the same transaction as its alert's state, so a restart can't remember the level and forget the message.
  */
 import type { StoreRows } from '../../base/store.ts';
-import type { StepContext } from '../step/state.ts';
-import { handlersOf } from '../history/recording.ts';
 import type { Origin } from '../model/copy.ts';
 import { eventKey, eventRef } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
@@ -12,10 +10,12 @@ import type { Register } from '../model/register.ts';
 import { publicationBytes } from '../model/size.ts';
 import { sequenceRowKey } from '../publishing/outbox.ts';
 import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { fromWirePublication, toWirePublication } from '../wire/events.ts';
 import { isStoredDelivery, isStoredRetry, type StoredDelivery } from '../wire/message-reader.ts';
 import { addDelivery, handlerName, newQueue, nextSequence, type Delivery, type HandlerQueue } from './delivery.ts';
 import { noteDrop } from './finishing.ts';
+import { handlersOf } from './handler-set.ts';
 import { isAggregate } from './intervals.ts';
 import { followersAfter, follows, judgeMatch } from './matching.ts';
 

@@ -7,11 +7,12 @@ import type { EventRef } from '../../base/observation.ts';
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import { noteAttempt, noteDrop } from '../delivery/finishing.ts';
 import { forwarded } from '../delivery/forwarding.ts';
+import { handlersOf } from '../delivery/handler-set.ts';
 import { isAggregate } from '../delivery/intervals.ts';
 import { isFull, localFollowers, queueLocal } from '../delivery/local-deliveries.ts';
 import { follows, judgeMatch } from '../delivery/matching.ts';
 import { originOf } from '../delivery/origin.ts';
-import { handlersOf, levelBeforeChange, record, recordOutcome } from '../history/recording.ts';
+import { levelBeforeChange, record, recordOutcome } from '../history/recording.ts';
 import { ofTask, type Origin, type Unsent } from '../model/copy.ts';
 import { eventFacts, eventKey, eventRef } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
@@ -20,6 +21,7 @@ import { fitForCluster } from '../model/size.ts';
 import { allKnowPlaces, withoutPlace, wouldBeSentByMistake } from '../older-members.ts';
 import { takeCorrections } from '../ownership/corrections.ts';
 import { receiveCopy } from '../ownership/owning.ts';
+import { shownAlert } from '../ownership/seen.ts';
 import { publishShared } from '../publishing/outbox.ts';
 import { holdInhibited, passGate, toldOf } from '../silences/gate.ts';
 import type { AlertsState } from '../state.ts';
@@ -101,7 +103,16 @@ function dispatch(
   const isResent = trail.only !== undefined;
   const previousLevel = isResent ? levelBeforeChange(state, publication) : origin.previousLevel;
   const sinceWallMs = state.wallMs;
-  const occasion = { publication, previousLevel, sinceWallMs, isShared: false, handlerCount: queues.length, isResent };
+  const shown = shownAlert(state, publication);
+  const occasion = {
+    publication,
+    previousLevel,
+    shown,
+    sinceWallMs,
+    isShared: false,
+    handlerCount: queues.length,
+    isResent,
+  };
   if (queues.length === 0) record(context, occasion, []);
   for (const queue of isResent ? queues.filter(({ spec }) => spec.id === trail.only) : queues) {
     const isOwedChange = publication.level !== previousLevel && follows(queue, last);

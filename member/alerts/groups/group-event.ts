@@ -1,10 +1,9 @@
 /** Writes the event that reports a group to its target topic. */
+import type { GroupHandler, GroupName } from '../delivery/group-name.ts';
 import type { GroupedAlert } from '../model/event.ts';
 import { ofNoNode, type Level, type Publication } from '../model/publication.ts';
-import type { SeenState } from '../ownership/seen.ts';
-import type { GroupHandler } from './group-handlers.ts';
-import type { GroupName } from './open-alerts.ts';
 import { liveAndWorstFirst, type Listed, type Reported } from '../model/roster.ts';
+import type { SeenState } from '../ownership/seen.ts';
 
 /** `seen` is missing if the alert's state has vanished. */
 export type Member = Listed & GroupedAlert & { readonly seen?: SeenState };

@@ -1,14 +1,9 @@
 /** Finds the `group` handlers, and follows events from one topic to the next. */
-import type { HandlerQueue } from '../delivery/delivery.ts';
-import type { GroupEffect, HandlerEffect, HandlerSpec } from '../model/event.ts';
+import type { GroupHandler } from '../delivery/group-name.ts';
+import type { HandlerEffect, HandlerSpec } from '../model/event.ts';
 import { areAllStale, type Roster } from '../model/roster.ts';
 import { allKnowPlaces } from '../older-members.ts';
 import type { AlertsState } from '../state.ts';
-
-export interface GroupHandler {
-  readonly queue: HandlerQueue;
-  readonly effect: GroupEffect;
-}
 
 export function groupHandlers({ handlers }: AlertsState): readonly GroupHandler[] {
   return [...handlers.values()].flat().flatMap((queue) => {

@@ -4,20 +4,20 @@
  * a restart, or on the next owner, the same two topics give the same answer.
  */
 import { never, type Millis } from '../../base/deadline.ts';
+import type { GroupHandler, GroupName } from '../delivery/group-name.ts';
 import { ofTask } from '../model/copy.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import { isAbove, keyOf, liveAndWorstFirst, worstLevel, type Listed } from '../model/roster.ts';
+import { possiblyOpen, seenState, shownState, stateOfPublication, type SeenState } from '../ownership/seen.ts';
 import type { Witness } from '../publishing/opinions.ts';
 import { silenceOf } from '../silences/book.ts';
-import { findHeld, heldOf } from '../topics/held.ts';
 import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
-import { possiblyOpen, seenState, shownState, stateOfPublication, type SeenState } from '../ownership/seen.ts';
+import { findHeld, heldOf } from '../topics/held.ts';
 import { hasChanged, hasOnlyShrunk, hasRisen, levelOf } from './difference.ts';
 import { FirstWait } from './first-wait.ts';
 import { groupEvent, listedIn, wallMsOf, type Member } from './group-event.ts';
-import type { GroupHandler } from './group-handlers.ts';
-import { hasUnsentOk, heldAlerts, openAlerts, sourceKey, type GroupName, type OpenAlert } from './open-alerts.ts';
+import { hasUnsentOk, heldAlerts, openAlerts, sourceKey, type OpenAlert } from './open-alerts.ts';
 import { isBehind, patienceMs, turnMs } from './turn.ts';
 
 /** What the tasks say about an open alert, on all members together. */

@@ -1,12 +1,10 @@
 /** Reads from the source topic's state which alerts are open, and which group each one belongs to. */
 import { byteOrder } from '../../base/byte-order.ts';
-import { ownOf } from '../../base/own-members.ts';
 import type { HandlerQueue } from '../delivery/delivery.ts';
+import { nameOf, type GroupHandler, type GroupName } from '../delivery/group-name.ts';
 import { alertKey, sourceOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
 import type { Publication } from '../model/publication.ts';
-import { findHeld, heldIn } from '../topics/held.ts';
-import type { AlertsState } from '../state.ts';
 import {
   heldStates,
   otherOpenSources,
@@ -15,16 +13,10 @@ import {
   shownState,
   type SeenState,
 } from '../ownership/seen.ts';
+import type { AlertsState } from '../state.ts';
+import { findHeld, heldIn } from '../topics/held.ts';
 import { fromWireValue, mapValues } from '../wire/events.ts';
-import { findCycle, type GroupHandler } from './group-handlers.ts';
-
-export interface GroupName {
-  /** The ID of the group's alert. */
-  readonly id: string;
-  /** Such as `dc=east,rack=r1`. */
-  readonly group: string;
-  readonly tags: Readonly<Record<string, string>>;
-}
+import { findCycle } from './group-handlers.ts';
 
 export interface OpenAlert {
   readonly topic: string;
@@ -39,15 +31,6 @@ export interface OpenAlert {
 /** Tells apart the sources that share an ID. */
 export function sourceKey({ topic, id, seen: { origin } }: OpenAlert): string {
   return `${alertKey({ topic, event: id })}\n${origin === null ? '' : sourceOf(origin)}`;
-}
-
-export function nameOf({ queue, effect }: GroupHandler, all: Readonly<Record<string, string>>): GroupName {
-  const pairs = effect.by.map((tag) => [tag, ownOf(all, tag) ?? ''] as const);
-  const group = pairs
-    .map(([tag, value]) => `${tag.replace(/[\\,=:]/g, '\\$&')}=${value.replace(/[\\,=]/g, '\\$&')}`)
-    .join(',');
-  const id = `${queue.spec.topic}:${queue.spec.id}${group === '' ? '' : `:${group}`}`;
-  return { id, group, tags: Object.fromEntries(pairs) };
 }
 
 type Matched = Pick<Publication, 'level' | 'name' | 'task' | 'durationNs' | 'tags' | 'fields'>;

@@ -1,16 +1,19 @@
 /** Takes in the notes of this member and of the others, passes them on, and forgets the old ones (rule D42). */
 import type { ReadRow } from '../../base/store.ts';
 import { identityOf, worstOutcome, type Change, type NewAct, type Note } from '../model/notes.ts';
+import type { PlacedState } from '../model/register.ts';
 import { queueNote } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { RestoredTables } from '../step/alerts-io.ts';
 import type { StepContext } from '../step/state.ts';
-import { shownState } from '../ownership/seen.ts';
 import { copyKey, isFromBeforeJoining } from './copying.ts';
 import { historyLastsMs, readBlock } from './log.ts';
 import { isCopy } from './note-reader.ts';
 import { withCounts, type Open } from './open-changes.ts';
+
+/** The state that people are shown of the alert in question, if there is one. */
+export type Shown = Pick<PlacedState, 'level' | 'placeNs'> | undefined;
 
 const mostFiled = 10_000;
 const saveSliceMs = 50;
@@ -31,21 +34,21 @@ export function restoreHistory(state: AlertsState, tables: RestoredTables, readR
 }
 
 /** Keeps a note that this member has written, and sends it to all others. */
-export function writeNote(context: StepContext<AlertsState>, note: Note): void {
+export function writeNote(context: StepContext<AlertsState>, note: Note, shown: Shown): void {
   share(context.state, note);
-  keepNote(context, note);
+  keepNote(context, note, shown);
 }
 
 export function writeActs(context: StepContext<AlertsState>, acts: readonly NewAct[]): void {
   const { wallMs, options } = context.state;
-  for (const act of acts) writeNote(context, { ...act, ms: Math.floor(wallMs), member: options.self });
+  for (const act of acts) writeNote(context, { ...act, ms: Math.floor(wallMs), member: options.self }, undefined);
 }
 
-export function keepNote(context: StepContext<AlertsState>, given: Note): void {
+export function keepNote(context: StepContext<AlertsState>, given: Note, shown: Shown): void {
   const { state, out } = context;
   const note = given.kind === 'change' ? filed(state, given) : given;
   state.history.log.append(out, note);
-  if (concernsSelf(state, note) && !isOutdated(state, note)) closeAll(context, state.history.open.take(out, note));
+  if (concernsSelf(state, note) && !isOutdated(note, shown)) closeAll(context, state.history.open.take(out, note));
 }
 
 /** An alert that another member keeps for itself has the same name as this member's, but its own outcomes. */
@@ -80,14 +83,12 @@ function filed({ history: { filedMs } }: AlertsState, change: Change): Change {
 }
 
 /** A slow handler may report on a change long after the alert has moved on. */
-function isOutdated(state: AlertsState, { topic, event, level, placeNs }: Change): boolean {
-  const known = state.topics.get(topic);
-  const shown = known && shownState(state, known, event);
+function isOutdated({ level, placeNs }: Change, shown: Shown): boolean {
   return shown !== undefined && shown.level !== level && shown.placeNs > BigInt(placeNs);
 }
 
 /** Call this once a minute, and when the timer `history` is due. */
-export function tendHistory(context: StepContext<AlertsState>): void {
+export function tendHistory(context: StepContext<AlertsState>, shownOf: (change: Change) => Shown): void {
   const { state, out } = context;
   const { log, open } = state.history;
   const isOver = (change: Change): boolean => {
@@ -95,8 +96,7 @@ export function tendHistory(context: StepContext<AlertsState>): void {
     // Somebody may want to send such a recovery again.
     if (level === 'OK' && ['refused', 'given-up'].includes(worstOutcome(change)))
       return ageMs(state, ms) > historyLastsMs;
-    const known = state.topics.get(topic);
-    const shown = known === undefined ? state.closedInline.get(topic)?.outline(event) : shownState(state, known, event);
+    const shown = state.topics.has(topic) ? shownOf(change) : state.closedInline.get(topic)?.outline(event);
     // A member that doesn't own the topic may hear of an alert only when all handlers have got it.
     return (
       level === 'OK' ||
@@ -106,4 +106,13 @@ export function tendHistory(context: StepContext<AlertsState>): void {
   closeAll(context, open.saveSome(out, log.nextBlock, isOver));
   if (open.isSaving) state.timers.set('history', state.nowMs + saveSliceMs, { kind: 'history' });
   else log.expire(out, (ms) => ageMs(state, ms) > historyLastsMs);
+}
+
+/** Call this at the end of each step. */
+export function saveHistory({ state, out }: StepContext<AlertsState>): void {
+  state.history.log.save(out);
+}
+
+export function saveRepeatCounts({ state, out }: StepContext<AlertsState>): void {
+  state.history.open.saveCounts(out);
 }

@@ -5,20 +5,21 @@
  */
 import type { HistoryOutcome } from '../../base/history-words.ts';
 import type { DropReason } from '../../base/observation.ts';
-import type { StepContext } from '../step/state.ts';
 import type { HandlerQueue } from '../delivery/delivery.ts';
-import { nameOf } from '../groups/open-alerts.ts';
+import { nameOf } from '../delivery/group-name.ts';
+import { handlersOf } from '../delivery/handler-set.ts';
 import type { Outcome } from '../model/handler-port.ts';
 import { isAlike, type Change, type HandlerResult, type Hold } from '../model/notes.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import type { AlertsState } from '../state.ts';
-import { shownState } from '../ownership/seen.ts';
-import { writeNote } from './keeping.ts';
+import type { StepContext } from '../step/state.ts';
+import { writeNote, type Shown } from './keeping.ts';
 
 /** An event, and what this member knows about it. */
 export interface Occasion {
   readonly publication: Publication;
   readonly previousLevel: Level;
+  readonly shown: Shown;
   readonly sinceWallMs: number;
   readonly isShared: boolean;
   readonly handlerCount: number;
@@ -45,10 +46,6 @@ export function levelBeforeChange({ history }: AlertsState, publication: Publica
 /** Whether the event gets an entry of its own, unless somebody has sent it again. */
 export function isEntry({ level, roster, kind }: Publication, previousLevel: Level): boolean {
   return level !== previousLevel || (Boolean(roster) && level !== 'OK' && kind !== 'correction' && kind !== 'resent');
-}
-
-export function handlersOf({ handlers }: AlertsState, { topic }: Publication): readonly HandlerQueue[] {
-  return handlers.get(topic) ?? [];
 }
 
 export function recordOutcome(
@@ -80,13 +77,19 @@ function whyUntold({ isStateOnly, recoverable }: Publication): string | null {
 }
 
 /** For an event that is not published. `hold` is null if its level is the one that the handlers already have. */
-export function recordHeld(context: StepContext<AlertsState>, publication: Publication, hold: Hold | null): void {
+export function recordHeld(
+  context: StepContext<AlertsState>,
+  publication: Publication,
+  hold: Hold | null,
+  shown: Shown,
+): void {
   const { state } = context;
   const topic = state.topics.get(publication.topic);
   const queues = handlersOf(state, publication);
   const occasion: Occasion = {
     publication,
-    previousLevel: (topic && shownState(state, topic, publication.event)?.level) ?? 'OK',
+    previousLevel: shown?.level ?? 'OK',
+    shown,
     sinceWallMs: state.wallMs,
     isShared: state.view.isInitialized && topic?.isInline !== true,
     handlerCount: queues.length,
@@ -113,19 +116,19 @@ export function record(
   isHeld = false,
 ): void {
   const { state } = context;
-  const { publication, previousLevel } = occasion;
+  const { publication, previousLevel, shown } = occasion;
   const { level, placeNs } = publication;
   // A state-only event that is not OK only moves the head of its source on.
   if (publication.replay !== null || (publication.isStateOnly && level !== 'OK')) return;
-  const write = (previous: Level): void => writeNote(context, changeOf(state, occasion, results, previous, isHeld));
+  const write = (previous: Level): void =>
+    writeNote(context, changeOf(state, occasion, results, previous, isHeld), shown);
   // Each owner holds back its own copy of a group's update, so those are only counted.
   const isOwn = isHeld ? level !== previousLevel : isEntry(publication, previousLevel);
   if (isOwn && occasion.isResent !== true) return write(previousLevel);
   const open = state.history.open.get(publication);
   if (open === undefined) {
     // The alert is older than this member's history. Its first repeat stands in for the change.
-    const topic = state.topics.get(publication.topic);
-    const isCurrent = ((topic && shownState(state, topic, publication.event)?.level) ?? level) === level;
+    const isCurrent = (shown?.level ?? level) === level;
     const isSent = results.some(({ outcome }) => outcome !== 'not-matched' && outcome !== 'held');
     return isCurrent && (level !== 'OK' || isSent) ? write(level) : undefined;
   }
@@ -135,7 +138,7 @@ export function record(
   const news = results.filter(
     (one) => occasion.isResent === true || !change.results.some((known) => isAlike(known, one)),
   );
-  if (news.length > 0) writeNote(context, { ...change, results: news });
+  if (news.length > 0) writeNote(context, { ...change, results: news }, shown);
   if (placeNs <= open.countedNs) return;
   open.countedNs = placeNs;
   open.isSaved = false;

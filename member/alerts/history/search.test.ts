@@ -7,7 +7,8 @@ import { emptyState } from '../state.ts';
 import { fromStoredBlock, toStoredBlock } from './block.ts';
 import { noteFilter } from './filter.ts';
 import { startOf } from './position.ts';
-import { historySnapshot, searchHistory } from './search.ts';
+import { searchHistory } from './search.ts';
+import { historySnapshot } from '../ownership/recording.ts';
 import { namesFilter, namesOf } from './terms.ts';
 
 const matchOf = (...tags) => ({ topic: '', id: '', task: '', ...readTagTerms(tags).value });

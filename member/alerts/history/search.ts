@@ -1,8 +1,7 @@
 /** Searches what one member knows. `daemon/compose/history-api.ts` puts the members' answers together. */
 import { historyPageSize, type HistoryOutcome } from '../../base/history-words.ts';
 import type { ReadRow } from '../../base/store.ts';
-import { allQueues } from '../delivery/handler-set.ts';
-import { compileMatch, type Match } from '../matchers/matching.ts';
+import type { Match } from '../matchers/matching.ts';
 import { unpackMatch, type PackedMatch } from '../matchers/packed-match.ts';
 import {
   identityOf,
@@ -14,15 +13,12 @@ import {
   type Note,
   type Position,
 } from '../model/notes.ts';
-import { occasionOf } from '../ownership/recording.ts';
-import { reasonToDrop } from '../ownership/verdict.ts';
 import type { AlertsState } from '../state.ts';
 import { completeFromMs } from './copying.ts';
 import { noteFilter } from './filter.ts';
 import { readBlock, readNames, type BlockSummary, type LogSnapshot } from './log.ts';
 import { withCounts } from './open-changes.ts';
 import { comparePositions, newestFirst, positionOf, startOf } from './position.ts';
-import { changeOf, isEntry, resultOf } from './recording.ts';
 import { mayHave, namesFilter, termOf } from './terms.ts';
 
 export type Search = {
@@ -52,27 +48,6 @@ const mostNotes = historyPageSize + 20;
 const mostBlocks = 200;
 /** What reading a block's names costs, compared with reading the block. */
 const namesCost = 0.05;
-
-/** Like the log's snapshot, with the changes that are still on their way to a handler as a part of the tail. */
-export function historySnapshot(state: AlertsState, { match }: Search): LogSnapshot {
-  const { blocks, tail } = state.history.log.snapshot();
-  const isWanted = compileMatch(unpackMatch(match));
-  const waiting: Note[] = [];
-  for (const queue of allQueues(state))
-    for (const { deliveries } of queue.lines.values())
-      for (const delivery of deliveries) {
-        const { publication, pending } = delivery;
-        if (publication.replay !== null || !isWanted({ ...publication, id: publication.event })) continue;
-        if (pending !== null && reasonToDrop(state, pending) !== null) continue;
-        const occasion = occasionOf(state, delivery);
-        const result = { ...resultOf(state, queue, 'waiting'), error: deliveries[0]?.failure?.message ?? null };
-        const open = delivery.isResent ? state.history.open.get(publication)?.change : undefined;
-        if (open !== undefined) waiting.push({ ...open, results: [result] });
-        else if (isEntry(publication, occasion.previousLevel))
-          waiting.push(changeOf(state, occasion, [result], occasion.previousLevel, false));
-      }
-  return { blocks, tail: [...tail, ...waiting] };
-}
 
 export function searchHistory(state: AlertsState, snapshot: LogSnapshot, search: Search, readRow: ReadRow): Found {
   const { before, fromMs, outcome } = search;

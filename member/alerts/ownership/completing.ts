@@ -4,7 +4,6 @@
  */
 import { unqueue } from '../delivery/finishing.ts';
 import { originOf } from '../delivery/origin.ts';
-import { happenedMs } from '../history/dating.ts';
 import { record } from '../history/recording.ts';
 import { eventRef } from '../model/event-key.ts';
 import { movesHeadUnchanged } from '../model/publication.ts';
@@ -24,8 +23,8 @@ import { rememberCompletion } from './completed-events.ts';
 import { checkOwnSend, mergeComplete, ownSendOf, passOnSends, renewCorrection } from './corrections.ts';
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
-import { removePending } from './pending.ts';
-import { withdrawAnnounced } from './seen.ts';
+import { happenedMs, removePending } from './pending.ts';
+import { shownAlert, withdrawAnnounced } from './seen.ts';
 import { lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
 
 /** Called when this member starts to send an event, or finds that no handler wants it. */
@@ -45,7 +44,7 @@ export function complete(context: StepContext<AlertsState>, pending: Pending): v
   if (outcome === 'handled') noteSend(state, pending);
   if (outcome === 'handled' && pending.deliveries.length === 0) {
     const about = { publication, previousLevel: previousLevelOf(state, pending), sinceWallMs: happenedMs(pending) };
-    record(context, { ...about, isShared: true, handlerCount: 0 }, []);
+    record(context, { ...about, shown: shownAlert(state, publication), isShared: true, handlerCount: 0 }, []);
   }
   const own = ownSendOf(state, pending);
   const register = becomesState(pending, outcome) ? registerFor(state, pending, own) : null;

@@ -3,14 +3,13 @@
  * event immediately, while the others wait for it to report completion. If no report arrives, they ask (`asking.ts`).
  */
 import type { MemberId } from '../../base/ids.ts';
-import type { StepContext } from '../step/state.ts';
-import { datedCopy } from '../history/dating.ts';
 import type { EventCopy } from '../model/copy.ts';
 import { eventRef } from '../model/event-key.ts';
 import { isKnownDead, possibleHolders } from '../peers/peers.ts';
-import { acknowledged, hasRoom, nextOwn, noteHeldBy } from '../publishing/outbox.ts';
+import { acknowledged, datedCopy, hasRoom, nextOwn, noteHeldBy } from '../publishing/outbox.ts';
 import type { AlertsState, AskReason, Pending } from '../state.ts';
 import { ageMs } from '../step/age.ts';
+import type { StepContext } from '../step/state.ts';
 import { deletedWallMs } from '../topics/topics.ts';
 import { ask, awaitAnswers, settle, untilTurnMs } from './asking.ts';
 import { widenCompletion } from './completed-events.ts';

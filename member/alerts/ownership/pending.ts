@@ -183,3 +183,8 @@ export function toHandlerProgress({
 }
 
 export const pendingOf = ({ pending }: Delivery): Pending => present(pending, 'a shared delivery has an event');
+
+/** A change that reaches an owner late keeps the time at which it happened (rule D42). */
+export function happenedMs({ happenedWallMs, receivedWallMs }: Pending): number {
+  return Math.min(happenedWallMs ?? receivedWallMs, receivedWallMs);
+}

@@ -1,20 +1,28 @@
 /** Tells the history what has become of deliveries. What an alert's level was depends on the pending events. */
-import type { StepContext } from '../step/state.ts';
 import type { Delivery } from '../delivery/delivery.ts';
 import { isDropReason, noteDrop, unqueue } from '../delivery/finishing.ts';
-import { happenedMs } from '../history/dating.ts';
-import { handlersOf, isEntry, record, recordOutcome, type Occasion } from '../history/recording.ts';
+import { allQueues, handlersOf } from '../delivery/handler-set.ts';
+import type { LogSnapshot } from '../history/log.ts';
+import { changeOf, isEntry, record, recordOutcome, resultOf, type Occasion } from '../history/recording.ts';
+import type { Search } from '../history/search.ts';
+import { compileMatch } from '../matchers/matching.ts';
+import { unpackMatch } from '../matchers/packed-match.ts';
 import type { Outcome } from '../model/handler-port.ts';
+import type { Note } from '../model/notes.ts';
 import type { AlertsState } from '../state.ts';
-import { previousLevelOf } from './verdict.ts';
+import type { StepContext } from '../step/state.ts';
+import { happenedMs } from './pending.ts';
+import { shownAlert } from './seen.ts';
+import { previousLevelOf, reasonToDrop } from './verdict.ts';
 
-export function occasionOf(
+function occasionOf(
   state: AlertsState,
   { publication, pending, previousLevel, sinceWallMs, isResent }: Delivery,
 ): Occasion {
   return {
     publication,
     previousLevel: previousLevel ?? (pending === null ? 'OK' : previousLevelOf(state, pending)),
+    shown: shownAlert(state, publication),
     sinceWallMs: pending === null ? sinceWallMs : happenedMs(pending),
     isShared: pending !== null,
     handlerCount: pending?.deliveries.length ?? handlersOf(state, publication).length,
@@ -55,4 +63,25 @@ function recordDelivery(
 export function recordDelay(context: StepContext<AlertsState>, delivery: Delivery): void {
   const occasion = occasionOf(context.state, delivery);
   if (isEntry(delivery.publication, occasion.previousLevel) && !delivery.isResent) record(context, occasion, []);
+}
+
+/** Like the log's snapshot, with the changes that are still on their way to a handler as a part of the tail. */
+export function historySnapshot(state: AlertsState, { match }: Search): LogSnapshot {
+  const { blocks, tail } = state.history.log.snapshot();
+  const isWanted = compileMatch(unpackMatch(match));
+  const waiting: Note[] = [];
+  for (const queue of allQueues(state))
+    for (const { deliveries } of queue.lines.values())
+      for (const delivery of deliveries) {
+        const { publication, pending } = delivery;
+        if (publication.replay !== null || !isWanted({ ...publication, id: publication.event })) continue;
+        if (pending !== null && reasonToDrop(state, pending) !== null) continue;
+        const occasion = occasionOf(state, delivery);
+        const result = { ...resultOf(state, queue, 'waiting'), error: deliveries[0]?.failure?.message ?? null };
+        const open = delivery.isResent ? state.history.open.get(publication)?.change : undefined;
+        if (open !== undefined) waiting.push({ ...open, results: [result] });
+        else if (isEntry(publication, occasion.previousLevel))
+          waiting.push(changeOf(state, occasion, [result], occasion.previousLevel, false));
+      }
+  return { blocks, tail: [...tail, ...waiting] };
 }

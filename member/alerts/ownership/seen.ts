@@ -66,6 +66,15 @@ export function shownState(state: AlertsState, topic: Topic, event: string): See
   return isOthers && seen.timeNs > held.timeNs ? seen : held;
 }
 
+/** Like `shownState`, by the topic's name. */
+export function shownAlert(
+  state: AlertsState,
+  { topic, event }: Pick<Publication, 'topic' | 'event'>,
+): SeenState | undefined {
+  const known = state.topics.get(topic);
+  return known && shownState(state, known, event);
+}
+
 /** The held events with this ID, oldest first. Those whose source has published a later event are left out. */
 export function heldStates(state: AlertsState, topic: Topic, event: string): readonly SeenState[] {
   const all = heldOf(state, { topic: topic.id, event });

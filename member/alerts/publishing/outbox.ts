@@ -4,11 +4,11 @@
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { happenedMs } from '../history/dating.ts';
 import type { EventCopy, Trail } from '../model/copy.ts';
 import { eventFacts, eventKey, eventRef, twinKey } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import { publicationBytes } from '../model/size.ts';
+import { happenedMs } from '../ownership/pending.ts';
 import { countEvent } from '../peers/batching.ts';
 import { queuePublication } from '../peers/peers.ts';
 import type { AlertsState, OutboxEntry, Pending } from '../state.ts';
@@ -231,4 +231,14 @@ export function pruneOutbox(state: AlertsState, out: Outgoing, keepMs: Millis): 
     if (state.nowMs - atMs < state.options.retentionMs) break;
     state.ordinals.delete(base);
   }
+}
+
+/** Members' clocks may differ by about as much, so a shorter wait is not worth a field in every copy. */
+const lateMs = 5_000;
+
+/** The copy to give to an owner now. If it is late, it says when the change has happened (rule D42). */
+export function datedCopy(state: AlertsState, entry: OutboxEntry): EventCopy {
+  const waitedMs = ageMs(state, entry.publishedWallMs);
+  if (waitedMs < lateMs || typeof entry.happenedWallMs === 'number') return entry;
+  return { ...entry, happenedWallMs: state.wallMs - waitedMs };
 }

@@ -4,7 +4,6 @@
  * shows the held level meanwhile (see `held.ts`).
  */
 import { personText } from '../../base/history-words.ts';
-import type { StepContext } from '../step/state.ts';
 import { recordHeld } from '../history/recording.ts';
 import { isSameSource, type Held, type Origin, type Unsent } from '../model/copy.ts';
 import { eventKey, eventRef, sourceOf } from '../model/event-key.ts';
@@ -12,12 +11,13 @@ import type { Hold } from '../model/notes.ts';
 import type { InhibitingAlert, Level, Publication } from '../model/publication.ts';
 import { hasGrown } from '../model/roster.ts';
 import type { SilenceRecord } from '../model/silence.ts';
+import { seenHead, seenState, shownAlert, shownState, type SeenState } from '../ownership/seen.ts';
 import type { AlertsState } from '../state.ts';
 import type { HeldVerdict } from '../step/alerts-io.ts';
-import { seenHead, seenState, shownState, type SeenState } from '../ownership/seen.ts';
+import type { StepContext } from '../step/state.ts';
+import { allHeld, dropHeld, findHeld, storeHeld } from '../topics/held.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { acknowledgementsOf, activeSilences, armCheck, checkMs, checkSoon, endRecord, silenceOf } from './book.ts';
-import { allHeld, dropHeld, findHeld, storeHeld } from '../topics/held.ts';
 import { hold, isAhead, isShared } from './sharing.ts';
 
 /** Returns the event to publish, or null if it is held back. */
@@ -34,7 +34,7 @@ export function passGate(
   endAcknowledgements(context, publication);
   const holder = publication.isStateOnly ? undefined : holderOf(state, publication);
   if (holder !== undefined) {
-    recordHeld(context, publication, holdOf(holder));
+    recordHeld(context, publication, holdOf(holder), shownAlert(state, publication));
     if (findHeld(state, publication)?.publication.level !== publication.level)
       observeHeld(context, publication, holder);
     hold(context, { publication, origin }, true);
@@ -130,7 +130,7 @@ export function holdInhibited(
   const isSilenced = known?.isSilenced === true;
   const isNews = publication.level !== levelTold(state, publication);
   const isBack = !isNews && known !== undefined && known.publication.level !== publication.level;
-  recordHeld(context, publication, isBack || by === undefined ? null : inhibitedBy(by));
+  recordHeld(context, publication, isBack || by === undefined ? null : inhibitedBy(by), shownAlert(state, publication));
   if (isSilenced || isNews) hold(context, { publication, origin: null }, isSilenced);
   if (isSilenced || isNews || known === undefined || isAhead(state, known, publication)) return null;
   dropHeld(context, known);
@@ -182,7 +182,7 @@ export function releaseHeld(
   }
   const isNews = publication.level !== levelTold(state, publication);
   if (isNews && verdict === 'inhibited') {
-    if (by !== undefined) recordHeld(context, publication, inhibitedBy(by));
+    if (by !== undefined) recordHeld(context, publication, inhibitedBy(by), shownAlert(state, publication));
     storeHeld(context, { ...held, isSilenced: false });
     return null;
   }
