@@ -3,7 +3,7 @@ import type { MemberId } from '../base/ids.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
 import type { JsonValue, ReadRow } from '../base/store.ts';
 import type { Delivery, HandlerQueue, Line, QueueTimer } from './delivery/delivery.ts';
-import { emptyStatusLog, type History } from './history/history.ts';
+import { emptyHistory, type History } from './history/history.ts';
 import type { EventCopy, Held, Unsent } from './model/copy.ts';
 import type { Note } from './model/notes.ts';
 import type { Level } from './model/publication.ts';
@@ -341,7 +341,7 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     announced: new Map(),
     held: new Map(),
     silences: noSilences(),
-    history: emptyStatusLog(options),
+    history: emptyHistory(options),
     handlers: new Map(),
     drainingQueues: new Map(),
     changedLines: new Set(),

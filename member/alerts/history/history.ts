@@ -17,7 +17,7 @@ export interface History {
 /** About what an open change takes in memory. Together, they may take a quarter of what the topics' states may. */
 const openBytes = 600;
 
-export function emptyStatusLog(limits: {
+export function emptyHistory(limits: {
   readonly historyBytes: number;
   readonly storePageBytes: number;
   readonly statesBytesLimit: number;

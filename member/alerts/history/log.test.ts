@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Outgoing } from '../step/outgoing.ts';
-import { emptyStatusLog } from './history.ts';
+import { emptyHistory } from './history.ts';
 
 const change = (number: number) => ({
   kind: 'change',
@@ -21,7 +21,7 @@ const change = (number: number) => ({
 });
 
 test('a block counts in whole pages of the store, so larger pages leave room for fewer blocks', () => {
-  const { log } = emptyStatusLog({ historyBytes: 200_000, statesBytesLimit: 1e6, storePageBytes: 16_384 });
+  const { log } = emptyHistory({ historyBytes: 200_000, statesBytesLimit: 1e6, storePageBytes: 16_384 });
   for (let number = 0; number < 20 * 128; number++) log.append(new Outgoing(), change(number));
   expect(log.snapshot().blocks.map(({ bytes }) => Math.floor(bytes / 16_384))).toEqual(Array(8).fill(1));
 });
