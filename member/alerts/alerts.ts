@@ -67,7 +67,9 @@ import {
   expireAcknowledgements,
   firstCheckMs,
   mergeRecords,
+  nameInline,
   pruneRecords,
+  recheckHeld,
   shareRecords,
 } from './silences/book.ts';
 import { checkHeld, disownHeld, holdInhibited, releaseHeld } from './silences/gate.ts';
@@ -84,10 +86,10 @@ import type {
 } from './step/alerts-io.ts';
 import { Outgoing } from './step/outgoing.ts';
 import type { StepContext, TimerTask } from './step/state.ts';
+import { answerSync, armFullSync, noteSynced, syncAnswered, syncDue, syncFailed } from './sync/sync.ts';
 import { applyDeletion, deleteTopic } from './topics/deleting.ts';
 import { limitMemory } from './topics/eviction.ts';
 import { expireRecovered } from './topics/expiry.ts';
-import { answerSync, noteSynced, startSync, syncAnswered, syncFailed } from './topics/sync.ts';
 import { updateEvent } from './topics/topics.ts';
 import { fromWireCopy, fromWireHeld } from './wire/events.ts';
 import type { PeerAnswer, PeerRequest } from './wire/messages.ts';
@@ -240,13 +242,11 @@ function take(context: StepContext<AlertsState>, input: AlertsEvent): void {
     case 'send-again':
       return sendAgain(context, input.topic, input.event, input.handler);
     case 'task-started':
-      state.silences.checked = null;
-      return undefined;
+      return recheckHeld(state);
     case 'task-ended':
       return disownHeld(context, input.task);
     case 'name-inline':
-      if (input.named === '') return void state.silences.namedTopics.delete(input.topic);
-      return void state.silences.namedTopics.set(input.topic, input.named);
+      return nameInline(state, input.topic, input.named);
     case 'stall':
       return input.stalledMs > stallLimitMs(state) && state.view.isInitialized ? noteStall(context) : undefined;
     case 'stopping':
@@ -313,16 +313,6 @@ function runTimer(context: StepContext<AlertsState>, task: TimerTask | QueueTime
 /** The longest time for which anything is kept. */
 function longestAgeMs(state: AlertsState): number {
   return completedKeptMs(state) + state.options.handlerRetryForMs;
-}
-
-function syncDue(context: StepContext<AlertsState>, id: MemberId | null): void {
-  const { state } = context;
-  if (id === null) armFullSync(state);
-  for (const peer of state.peers.values()) if (id === null || peer.id === id) startSync(context, peer);
-}
-
-function armFullSync(state: AlertsState): void {
-  state.timers.set('sync', state.nowMs + state.view.fullSyncIntervalMs, { kind: 'sync', peer: null });
 }
 
 /** Handles a request from a peer. The response is sent once the data it acknowledges is on disk. */

@@ -13,16 +13,9 @@ import { noSilences, type SilencesState } from './silences/records.ts';
 import type { AlertsOptions } from './step/alerts-io.ts';
 import { beforeFirstStep, type StepState, type TimerTask } from './step/state.ts';
 import { Timers } from './step/timers.ts';
+import type { PeerSync } from './sync/rounds.ts';
 import { Shelf, type Registers } from './topics/registers.ts';
-import type {
-  Completion,
-  Expiry,
-  HandlerProgress,
-  SyncPosition,
-  SyncRequest,
-  WireHeld,
-  WireRegister,
-} from './wire/messages.ts';
+import type { Completion, Expiry, HandlerProgress } from './wire/messages.ts';
 
 /**
  * The core's complete state. Only functions in this folder change it, and only during `step`.
@@ -114,6 +107,8 @@ export interface AlertsState extends StepState {
   readonly peers: Map<MemberId, Peer>;
   readonly calls: Map<number, Call & { readonly dueMs: Millis }>;
   nextToken: number;
+  /** An entry goes with its peer. */
+  readonly syncs: WeakMap<Peer, PeerSync>;
   /** A moving average of the shared events that this member publishes or completes (see `batching.ts`). */
   eventRate: { readonly perSecond: number; readonly atMs: Millis };
 
@@ -279,10 +274,6 @@ export interface Peer {
    * started, or if the peer has since sent a request.
    */
   goneMs: Millis | null;
-  sync: SyncRound | null;
-  /** The rest of the sync that the peer is fetching, and the position from which it will ask for that. */
-  served: { readonly position: string; readonly entries: Iterator<SyncEntry, void> } | null;
-  hasSynced: boolean;
   /** True once a request from the peer has arrived. */
   hasCalled: boolean;
   catchUp: CatchUp | null;
@@ -295,19 +286,6 @@ export interface CatchUp {
   /** When the peer last handed over a part of its backlog. */
   advancedMs: Millis;
   isBacklogOver: boolean;
-}
-
-export type SyncEntry = SyncPosition & { readonly value: WireRegister | WireHeld | Completion };
-
-export interface SyncRound {
-  readonly after: string | null;
-  /** The hashes of the topics in question. Null until they are needed. */
-  digests: Pick<SyncRequest, 'topics' | 'upTo'> | null;
-  /** Set if this member has missed an expiry: the alerts that the peer has, by `alertKey`. */
-  readonly received: Set<string> | null;
-  resume: SyncPosition | null;
-  registers: number;
-  completions: number;
 }
 
 export type Call = { readonly to: MemberId } & (
@@ -371,6 +349,7 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     peers: new Map(),
     calls: new Map(),
     nextToken: 1,
+    syncs: new WeakMap(),
     eventRate: { perSecond: 0, atMs: 0 },
     syncedWallMs: null,
     doubtUntilMs: Number.NEGATIVE_INFINITY,

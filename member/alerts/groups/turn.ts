@@ -4,6 +4,7 @@ import { catchUpPatienceMs } from '../ownership/catching-up.ts';
 import { isDead, isReachable, possibleHolders } from '../peers/peers.ts';
 import type { AlertsState } from '../state.ts';
 import { currentOwners } from '../step/owners.ts';
+import { isFetchingFrom } from '../sync/rounds.ts';
 
 export function isOwner(state: AlertsState, topic: string): boolean {
   return !state.view.isInitialized || currentOwners(state, topic).includes(state.options.self);
@@ -23,7 +24,7 @@ export function isBehind(state: AlertsState): boolean {
   // A lone survivor never syncs, and must still be able to end a group.
   const isStarting = state.syncedWallMs === null && state.nowMs - state.startedMs < catchUpPatienceMs(state);
   if (isStarting || state.nowMs < state.doubtUntilMs) return true;
-  const isSyncing = [...state.peers.values()].some((peer) => peer.sync !== null && isReachable(state, peer));
+  const isSyncing = [...state.peers.values()].some((peer) => isFetchingFrom(state, peer) && isReachable(state, peer));
   return isSyncing || possibleHolders(state).length > 0;
 }
 

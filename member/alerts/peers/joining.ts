@@ -1,12 +1,11 @@
 /** What becomes of a member's own alerts when it joins a cluster (rule D9). */
 import { beginCopy } from '../history/copying.ts';
+import { awaitSilences } from '../silences/book.ts';
 import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import type { SetAsideRow } from '../topics/deleting.ts';
 import { forgetEvent, registersOf } from '../topics/topics.ts';
 import { toWireRegister } from '../wire/registers.ts';
-
-const silencesWaitMs = 2_500;
 
 /** True from the join until the first sync, also across a restart. The member that adds another one is never new. */
 export function isNewcomer({ view, options, expiry }: AlertsState): boolean {
@@ -25,7 +24,7 @@ export function setOwnStatesAside(context: StepContext<AlertsState>): void {
       forgetEvent(out, topic, event);
     }
   }
-  state.silences.unknownUntilMs = state.nowMs + silencesWaitMs;
+  awaitSilences(state);
   beginCopy(context);
   if (rows.length > 0) out.afterDisk({ kind: 'set-aside', rows, isJoining: true });
   out.now({ kind: 'joined' });

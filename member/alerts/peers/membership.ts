@@ -11,7 +11,7 @@ import { currentOwners } from '../step/owners.ts';
 import { setView, type StepContext } from '../step/state.ts';
 import { forgetDeletions, takeSharedTopics } from '../topics/deleting.ts';
 import { saveExpiry } from '../topics/expiry.ts';
-import { startSync } from '../topics/sync.ts';
+import { startSync } from '../sync/sync.ts';
 import { isNewcomer, setOwnStatesAside } from './joining.ts';
 import { isGone, newPeer, queueNote, resume } from './peers.ts';
 

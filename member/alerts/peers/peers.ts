@@ -82,9 +82,6 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
     halvings: 0,
     failing: null,
     goneMs: null,
-    sync: null,
-    served: null,
-    hasSynced: false,
     hasCalled: false,
     catchUp: null,
   };
@@ -485,4 +482,8 @@ function mergeSorted(failed: readonly number[], waiting: readonly number[]): num
 
 export function queueDeletion(peer: Peer, topic: string): void {
   peer.deletions.add(topic);
+}
+
+export function setSynced(state: AlertsState, isSynced: boolean): void {
+  state.syncedWallMs = isSynced ? state.wallMs : null;
 }

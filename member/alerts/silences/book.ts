@@ -187,3 +187,25 @@ export function acknowledgementsOf(
     .flatMap((topic) => [...(silences.acknowledged.get(alertKey({ topic, event: alert.event })) ?? [])])
     .flatMap((id) => silences.records.get(id) ?? []);
 }
+
+/** A member that has just joined holds everything back, until it has the cluster's silences or this time has passed. */
+const silencesWaitMs = 2_500;
+
+export function awaitSilences({ silences, nowMs }: AlertsState): void {
+  silences.unknownUntilMs = nowMs + silencesWaitMs;
+}
+
+export function noteSilencesKnown({ silences }: AlertsState): void {
+  silences.unknownUntilMs = 0;
+}
+
+/** Makes the next look at the held events include all of them. */
+export function recheckHeld({ silences }: AlertsState): void {
+  silences.checked = null;
+}
+
+/** `named` is empty if the inline topic's alert node publishes to no other topic. */
+export function nameInline({ silences }: AlertsState, topic: string, named: string): void {
+  if (named === '') silences.namedTopics.delete(topic);
+  else silences.namedTopics.set(topic, named);
+}

@@ -12,12 +12,15 @@ import { backlogAgeMs } from '../ownership/catching-up.ts';
 import { isCompletedForgotten } from '../ownership/completed-events.ts';
 import { receiveCompletion } from '../ownership/completing.ts';
 import { mergeComplete } from '../ownership/corrections.ts';
-import { call, isReachable } from '../peers/peers.ts';
-import { mergeRecords, openRecords } from '../silences/book.ts';
+import { call, isReachable, setSynced } from '../peers/peers.ts';
+import { mergeRecords, noteSilencesKnown, openRecords } from '../silences/book.ts';
 import { heldHash, receiveHeld, sharedIn } from '../silences/sharing.ts';
-import type { AlertsState, Peer, SyncEntry } from '../state.ts';
+import type { AlertsState, Peer } from '../state.ts';
 import { ownersOf } from '../step/owners.ts';
 import type { StepContext } from '../step/state.ts';
+import { applyDeletion } from '../topics/deleting.ts';
+import { expiryFacts, followExpiry, hasMissedExpiry, wouldBringBack } from '../topics/expiry.ts';
+import { registersHash, sortedRegisters } from '../topics/topics.ts';
 import { fromWireHeld, toWireHeld } from '../wire/events.ts';
 import type {
   Completion,
@@ -30,9 +33,7 @@ import type {
   WireRegister,
 } from '../wire/messages.ts';
 import { fromWireRegister, toWireRegister } from '../wire/registers.ts';
-import { applyDeletion } from './deleting.ts';
-import { expiryFacts, followExpiry, hasMissedExpiry, wouldBringBack } from './expiry.ts';
-import { registersHash, sortedRegisters } from './topics.ts';
+import { isFetchingFrom, syncWith, type SyncEntry } from './rounds.ts';
 
 /** A sync response ends with the entry that takes it past this size, measured as JSON. */
 const answerLimitBytes = 700_000;
@@ -43,13 +44,20 @@ const parts: readonly SyncPosition['part'][] = ['registers', 'held', 'completion
 
 /** Starts fetching missing data from a peer, unless a sync with that peer is already in progress. */
 export function startSync(context: StepContext<AlertsState>, peer: Peer): void {
-  if (peer.sync !== null) return;
-  peer.sync = { after: null, digests: null, resume: null, registers: 0, completions: 0, received: null };
+  if (isFetchingFrom(context.state, peer)) return;
+  syncWith(context.state, peer).round = {
+    after: null,
+    digests: null,
+    resume: null,
+    registers: 0,
+    completions: 0,
+    received: null,
+  };
   requestPart(context, peer);
 }
 
 function requestPart({ state, out }: StepContext<AlertsState>, peer: Peer): void {
-  const round = peer.sync;
+  const { round } = syncWith(state, peer);
   if (round === null) return;
   // Hashing a topic again for each part would take quadratic time.
   round.digests ??= round.received === null ? digestsAfter(state, round.after) : { topics: [], upTo: null };
@@ -109,9 +117,10 @@ function deletionsHash(state: AlertsState): string {
 /** Collects data that this member has and the peer lacks, as much as fits in one response. */
 export function answerSync(state: AlertsState, request: SyncRequest, from: MemberId): SyncAnswer {
   const peer = state.peers.get(from);
+  const sync = peer && syncWith(state, peer);
   const { resume } = request;
-  const isResumed = resume !== null && peer?.served?.position === JSON.stringify(resume);
-  const entries = (isResumed ? peer.served?.entries : undefined) ?? missingEntries(state, request, from);
+  const isResumed = resume !== null && sync?.served?.position === JSON.stringify(resume);
+  const entries = (isResumed ? sync.served?.entries : undefined) ?? missingEntries(state, request, from);
   const silences = request.after === null && resume === null ? openRecords(state, silencesLimitBytes) : [];
   const registers: WireRegister[] = [];
   const held: WireHeld[] = [];
@@ -128,7 +137,7 @@ export function answerSync(state: AlertsState, request: SyncRequest, from: Membe
     next = position;
     break;
   }
-  if (peer !== undefined) peer.served = next && { position: JSON.stringify(next), entries };
+  if (sync !== undefined) sync.served = next && { position: JSON.stringify(next), entries };
   const deletions: readonly TopicDeletion[] =
     request.deletions === deletionsHash(state)
       ? []
@@ -183,13 +192,14 @@ function completionsByTopic({ completed }: AlertsState): ReadonlyMap<string, rea
 /** Merges a peer's sync response, then requests the next part or ends the round. */
 export function syncAnswered(context: StepContext<AlertsState>, peer: Peer, answer: SyncAnswer): void {
   const { state, out } = context;
-  const round = peer.sync;
+  const sync = syncWith(state, peer);
+  const { round } = sync;
   if (round === null) return;
   mergeRecords(context, answer.silences ?? [], peer.id);
-  state.silences.unknownUntilMs = 0;
+  noteSilencesKnown(state);
   if (round.received === null && hasMissedExpiry(state, peer.id, answer)) {
     // Only the peer's whole state shows which alerts have ended and expired.
-    peer.sync = { ...round, after: null, digests: null, resume: null, received: new Set() };
+    sync.round = { ...round, after: null, digests: null, resume: null, received: new Set() };
     return requestPart(context, peer);
   }
   for (const deletion of answer.deletions) applyDeletion(context, deletion);
@@ -211,10 +221,10 @@ export function syncAnswered(context: StepContext<AlertsState>, peer: Peer, answ
   }
   const upTo = round.digests?.upTo ?? null;
   if (answer.next !== null) round.resume = answer.next;
-  else if (upTo !== null) peer.sync = { ...round, after: upTo, digests: null, resume: null };
+  else if (upTo !== null) sync.round = { ...round, after: upTo, digests: null, resume: null };
   else {
-    peer.sync = null;
-    peer.hasSynced = true;
+    sync.round = null;
+    sync.hasSynced = true;
     followExpiry(context, peer.id, answer, round.received);
     out.observe({ kind: 'topics-synced', with: peer.id, registers: round.registers, completions: round.completions });
     return noteSynced(context);
@@ -227,20 +237,30 @@ export function noteSynced({ state, out }: StepContext<AlertsState>): void {
   if (state.syncedWallMs !== null || !state.view.isInitialized) return;
   const alive = state.view.members.filter(({ id, status }) => id !== state.options.self && status === 'alive');
   const peers = alive.flatMap(({ id }) => state.peers.get(id) ?? []);
-  if (!peers.some(({ hasSynced }) => hasSynced)) return;
-  if (peers.every((peer) => peer.hasSynced || !isReachable(state, peer))) {
-    state.syncedWallMs = state.wallMs;
+  if (!peers.some((peer) => syncWith(state, peer).hasSynced)) return;
+  if (peers.every((peer) => syncWith(state, peer).hasSynced || !isReachable(state, peer))) {
+    setSynced(state, true);
     out.afterDisk({ kind: 'synced' });
   }
 }
 
 /** Called when a sync request fails. Retries soon if the peer seems alive, and otherwise when it comes back. */
 export function syncFailed({ state }: StepContext<AlertsState>, peer: Peer): void {
-  peer.sync = null;
+  syncWith(state, peer).round = null;
   const isAlive = state.view.members.some(({ id, status }) => id === peer.id && status === 'alive');
   if (isAlive)
     state.timers.set(`sync ${peer.id}`, state.nowMs + Math.max(500, state.view.delayPerMemberMs / 4), {
       kind: 'sync',
       peer: peer.id,
     });
+}
+
+export function syncDue(context: StepContext<AlertsState>, id: MemberId | null): void {
+  const { state } = context;
+  if (id === null) armFullSync(state);
+  for (const peer of state.peers.values()) if (id === null || peer.id === id) startSync(context, peer);
+}
+
+export function armFullSync(state: AlertsState): void {
+  state.timers.set('sync', state.nowMs + state.view.fullSyncIntervalMs, { kind: 'sync', peer: null });
 }
