@@ -30,34 +30,32 @@
 import { unreachable } from '../base/assert.ts';
 import type { Core, Now } from '../base/core.ts';
 import { never } from '../base/deadline.ts';
-import type { MemberId } from '../base/ids.ts';
 import type { ReadRow, StoreRows } from '../base/store.ts';
 import { markQueue, type QueueTimer } from './delivery/delivery.ts';
 import { reconfigureHandlers, reviewQueues } from './delivery/handler-set.ts';
 import { restoreDeliveries } from './delivery/local-deliveries.ts';
+import { flushPeers } from './flows/calling.ts';
 import { clearEvent } from './flows/clearing.ts';
 import { replaceHandlers } from './flows/handlers.ts';
 import { closeInline, deleteInline, openInline, renameInline } from './flows/inline-topics.ts';
+import { takeMembers } from './flows/membership.ts';
 import { publish, publishCorrections, publishUnsent } from './flows/publishing.ts';
+import { answer, recoverFromStall, takeAnswer } from './flows/requests.ts';
 import { sendAgain } from './flows/sending-again.ts';
 import { takeCopied } from './history/copying.ts';
-import { keepNote, restoreHistory, saveHistory, saveRepeatCounts, tendHistory, writeActs } from './history/keeping.ts';
+import { restoreHistory, saveHistory, saveRepeatCounts, tendHistory, writeActs } from './history/keeping.ts';
 import { eventKey, eventRef } from './model/event-key.ts';
-import { answerAsk, pruneDisclaimed } from './ownership/answering.ts';
-import { askAgain, askAnswered, askFailed, doubtAll } from './ownership/asking.ts';
-import { advanceCatchUp, beginCatchUp, hearBacklog } from './ownership/catching-up.ts';
+import { pruneDisclaimed } from './ownership/answering.ts';
+import { askAgain } from './ownership/asking.ts';
 import { completedKeptMs, pruneCompleted } from './ownership/completed-events.ts';
-import { receiveCompletion } from './ownership/completing.ts';
-import { noteHeadway } from './ownership/headway.ts';
-import { begin, pendingDue, receiveCopy, receiveOwn } from './ownership/owning.ts';
+import { pendingDue, receiveOwn } from './ownership/owning.ts';
 import { persistPending } from './ownership/pending.ts';
-import { receiveProgress } from './ownership/progress.ts';
 import { isUnderWay, pruneAnnounced, shownAlert } from './ownership/seen.ts';
-import { noteLateness } from './ownership/starvation.ts';
 import { beginStopping } from './ownership/stopping.ts';
-import { followMembers } from './peers/membership.ts';
-import { flushPeers, hear, noteFailedCall, peerAnswered, peerFailed, peersDeadlineMs, resume } from './peers/peers.ts';
-import { acknowledged, pruneOutbox } from './publishing/outbox.ts';
+import { expectHeartbeat, stallLimitMs } from './peers/contact.ts';
+import { peersDeadlineMs } from './peers/queues.ts';
+import { noteLateness } from './peers/starvation.ts';
+import { pruneOutbox } from './publishing/outbox.ts';
 import { restoreTables } from './restore.ts';
 import { endInterval } from './sending/aggregating.ts';
 import { attemptEnded, runQueues } from './sending/sending.ts';
@@ -70,40 +68,18 @@ import {
   nameInline,
   pruneRecords,
   recheckHeld,
-  shareRecords,
 } from './silences/book.ts';
 import { checkHeld, disownHeld, holdInhibited, releaseHeld } from './silences/gate.ts';
-import { receiveHeld } from './silences/sharing.ts';
-import { emptyState, type AlertsState, type Peer } from './state.ts';
+import { emptyState, type AlertsState } from './state.ts';
 import { pruneLeaps, setClocks } from './step/age.ts';
-import type {
-  AlertsEvent,
-  AlertsOptions,
-  AlertsOutput,
-  CallResult,
-  MembersView,
-  RestoredTables,
-} from './step/alerts-io.ts';
+import type { AlertsEvent, AlertsOptions, AlertsOutput, RestoredTables } from './step/alerts-io.ts';
 import { Outgoing } from './step/outgoing.ts';
 import type { StepContext, TimerTask } from './step/state.ts';
-import { answerSync, armFullSync, noteSynced, syncAnswered, syncDue, syncFailed } from './sync/sync.ts';
-import { applyDeletion, deleteTopic } from './topics/deleting.ts';
+import { syncDue } from './sync/sync.ts';
+import { deleteTopic } from './topics/deleting.ts';
 import { limitMemory } from './topics/eviction.ts';
 import { expireRecovered } from './topics/expiry.ts';
 import { updateEvent } from './topics/topics.ts';
-import { fromWireCopy, fromWireHeld } from './wire/events.ts';
-import type { PeerAnswer, PeerRequest } from './wire/messages.ts';
-
-/** How often a cluster member wakes up to check whether the event loop was blocked. */
-const heartbeatMs = 200;
-/**
- * If the event loop was blocked for longer than this, another owner may have handled this member's pending events in
- * the meantime. The member then asks the other owners before handling them (rule D19). Shorter pauses are harmless,
- * because no other owner takes over as long as this member responds within a quarter of `delayPerMemberMs`.
- */
-function stallLimitMs({ view }: AlertsState): number {
-  return Math.max(500, view.delayPerMemberMs / 4);
-}
 
 const pruneIntervalMs = 60_000;
 
@@ -143,7 +119,7 @@ function step(
   const context = { state, out };
   const isStalled = readClocks(state, out, clocks);
   if (stored !== undefined) restoreDeliveries(context, stored);
-  if (isStalled) noteStall(context);
+  if (isStalled) recoverFromStall(context);
   runDueTimers(context);
   take(context, input);
   do runQueues(context);
@@ -170,26 +146,8 @@ function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): 
   return !isFirst && state.view.isInitialized && Math.max(nowMs - state.expectedByMs, slept) > stallLimitMs(state);
 }
 
-function noteStall(context: StepContext<AlertsState>): void {
-  const { state } = context;
-  state.stalledMs = state.nowMs;
-  state.doubtUntilMs = state.nowMs + state.view.delayPerMemberMs;
-  // A peer that was dead or had stopped may have come back and sent alerts while this member was stalled. Treat the
-  // peer as if it had only just gone, so that alert levels confirmed before the stall are no longer trusted.
-  for (const peer of state.peers.values()) {
-    if (peer.goneMs !== null) peer.goneMs = state.nowMs;
-    peer.failing = null;
-    beginCatchUp(state, peer);
-  }
-  doubtAll(context);
-}
-
 function deadline(state: AlertsState): number {
-  const { isInitialized, members } = state.view;
-  const beat = isInitialized && members.length > 1 ? state.nowMs + heartbeatMs : Number.POSITIVE_INFINITY;
-  const next = Math.min(state.timers.nextMs(), peersDeadlineMs(state), beat);
-  state.expectedByMs = beat;
-  return Math.max(next, state.nowMs);
+  return Math.max(Math.min(state.timers.nextMs(), peersDeadlineMs(state), expectHeartbeat(state)), state.nowMs);
 }
 
 function take(context: StepContext<AlertsState>, input: AlertsEvent): void {
@@ -248,7 +206,7 @@ function take(context: StepContext<AlertsState>, input: AlertsEvent): void {
     case 'name-inline':
       return nameInline(state, input.topic, input.named);
     case 'stall':
-      return input.stalledMs > stallLimitMs(state) && state.view.isInitialized ? noteStall(context) : undefined;
+      return input.stalledMs > stallLimitMs(state) && state.view.isInitialized ? recoverFromStall(context) : undefined;
     case 'stopping':
       saveRepeatCounts(context);
       return beginStopping(state);
@@ -313,91 +271,4 @@ function runTimer(context: StepContext<AlertsState>, task: TimerTask | QueueTime
 /** The longest time for which anything is kept. */
 function longestAgeMs(state: AlertsState): number {
   return completedKeptMs(state) + state.options.handlerRetryForMs;
-}
-
-/** Handles a request from a peer. The response is sent once the data it acknowledges is on disk. */
-function answer(context: StepContext<AlertsState>, from: MemberId, request: PeerRequest): PeerAnswer {
-  const { state } = context;
-  const peer = state.peers.get(from);
-  if (peer !== undefined) peer.hasCalled = true;
-  hearFrom(context, peer);
-  switch (request.kind) {
-    case 'publications': {
-      let isAllTaken = true;
-      for (const copy of request.copies)
-        if (!receiveCopy(context, fromWireCopy(copy), from, request.sentWallMs)) isAllTaken = false;
-      if (isAllTaken && peer !== undefined) advanceCatchUp(state, peer, request.sentWallMs);
-      return { kind: isAllTaken ? 'accepted' : 'busy' };
-    }
-    case 'completions':
-      mergeRecords(context, request.silences ?? [], from);
-      for (const one of request.held ?? []) receiveHeld(context, fromWireHeld(one), from);
-      for (const { register, ...completion } of request.completions) {
-        noteHeadway(state, from, completion.topic, completion.key, request.steady?.includes(completion.topic) === true);
-        receiveCompletion(context, completion, register);
-      }
-      for (const progress of request.progress) receiveProgress(context, progress);
-      for (const note of request.notes ?? [])
-        keepNote(context, note, note.kind === 'change' ? shownAlert(state, note) : undefined);
-      return { kind: 'accepted' };
-    case 'deletion':
-      applyDeletion(context, request.deletion);
-      return { kind: 'accepted' };
-    case 'ask':
-      return answerAsk(state, request, from);
-    case 'sync':
-      // A member that has just started asks for a sync. It should get the events that it has missed before any new one.
-      if (peer !== undefined) resume(state, peer);
-      if (request.after === null && request.resume === null) shareRecords(state, from);
-      return answerSync(state, request, from);
-    default:
-      return unreachable(request);
-  }
-}
-
-/**
- * Records that a peer was heard from. If this member was cut off until now, other owners may already have handled the
- * events that are about to arrive. So, as after a blocked event loop, it asks those owners before handling them (rule
- * D19).
- */
-function hearFrom(context: StepContext<AlertsState>, peer: Peer | undefined): void {
-  if (peer !== undefined && hear(context.state, peer)) noteStall(context);
-}
-
-function takeAnswer(context: StepContext<AlertsState>, from: MemberId, token: number, message: CallResult): void {
-  const { state, out } = context;
-  const details = state.calls.get(token);
-  const peer = state.peers.get(from);
-  state.calls.delete(token);
-  if (details === undefined || peer === undefined) return;
-  if (details.kind === 'publications') peer.isPublishing = false;
-  if (details.kind === 'completions') peer.isTelling = false;
-  if (details.kind === 'ask') peer.askCalls--;
-  if (message === null) noteFailedCall(state, peer, details.dueMs);
-  else hearFrom(context, peer);
-  if (message === null || message === 'rejected' || message.kind === 'busy') {
-    if (details.kind === 'ask') askFailed(context, from, details.keys);
-    else if (details.kind === 'sync') syncFailed(context, peer);
-    else peerFailed(state, peer, details, message === 'rejected');
-    noteSynced(context);
-    return;
-  }
-  peerAnswered(peer, details);
-  if ('sentMs' in details && message.kind !== 'accepted') hearBacklog(peer, details.sentMs, message.backlogAgeMs ?? 0);
-  if (details.kind === 'ask') peer.answeredMs = state.nowMs;
-  if (details.kind === 'publications') acknowledged(state, out, from, details.sequences);
-  else if (message.kind === 'states') askAnswered(context, from, message);
-  else if (message.kind === 'sync-part') syncAnswered(context, peer, message);
-}
-
-function takeMembers(context: StepContext<AlertsState>, view: MembersView): void {
-  const { state } = context;
-  const before = state.view;
-  const restored = before.isInitialized ? [] : Array.from(state.pending.values());
-  followMembers(context, view);
-  if (view.isInitialized && !before.isInitialized) {
-    state.syncedWallMs = view.members.length <= 1 ? state.wallMs : null;
-    armFullSync(state);
-    for (const pending of restored) if (state.pending.has(pending.key)) begin(context, pending);
-  }
 }

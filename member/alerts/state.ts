@@ -5,10 +5,10 @@ import type { JsonValue, ReadRow } from '../base/store.ts';
 import type { Delivery, HandlerQueue, Line, QueueTimer } from './delivery/delivery.ts';
 import { emptyHistory, type History } from './history/history.ts';
 import type { EventCopy, Held, Unsent } from './model/copy.ts';
-import type { Note } from './model/notes.ts';
 import type { Level } from './model/publication.ts';
 import type { Register } from './model/register.ts';
 import type { Headway } from './ownership/headway.ts';
+import type { Peer, RunningCall } from './peers/state.ts';
 import { noSilences, type SilencesState } from './silences/records.ts';
 import type { AlertsOptions } from './step/alerts-io.ts';
 import { beforeFirstStep, type StepState, type TimerTask } from './step/state.ts';
@@ -105,7 +105,7 @@ export interface AlertsState extends StepState {
   readonly attempts: Map<number, Delivery>;
   nextAttempt: number;
   readonly peers: Map<MemberId, Peer>;
-  readonly calls: Map<number, Call & { readonly dueMs: Millis }>;
+  readonly calls: Map<number, RunningCall>;
   nextToken: number;
   /** An entry goes with its peer. */
   readonly syncs: WeakMap<Peer, PeerSync>;
@@ -230,78 +230,6 @@ export interface AskRound {
   /** True if another member has an earlier event with the same ID, which has not arrived here. */
   lacksEarlier: boolean;
 }
-
-/** The call state and outgoing queues for one peer. */
-export interface Peer {
-  readonly id: MemberId;
-  /** The outbox entries to send, in order. */
-  publications: number[];
-  isPublishing: boolean;
-  /** No call with publications is made before this time, so that more of them can share it. */
-  publishAtMs: Millis;
-  /** Outbox entries that join `publications` at the given time, unless their event is complete by then. */
-  readonly spares: { readonly sequence: number; readonly atMs: Millis }[];
-  /** The topics that have been in `spares` since it was last empty. */
-  readonly spareTopics: Set<string>;
-  /** Keys of the events whose completion or progress the peer has not been told about yet. */
-  readonly tells: string[];
-  /** When the last call with completions was sent, and when the next one is due. */
-  toldMs: Millis;
-  tellAtMs: Millis;
-  isTelling: boolean;
-  readonly asks: Set<string>;
-  askCalls: number;
-  /** When the peer last answered a question. */
-  answeredMs: Millis;
-  readonly deletions: Set<string>;
-  /** The IDs of the silences and acknowledgements to send. */
-  readonly silences: Set<string>;
-  /** The notes of the history to send. They go with the completions. */
-  readonly notes: Note[];
-  /** The held events to send, by `heldRowKey`. They go ahead of the completions, which may have caused them. */
-  readonly held: Map<string, Held>;
-  retryAtMs: Millis;
-  backoffMs: Millis;
-  /**
-   * How many times the batch size for this peer has been halved (and the timeout doubled). Goes up when a call that
-   * carries events or completions fails, and back down when one succeeds.
-   */
-  halvings: number;
-  /** The times of the first and the latest failed call since the last successful one. Null while calls succeed. */
-  failing: { readonly sinceMs: Millis; untilMs: Millis } | null;
-  /**
-   * When this member learned that the peer was dead or had stopped. Null if the peer was already gone when this member
-   * started, or if the peer has since sent a request.
-   */
-  goneMs: Millis | null;
-  /** True once a request from the peer has arrived. */
-  hasCalled: boolean;
-  catchUp: CatchUp | null;
-}
-
-/** How far a peer is with handing over the events that it has kept for this member (see `catching-up.ts`). */
-export interface CatchUp {
-  /** When the two got in contact again. */
-  readonly sinceMs: Millis;
-  /** When the peer last handed over a part of its backlog. */
-  advancedMs: Millis;
-  isBacklogOver: boolean;
-}
-
-export type Call = { readonly to: MemberId } & (
-  | { readonly kind: 'publications'; readonly sequences: readonly number[]; readonly halvings: number }
-  | {
-      readonly kind: 'completions';
-      readonly keys: readonly string[];
-      readonly notes: readonly Note[];
-      readonly held: readonly Held[];
-      readonly halvings: number;
-    }
-  | { readonly kind: 'ask'; readonly keys: readonly string[]; readonly sentMs: Millis }
-  | { readonly kind: 'deletion'; readonly topic: string }
-  | { readonly kind: 'silences'; readonly ids: readonly string[] }
-  | { readonly kind: 'sync'; readonly sentMs: Millis }
-);
 
 export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState {
   const step = beforeFirstStep(given);

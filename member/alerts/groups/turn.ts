@@ -1,7 +1,7 @@
 /** Every owner of the source topic computes its groups. This says how long one leaves a due event to the others. */
 import type { Millis } from '../../base/deadline.ts';
-import { catchUpPatienceMs } from '../ownership/catching-up.ts';
-import { isDead, isReachable, possibleHolders } from '../peers/peers.ts';
+import { catchUpPatienceMs } from '../peers/catching-up.ts';
+import { isDead, isReachable, possibleHolders } from '../peers/reachability.ts';
 import type { AlertsState } from '../state.ts';
 import { currentOwners } from '../step/owners.ts';
 import { isFetchingFrom } from '../sync/rounds.ts';

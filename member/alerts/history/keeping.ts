@@ -2,7 +2,7 @@
 import type { ReadRow } from '../../base/store.ts';
 import { identityOf, worstOutcome, type Change, type NewAct, type Note } from '../model/notes.ts';
 import type { PlacedState } from '../model/register.ts';
-import { queueNote } from '../peers/peers.ts';
+import { queueNote } from '../peers/queues.ts';
 import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { RestoredTables } from '../step/alerts-io.ts';

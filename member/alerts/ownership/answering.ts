@@ -4,7 +4,7 @@ import type { AlertsState, Pending } from '../state.ts';
 import { findHead } from '../topics/topics.ts';
 import type { AskAnswer, AskedState, AskRequest } from '../wire/messages.ts';
 import { toWireRegister } from '../wire/registers.ts';
-import { backlogAgeMs, backlogOf } from './catching-up.ts';
+import { backlogAgeMs, backlogOf } from './backlog.ts';
 import { laneOf, toHandlerProgress } from './pending.ts';
 import { noClaim } from './progress.ts';
 import { leavesToOthers } from './stopping.ts';

@@ -6,14 +6,17 @@
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
-import type { StepContext } from '../step/state.ts';
 import { untilSummaryMs } from '../delivery/intervals.ts';
 import { joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
 import { claimOnWholeEvent, groupOfSource } from '../older-members.ts';
-import { callTimeoutMs, canAnswer, isDead, isKnownDead, possibleHolders } from '../peers/peers.ts';
+import { callTimeoutMs } from '../peers/calls.ts';
+import { queueAsk } from '../peers/queues.ts';
+import { canAnswer, isDead, isKnownDead, possibleHolders } from '../peers/reachability.ts';
+import { isStarved, starvedPatienceMs } from '../peers/starvation.ts';
 import { shareCopy } from '../publishing/outbox.ts';
 import type { AlertsState, AskReason, AskRound, Pending } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { newerOf } from '../topics/topics.ts';
 import type { AskAnswer, AskedState, UnfinishedEvent } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
@@ -22,7 +25,6 @@ import { receiveCompletion } from './completing.ts';
 import { workingTowards } from './headway.ts';
 import { wakePending } from './pending.ts';
 import { announce, mergeProgress, noClaim } from './progress.ts';
-import { isStarved, starvedPatienceMs } from './starvation.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release, takeTurn } from './turns.ts';
 
@@ -69,7 +71,7 @@ export function ask(context: StepContext<AlertsState>, pending: Pending): void {
   pending.asking = round;
   if (pending.askCount++ === 0) pending.askedMs = state.nowMs;
   if (round.awaited.size === 0) return settle(context, pending, round);
-  for (const id of round.awaited) state.peers.get(id)?.asks.add(pending.key);
+  for (const id of round.awaited) queueAsk(state, id, pending.key);
   awaitAnswers(state, pending, round);
   if (of.length > 0 && reason !== null && !isFresh(reason) && pending.askCount === 1)
     out.observe({ kind: 'owner-asking', ...pending.ref, rank, of, reason });
@@ -231,7 +233,7 @@ export function askFailed(context: StepContext<AlertsState>, from: MemberId, key
 }
 
 export function askAgain({ state }: StepContext<AlertsState>, key: string, peer: MemberId): void {
-  if (state.pending.get(key)?.asking?.awaited.has(peer) === true) state.peers.get(peer)?.asks.add(key);
+  if (state.pending.get(key)?.asking?.awaited.has(peer) === true) queueAsk(state, peer, key);
 }
 
 /** Stops waiting for responses from owners that were removed. */

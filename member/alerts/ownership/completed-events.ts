@@ -4,7 +4,7 @@ import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../step/state.ts';
 import type { Completion } from '../wire/messages.ts';
-import { tell } from '../peers/peers.ts';
+import { tell } from '../peers/queues.ts';
 import type { AlertsState } from '../state.ts';
 import { textHash } from '../model/murmur3.ts';
 import { indexTwin } from './twins.ts';

@@ -11,7 +11,7 @@ import { registerOf, type Register } from '../model/register.ts';
 import { joinSends, noSends, type OwnSend } from '../model/sends.ts';
 import { sourceForPeers } from '../older-members.ts';
 import { countEvent } from '../peers/batching.ts';
-import { tell } from '../peers/peers.ts';
+import { tell } from '../peers/queues.ts';
 import { forgetPublished } from '../publishing/outbox.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { currentOwners } from '../step/owners.ts';

@@ -5,7 +5,7 @@
 import type { MemberId } from '../../base/ids.ts';
 import type { EventCopy } from '../model/copy.ts';
 import { eventRef } from '../model/event-key.ts';
-import { isKnownDead, possibleHolders } from '../peers/peers.ts';
+import { isKnownDead, possibleHolders } from '../peers/reachability.ts';
 import { acknowledged, datedCopy, hasRoom, nextOwn, noteHeldBy } from '../publishing/outbox.ts';
 import type { AlertsState, AskReason, Pending } from '../state.ts';
 import { ageMs } from '../step/age.ts';

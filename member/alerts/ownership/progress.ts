@@ -6,7 +6,7 @@ import type { StepContext } from '../step/state.ts';
 import type { Delivery } from '../delivery/delivery.ts';
 import { unqueue } from '../delivery/finishing.ts';
 import { joinSends } from '../model/sends.ts';
-import { tell } from '../peers/peers.ts';
+import { tell } from '../peers/queues.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { noteAnnounced } from './seen.ts';
 import type { EventProgress, HandlerProgress } from '../wire/messages.ts';

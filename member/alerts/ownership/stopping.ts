@@ -4,8 +4,9 @@
  * has stopped. Events that only this member can send are sent for a little longer, and the rest stay on its disk (rule
  * D18).
  */
-import { canAnswer } from '../peers/peers.ts';
-import type { AlertsState, Peer, Pending } from '../state.ts';
+import { canAnswer } from '../peers/reachability.ts';
+import type { Peer } from '../peers/state.ts';
+import type { AlertsState, Pending } from '../state.ts';
 import { noteStopping } from '../step/state.ts';
 import { release } from './turns.ts';
 import { reasonToDrop } from './verdict.ts';

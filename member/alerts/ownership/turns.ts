@@ -4,12 +4,12 @@
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
-import type { StepContext } from '../step/state.ts';
 import { activate, scheduleAttempt, standBy, type Delivery } from '../delivery/delivery.ts';
 import { isAggregate } from '../delivery/intervals.ts';
 import { timeoutDelayMs } from '../delivery/pace.ts';
-import { isDead } from '../peers/peers.ts';
+import { isDead } from '../peers/reachability.ts';
 import type { AlertsState, Pending } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { complete } from './completing.ts';
 import { finishShared } from './finishing.ts';
 import { turnShareOfDelay } from './headway.ts';

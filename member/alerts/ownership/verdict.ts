@@ -9,7 +9,7 @@ import { levelRank } from '../model/level.ts';
 import { isNodeKind, type Level, type Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { allKnowPlaces, isUnplacedChange, repeatsUnplaced } from '../older-members.ts';
-import { canAnswer } from '../peers/peers.ts';
+import { canAnswer } from '../peers/reachability.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
 import { findHead, newerOf } from '../topics/topics.ts';

@@ -10,7 +10,7 @@ import type { Publication } from '../model/publication.ts';
 import { publicationBytes } from '../model/size.ts';
 import { happenedMs } from '../ownership/pending.ts';
 import { countEvent } from '../peers/batching.ts';
-import { queuePublication } from '../peers/peers.ts';
+import { queuePublication } from '../peers/queues.ts';
 import type { AlertsState, OutboxEntry, Pending } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { Outgoing } from '../step/outgoing.ts';
@@ -102,7 +102,7 @@ export function forgetPublished(state: AlertsState, out: Outgoing, key: string):
 function queueFor(state: AlertsState, owner: MemberId, entry: OutboxEntry): void {
   const peer = state.peers.get(owner);
   if (owner === state.options.self) state.ownPublications.push(entry.sequence);
-  else if (peer !== undefined) queuePublication(state, peer, entry, isSpare(state, owner, entry));
+  else if (peer !== undefined) queuePublication(state, peer, entry, isSpare(state, owner, entry), state.outbox);
 }
 
 /** The first owner's copy is never a spare, nor are the copies that it sends. So two members get each event at once. */
@@ -241,4 +241,8 @@ export function datedCopy(state: AlertsState, entry: OutboxEntry): EventCopy {
   const waitedMs = ageMs(state, entry.publishedWallMs);
   if (waitedMs < lateMs || typeof entry.happenedWallMs === 'number') return entry;
   return { ...entry, happenedWallMs: state.wallMs - waitedMs };
+}
+
+export function* unacknowledgedBy({ outbox }: AlertsState, owner: MemberId): Iterable<OutboxEntry> {
+  for (const entry of outbox.values()) if (entry.unacknowledged.has(owner)) yield entry;
 }

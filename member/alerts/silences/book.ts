@@ -1,6 +1,5 @@
 /** Keeps the silences and acknowledgements, passes changes on to the other members, and finds those that apply. */
 import type { MemberId } from '../../base/ids.ts';
-import type { StepContext } from '../step/state.ts';
 import { MatchIndex } from '../matchers/matching.ts';
 import { unpackMatch } from '../matchers/packed-match.ts';
 import type { Held } from '../model/copy.ts';
@@ -8,8 +7,10 @@ import { alertKey } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import { windowAt } from '../model/schedule.ts';
 import { overMs, type SilenceRecord } from '../model/silence.ts';
-import type { AlertsState } from '../state.ts';
 import { shownState } from '../ownership/seen.ts';
+import { queueSilence } from '../peers/queues.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import type { ActiveSilences } from './records.ts';
 
 /** An ended record must outlive the copies on members that are down, or they would bring it back. */
@@ -38,7 +39,7 @@ export function mergeRecords(
     if (state.silences.expiring.has(record.id)) armExpiry(state, 0);
     if (state.held.size > 0 && state.nowMs - state.startedMs >= firstCheckMs) armCheck(state, 0);
     // Everybody passes it on, because the sender may not reach all members.
-    for (const peer of state.peers.values()) if (peer.id !== from) peer.silences.add(record.id);
+    for (const id of state.peers.keys()) if (id !== from) queueSilence(state, id, record.id);
   }
 }
 
@@ -118,8 +119,8 @@ export function openRecords({ silences, wallMs }: AlertsState, limitBytes: numbe
 }
 
 /** Sends all records to a member that has asked for a sync. */
-export function shareRecords({ peers, silences }: AlertsState, to: MemberId): void {
-  for (const id of silences.records.keys()) peers.get(to)?.silences.add(id);
+export function shareRecords(state: AlertsState, to: MemberId): void {
+  for (const id of state.silences.records.keys()) queueSilence(state, to, id);
 }
 
 export function pruneRecords(context: StepContext<AlertsState>): void {

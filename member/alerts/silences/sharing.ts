@@ -1,16 +1,16 @@
 /** Gives every member a copy of each held event, so that none is lost with the member that has held it (rule D36). */
 import type { MemberId } from '../../base/ids.ts';
-import type { StepContext } from '../step/state.ts';
 import { heldRowKey, type Held, type Unsent } from '../model/copy.ts';
 import { levelRank } from '../model/level.ts';
 import { textHash } from '../model/murmur3.ts';
 import type { Publication } from '../model/publication.ts';
 import { allKnowPlaces } from '../older-members.ts';
-import { queueHeld } from '../peers/peers.ts';
+import { queueHeld, unqueueHeld } from '../peers/queues.ts';
 import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
+import { endsHeld, findHeld, heldIn, placeHeld, storeHeld } from '../topics/held.ts';
 import { deletedWallMs, headsOf } from '../topics/topics.ts';
 import { checkSoon } from './book.ts';
-import { endsHeld, findHeld, heldIn, placeHeld, storeHeld } from '../topics/held.ts';
 
 /** A group's own event is not shared, because its next review makes it again. */
 export function isShared({ view, topics }: AlertsState, { publication: { topic, roster }, origin }: Unsent): boolean {
@@ -49,7 +49,7 @@ export function receiveHeld(context: StepContext<AlertsState>, one: Held, from: 
   if (!isShared(state, one) || one.heldWallMs <= deletedWallMs(state, publication.topic) || isOver(state, one)) return;
   const known = findHeld(state, publication);
   const order = known === undefined ? 1 : compare(one, known);
-  if (order >= 0) state.peers.get(from)?.held.delete(heldRowKey(publication));
+  if (order >= 0) unqueueHeld(state, from, publication);
   if (order <= 0) return;
   // This member's alert node takes a silenced level for sent, until it is told that the silence is over.
   const wasSilenced = known?.isSilenced === true && known.publication.level === publication.level;

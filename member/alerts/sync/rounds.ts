@@ -1,5 +1,6 @@
 /** How far the syncs with each peer have come. */
-import type { AlertsState, Peer } from '../state.ts';
+import type { Peer } from '../peers/state.ts';
+import type { AlertsState } from '../state.ts';
 import type { Completion, SyncPosition, SyncRequest, WireHeld, WireRegister } from '../wire/messages.ts';
 
 export type SyncEntry = SyncPosition & { readonly value: WireRegister | WireHeld | Completion };

@@ -1,7 +1,7 @@
 /** Deletes a topic's states: because a person says so (rule D23), or because this member joins or leaves a cluster. */
 import type { JsonValue } from '../../base/store.ts';
 import { heldRowKey } from '../model/copy.ts';
-import { queueDeletion } from '../peers/peers.ts';
+import { queueDeletion } from '../peers/queues.ts';
 import type { AlertsState } from '../state.ts';
 import type { AlertsTable } from '../step/alerts-io.ts';
 import type { StepContext } from '../step/state.ts';

@@ -8,7 +8,7 @@ import type { CallResult } from '../../alerts/step/alerts-io.ts';
 import { backlogWarnings } from '../../alerts/delivery/handler-backlogs.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { PeerRequest } from '../../alerts/wire/messages.ts';
-import { possibleHolders } from '../../alerts/peers/peers.ts';
+import { possibleHolders } from '../../alerts/peers/reachability.ts';
 import type { InhibitingAlert, Publication } from '../../alerts/model/publication.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
 import type { ClusterError } from '../../cluster/cluster-io.ts';

@@ -146,7 +146,7 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
   },
   {
     name: 'a starved member trusts its timeouts',
-    file: 'alerts/ownership/starvation.ts',
+    file: 'alerts/peers/starvation.ts',
     right: 'recentLatenessMs(state) >= starvedFromMs',
     wrong: 'false',
     seed: 80,
@@ -189,7 +189,7 @@ export const fleetBugs: readonly PlantedBug[] = [
   },
   {
     name: "a newcomer's own states pass for the cluster's",
-    file: 'alerts/peers/joining.ts',
+    file: 'alerts/flows/joining.ts',
     right: 'forgetEvent(out, topic, event);',
     wrong: '',
     seed: 95,

@@ -1,25 +1,37 @@
-import type { MemberId } from '../../base/ids.ts';
 import { reviewQueues } from '../delivery/handler-set.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';
-import { beginCatchUp } from '../ownership/catching-up.ts';
+import { begin } from '../ownership/owning.ts';
 import { removePending } from '../ownership/pending.ts';
 import { pruneAnnounced } from '../ownership/seen.ts';
-import { reassignOutbox, sequenceRowKey, shareCopy } from '../publishing/outbox.ts';
+import { addPeer, dropRemovedPeers, followStatus, forgetPeers, setSynced } from '../peers/contact.ts';
+import { queueNote } from '../peers/queues.ts';
+import { reassignOutbox, sequenceRowKey, shareCopy, unacknowledgedBy } from '../publishing/outbox.ts';
 import type { AlertsState } from '../state.ts';
 import type { MembersView } from '../step/alerts-io.ts';
 import { currentOwners } from '../step/owners.ts';
 import { setView, type StepContext } from '../step/state.ts';
+import { armFullSync, startSync } from '../sync/sync.ts';
 import { forgetDeletions, takeSharedTopics } from '../topics/deleting.ts';
 import { saveExpiry } from '../topics/expiry.ts';
-import { startSync } from '../sync/sync.ts';
 import { isNewcomer, setOwnStatesAside } from './joining.ts';
-import { isGone, newPeer, queueNote, resume } from './peers.ts';
+
+export function takeMembers(context: StepContext<AlertsState>, view: MembersView): void {
+  const { state } = context;
+  const before = state.view;
+  const restored = before.isInitialized ? [] : Array.from(state.pending.values());
+  followMembers(context, view);
+  if (view.isInitialized && !before.isInitialized) {
+    setSynced(state, view.members.length <= 1);
+    armFullSync(state);
+    for (const pending of restored) if (state.pending.has(pending.key)) begin(context, pending);
+  }
+}
 
 /**
  * Applies a change to the list of members. Adds a `Peer` for each new member, and resumes sending to members that have
  * returned. Syncs with new and returning members, or with all live members if the owners have changed.
  */
-export function followMembers(context: StepContext<AlertsState>, view: MembersView): void {
+function followMembers(context: StepContext<AlertsState>, view: MembersView): void {
   const { state } = context;
   const before = state.view;
   setView(state, view);
@@ -28,35 +40,26 @@ export function followMembers(context: StepContext<AlertsState>, view: MembersVi
     return;
   }
   if (!before.isInitialized && isNewcomer(state)) setOwnStatesAside(context);
-  const wasGone = new Set(before.members.filter(({ status }) => isGone(status)).map(({ id }) => id));
-  const wasAlive = new Set(before.members.filter(({ status }) => status === 'alive').map(({ id }) => id));
   const haveOwnersChanged = !before.isInitialized || view.ownersVersion !== before.ownersVersion;
-  const present = new Set(view.members.map(({ id }) => id));
-  const gone = new Set([...state.peers.keys()].filter((id) => !present.has(id)));
-  for (const id of gone) state.peers.delete(id);
+  const gone = dropRemovedPeers(state);
   let hasNewDead = false;
   for (const { id, status } of view.members) {
     if (id === state.options.self) continue;
     const isNew = before.isInitialized && !state.peers.has(id);
-    const peer = state.peers.get(id) ?? addPeer(state, id);
+    const peer =
+      state.peers.get(id) ??
+      addPeer(
+        state,
+        id,
+        Array.from(unacknowledgedBy(state, id), ({ sequence }) => sequence),
+      );
     // Without these, it could not say what became of the alerts that are open already.
     if (isNew) for (const change of state.history.open.changes()) queueNote(state, peer, change);
-    // Record when the peer went away, except right after startup, when the peer's status comes from the store and may
-    // be out of date.
-    if (!isGone(status)) peer.goneMs = null;
-    else if (before.isInitialized && !wasGone.has(id)) {
-      peer.goneMs = state.nowMs;
-      hasNewDead = true;
-    }
-    if (status !== 'alive') continue;
-    const isBack = !before.isInitialized || !wasAlive.has(id);
-    if (isBack) {
-      resume(state, peer);
-      beginCatchUp(state, peer);
-    }
-    if (isBack || haveOwnersChanged) startSync(context, peer);
+    const news = followStatus(state, peer, status, before);
+    hasNewDead ||= news === 'gone';
+    if (news === 'back' || (status === 'alive' && haveOwnersChanged)) startSync(context, peer);
   }
-  if (view.members.length <= 1) state.syncedWallMs ??= state.wallMs;
+  if (view.members.length <= 1 && state.syncedWallMs === null) setSynced(state, true);
   if (haveOwnersChanged) {
     reassignOutbox(state, context.out);
     shareWithNewOwners(context);
@@ -78,15 +81,6 @@ function shareWithNewOwners({ state, out }: StepContext<AlertsState>): void {
   }
 }
 
-/** Adds a new member, and queues all outbox entries that have to be sent to it. */
-function addPeer(state: AlertsState, id: MemberId): ReturnType<typeof newPeer> {
-  const peer = newPeer(id, state.nowMs);
-  for (const entry of state.outbox.values()) if (entry.unacknowledged.has(id)) peer.publications.push(entry.sequence);
-  beginCatchUp(state, peer);
-  state.peers.set(id, peer);
-  return peer;
-}
-
 /**
  * Called when this member is removed from the cluster. Outputs the member's shared alert data so that it can be backed
  * up for the operator, then deletes that data from its state and store (rule D11).
@@ -106,14 +100,12 @@ function setAside(context: StepContext<AlertsState>): void {
     state.completed,
     state.completedHashes,
     state.twins,
-    state.peers,
-    state.calls,
   ])
     map.clear();
   state.timers.clear('sync');
   state.outboxBytes = 0;
   state.ownPublications.length = 0;
-  state.syncedWallMs = null;
+  forgetPeers(state);
   saveExpiry({ state, out }, { expiredMs: 0, syncedMs: {} });
   out.afterDisk({ kind: 'set-aside', rows, isJoining: false });
 }

@@ -1,0 +1,42 @@
+/** The events that this member has kept for an owner that is catching up (see `peers/catching-up.ts`). */
+import type { Millis } from '../../base/deadline.ts';
+import type { MemberId } from '../../base/ids.ts';
+import type { EventCopy } from '../model/copy.ts';
+import { joinKey } from '../model/event-key.ts';
+import { unacknowledgedBy } from '../publishing/outbox.ts';
+import type { AlertsState } from '../state.ts';
+import { ageMs } from '../step/age.ts';
+import type { AskedEvent } from '../wire/messages.ts';
+
+/** An answer names at most this many events, the oldest of each ID first. Later answers name the rest. */
+const namedLimit = 5_000;
+
+/** The age of the oldest event that this member holds and the owner may lack, or 0 if there is none. */
+export function backlogAgeMs(state: AlertsState, owner: MemberId): Millis {
+  let oldestWallMs = state.wallMs;
+  for (const { publishedWallMs } of unacknowledgedBy(state, owner))
+    oldestWallMs = Math.min(oldestWallMs, publishedWallMs);
+  for (const { union, receivedWallMs } of state.pending.values())
+    if (union.has(owner)) oldestWallMs = Math.min(oldestWallMs, receivedWallMs);
+  return ageMs(state, oldestWallMs);
+}
+
+/** The events with these IDs that this member holds and the owner may lack. */
+export function backlogOf(state: AlertsState, owner: MemberId, events: readonly AskedEvent[]): readonly EventCopy[] {
+  const byId = new Map<string, EventCopy[]>();
+  for (const { topic, event } of events) {
+    const id = joinKey([topic, event]);
+    if (!byId.has(id))
+      byId.set(
+        id,
+        state.lanes
+          .get(topic)
+          ?.get(event)
+          ?.filter(({ union }) => union.has(owner)) ?? [],
+      );
+  }
+  for (const entry of unacknowledgedBy(state, owner))
+    if (!state.pending.has(entry.key))
+      byId.get(joinKey([entry.publication.topic, entry.publication.event]))?.push(entry);
+  return [...byId.values()].flatMap((copies) => copies.slice(0, Math.ceil(namedLimit / byId.size)));
+}
