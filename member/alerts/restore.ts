@@ -2,16 +2,13 @@
  * Restores the state from before a restart, using the rows in the store. Rows that can't be read are ignored and left
  * unchanged.
  */
-import { memberId, type MemberId } from '../base/ids.ts';
-import { twinKey } from './model/event-key.ts';
-import { publicationBytes } from './model/size.ts';
 import { completedLimit, hashCompletion } from './ownership/completed-events.ts';
 import { holdPending, newPending } from './ownership/pending.ts';
 import { noteAnnounced } from './ownership/seen.ts';
 import { indexTwin } from './ownership/twins.ts';
-import { holdEntry } from './publishing/outbox.ts';
+import { restoreOutbox } from './publishing/restoring.ts';
 import { placeRecord } from './silences/book.ts';
-import type { AlertsState, OutboxEntry } from './state.ts';
+import type { AlertsState } from './state.ts';
 import { restoreLeaps } from './step/age.ts';
 import type { AlertsTable, RestoredTables } from './step/alerts-io.ts';
 import { placeHeld } from './topics/held.ts';
@@ -20,7 +17,6 @@ import { fromWireCopy, fromWireHeld } from './wire/events.ts';
 import {
   areStoredLeaps,
   isStoredCompletion,
-  isStoredCopy,
   isStoredDeletion,
   isStoredExpiry,
   isStoredHeld,
@@ -29,7 +25,6 @@ import {
   isStoredSilence,
   type StoredPending,
 } from './wire/message-reader.ts';
-import type { PublicationCopy } from './wire/messages.ts';
 
 export function restoreTables(state: AlertsState, tables: RestoredTables): void {
   restoreLeaps(state, [...rows(tables, 'alert-leaps', areStoredLeaps)].flat());
@@ -62,35 +57,6 @@ function* rows<Row>(
   isRow: (value: unknown) => value is Row,
 ): Iterable<Row> {
   for (const [, value] of tables[table] ?? []) if (isRow(value)) yield value;
-}
-
-function restoreOutbox(state: AlertsState, sequence: number, value: unknown): void {
-  if (!Number.isSafeInteger(sequence) || !isStoredCopy(value)) return;
-  const copy: PublicationCopy & { publishedWallMs?: unknown; targets?: unknown } = value;
-  const restored = fromWireCopy(copy);
-  const { publication } = restored;
-  const entry: OutboxEntry = {
-    ...restored,
-    sequence,
-    unacknowledged: new Set(memberIds(copy.targets)),
-    publishedWallMs: typeof copy.publishedWallMs === 'number' ? copy.publishedWallMs : 0,
-    isStored: true,
-    bytes: publicationBytes(publication),
-  };
-  holdEntry(state, entry);
-  if (entry.unacknowledged.has(state.options.self)) state.ownPublications.push(sequence);
-  state.nextSequence = Math.max(state.nextSequence, sequence + 1);
-  if (copy.via.length > 0 || entry.trail.corrects !== undefined) return;
-  // Identical publications are told apart by a counter, the ordinal (rule D15). Resume it from before the restart, so
-  // that the next identical publication counts as a new event.
-  const base = twinKey(publication, '');
-  const count = Math.max(state.ordinals.get(base)?.count ?? 0, Number(copy.ordinal) + 1);
-  state.ordinals.set(base, { count, atMs: state.nowMs });
-}
-
-function memberIds(value: unknown): readonly MemberId[] {
-  const list: readonly unknown[] = Array.isArray(value) ? value : [];
-  return list.filter((id): id is string => typeof id === 'string').map(memberId);
 }
 
 function restorePending(state: AlertsState, row: StoredPending): void {

@@ -4,11 +4,10 @@
  */
 import type { StoreRows } from '../../base/store.ts';
 import type { Origin } from '../model/copy.ts';
-import { eventKey, eventRef } from '../model/event-key.ts';
+import { eventKey, eventRef, sequenceRowKey } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { publicationBytes } from '../model/size.ts';
-import { sequenceRowKey } from '../publishing/outbox.ts';
 import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { fromWirePublication, toWirePublication } from '../wire/events.ts';

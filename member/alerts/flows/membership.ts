@@ -1,11 +1,11 @@
 import { reviewQueues } from '../delivery/handler-set.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';
 import { begin } from '../ownership/owning.ts';
-import { removePending } from '../ownership/pending.ts';
+import { removePending, sharePending } from '../ownership/pending.ts';
 import { pruneAnnounced } from '../ownership/seen.ts';
 import { addPeer, dropRemovedPeers, followStatus, forgetPeers, setSynced } from '../peers/contact.ts';
 import { queueNote } from '../peers/queues.ts';
-import { reassignOutbox, sequenceRowKey, shareCopy, unacknowledgedBy } from '../publishing/outbox.ts';
+import { emptyOutbox, reassignOutbox, unacknowledgedBy } from '../publishing/outbox.ts';
 import type { AlertsState } from '../state.ts';
 import type { MembersView } from '../step/alerts-io.ts';
 import { currentOwners } from '../step/owners.ts';
@@ -77,7 +77,7 @@ function shareWithNewOwners({ state, out }: StepContext<AlertsState>): void {
     if (added.length === 0) continue;
     for (const id of added) pending.union.add(id);
     state.changedPending.add(pending);
-    shareCopy(state, out, pending, added);
+    sharePending(state, out, pending, added);
   }
 }
 
@@ -88,23 +88,13 @@ function shareWithNewOwners({ state, out }: StepContext<AlertsState>): void {
 function setAside(context: StepContext<AlertsState>): void {
   const { state, out } = context;
   const rows = takeSharedTopics(context);
-  for (const sequence of state.outbox.keys()) out.write('alert-outbox', sequenceRowKey(sequence), null);
+  emptyOutbox(state, out);
   for (const pending of state.pending.values()) removePending(state, out, pending);
   pruneAnnounced(state, out, 0);
   for (const key of state.completed.keys()) out.write('alert-completed', key, null);
   forgetDeletions(context);
-  for (const map of [
-    state.outbox,
-    state.outboxKeys,
-    state.disclaimed,
-    state.completed,
-    state.completedHashes,
-    state.twins,
-  ])
-    map.clear();
+  for (const map of [state.disclaimed, state.completed, state.completedHashes, state.twins]) map.clear();
   state.timers.clear('sync');
-  state.outboxBytes = 0;
-  state.ownPublications.length = 0;
   forgetPeers(state);
   saveExpiry({ state, out }, { expiredMs: 0, syncedMs: {} });
   out.afterDisk({ kind: 'set-aside', rows, isJoining: false });

@@ -20,9 +20,8 @@ import type { Register } from '../model/register.ts';
 import { fitForCluster } from '../model/size.ts';
 import { allKnowPlaces, withoutPlace, wouldBeSentByMistake } from '../older-members.ts';
 import { takeCorrections } from '../ownership/corrections.ts';
-import { receiveCopy } from '../ownership/owning.ts';
+import { publishShared } from '../ownership/owning.ts';
 import { shownAlert } from '../ownership/seen.ts';
-import { publishShared } from '../publishing/outbox.ts';
 import { holdInhibited, passGate, toldOf } from '../silences/gate.ts';
 import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
@@ -30,7 +29,7 @@ import { countCollected, ensureTopic, localRegister, setLocalState } from '../to
 
 /** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
 export function publish(context: StepContext<AlertsState>, given: Publication, origin: Origin | null): void {
-  const { state, out } = context;
+  const { state } = context;
   const publication = passGate(context, given, origin);
   if (publication === null) return;
   const isShared =
@@ -44,8 +43,7 @@ export function publish(context: StepContext<AlertsState>, given: Publication, o
   const placed = allKnowPlaces(state.view)
     ? publication
     : withoutPlace(publication, publication.level === 'OK' ? toldOf(state, publication) : undefined);
-  const copy = publishShared(state, out, fitForCluster(placed), origin?.trail ?? null);
-  if (copy !== null) receiveCopy(context, copy, state.options.self, state.wallMs);
+  publishShared(context, fitForCluster(placed), origin?.trail ?? null);
 }
 
 /** For an event that another folder has returned. */

@@ -77,3 +77,7 @@ export function eventFacts({ name, task, durationNs, tags, isStateOnly }: Public
 export function alertKey({ topic, event }: Pick<Publication, 'topic' | 'event'>): string {
   return `${topic.length} ${topic}${event}`;
 }
+
+export function sequenceRowKey(sequence: number): string {
+  return String(sequence).padStart(16, '0');
+}

@@ -14,7 +14,6 @@ import { callTimeoutMs } from '../peers/calls.ts';
 import { queueAsk } from '../peers/queues.ts';
 import { canAnswer, isDead, isKnownDead, possibleHolders } from '../peers/reachability.ts';
 import { isStarved, starvedPatienceMs } from '../peers/starvation.ts';
-import { shareCopy } from '../publishing/outbox.ts';
 import type { AlertsState, AskReason, AskRound, Pending } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { newerOf } from '../topics/topics.ts';
@@ -23,7 +22,7 @@ import { fromWireRegister } from '../wire/registers.ts';
 import { claimOf } from './answering.ts';
 import { receiveCompletion } from './completing.ts';
 import { workingTowards } from './headway.ts';
-import { wakePending } from './pending.ts';
+import { sharePending, wakePending } from './pending.ts';
 import { announce, mergeProgress, noClaim } from './progress.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release, takeTurn } from './turns.ts';
@@ -175,7 +174,7 @@ export function askAnswered(
     // The other member has an earlier event with this ID, which is still on its way here and must be sent first.
     if ((missingNs.get(joinKey([topic, event])) ?? placeNs) < placeNs) round.lacksEarlier = true;
     if (asked.state === 'unknown' && pending.union.has(from) && (pending.askCount > 1 || pending.askFirst !== null))
-      shareCopy(state, out, pending, [from]);
+      sharePending(state, out, pending, [from]);
     if (asked.state === 'waiting' || asked.state === 'handling') hearClaims(context, { pending, round, from }, asked);
     if (round.awaited.size === 0) settle(context, pending, round);
   }

@@ -3,18 +3,19 @@
  * event immediately, while the others wait for it to report completion. If no report arrives, they ask (`asking.ts`).
  */
 import type { MemberId } from '../../base/ids.ts';
-import type { EventCopy } from '../model/copy.ts';
+import type { EventCopy, Trail } from '../model/copy.ts';
 import { eventRef } from '../model/event-key.ts';
+import type { Publication } from '../model/publication.ts';
 import { isKnownDead, possibleHolders } from '../peers/reachability.ts';
-import { acknowledged, datedCopy, hasRoom, nextOwn, noteHeldBy } from '../publishing/outbox.ts';
-import type { AlertsState, AskReason, Pending } from '../state.ts';
+import { acknowledged, datedCopy, newCopy, nextOwn, noteHeldBy, sendToOwners } from '../publishing/outbox.ts';
+import type { AlertsState, AskReason, OutboxEntry, Pending } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../step/state.ts';
 import { deletedWallMs } from '../topics/topics.ts';
 import { ask, awaitAnswers, settle, untilTurnMs } from './asking.ts';
 import { widenCompletion } from './completed-events.ts';
 import { workingTowards } from './headway.ts';
-import { holdPending, newPending, wakePending } from './pending.ts';
+import { hasRoom, holdPending, newPending, wakePending } from './pending.ts';
 import { queueForHandlers } from './shared-deliveries.ts';
 import { leavesToOthers } from './stopping.ts';
 import { takeTurn } from './turns.ts';
@@ -63,6 +64,14 @@ export function receiveCopy(
   return true;
 }
 
+/** Sends an event to its topic's owners, which may include this member. */
+export function publishShared(context: StepContext<AlertsState>, publication: Publication, trail: Trail | null): void {
+  const { state, out } = context;
+  const copy = newCopy(state, out, publication, trail);
+  if (sendToOwners(state, out, copy, { hasRoom: hasRoom(state), isComplete: state.completed.has(copy.key) }))
+    receiveCopy(context, copy, state.options.self, state.wallMs);
+}
+
 /**
  * Accepts the events that this member has published to topics it owns. Each event waits in the outbox until the member
  * has room for another pending event. Returns true if there was one.
@@ -70,8 +79,9 @@ export function receiveCopy(
 export function receiveOwn(context: StepContext<AlertsState>): boolean {
   const { state, out } = context;
   const { self } = state.options;
-  const first = nextOwn(state);
-  for (let entry = first; entry !== undefined; entry = nextOwn(state)) {
+  const next = (): OutboxEntry | undefined => (hasRoom(state) ? nextOwn(state) : undefined);
+  const first = next();
+  for (let entry = first; entry !== undefined; entry = next()) {
     receiveCopy(context, datedCopy(state, entry), self, state.wallMs - ageMs(state, entry.publishedWallMs));
     acknowledged(state, out, self, [entry.sequence]);
   }

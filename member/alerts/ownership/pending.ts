@@ -13,6 +13,7 @@ import { isNodeKind, movesHeadUnchanged } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { joinSends, noSends } from '../model/sends.ts';
 import { publicationBytes } from '../model/size.ts';
+import { shareCopy } from '../publishing/outbox.ts';
 import type { AlertsState, Pending } from '../state.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { currentOwners } from '../step/owners.ts';
@@ -187,4 +188,16 @@ export const pendingOf = ({ pending }: Delivery): Pending => present(pending, 'a
 /** A change that reaches an owner late keeps the time at which it happened (rule D42). */
 export function happenedMs({ happenedWallMs, receivedWallMs }: Pending): number {
   return Math.min(happenedWallMs ?? receivedWallMs, receivedWallMs);
+}
+
+/**
+ * Whether this owner is still below its size limit for pending events. If not, publishers keep new events in their
+ * outboxes.
+ */
+export function hasRoom({ pendingBytes, options }: AlertsState): boolean {
+  return pendingBytes < options.queueBytesLimit;
+}
+
+export function sharePending(state: AlertsState, out: Outgoing, pending: Pending, owners: readonly MemberId[]): void {
+  shareCopy(state, out, { ...pending, happenedWallMs: happenedMs(pending) }, owners);
 }

@@ -5,37 +5,20 @@
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { EventCopy, Trail } from '../model/copy.ts';
-import { eventFacts, eventKey, eventRef, twinKey } from '../model/event-key.ts';
+import { eventFacts, eventKey, eventRef, sequenceRowKey, twinKey } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import { publicationBytes } from '../model/size.ts';
-import { happenedMs } from '../ownership/pending.ts';
 import { countEvent } from '../peers/batching.ts';
 import { queuePublication } from '../peers/queues.ts';
-import type { AlertsState, OutboxEntry, Pending } from '../state.ts';
+import type { AlertsState, OutboxEntry } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { currentOwners } from '../step/owners.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { toWireCopy } from '../wire/events.ts';
 
-/**
- * Whether this owner is still below its size limit for pending events. If not, publishers keep new events in their
- * outboxes.
- */
-export function hasRoom({ pendingBytes, options }: AlertsState): boolean {
-  return pendingBytes < options.queueBytesLimit;
-}
-
-/**
- * Sends a published event to its topic's owners. If this member is itself an owner and its pending queue has room, the
- * function returns this member's own copy for the caller to process.
- */
-export function publishShared(
-  state: AlertsState,
-  out: Outgoing,
-  publication: Publication,
-  given: Trail | null,
-): EventCopy | null {
+/** Gives a published event its key and its owners. */
+export function newCopy(state: AlertsState, out: Outgoing, publication: Publication, given: Trail | null): EventCopy {
   const trail = given ?? { ordinal: nextOrdinal(state, publication), via: [], cause: 'first-owner' as const };
   const key = eventKey(publication, trail.ordinal);
   const owners = currentOwners(state, publication.topic);
@@ -43,24 +26,33 @@ export function publishShared(
   ensureTopic(state, publication.topic);
   countEvent(state);
   out.observe({ kind: 'published', ...eventRef(key, publication), ...eventFacts(publication), owners });
+  return { key, trail, publication, owners, ownersVersion };
+}
+
+/** Returns true if this member is an owner, and the caller must give it its copy now. */
+export function sendToOwners(
+  state: AlertsState,
+  out: Outgoing,
+  copy: EventCopy,
+  here: { readonly hasRoom: boolean; readonly isComplete: boolean },
+): boolean {
+  const { owners } = copy;
   const self = state.options.self;
   // If earlier events are still waiting for room in this member's pending queue, this one must wait behind them,
   // because events with the same ID must stay in order.
-  const takesItNow = owners.includes(self) && state.ownPublications.length === 0 && hasRoom(state);
+  const takesItNow = owners.includes(self) && state.ownPublications.length === 0 && here.hasRoom;
   const targets = takesItNow ? owners.filter((id) => id !== self) : owners;
-  const copy = { key, trail, publication, owners, ownersVersion };
   // A member that is slower than the others publishes events that are complete already.
-  if (targets.length > 0 && !state.completed.has(key))
+  if (targets.length > 0 && !here.isComplete)
     addEntry(state, out, copy, { targets, publishedWallMs: state.wallMs, isStored: !takesItNow });
-  return takesItNow ? copy : null;
+  return takesItNow;
 }
 
 /** Sends a pending event to owners that lack it: new ones, or those that were down for too long. */
-export function shareCopy(state: AlertsState, out: Outgoing, pending: Pending, owners: readonly MemberId[]): void {
-  const targets = owners.filter((id) => state.outboxKeys.get(pending.key)?.unacknowledged.has(id) !== true);
+export function shareCopy(state: AlertsState, out: Outgoing, copy: EventCopy, owners: readonly MemberId[]): void {
+  const targets = owners.filter((id) => state.outboxKeys.get(copy.key)?.unacknowledged.has(id) !== true);
   // The copy must look old, so that its receivers ask before they send it (rule D19).
   const publishedWallMs = state.wallMs - 2 * state.view.delayPerMemberMs;
-  const copy = { ...pending, happenedWallMs: happenedMs(pending) };
   if (targets.length > 0) addEntry(state, out, copy, { targets, publishedWallMs, isStored: false });
 }
 
@@ -113,10 +105,10 @@ function isSpare({ peers }: AlertsState, owner: MemberId, { owners: [first] }: O
 
 /**
  * While this member's queue of pending events is full, events that it publishes to topics it owns wait in the outbox.
- * Takes the next such event, or returns undefined if there is none or the queue is still full.
+ * Takes the next such event, if there is one.
  */
 export function nextOwn(state: AlertsState): OutboxEntry | undefined {
-  while (state.ownPublications.length > 0 && state.view.isInitialized && hasRoom(state)) {
+  while (state.ownPublications.length > 0 && state.view.isInitialized) {
     const entry = state.outbox.get(state.ownPublications.shift() ?? 0);
     if (entry?.unacknowledged.has(state.options.self) === true) return entry;
   }
@@ -144,10 +136,6 @@ function boundOrdinals({ ordinals, options }: AlertsState): void {
     if (ordinals.size <= 0.9 * limit) return;
     ordinals.delete(base);
   }
-}
-
-export function sequenceRowKey(sequence: number): string {
-  return String(sequence).padStart(16, '0');
 }
 
 function persistEntry(out: Outgoing, entry: OutboxEntry): void {
@@ -245,4 +233,13 @@ export function datedCopy(state: AlertsState, entry: OutboxEntry): EventCopy {
 
 export function* unacknowledgedBy({ outbox }: AlertsState, owner: MemberId): Iterable<OutboxEntry> {
   for (const entry of outbox.values()) if (entry.unacknowledged.has(owner)) yield entry;
+}
+
+/** For a member that has left its cluster. */
+export function emptyOutbox(state: AlertsState, out: Outgoing): void {
+  for (const sequence of state.outbox.keys()) out.write('alert-outbox', sequenceRowKey(sequence), null);
+  state.outbox.clear();
+  state.outboxKeys.clear();
+  state.outboxBytes = 0;
+  state.ownPublications.length = 0;
 }
