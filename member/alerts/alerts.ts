@@ -48,6 +48,7 @@ import { eventKey, eventRef } from './model/event-key.ts';
 import { pruneDisclaimed } from './ownership/answering.ts';
 import { askAgain } from './ownership/asking.ts';
 import { completedKeptMs, pruneCompleted } from './ownership/completed-events.ts';
+import { pruneHeadways } from './ownership/headway.ts';
 import { pendingDue, receiveOwn } from './ownership/owning.ts';
 import { persistPending } from './ownership/pending.ts';
 import { isUnderWay, pruneAnnounced, shownAlert } from './ownership/seen.ts';
@@ -255,8 +256,7 @@ function runTimer(context: StepContext<AlertsState>, task: TimerTask | QueueTime
       pruneOutbox(state, context.out, state.options.retentionMs);
       pruneCompleted(context);
       pruneDisclaimed(state);
-      for (const [topic, { atMs }] of state.headways)
-        if (state.nowMs - atMs > pruneIntervalMs) state.headways.delete(topic);
+      pruneHeadways(state, pruneIntervalMs);
       expireRecovered(context, (topic, event) => isUnderWay(state, topic, event));
       pruneRecords(context);
       reviewQueues(state);

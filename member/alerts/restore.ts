@@ -2,10 +2,9 @@
  * Restores the state from before a restart, using the rows in the store. Rows that can't be read are ignored and left
  * unchanged.
  */
-import { completedLimit, hashCompletion } from './ownership/completed-events.ts';
-import { holdPending, newPending } from './ownership/pending.ts';
+import { restoreOldRetries } from './delivery/local-deliveries.ts';
+import { restoreCompleted, restorePending } from './ownership/restoring.ts';
 import { noteAnnounced } from './ownership/seen.ts';
-import { indexTwin } from './ownership/twins.ts';
 import { restoreOutbox } from './publishing/restoring.ts';
 import { placeRecord } from './silences/book.ts';
 import type { AlertsState } from './state.ts';
@@ -13,7 +12,7 @@ import { restoreLeaps } from './step/age.ts';
 import type { AlertsTable, RestoredTables } from './step/alerts-io.ts';
 import { placeHeld } from './topics/held.ts';
 import { restoreDeletion, restoreExpiry, restoreRegister } from './topics/restoring.ts';
-import { fromWireCopy, fromWireHeld } from './wire/events.ts';
+import { fromWireHeld } from './wire/events.ts';
 import {
   areStoredLeaps,
   isStoredCompletion,
@@ -23,7 +22,6 @@ import {
   isStoredPending,
   isStoredRegister,
   isStoredSilence,
-  type StoredPending,
 } from './wire/message-reader.ts';
 
 export function restoreTables(state: AlertsState, tables: RestoredTables): void {
@@ -33,13 +31,7 @@ export function restoreTables(state: AlertsState, tables: RestoredTables): void 
       if (isStoredRegister(row)) restoreRegister(state, key, row, table === 'alert-inline');
   for (const row of rows(tables, 'alert-deletions', isStoredDeletion)) restoreDeletion(state, row);
   for (const row of rows(tables, 'alert-expiry', isStoredExpiry)) restoreExpiry(state, row);
-  const limit = completedLimit(state);
-  for (const row of rows(tables, 'alert-completed', isStoredCompletion)) {
-    if (state.completed.size >= limit) break;
-    state.completed.set(row.key, row);
-    hashCompletion(state, row, 1);
-    indexTwin(state, row.key);
-  }
+  restoreCompleted(state, rows(tables, 'alert-completed', isStoredCompletion));
   for (const [key, value] of tables['alert-outbox'] ?? []) restoreOutbox(state, Number(key), value);
   // Events with the same place keep the order in which they arrived.
   const pending = [...rows(tables, 'alert-pending', isStoredPending)];
@@ -48,7 +40,7 @@ export function restoreTables(state: AlertsState, tables: RestoredTables): void 
   for (const row of rows(tables, 'alert-announced', isStoredRegister)) noteAnnounced(state, null, row);
   for (const row of rows(tables, 'alert-silences', isStoredSilence)) placeRecord(state, row);
   for (const row of rows(tables, 'alert-held', isStoredHeld)) placeHeld(state, fromWireHeld({ ...row, copy: row }));
-  for (const [key, row] of tables['alert-retries'] ?? []) state.oldRetries.set(key, row);
+  restoreOldRetries(state, tables['alert-retries'] ?? []);
 }
 
 function* rows<Row>(
@@ -57,18 +49,4 @@ function* rows<Row>(
   isRow: (value: unknown) => value is Row,
 ): Iterable<Row> {
   for (const [, value] of tables[table] ?? []) if (isRow(value)) yield value;
-}
-
-function restorePending(state: AlertsState, row: StoredPending): void {
-  if (state.completed.has(row.key)) return;
-  const { receivedWallMs = state.wallMs, updatedWallMs = receivedWallMs, union = [], handlers = [] } = row;
-  // The event may already have been handled before the restart, by this member or another one.
-  const pending = newPending(state, fromWireCopy(row), {
-    askFirst: 'not-synced',
-    receivedWallMs,
-    updatedWallMs,
-    union,
-  });
-  pending.storedProgress = handlers;
-  holdPending(state, pending);
 }

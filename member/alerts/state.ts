@@ -2,7 +2,7 @@ import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
 import type { JsonValue, ReadRow } from '../base/store.ts';
-import type { Delivery, HandlerQueue, Line, QueueTimer } from './delivery/delivery.ts';
+import type { Delivery, HandlerQueue, Line, QueueTimer, SharedEvent } from './delivery/delivery.ts';
 import { emptyHistory, type History } from './history/history.ts';
 import type { EventCopy, Held, Unsent } from './model/copy.ts';
 import type { Level } from './model/publication.ts';
@@ -170,13 +170,9 @@ export type AskReason = 'stale-copy' | 'stalled' | 'not-synced' | 'newer-owner' 
  * An event, published to a shared topic, that no owner is yet known to have completed. Until then, each of the topic's
  * owners keeps the first copy that it received.
  */
-export interface Pending extends EventCopy {
+export interface Pending extends SharedEvent {
   readonly ref: EventRef;
-  /** See `sourceOf`. */
-  readonly source: string;
-  /** The owners listed in any copy of the event, those added since, and this member (rule D20). */
   readonly union: Set<MemberId>;
-  readonly rank: number;
   readonly bytes: number;
   readonly receivedMs: Millis;
   readonly receivedWallMs: number;

@@ -6,11 +6,12 @@
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { EventRef } from '../../base/observation.ts';
+import type { EventCopy } from '../model/copy.ts';
 import type { HandlerSpec, PreparedHandler } from '../model/event.ts';
 import type { AttemptFailure, Outcome } from '../model/handler-port.ts';
 import { movesHeadUnchanged, type Level, type Publication } from '../model/publication.ts';
 import { noSends, type Sends } from '../model/sends.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import { Timers } from '../step/timers.ts';
 import { Pace } from './pace.ts';
 
@@ -62,37 +63,17 @@ export type Verdict =
   | { readonly kind: 'unmatched'; readonly error: string | null }
   | { readonly kind: 'no-change' | 'late' };
 
-export interface Delivery {
-  readonly line: Line;
-  /** The order of arrival on this member. */
-  readonly sequence: number;
-  readonly publication: Publication;
-  readonly ref: EventRef;
-  readonly sinceWallMs: number;
-  /** The shared event, if this member is one of its owners. Null for an event that only this member has. */
-  readonly pending: Pending | null;
-  /** `standby` means that it is another owner's turn. */
-  status: 'standby' | 'queued' | 'running' | 'finished';
-  outcome: Outcome | null;
-  /** Null until the first attempt of a shared event, because an earlier event may still arrive. */
-  previousLevel: Level | null;
-  /** How many attempts this member has started. */
-  tries: number;
-  /** How many attempts have timed out, on all owners together. */
-  timeouts: number;
-  startedMs: Millis;
-  /** The earliest time for the next attempt. */
-  dueMs: Millis;
-  /** The failure of this member's last attempt, since it last took the turn. */
-  failure: AttemptFailure | null;
-  /** True once an attempt for an earlier event has carried this one along (see `following.ts`). */
-  wasOffered: boolean;
-  /** True once a retry has been brought forward because the receiver accepted another event. */
-  wasHurried: boolean;
-  /** True if the handler has already dealt with a newer event from the same source. */
-  isOvertaken: boolean;
-  /** When this member last took the turn. */
-  turnSinceMs: Millis;
+/** What the queues read of a pending event. `ownership/` makes these, and knows the rest. */
+export interface SharedEvent extends EventCopy {
+  /** See `sourceOf`. */
+  readonly source: string;
+  /** The owners listed in any copy of the event, those added since, and this member (rule D20). */
+  readonly union: ReadonlySet<MemberId>;
+  readonly rank: number;
+}
+
+/** What the owners have found out about a delivery. These are its only fields that `ownership/` changes directly. */
+interface OwnersNotes {
   /** Of the owners that want the turn, the one with the lowest claim gets it. It starts as the owner's rank. */
   claim: number;
   /** The highest claim of any owner. An owner that gives up its turn takes the next one, and so goes last. */
@@ -103,12 +84,45 @@ export interface Delivery {
   sends: Sends;
   /** The sends of earlier events that were known to be over when this member's last attempt began. */
   sendsBefore: Sends | null;
+  /** True if the stored row counts this member as a sender, because an attempt may be running. */
+  isStoredAsSent: boolean;
+  /** How many attempts have timed out, on all owners together. */
+  timeouts: number;
+  /** True if the handler has already dealt with a newer event from the same source. */
+  isOvertaken: boolean;
+}
+
+export interface Delivery extends OwnersNotes {
+  readonly line: Line;
+  /** The order of arrival on this member. */
+  readonly sequence: number;
+  readonly publication: Publication;
+  readonly ref: EventRef;
+  readonly sinceWallMs: number;
+  /** The shared event, if this member is one of its owners. Null for an event that only this member has. */
+  readonly pending: SharedEvent | null;
+  /** `standby` means that it is another owner's turn. */
+  status: 'standby' | 'queued' | 'running' | 'finished';
+  outcome: Outcome | null;
+  /** Null until the first attempt of a shared event, because an earlier event may still arrive. */
+  previousLevel: Level | null;
+  /** How many attempts this member has started. */
+  tries: number;
+  startedMs: Millis;
+  /** The earliest time for the next attempt. */
+  dueMs: Millis;
+  /** The failure of this member's last attempt, since it last took the turn. */
+  failure: AttemptFailure | null;
+  /** True once an attempt for an earlier event has carried this one along (see `following.ts`). */
+  wasOffered: boolean;
+  /** True once a retry has been brought forward because the receiver accepted another event. */
+  wasHurried: boolean;
+  /** When this member last took the turn. */
+  turnSinceMs: Millis;
   /** True once an `aggregate` handler has taken it for its next summary. A later event then can't make it late. */
   isCollected: boolean;
   /** True if a person has asked for the level to be sent to this handler again. */
   isResent: boolean;
-  /** True if the stored row counts this member as a sender, because an attempt may be running. */
-  isStoredAsSent: boolean;
 }
 
 export function newQueue(spec: HandlerSpec, prepared: PreparedHandler, isInline: boolean): HandlerQueue {

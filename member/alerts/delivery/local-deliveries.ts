@@ -117,6 +117,10 @@ export function restoreDeliveries(context: StepContext<AlertsState>, rows: Store
   }
 }
 
+export function restoreOldRetries({ oldRetries }: AlertsState, rows: StoreRows): void {
+  for (const [key, row] of rows) oldRetries.set(key, row);
+}
+
 /**
  * Moves a handler's rows from the `alert-retries` table of store format 1 into its queue. Those rows don't say whether
  * a newer event was sent after them, so one is dropped if the alert has a different level by now. What an `aggregate`

@@ -1,14 +1,12 @@
 import { reviewQueues } from '../delivery/handler-set.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';
+import { forgetSharedEvents, shareWithNewOwners } from '../ownership/membership.ts';
 import { begin } from '../ownership/owning.ts';
-import { removePending, sharePending } from '../ownership/pending.ts';
-import { pruneAnnounced } from '../ownership/seen.ts';
 import { addPeer, dropRemovedPeers, followStatus, forgetPeers, setSynced } from '../peers/contact.ts';
 import { queueNote } from '../peers/queues.ts';
 import { emptyOutbox, reassignOutbox, unacknowledgedBy } from '../publishing/outbox.ts';
 import type { AlertsState } from '../state.ts';
 import type { MembersView } from '../step/alerts-io.ts';
-import { currentOwners } from '../step/owners.ts';
 import { setView, type StepContext } from '../step/state.ts';
 import { armFullSync, startSync } from '../sync/sync.ts';
 import { forgetDeletions, takeSharedTopics } from '../topics/deleting.ts';
@@ -70,17 +68,6 @@ function followMembers(context: StepContext<AlertsState>, view: MembersView): vo
   if (haveOwnersChanged) reviewQueues(state);
 }
 
-/** A backlog can outlive its owners, for example if members are replaced while a receiver is down (rule D20). */
-function shareWithNewOwners({ state, out }: StepContext<AlertsState>): void {
-  for (const pending of state.pending.values()) {
-    const added = currentOwners(state, pending.publication.topic).filter((id) => !pending.union.has(id));
-    if (added.length === 0) continue;
-    for (const id of added) pending.union.add(id);
-    state.changedPending.add(pending);
-    sharePending(state, out, pending, added);
-  }
-}
-
 /**
  * Called when this member is removed from the cluster. Outputs the member's shared alert data so that it can be backed
  * up for the operator, then deletes that data from its state and store (rule D11).
@@ -89,11 +76,8 @@ function setAside(context: StepContext<AlertsState>): void {
   const { state, out } = context;
   const rows = takeSharedTopics(context);
   emptyOutbox(state, out);
-  for (const pending of state.pending.values()) removePending(state, out, pending);
-  pruneAnnounced(state, out, 0);
-  for (const key of state.completed.keys()) out.write('alert-completed', key, null);
+  forgetSharedEvents(context);
   forgetDeletions(context);
-  for (const map of [state.disclaimed, state.completed, state.completedHashes, state.twins]) map.clear();
   state.timers.clear('sync');
   forgetPeers(state);
   saveExpiry({ state, out }, { expiredMs: 0, syncedMs: {} });

@@ -51,3 +51,7 @@ export function workingTowards(
   const isLeftOut = by === options.self && (!hasHadTurn || deliveries.some(({ status }) => status === 'standby'));
   return isLeftOut ? undefined : { by, untilMs: atMs + slackMs };
 }
+
+export function pruneHeadways({ headways, nowMs }: AlertsState, keepMs: Millis): void {
+  for (const [topic, { atMs }] of headways) if (nowMs - atMs > keepMs) headways.delete(topic);
+}

@@ -183,7 +183,14 @@ export function toHandlerProgress({
   return { handler: line.queue.spec.id, state, claim, timeouts, refusedBy, sends };
 }
 
-export const pendingOf = ({ pending }: Delivery): Pending => present(pending, 'a shared delivery has an event');
+/** Null for an event that only this member has. Every shared event is a `Pending`, because `newPending` makes them all. */
+export function pendingOrNull({ pending }: Delivery): Pending | null {
+  return pending as Pending | null;
+}
+
+export function pendingOf(delivery: Delivery): Pending {
+  return present(pendingOrNull(delivery), 'a shared delivery has an event');
+}
 
 /** A change that reaches an owner late keeps the time at which it happened (rule D42). */
 export function happenedMs({ happenedWallMs, receivedWallMs }: Pending): number {

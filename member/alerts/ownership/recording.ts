@@ -11,14 +11,13 @@ import type { Outcome } from '../model/handler-port.ts';
 import type { Note } from '../model/notes.ts';
 import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
-import { happenedMs } from './pending.ts';
+import { happenedMs, pendingOrNull } from './pending.ts';
 import { shownAlert } from './seen.ts';
 import { previousLevelOf, reasonToDrop } from './verdict.ts';
 
-function occasionOf(
-  state: AlertsState,
-  { publication, pending, previousLevel, sinceWallMs, isResent }: Delivery,
-): Occasion {
+function occasionOf(state: AlertsState, delivery: Delivery): Occasion {
+  const { publication, previousLevel, sinceWallMs, isResent } = delivery;
+  const pending = pendingOrNull(delivery);
   return {
     publication,
     previousLevel: previousLevel ?? (pending === null ? 'OK' : previousLevelOf(state, pending)),
@@ -48,7 +47,8 @@ function recordDelivery(
   outcome: Outcome,
   matchError: string | null,
 ): void {
-  const { pending, line, failure } = delivery;
+  const { line, failure } = delivery;
+  const pending = pendingOrNull(delivery);
   if (outcome === 'no-change') return;
   // An event that is late for all handlers is no change.
   if (outcome === 'late' && pending?.deliveries.some((other) => other.outcome === 'accepted') !== true) return;
@@ -73,7 +73,8 @@ export function historySnapshot(state: AlertsState, { match }: Search): LogSnaps
   for (const queue of allQueues(state))
     for (const { deliveries } of queue.lines.values())
       for (const delivery of deliveries) {
-        const { publication, pending } = delivery;
+        const { publication } = delivery;
+        const pending = pendingOrNull(delivery);
         if (publication.replay !== null || !isWanted({ ...publication, id: publication.event })) continue;
         if (pending !== null && reasonToDrop(state, pending) !== null) continue;
         const occasion = occasionOf(state, delivery);

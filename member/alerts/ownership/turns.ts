@@ -13,6 +13,7 @@ import type { StepContext } from '../step/state.ts';
 import { complete } from './completing.ts';
 import { finishShared } from './finishing.ts';
 import { turnShareOfDelay } from './headway.ts';
+import { pendingOf } from './pending.ts';
 import { announce } from './progress.ts';
 
 /** Makes this member the sender of these deliveries. Completes the event if no handler needs it. */
@@ -41,7 +42,7 @@ export function release(state: AlertsState, delivery: Delivery): void {
   if (delivery.status !== 'queued') return;
   standBy(state, delivery);
   // The answers to a question that is under way were given while this member had the turn.
-  delivery.pending?.asking?.taken.add(delivery);
+  pendingOf(delivery).asking?.taken.add(delivery);
 }
 
 /** Called when another owner asks about an event. Gives up the turns in which this member does not get through. */

@@ -3,7 +3,6 @@
  * and `runQueues` looks at these lines at the end of the step. So a delivery that finishes never
  * starts the next one from inside its own call, however long the line is.
  */
-import { present } from '../../base/assert.ts';
 import {
   beginAttempt,
   endAttempt,
@@ -25,6 +24,7 @@ import { isAggregate } from '../delivery/intervals.ts';
 import { passOn } from '../flows/publishing.ts';
 import { toAlertEvent } from '../model/event.ts';
 import type { AttemptedEvent, AttemptFailure, AttemptResult } from '../model/handler-port.ts';
+import { pendingOf } from '../ownership/pending.ts';
 import { recordDelay } from '../ownership/recording.ts';
 import { failShared } from '../ownership/shared-deliveries.ts';
 import type { AlertsState } from '../state.ts';
@@ -59,7 +59,7 @@ function needsAttempt(context: StepContext<AlertsState>, delivery: Delivery): bo
     return false;
   }
   noteStart(context.state, delivery);
-  const { trail, cause } = present(delivery.pending, 'only shared events queue to be passed on');
+  const { trail, cause } = pendingOf(delivery);
   passOn(context, queue, delivery.publication, {
     trail: { ...trail, cause },
     previousLevel: delivery.previousLevel ?? 'OK',

@@ -2,6 +2,7 @@
 import type { Delivery, Line } from '../delivery/delivery.ts';
 import { sourceOf, twinKeyOf } from '../model/event-key.ts';
 import { gainsFollower } from '../ownership/followers.ts';
+import { pendingOf } from '../ownership/pending.ts';
 import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../step/state.ts';
@@ -42,7 +43,7 @@ function mergeRepeats(context: StepContext<AlertsState>, { deliveries }: Line): 
     if (before === undefined || middle === undefined || after === undefined) return;
     if (!isRepeat(before, middle) || !isRepeat(middle, after)) return;
     // A merged event never becomes the alert's state, which must list the new follower.
-    if (middle.pending !== null && gainsFollower(context.state, middle.pending)) continue;
+    if (middle.pending !== null && gainsFollower(context.state, pendingOf(middle))) continue;
     // A merged event counts as handled, which would make its twin late.
     const twin = twinKeyOf(middle.ref.key);
     if (middle.pending !== null && deliveries.slice(0, at).some(({ ref }) => twinKeyOf(ref.key) === twin)) continue;

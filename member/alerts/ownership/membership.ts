@@ -1,0 +1,25 @@
+/** What a change of members means for the pending events. */
+import type { AlertsState } from '../state.ts';
+import { currentOwners } from '../step/owners.ts';
+import type { StepContext } from '../step/state.ts';
+import { removePending, sharePending } from './pending.ts';
+import { pruneAnnounced } from './seen.ts';
+
+/** A backlog can outlive its owners, for example if members are replaced while a receiver is down (rule D20). */
+export function shareWithNewOwners({ state, out }: StepContext<AlertsState>): void {
+  for (const pending of state.pending.values()) {
+    const added = currentOwners(state, pending.publication.topic).filter((id) => !pending.union.has(id));
+    if (added.length === 0) continue;
+    for (const id of added) pending.union.add(id);
+    state.changedPending.add(pending);
+    sharePending(state, out, pending, added);
+  }
+}
+
+/** For a member that has left its cluster. */
+export function forgetSharedEvents({ state, out }: StepContext<AlertsState>): void {
+  for (const pending of state.pending.values()) removePending(state, out, pending);
+  pruneAnnounced(state, out, 0);
+  for (const key of state.completed.keys()) out.write('alert-completed', key, null);
+  for (const map of [state.disclaimed, state.completed, state.completedHashes, state.twins]) map.clear();
+}

@@ -1,0 +1,32 @@
+/** Puts the stored rows of pending and completed events back into memory. */
+import type { AlertsState } from '../state.ts';
+import { fromWireCopy } from '../wire/events.ts';
+import type { StoredPending } from '../wire/message-reader.ts';
+import type { Completion } from '../wire/messages.ts';
+import { completedLimit, hashCompletion } from './completed-events.ts';
+import { holdPending, newPending } from './pending.ts';
+import { indexTwin } from './twins.ts';
+
+export function restorePending(state: AlertsState, row: StoredPending): void {
+  if (state.completed.has(row.key)) return;
+  const { receivedWallMs = state.wallMs, updatedWallMs = receivedWallMs, union = [], handlers = [] } = row;
+  // The event may already have been handled before the restart, by this member or another one.
+  const pending = newPending(state, fromWireCopy(row), {
+    askFirst: 'not-synced',
+    receivedWallMs,
+    updatedWallMs,
+    union,
+  });
+  pending.storedProgress = handlers;
+  holdPending(state, pending);
+}
+
+export function restoreCompleted(state: AlertsState, rows: Iterable<Completion>): void {
+  const limit = completedLimit(state);
+  for (const row of rows) {
+    if (state.completed.size >= limit) break;
+    state.completed.set(row.key, row);
+    hashCompletion(state, row, 1);
+    indexTwin(state, row.key);
+  }
+}
