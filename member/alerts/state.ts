@@ -8,10 +8,10 @@ import type { EventCopy, Held, Unsent } from './model/copy.ts';
 import type { Level } from './model/publication.ts';
 import type { Register } from './model/register.ts';
 import type { Headway } from './ownership/headway.ts';
-import type { Peer, RunningCall } from './peers/state.ts';
+import { noPeers, type Peer, type PeersState } from './peers/state.ts';
 import { noSilences, type SilencesState } from './silences/records.ts';
 import type { AlertsOptions } from './step/alerts-io.ts';
-import { beforeFirstStep, type StepState, type TimerTask } from './step/state.ts';
+import { beforeFirstStep, type TimerTask } from './step/state.ts';
 import { Timers } from './step/timers.ts';
 import type { PeerSync } from './sync/rounds.ts';
 import { Shelf, type Registers } from './topics/registers.ts';
@@ -26,7 +26,7 @@ import type { Completion, Expiry, HandlerProgress } from './wire/messages.ts';
  * 3. `announced`: the same, but only others own the topic.
  * 4. `topics`, or `closedInline` while an inline topic's task is stopped: it is complete.
  */
-export interface AlertsState extends StepState {
+export interface AlertsState extends PeersState {
   readonly timers: Timers<TimerTask | QueueTimer, string | HandlerQueue>;
 
   readonly topics: Map<string, Topic>;
@@ -104,35 +104,8 @@ export interface AlertsState extends StepState {
   /** The running attempts, by their number. */
   readonly attempts: Map<number, Delivery>;
   nextAttempt: number;
-  readonly peers: Map<MemberId, Peer>;
-  readonly calls: Map<number, RunningCall>;
-  nextToken: number;
   /** An entry goes with its peer. */
   readonly syncs: WeakMap<Peer, PeerSync>;
-  /** A moving average of the shared events that this member publishes or completes (see `batching.ts`). */
-  eventRate: { readonly perSecond: number; readonly atMs: Millis };
-
-  /**
-   * When this member finished its first sync with all other live members after startup. Events published before then
-   * may already have been handled by those members (rule D19).
-   */
-  syncedWallMs: number | null;
-  /**
-   * Set after the event loop has been blocked. A copy of an event that arrives before this time may have been stuck in
-   * a buffer, so this member asks the other owners before handling it.
-   */
-  doubtUntilMs: Millis;
-  /** When this member last noticed that it had stalled. */
-  stalledMs: Millis;
-  /**
-   * The time at which the next heartbeat should wake this core. Waking much later means that the event loop was
-   * blocked.
-   */
-  expectedByMs: Millis;
-  /** How late this member's timers had recently been at that time (see `starvation.ts`). */
-  lateness: { readonly ms: Millis; readonly atMs: Millis };
-  /** The last time that a request or response arrived from any other member. */
-  heardMs: Millis;
 }
 
 export interface Topic {
@@ -232,6 +205,7 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
   const { options } = step;
   return {
     ...step,
+    ...noPeers(),
     timers: new Timers(),
     topics: new Map(),
     closedInline: new Map(),
@@ -270,16 +244,6 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     completedHashes: new Map(),
     attempts: new Map(),
     nextAttempt: 1,
-    peers: new Map(),
-    calls: new Map(),
-    nextToken: 1,
     syncs: new WeakMap(),
-    eventRate: { perSecond: 0, atMs: 0 },
-    syncedWallMs: null,
-    doubtUntilMs: Number.NEGATIVE_INFINITY,
-    stalledMs: Number.NEGATIVE_INFINITY,
-    expectedByMs: Number.POSITIVE_INFINITY,
-    lateness: { ms: 0, atMs: 0 },
-    heardMs: Number.NEGATIVE_INFINITY,
   };
 }

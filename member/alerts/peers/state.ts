@@ -1,7 +1,53 @@
+/** What this member knows about the others, and about its own health. Only this folder changes it. */
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Held } from '../model/copy.ts';
 import type { Note } from '../model/notes.ts';
+import type { StepState } from '../step/state.ts';
+
+export interface PeersState extends StepState {
+  readonly peers: Map<MemberId, Peer>;
+  readonly calls: Map<number, RunningCall>;
+  nextToken: number;
+  /** A moving average of the shared events that this member publishes or completes (see `batching.ts`). */
+  eventRate: { readonly perSecond: number; readonly atMs: Millis };
+  /**
+   * When this member finished its first sync with all other live members after startup. Events published before then
+   * may already have been handled by those members (rule D19).
+   */
+  syncedWallMs: number | null;
+  /**
+   * Set after the event loop has been blocked. A copy of an event that arrives before this time may have been stuck in
+   * a buffer, so this member asks the other owners before handling it.
+   */
+  doubtUntilMs: Millis;
+  /** When this member last noticed that it had stalled. */
+  stalledMs: Millis;
+  /**
+   * The time at which the next heartbeat should wake this core. Waking much later means that the event loop was
+   * blocked.
+   */
+  expectedByMs: Millis;
+  /** How late this member's timers had recently been at that time (see `starvation.ts`). */
+  lateness: { readonly ms: Millis; readonly atMs: Millis };
+  /** The last time that a request or response arrived from any other member. */
+  heardMs: Millis;
+}
+
+export function noPeers(): Omit<PeersState, keyof StepState> {
+  return {
+    peers: new Map(),
+    calls: new Map(),
+    nextToken: 1,
+    eventRate: { perSecond: 0, atMs: 0 },
+    syncedWallMs: null,
+    doubtUntilMs: Number.NEGATIVE_INFINITY,
+    stalledMs: Number.NEGATIVE_INFINITY,
+    expectedByMs: Number.POSITIVE_INFINITY,
+    lateness: { ms: 0, atMs: 0 },
+    heardMs: Number.NEGATIVE_INFINITY,
+  };
+}
 
 /** The call state and outgoing queues for one peer. */
 export interface Peer {
