@@ -8,10 +8,6 @@ import { ofTask } from './model/copy.ts';
 import { sourceOf } from './model/event-key.ts';
 import { levelRank } from './model/level.ts';
 import { levels, type Level, type Publication } from './model/publication.ts';
-import { isWithNoOwner } from './publishing/unreached.ts';
-import { findHeld } from './topics/held.ts';
-import type { AlertsState, Pending, Topic } from './state.ts';
-import { ownersIn, type RankedOwner } from './step/owners.ts';
 import {
   otherShownSources,
   possiblyOpen,
@@ -22,6 +18,11 @@ import {
   undeliveredIds,
   type SeenState,
 } from './ownership/seen.ts';
+import { isWithNoOwner } from './publishing/unreached.ts';
+import type { AlertsState, Pending } from './state.ts';
+import { ownersIn, type RankedOwner } from './step/owners.ts';
+import { findHeld } from './topics/held.ts';
+import type { Topic } from './topics/state.ts';
 
 export interface TopicSummary {
   readonly id: string;

@@ -4,8 +4,7 @@ import type { EventRef, HandlingCause } from '../base/observation.ts';
 import type { JsonValue, ReadRow } from '../base/store.ts';
 import type { Delivery, HandlerQueue, Line, QueueTimer, SharedEvent } from './delivery/delivery.ts';
 import { emptyHistory, type History } from './history/history.ts';
-import type { EventCopy, Held, Unsent } from './model/copy.ts';
-import type { Level } from './model/publication.ts';
+import type { EventCopy, Unsent } from './model/copy.ts';
 import type { Register } from './model/register.ts';
 import type { Headway } from './ownership/headway.ts';
 import { noPeers, type Peer, type PeersState } from './peers/state.ts';
@@ -14,8 +13,8 @@ import type { AlertsOptions } from './step/alerts-io.ts';
 import { beforeFirstStep, type TimerTask } from './step/state.ts';
 import { Timers } from './step/timers.ts';
 import type { PeerSync } from './sync/rounds.ts';
-import { Shelf, type Registers } from './topics/registers.ts';
-import type { Completion, Expiry, HandlerProgress } from './wire/messages.ts';
+import { noTopics, type TopicsState } from './topics/state.ts';
+import type { Completion, HandlerProgress } from './wire/messages.ts';
 
 /**
  * The core's complete state. Only functions in this folder change it, and only during `step`.
@@ -26,25 +25,11 @@ import type { Completion, Expiry, HandlerProgress } from './wire/messages.ts';
  * 3. `announced`: the same, but only others own the topic.
  * 4. `topics`, or `closedInline` while an inline topic's task is stopped: it is complete.
  */
-export interface AlertsState extends PeersState {
+export interface AlertsState extends PeersState, TopicsState {
   readonly timers: Timers<TimerTask | QueueTimer, string | HandlerQueue>;
 
-  readonly topics: Map<string, Topic>;
-  /**
-   * Event states from the inline topics (a task's own topics) of tasks that are not running. They are restored when the
-   * task starts again.
-   */
-  readonly closedInline: Map<string, Registers>;
-  readonly shelf: Shelf;
-  /** Bytes of event state added since the last memory check. */
-  newStatesBytes: number;
-  hasForgottenStates: boolean;
-  readonly deletions: Map<string, number>;
-  expiry: Expiry;
   /** For each topic that this member doesn't own, the events that the owners have not been able to deliver yet. */
   readonly announced: Map<string, Map<string, Register>>;
-  /** The events that are held back, by topic and ID (see `topics/held.ts`). */
-  readonly held: Map<string, Map<string, readonly Held[]>>;
   readonly silences: SilencesState;
   readonly history: History;
   /** The handlers that get new events, by topic. */
@@ -106,21 +91,6 @@ export interface AlertsState extends PeersState {
   nextAttempt: number;
   /** An entry goes with its peer. */
   readonly syncs: WeakMap<Peer, PeerSync>;
-}
-
-export interface Topic {
-  readonly id: string;
-  /** A task's own topic (rule D13): it has no owners, no deduplication and no sync. */
-  readonly isInline: boolean;
-  /** The state of each event ID. In a shared topic, it is the head of the source that was heard last. */
-  readonly events: Registers;
-  /** If several sources share an event ID, the heads of those that are not in `events`, by ID and source. */
-  readonly otherSources: Map<string, Map<string, Register>>;
-  /** The number of events at each level. The topic's own level is calculated from these. */
-  readonly levelCounts: Record<Level, number>;
-  collected: number;
-  /** Cached hash of all event states (registers). Null after a change. */
-  hash: string | null;
 }
 
 export interface OutboxEntry extends EventCopy {
@@ -206,16 +176,9 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
   return {
     ...step,
     ...noPeers(),
+    ...noTopics(options, readRow),
     timers: new Timers(),
-    topics: new Map(),
-    closedInline: new Map(),
-    shelf: new Shelf(readRow, options.wholeRecoveries),
-    newStatesBytes: 0,
-    hasForgottenStates: false,
-    deletions: new Map(),
-    expiry: { expiredMs: 0, syncedMs: {} },
     announced: new Map(),
-    held: new Map(),
     silences: noSilences(),
     history: emptyHistory(options),
     handlers: new Map(),

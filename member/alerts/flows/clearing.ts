@@ -1,9 +1,10 @@
 /** Ends an alert because a person says so, for example that of a retired host (rule D35). */
 import { ofNoNode, type Publication } from '../model/publication.ts';
-import { dropAllHeld, heldOf } from '../topics/held.ts';
-import type { AlertsState, Topic } from '../state.ts';
-import type { StepContext } from '../step/state.ts';
 import { otherShownSources, seenState, shownState, type SeenState } from '../ownership/seen.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
+import { dropAllHeld, heldOf } from '../topics/held.ts';
+import type { Topic } from '../topics/state.ts';
 import { publish } from './publishing.ts';
 
 export function clearEvent(context: StepContext<AlertsState>, id: string, event: string, evaluatedNs: bigint): void {

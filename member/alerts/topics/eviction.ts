@@ -4,9 +4,10 @@
  * the least recently changed.
  */
 import { joinKey } from '../model/event-key.ts';
-import type { AlertsState, Topic } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { registerBytes, type Outline, type Registers } from './registers.ts';
+import type { Topic } from './state.ts';
 import { forgetEvent } from './topics.ts';
 
 /**

@@ -1,8 +1,9 @@
 /** A task's own topics, which hold the handlers in its script (rule D13). Their state outlives each run of the task. */
 import { joinKey } from '../model/event-key.ts';
-import { dropAllHeld, heldIn, storeHeld } from './held.ts';
-import type { AlertsState, Topic } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
+import { dropAllHeld, heldIn, storeHeld } from './held.ts';
+import type { Topic } from './state.ts';
 import { newTopic, registersOf, setLocalState } from './topics.ts';
 
 /** Called when the task starts. The topic's count of collected events starts again at 0. */

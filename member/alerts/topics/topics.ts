@@ -12,11 +12,12 @@ import {
 } from '../model/register.ts';
 import { noSends } from '../model/sends.ts';
 import { allKnowPlaces, areOneSource, headsOfGroup } from '../older-members.ts';
-import type { AlertsState, Topic } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import type { StepContext } from '../step/state.ts';
 import { toStoredRegister } from '../wire/registers.ts';
 import { registerBytes, Registers } from './registers.ts';
+import type { Topic } from './state.ts';
 
 const noLevels = (): Topic['levelCounts'] => ({ OK: 0, INFO: 0, WARNING: 0, CRITICAL: 0 });
 

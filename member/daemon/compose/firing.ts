@@ -7,7 +7,8 @@ import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import type { Change } from '../../alerts/model/notes.ts';
 import { standingResults } from '../../alerts/history/open-changes.ts';
 import { acknowledgementsOf, silenceOf } from '../../alerts/silences/book.ts';
-import type { AlertsState, Topic } from '../../alerts/state.ts';
+import type { AlertsState } from '../../alerts/state.ts';
+import type { Topic } from '../../alerts/topics/state.ts';
 import {
   otherShownSources,
   possiblyOpen,

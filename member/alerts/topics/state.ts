@@ -1,0 +1,52 @@
+/** The stored state of alerts: what is complete, and what is held back. Only this folder changes it. */
+import type { ReadRow } from '../../base/store.ts';
+import type { Held } from '../model/copy.ts';
+import type { Level } from '../model/publication.ts';
+import type { Register } from '../model/register.ts';
+import type { StepState } from '../step/state.ts';
+import type { Expiry } from '../wire/messages.ts';
+import { Shelf, type Registers } from './registers.ts';
+
+export interface TopicsState extends StepState {
+  readonly topics: Map<string, Topic>;
+  /**
+   * Event states from the inline topics (a task's own topics) of tasks that are not running. They are restored when the
+   * task starts again.
+   */
+  readonly closedInline: Map<string, Registers>;
+  readonly shelf: Shelf;
+  /** Bytes of event state added since the last memory check. */
+  newStatesBytes: number;
+  hasForgottenStates: boolean;
+  readonly deletions: Map<string, number>;
+  expiry: Expiry;
+  /** The events that are held back, by topic and ID (see `topics/held.ts`). */
+  readonly held: Map<string, Map<string, readonly Held[]>>;
+}
+
+export function noTopics(options: StepState['options'], readRow: ReadRow): Omit<TopicsState, keyof StepState> {
+  return {
+    topics: new Map(),
+    closedInline: new Map(),
+    shelf: new Shelf(readRow, options.wholeRecoveries),
+    newStatesBytes: 0,
+    hasForgottenStates: false,
+    deletions: new Map(),
+    expiry: { expiredMs: 0, syncedMs: {} },
+    held: new Map(),
+  };
+}
+export interface Topic {
+  readonly id: string;
+  /** A task's own topic (rule D13): it has no owners, no deduplication and no sync. */
+  readonly isInline: boolean;
+  /** The state of each event ID. In a shared topic, it is the head of the source that was heard last. */
+  readonly events: Registers;
+  /** If several sources share an event ID, the heads of those that are not in `events`, by ID and source. */
+  readonly otherSources: Map<string, Map<string, Register>>;
+  /** The number of events at each level. The topic's own level is calculated from these. */
+  readonly levelCounts: Record<Level, number>;
+  collected: number;
+  /** Cached hash of all event states (registers). Null after a change. */
+  hash: string | null;
+}
