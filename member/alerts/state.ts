@@ -4,16 +4,17 @@ import type { EventRef, HandlingCause } from '../base/observation.ts';
 import type { JsonValue, ReadRow } from '../base/store.ts';
 import type { Delivery, HandlerQueue, Line, QueueTimer, SharedEvent } from './delivery/delivery.ts';
 import { emptyHistory, type History } from './history/history.ts';
-import type { EventCopy, Unsent } from './model/copy.ts';
+import type { Unsent } from './model/copy.ts';
 import type { Register } from './model/register.ts';
 import type { Headway } from './ownership/headway.ts';
-import { noPeers, type Peer, type PeersState } from './peers/state.ts';
+import { noPeers, type Peer } from './peers/state.ts';
+import { noOutbox, type OutboxState } from './publishing/state.ts';
 import { noSilences, type SilencesState } from './silences/records.ts';
 import type { AlertsOptions } from './step/alerts-io.ts';
 import { beforeFirstStep, type TimerTask } from './step/state.ts';
 import { Timers } from './step/timers.ts';
 import type { PeerSync } from './sync/rounds.ts';
-import { noTopics, type TopicsState } from './topics/state.ts';
+import { noTopics } from './topics/state.ts';
 import type { Completion, HandlerProgress } from './wire/messages.ts';
 
 /**
@@ -25,7 +26,7 @@ import type { Completion, HandlerProgress } from './wire/messages.ts';
  * 3. `announced`: the same, but only others own the topic.
  * 4. `topics`, or `closedInline` while an inline topic's task is stopped: it is complete.
  */
-export interface AlertsState extends PeersState, TopicsState {
+export interface AlertsState extends OutboxState {
   readonly timers: Timers<TimerTask | QueueTimer, string | HandlerQueue>;
 
   /** For each topic that this member doesn't own, the events that the owners have not been able to deliver yet. */
@@ -47,21 +48,6 @@ export interface AlertsState extends PeersState, TopicsState {
   /** Rows of the `alert-retries` table whose handler has not started yet. */
   readonly oldRetries: Map<string, JsonValue>;
 
-  readonly outbox: Map<number, OutboxEntry>;
-  /** The outbox entries by their event's key. */
-  readonly outboxKeys: Map<string, OutboxEntry>;
-  outboxBytes: number;
-  /**
-   * Outbox entries whose recipient is this member itself, because it owns their topic. They wait here until there is
-   * room in `pending`.
-   */
-  readonly ownPublications: number[];
-  nextSequence: number;
-  /**
-   * How many times this member has published each event. The count so far becomes the next publication's "ordinal" (0,
-   * 1, 2, …), which tells otherwise identical events apart (rule D15).
-   */
-  readonly ordinals: Map<string, { count: number; atMs: Millis }>;
   readonly pending: Map<string, Pending>;
   /** The pending events by topic and event ID, sorted by their place. */
   readonly lanes: Map<string, Map<string, Pending[]>>;
@@ -91,15 +77,6 @@ export interface AlertsState extends PeersState, TopicsState {
   nextAttempt: number;
   /** An entry goes with its peer. */
   readonly syncs: WeakMap<Peer, PeerSync>;
-}
-
-export interface OutboxEntry extends EventCopy {
-  readonly sequence: number;
-  readonly unacknowledged: Set<MemberId>;
-  readonly publishedWallMs: number;
-  /** False if the event is pending here. Its row is enough, because owners pass on what another one lacks. */
-  readonly isStored: boolean;
-  readonly bytes: number;
 }
 
 /**
@@ -177,6 +154,7 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     ...step,
     ...noPeers(),
     ...noTopics(options, readRow),
+    ...noOutbox(),
     timers: new Timers(),
     announced: new Map(),
     silences: noSilences(),
@@ -189,12 +167,6 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     nextDelivery: 1,
     queuedBytes: 0,
     oldRetries: new Map(),
-    outbox: new Map(),
-    outboxKeys: new Map(),
-    outboxBytes: 0,
-    ownPublications: [],
-    nextSequence: 1,
-    ordinals: new Map(),
     pending: new Map(),
     lanes: new Map(),
     pendingBytes: 0,

@@ -10,12 +10,13 @@ import type { Publication } from '../model/publication.ts';
 import { publicationBytes } from '../model/size.ts';
 import { countEvent } from '../peers/batching.ts';
 import { queuePublication } from '../peers/queues.ts';
-import type { AlertsState, OutboxEntry } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { currentOwners } from '../step/owners.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { toWireCopy } from '../wire/events.ts';
+import type { OutboxEntry } from './state.ts';
 
 /** Gives a published event its key and its owners. */
 export function newCopy(state: AlertsState, out: Outgoing, publication: Publication, given: Trail | null): EventCopy {

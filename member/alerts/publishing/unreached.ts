@@ -1,7 +1,8 @@
 /** The events that this member has published, and that no owner of their topic has. Nothing sends them until one does. */
 import { canAnswer } from '../peers/reachability.ts';
-import type { AlertsState, OutboxEntry } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
+import type { OutboxEntry } from './state.ts';
 
 export function isWithNoOwner({ options }: AlertsState, { owners, unacknowledged }: OutboxEntry): boolean {
   return !owners.includes(options.self) && owners.every((id) => unacknowledged.has(id));
