@@ -1,8 +1,9 @@
 import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
-import type { JsonValue, ReadRow } from '../base/store.ts';
-import type { Delivery, HandlerQueue, Line, QueueTimer, SharedEvent } from './delivery/delivery.ts';
+import type { ReadRow } from '../base/store.ts';
+import type { Delivery, HandlerQueue, QueueTimer, SharedEvent } from './delivery/delivery.ts';
+import { noQueues, type DeliveryState } from './delivery/state.ts';
 import { emptyHistory, type History } from './history/history.ts';
 import type { Unsent } from './model/copy.ts';
 import type { Register } from './model/register.ts';
@@ -26,27 +27,15 @@ import type { Completion, HandlerProgress } from './wire/messages.ts';
  * 3. `announced`: the same, but only others own the topic.
  * 4. `topics`, or `closedInline` while an inline topic's task is stopped: it is complete.
  */
-export interface AlertsState extends OutboxState {
+export interface AlertsState extends OutboxState, DeliveryState {
   readonly timers: Timers<TimerTask | QueueTimer, string | HandlerQueue>;
 
   /** For each topic that this member doesn't own, the events that the owners have not been able to deliver yet. */
   readonly announced: Map<string, Map<string, Register>>;
   readonly silences: SilencesState;
   readonly history: History;
-  /** The handlers that get new events, by topic. */
-  readonly handlers: Map<string, readonly HandlerQueue[]>;
-  /** The queues of handlers that have stopped and still have events, by `handlerName`. */
-  readonly drainingQueues: Map<string, HandlerQueue>;
-  /** What `runQueues` must look at before the step ends. */
-  readonly changedLines: Set<Line>;
-  readonly changedQueues: Set<HandlerQueue>;
   /** The pending events whose row must be written before the step ends. */
   readonly changedPending: Set<Pending>;
-  nextDelivery: number;
-  /** The size of the queued events that only this member has. */
-  queuedBytes: number;
-  /** Rows of the `alert-retries` table whose handler has not started yet. */
-  readonly oldRetries: Map<string, JsonValue>;
 
   readonly pending: Map<string, Pending>;
   /** The pending events by topic and event ID, sorted by their place. */
@@ -72,9 +61,6 @@ export interface AlertsState extends OutboxState {
   /** Hashes of the completed events' keys, by topic and minute. Members compare them when they sync. */
   readonly completedHashes: Map<string, Map<number, [number, number, number]>>;
 
-  /** The running attempts, by their number. */
-  readonly attempts: Map<number, Delivery>;
-  nextAttempt: number;
   /** An entry goes with its peer. */
   readonly syncs: WeakMap<Peer, PeerSync>;
 }
@@ -155,18 +141,12 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     ...noPeers(),
     ...noTopics(options, readRow),
     ...noOutbox(),
+    ...noQueues(),
     timers: new Timers(),
     announced: new Map(),
     silences: noSilences(),
     history: emptyHistory(options),
-    handlers: new Map(),
-    drainingQueues: new Map(),
-    changedLines: new Set(),
-    changedQueues: new Set(),
     changedPending: new Set(),
-    nextDelivery: 1,
-    queuedBytes: 0,
-    oldRetries: new Map(),
     pending: new Map(),
     lanes: new Map(),
     pendingBytes: 0,
@@ -177,8 +157,6 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     twins: new Map(),
     completedSinceWallMs: 0,
     completedHashes: new Map(),
-    attempts: new Map(),
-    nextAttempt: 1,
     syncs: new WeakMap(),
   };
 }

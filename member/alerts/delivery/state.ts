@@ -1,0 +1,38 @@
+/** The handlers and their queues. Only this folder changes them. */
+import type { JsonValue } from '../../base/store.ts';
+import type { StepState, TimerTask } from '../step/state.ts';
+import type { Timers } from '../step/timers.ts';
+import type { Delivery, HandlerQueue, Line, QueueTimer } from './delivery.ts';
+
+export interface DeliveryState extends StepState {
+  /** The handlers that get new events, by topic. */
+  readonly handlers: Map<string, readonly HandlerQueue[]>;
+  /** The queues of handlers that have stopped and still have events, by `handlerName`. */
+  readonly drainingQueues: Map<string, HandlerQueue>;
+  /** What `runQueues` must look at before the step ends. */
+  readonly changedLines: Set<Line>;
+  readonly changedQueues: Set<HandlerQueue>;
+  nextDelivery: number;
+  /** The size of the queued events that only this member has. */
+  queuedBytes: number;
+  /** Rows of the `alert-retries` table whose handler has not started yet. */
+  readonly oldRetries: Map<string, JsonValue>;
+  /** The running attempts, by their number. */
+  readonly attempts: Map<number, Delivery>;
+  nextAttempt: number;
+  readonly timers: Pick<Timers<TimerTask | QueueTimer, string | HandlerQueue>, 'set' | 'clear'>;
+}
+
+export function noQueues(): Omit<DeliveryState, keyof StepState> {
+  return {
+    handlers: new Map(),
+    drainingQueues: new Map(),
+    changedLines: new Set(),
+    changedQueues: new Set(),
+    nextDelivery: 1,
+    queuedBytes: 0,
+    oldRetries: new Map(),
+    attempts: new Map(),
+    nextAttempt: 1,
+  };
+}
