@@ -3,14 +3,14 @@ import type { MemberId } from '../base/ids.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
 import type { ReadRow } from '../base/store.ts';
 import type { Delivery, HandlerQueue, QueueTimer, SharedEvent } from './delivery/delivery.ts';
-import { noQueues, type DeliveryState } from './delivery/state.ts';
-import { emptyHistory, type History } from './history/history.ts';
+import { noQueues } from './delivery/state.ts';
+import { emptyHistory, type HistoryState } from './history/state.ts';
 import type { Unsent } from './model/copy.ts';
 import type { Register } from './model/register.ts';
 import type { Headway } from './ownership/headway.ts';
 import { noPeers, type Peer } from './peers/state.ts';
-import { noOutbox, type OutboxState } from './publishing/state.ts';
-import { noSilences, type SilencesState } from './silences/records.ts';
+import { noOutbox } from './publishing/state.ts';
+import { noSilences, type SilencesState } from './silences/state.ts';
 import type { AlertsOptions } from './step/alerts-io.ts';
 import { beforeFirstStep, type TimerTask } from './step/state.ts';
 import { Timers } from './step/timers.ts';
@@ -27,13 +27,12 @@ import type { Completion, HandlerProgress } from './wire/messages.ts';
  * 3. `announced`: the same, but only others own the topic.
  * 4. `topics`, or `closedInline` while an inline topic's task is stopped: it is complete.
  */
-export interface AlertsState extends OutboxState, DeliveryState {
+export interface AlertsState extends HistoryState {
   readonly timers: Timers<TimerTask | QueueTimer, string | HandlerQueue>;
 
   /** For each topic that this member doesn't own, the events that the owners have not been able to deliver yet. */
   readonly announced: Map<string, Map<string, Register>>;
   readonly silences: SilencesState;
-  readonly history: History;
   /** The pending events whose row must be written before the step ends. */
   readonly changedPending: Set<Pending>;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Outgoing } from '../step/outgoing.ts';
-import { emptyHistory } from './history.ts';
+import { emptyHistory } from './state.ts';
 
 const change = (number: number) => ({
   kind: 'change',

@@ -11,7 +11,7 @@ import { shownState } from '../ownership/seen.ts';
 import { queueSilence } from '../peers/queues.ts';
 import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
-import type { ActiveSilences } from './records.ts';
+import type { ActiveSilences } from './state.ts';
 
 /** An ended record must outlive the copies on members that are down, or they would bring it back. */
 const keptMs = 30 * 86_400_000;

@@ -1,7 +1,9 @@
 /**
  * The history of alerts (rule D42). `recording.ts` writes notes about events, `keeping.ts` files them in the log and
- * sends them to the other members, and `search.ts` reads them.
+ * sends them to the other members, and `search.ts` reads them. Only this folder changes it.
  */
+import type { DeliveryState } from '../delivery/state.ts';
+import type { OutboxState } from '../publishing/state.ts';
 import type { Copy } from './copying.ts';
 import { HistoryLog } from './log.ts';
 import { OpenChanges } from './open-changes.ts';
@@ -16,6 +18,11 @@ export interface History {
 
 /** About what an open change takes in memory. Together, they may take a quarter of what the topics' states may. */
 const openBytes = 600;
+
+export interface HistoryState extends OutboxState, DeliveryState {
+  readonly timers: DeliveryState['timers'];
+  readonly history: History;
+}
 
 export function emptyHistory(limits: {
   readonly historyBytes: number;
