@@ -18,8 +18,9 @@ import {
   undeliveredIds,
   type SeenState,
 } from './ownership/seen.ts';
+import type { Pending } from './ownership/state.ts';
 import { isWithNoOwner } from './publishing/unreached.ts';
-import type { AlertsState, Pending } from './state.ts';
+import type { AlertsState } from './state.ts';
 import { ownersIn, type RankedOwner } from './step/owners.ts';
 import { findHeld } from './topics/held.ts';
 import type { Topic } from './topics/state.ts';

@@ -9,6 +9,7 @@ import { noSends } from '../model/sends.ts';
 import { sourceForPeers } from '../older-members.ts';
 import { isSteady } from '../ownership/headway.ts';
 import { toHandlerProgress } from '../ownership/pending.ts';
+import type { Pending } from '../ownership/state.ts';
 import {
   mayAsk,
   takeAsks,
@@ -25,7 +26,7 @@ import { publishAtMs, releaseSpares, tellAtMs } from '../peers/queues.ts';
 import type { Call, Peer } from '../peers/state.ts';
 import { datedCopy } from '../publishing/outbox.ts';
 import { recordsFor } from '../silences/book.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { findHeld } from '../topics/held.ts';

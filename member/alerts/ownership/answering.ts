@@ -1,12 +1,13 @@
 /** Answers another owner's question about pending events (see `asking.ts`). */
 import type { MemberId } from '../../base/ids.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import { findHead } from '../topics/topics.ts';
 import type { AskAnswer, AskedState, AskRequest } from '../wire/messages.ts';
 import { toWireRegister } from '../wire/registers.ts';
 import { backlogAgeMs, backlogOf } from './backlog.ts';
 import { laneOf, toHandlerProgress } from './pending.ts';
 import { noClaim } from './progress.ts';
+import type { Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { releaseIfStuck } from './turns.ts';
 

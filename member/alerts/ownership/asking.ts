@@ -14,7 +14,7 @@ import { callTimeoutMs } from '../peers/calls.ts';
 import { queueAsk } from '../peers/queues.ts';
 import { canAnswer, isDead, isKnownDead, possibleHolders } from '../peers/reachability.ts';
 import { isStarved, starvedPatienceMs } from '../peers/starvation.ts';
-import type { AlertsState, AskReason, AskRound, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { newerOf } from '../topics/topics.ts';
 import type { AskAnswer, AskedState, UnfinishedEvent } from '../wire/messages.ts';
@@ -24,6 +24,7 @@ import { receiveCompletion } from './completing.ts';
 import { workingTowards } from './headway.ts';
 import { sharePending, wakePending } from './pending.ts';
 import { announce, mergeProgress, noClaim } from './progress.ts';
+import type { AskReason, AskRound, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release, takeTurn } from './turns.ts';
 

@@ -13,7 +13,7 @@ import { sourceForPeers } from '../older-members.ts';
 import { countEvent } from '../peers/batching.ts';
 import { tell } from '../peers/queues.ts';
 import { forgetPublished } from '../publishing/outbox.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import { currentOwners } from '../step/owners.ts';
 import type { StepContext } from '../step/state.ts';
 import { countCollected, deletedWallMs, ensureTopic } from '../topics/topics.ts';
@@ -25,6 +25,7 @@ import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
 import { happenedMs, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
+import type { Pending } from './state.ts';
 import { lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
 
 /** Called when this member starts to send an event, or finds that no handler wants it. */

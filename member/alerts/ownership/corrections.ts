@@ -8,12 +8,13 @@ import type { Unsent } from '../model/copy.ts';
 import type { Register } from '../model/register.ts';
 import { coversSends, joinSends, noSends, type OwnSend } from '../model/sends.ts';
 import { restatement } from '../publishing/restatement.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { addOwnSend, isUnknownTo, mergeHead } from '../topics/merging.ts';
 import { findHead } from '../topics/topics.ts';
 import { isDropped, laneOf, laterThan, pendingBefore } from './pending.ts';
 import { hasSent, sendOf } from './sends.ts';
+import type { Pending } from './state.ts';
 
 /** Stores the state of a complete event, unless a newer one is known. Returns true if it was stored. */
 export function mergeComplete(

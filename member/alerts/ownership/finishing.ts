@@ -1,14 +1,15 @@
 /** Ends the deliveries of shared events, and works out which sends the receiver has had by then (see `corrections.ts`). */
-import type { StepContext } from '../step/state.ts';
 import { holdsPlace, type Delivery } from '../delivery/delivery.ts';
 import type { Outcome } from '../model/handler-port.ts';
 import { joinSends, noSends, type Sends } from '../model/sends.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { complete, finishStraggler } from './completing.ts';
 import { laterThan, pendingBefore, pendingOf } from './pending.ts';
 import { tellOwners } from './progress.ts';
 import { endDelivery } from './recording.ts';
 import { sendOf, sendsTo } from './sends.ts';
+import type { Pending } from './state.ts';
 import { lastComplete } from './verdict.ts';
 
 /** Ends a delivery on this member's own decision. `matchError` is set if the handler's `match` has failed. */

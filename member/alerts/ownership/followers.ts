@@ -4,9 +4,10 @@
  */
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import { followersAfter, follows, judgeMatch, mayNeedCorrection } from '../delivery/matching.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import { newerOf } from '../topics/topics.ts';
 import { isBefore, isDropped, laneOf } from './pending.ts';
+import type { Pending } from './state.ts';
 import { previousLevelOf } from './verdict.ts';
 
 /** Whether the handler must get this event whatever its `match` says. */

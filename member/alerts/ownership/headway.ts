@@ -5,7 +5,8 @@
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
+import type { Pending } from './state.ts';
 
 /** The last completion in a topic by an owner whose handlers were all getting through. */
 export interface Headway {

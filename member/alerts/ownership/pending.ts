@@ -14,7 +14,7 @@ import type { Register } from '../model/register.ts';
 import { joinSends, noSends } from '../model/sends.ts';
 import { publicationBytes } from '../model/size.ts';
 import { shareCopy } from '../publishing/outbox.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { currentOwners } from '../step/owners.ts';
 import { compareOrder, ensureTopic } from '../topics/topics.ts';
@@ -22,6 +22,7 @@ import { toWireCopy } from '../wire/events.ts';
 import type { StoredPending } from '../wire/message-reader.ts';
 import type { HandlerProgress } from '../wire/messages.ts';
 import { sendOf } from './sends.ts';
+import type { Pending } from './state.ts';
 import { indexTwin } from './twins.ts';
 
 /**

@@ -2,15 +2,16 @@
  * What owners tell each other about an event that is not complete yet: which handlers have it, and who is trying.
  * Another owner then sends the event only to the handlers that still lack it (rule D18).
  */
-import type { StepContext } from '../step/state.ts';
 import type { Delivery } from '../delivery/delivery.ts';
 import { unqueue } from '../delivery/finishing.ts';
 import { joinSends } from '../model/sends.ts';
 import { tell } from '../peers/queues.ts';
-import type { AlertsState, Pending } from '../state.ts';
-import { noteAnnounced } from './seen.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import type { EventProgress, HandlerProgress } from '../wire/messages.ts';
+import { noteAnnounced } from './seen.ts';
 import { sendsOfEvent } from './sends.ts';
+import type { Pending } from './state.ts';
 
 /** Merges what another owner, or this one before a restart, knew about a delivery. Returns true if it has ended. */
 export function takeProgress(state: AlertsState, delivery: Delivery, known: HandlerProgress): boolean {

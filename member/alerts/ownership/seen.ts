@@ -8,7 +8,7 @@ import { isSameSource, ofTask, type Held, type Trail } from '../model/copy.ts';
 import { joinKey, sourceOf } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import type { EventOrigin, PlacedState, Register } from '../model/register.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { heldOf } from '../topics/held.ts';
@@ -17,6 +17,7 @@ import { deletedWallMs, ensureTopic, findHead, headsOf, newerOf } from '../topic
 import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { isBefore, isDropped, laneOf } from './pending.ts';
+import type { Pending } from './state.ts';
 
 /** An event's state, with the node that it came from. */
 export interface SeenState extends PlacedState {

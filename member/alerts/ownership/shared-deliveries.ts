@@ -2,7 +2,6 @@
  * Deliveries of events that a topic's owners share. Every owner queues every event for every handler, so that all keep
  * the same order. A delivery stays on standby until this member takes its turn (see `turns.ts`).
  */
-import type { StepContext } from '../step/state.ts';
 import {
   addDelivery,
   markLine,
@@ -18,12 +17,14 @@ import { isAggregate } from '../delivery/intervals.ts';
 import { judgeMatch } from '../delivery/matching.ts';
 import { levelBeforeChange } from '../history/recording.ts';
 import { isUnplacedChange } from '../older-members.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { finishStraggler, noteSend } from './completing.ts';
 import { mayHaveArrived, placedIn, sendsBefore } from './finishing.ts';
 import { isOwedChange } from './followers.ts';
 import { laterThan, pendingOf, wakePending } from './pending.ts';
 import { announce, takeProgress } from './progress.ts';
+import type { Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release } from './turns.ts';
 import { isLateAfter, previousLevelOf, reasonToDrop } from './verdict.ts';

@@ -6,8 +6,9 @@
  */
 import { canAnswer } from '../peers/reachability.ts';
 import type { Peer } from '../peers/state.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import { noteStopping } from '../step/state.ts';
+import type { Pending } from './state.ts';
 import { release } from './turns.ts';
 import { reasonToDrop } from './verdict.ts';
 

@@ -8,13 +8,14 @@ import { activate, scheduleAttempt, standBy, type Delivery } from '../delivery/d
 import { isAggregate } from '../delivery/intervals.ts';
 import { timeoutDelayMs } from '../delivery/pace.ts';
 import { isDead } from '../peers/reachability.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { complete } from './completing.ts';
 import { finishShared } from './finishing.ts';
 import { turnShareOfDelay } from './headway.ts';
 import { pendingOf } from './pending.ts';
 import { announce } from './progress.ts';
+import type { Pending } from './state.ts';
 
 /** Makes this member the sender of these deliveries. Completes the event if no handler needs it. */
 export function takeTurn(

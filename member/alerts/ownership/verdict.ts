@@ -10,10 +10,11 @@ import { isNodeKind, type Level, type Publication } from '../model/publication.t
 import type { Register } from '../model/register.ts';
 import { allKnowPlaces, isUnplacedChange, repeatsUnplaced } from '../older-members.ts';
 import { canAnswer } from '../peers/reachability.ts';
-import type { AlertsState, Pending } from '../state.ts';
+import type { AlertsState } from '../state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
 import { findHead, newerOf } from '../topics/topics.ts';
 import { isBefore, isDropped, laneOf, pendingBefore } from './pending.ts';
+import type { Pending } from './state.ts';
 import { hasSentTwin } from './twins.ts';
 
 type Head = Pick<Register, 'level' | 'placeNs' | 'confirmedMs'>;
