@@ -2,7 +2,7 @@ import type { ReadRow } from '../base/store.ts';
 import type { HandlerQueue, QueueTimer } from './delivery/delivery.ts';
 import { noQueues } from './delivery/state.ts';
 import { emptyHistory } from './history/state.ts';
-import { noSharedEvents, type OwnershipState } from './ownership/state.ts';
+import { noSharedEvents } from './ownership/state.ts';
 import { noPeers, type Peer } from './peers/state.ts';
 import { noOutbox } from './publishing/state.ts';
 import { noSilences, type SilencesState } from './silences/state.ts';
@@ -21,10 +21,8 @@ import { noTopics } from './topics/state.ts';
  * 3. `announced`: the same, but only others own the topic.
  * 4. `topics`, or `closedInline` while an inline topic's task is stopped: it is complete.
  */
-export interface AlertsState extends OwnershipState {
+export interface AlertsState extends SilencesState {
   readonly timers: Timers<TimerTask | QueueTimer, string | HandlerQueue>;
-
-  readonly silences: SilencesState;
 
   /** An entry goes with its peer. */
   readonly syncs: WeakMap<Peer, PeerSync>;

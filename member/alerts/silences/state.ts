@@ -1,13 +1,15 @@
+/** The silences and acknowledgements that this member knows (rule D36). Only this folder changes them. */
 import type { MatchIndex } from '../matchers/matching.ts';
 import type { Window } from '../model/schedule.ts';
 import type { SilenceRecord } from '../model/silence.ts';
+import type { OwnershipState } from '../ownership/state.ts';
 
 /** The silences that apply between two times on the wall clock. */
 export interface ActiveSilences extends Window {
   readonly index: MatchIndex<{ readonly id: string; readonly untilMs: number }>;
 }
 
-export interface SilencesState {
+export interface SilenceBook {
   readonly records: Map<string, SilenceRecord>;
   /** The IDs of the acknowledgements that have not ended, by `alertKey`. */
   readonly acknowledged: Map<string, Set<string>>;
@@ -25,7 +27,11 @@ export interface SilencesState {
   readonly namedTopics: Map<string, string>;
 }
 
-export function noSilences(): SilencesState {
+export interface SilencesState extends OwnershipState {
+  readonly silences: SilenceBook;
+}
+
+export function noSilences(): SilenceBook {
   return {
     records: new Map(),
     acknowledged: new Map(),
