@@ -3,13 +3,13 @@ import type { HandlerQueue, QueueTimer } from './delivery/delivery.ts';
 import { noQueues } from './delivery/state.ts';
 import { emptyHistory } from './history/state.ts';
 import { noSharedEvents } from './ownership/state.ts';
-import { noPeers, type Peer } from './peers/state.ts';
+import { noPeers } from './peers/state.ts';
 import { noOutbox } from './publishing/state.ts';
-import { noSilences, type SilencesState } from './silences/state.ts';
+import { noSilences } from './silences/state.ts';
 import type { AlertsOptions } from './step/alerts-io.ts';
 import { beforeFirstStep, type TimerTask } from './step/state.ts';
 import { Timers } from './step/timers.ts';
-import type { PeerSync } from './sync/rounds.ts';
+import { noSyncs, type SyncState } from './sync/state.ts';
 import { noTopics } from './topics/state.ts';
 
 /**
@@ -21,11 +21,8 @@ import { noTopics } from './topics/state.ts';
  * 3. `announced`: the same, but only others own the topic.
  * 4. `topics`, or `closedInline` while an inline topic's task is stopped: it is complete.
  */
-export interface AlertsState extends SilencesState {
+export interface AlertsState extends SyncState {
   readonly timers: Timers<TimerTask | QueueTimer, string | HandlerQueue>;
-
-  /** An entry goes with its peer. */
-  readonly syncs: WeakMap<Peer, PeerSync>;
 }
 
 export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState {
@@ -38,9 +35,9 @@ export function emptyState(given: AlertsOptions, readRow: ReadRow): AlertsState 
     ...noOutbox(),
     ...noQueues(),
     ...noSharedEvents(),
+    ...noSyncs(),
     timers: new Timers(),
     silences: noSilences(),
     history: emptyHistory(options),
-    syncs: new WeakMap(),
   };
 }

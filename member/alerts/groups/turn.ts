@@ -4,7 +4,7 @@ import { catchUpPatienceMs } from '../peers/catching-up.ts';
 import { isDead, isReachable, possibleHolders } from '../peers/reachability.ts';
 import type { AlertsState } from '../state.ts';
 import { currentOwners } from '../step/owners.ts';
-import { isFetchingFrom } from '../sync/rounds.ts';
+import { isFetchingFrom } from '../sync/state.ts';
 
 export function isOwner(state: AlertsState, topic: string): boolean {
   return !state.view.isInitialized || currentOwners(state, topic).includes(state.options.self);

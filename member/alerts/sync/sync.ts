@@ -36,7 +36,7 @@ import type {
   WireRegister,
 } from '../wire/messages.ts';
 import { fromWireRegister, toWireRegister } from '../wire/registers.ts';
-import { isFetchingFrom, syncWith, type SyncEntry } from './rounds.ts';
+import { isFetchingFrom, syncWith, type SyncEntry } from './state.ts';
 
 /** A sync response ends with the entry that takes it past this size, measured as JSON. */
 const answerLimitBytes = 700_000;

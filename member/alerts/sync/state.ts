@@ -1,7 +1,19 @@
-/** How far the syncs with each peer have come. */
+/** How far the syncs with each peer have come. Only this folder changes it. */
 import type { Peer } from '../peers/state.ts';
+import type { SilencesState } from '../silences/state.ts';
 import type { AlertsState } from '../state.ts';
 import type { Completion, SyncPosition, SyncRequest, WireHeld, WireRegister } from '../wire/messages.ts';
+
+export interface SyncState extends SilencesState {
+  /** An entry goes with its peer. */
+  readonly syncs: WeakMap<Peer, PeerSync>;
+}
+
+export function noSyncs(): Omit<SyncState, keyof SilencesState> {
+  return {
+    syncs: new WeakMap(),
+  };
+}
 
 export type SyncEntry = SyncPosition & { readonly value: WireRegister | WireHeld | Completion };
 
