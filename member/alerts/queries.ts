@@ -18,12 +18,12 @@ import {
   undeliveredIds,
   type SeenState,
 } from './ownership/seen.ts';
-import type { Pending } from './ownership/state.ts';
+import type { OwnershipState, Pending } from './ownership/state.ts';
 import { isWithNoOwner } from './publishing/unreached.ts';
-import type { AlertsState } from './state.ts';
 import { ownersIn, type RankedOwner } from './step/owners.ts';
+import type { StepState } from './step/state.ts';
 import { findHeld } from './topics/held.ts';
-import type { Topic } from './topics/state.ts';
+import type { Topic, TopicsState } from './topics/state.ts';
 
 export interface TopicSummary {
   readonly id: string;
@@ -35,7 +35,7 @@ export interface TopicSummary {
 }
 
 /** Undefined if the topic does not exist. */
-export function topic(state: AlertsState, id: string): TopicSummary | undefined {
+export function topic(state: OwnershipState, id: string): TopicSummary | undefined {
   const found = state.topics.get(id);
   return found === undefined ? undefined : summary(state, found);
 }
@@ -45,7 +45,7 @@ export function topic(state: AlertsState, id: string): TopicSummary | undefined 
  * topics. Error messages match those in Kapacitor 1.5.4.
  */
 export function topics(
-  state: AlertsState,
+  state: OwnershipState,
   filter: { pattern: string; minLevel: Level },
 ): Result<readonly TopicSummary[], string> {
   const all = [...state.topics.values()].map((one) => summary(state, one)).sort((a, b) => (a.id < b.id ? -1 : 1));
@@ -54,7 +54,7 @@ export function topics(
   return pattern.ok ? ok(high.filter(({ id }) => pattern.value(id))) : pattern;
 }
 
-function summary(state: AlertsState, found: Topic): TopicSummary {
+function summary(state: OwnershipState, found: Topic): TopicSummary {
   const counts = { ...found.levelCounts };
   for (const event of undeliveredIds(state, found.id)) {
     const [stored, seen] = [found.events.get(event), shownState(state, found, event)];
@@ -70,7 +70,7 @@ function summary(state: AlertsState, found: Topic): TopicSummary {
  * exist.
  */
 export function topicEvents(
-  state: AlertsState,
+  state: OwnershipState,
   id: string,
   minLevel: Level,
 ): readonly (SeenState & { readonly id: string })[] | undefined {
@@ -87,14 +87,14 @@ export function topicEvents(
 }
 
 /** The state that the topic shows for this event ID. */
-export function eventState(state: AlertsState, topicId: string, event: string): SeenState | undefined {
+export function eventState(state: OwnershipState, topicId: string, event: string): SeenState | undefined {
   const found = state.topics.get(topicId);
   const seen = found === undefined ? undefined : shownState(state, found, event);
   return seen === undefined ? undefined : stateOf(seen);
 }
 
 /** Whether any source of this event ID is not OK. */
-export function isOpen(state: AlertsState, topicId: string, event: string): boolean {
+export function isOpen(state: OwnershipState, topicId: string, event: string): boolean {
   const found = state.topics.get(topicId);
   const last = found && shownState(state, found, event);
   if (found === undefined || last === undefined) return false;
@@ -102,14 +102,14 @@ export function isOpen(state: AlertsState, topicId: string, event: string): bool
 }
 
 /** Like `eventState`, but without a level that is held back. */
-export function publishedState(state: AlertsState, topicId: string, event: string): SeenState | undefined {
+export function publishedState(state: OwnershipState, topicId: string, event: string): SeenState | undefined {
   const found = state.topics.get(topicId);
   return found && seenState(state, found, event);
 }
 
 /** To an alert node, a held event has been published, unless the node itself is holding that level back. */
 export function headForNode(
-  state: AlertsState,
+  state: OwnershipState,
   of: Pick<Publication, 'topic' | 'event' | 'task' | 'node' | 'name' | 'group'>,
   ownLevel: number,
 ): SeenState | undefined {
@@ -130,7 +130,7 @@ export interface OwnerSeen extends RankedOwner {
 }
 
 /** The topic's owners by rank. Empty for an inline topic, or if this member is not in a cluster yet. */
-export function topicOwners(state: AlertsState, topicId: string): readonly OwnerSeen[] {
+export function topicOwners(state: TopicsState, topicId: string): readonly OwnerSeen[] {
   const { isInitialized, members } = state.view;
   if (!isInitialized || state.topics.get(topicId)?.isInline === true) return [];
   const statuses = new Map(members.map(({ id, status }) => [id, status]));
@@ -138,10 +138,10 @@ export function topicOwners(state: AlertsState, topicId: string): readonly Owner
 }
 
 /** False for an event that only waits for the end of an `aggregate` handler's interval. */
-const isDue = (state: AlertsState, pending: Pending): boolean => untilSummaryMs(state, pending) === null;
+const isDue = (state: StepState, pending: Pending): boolean => untilSummaryMs(state, pending) === null;
 
 /** How many events in a topic this member has received as an owner and not completed yet. */
-export function pendingCount(state: AlertsState, topicId: string): number {
+export function pendingCount(state: OwnershipState, topicId: string): number {
   let count = 0;
   for (const lane of state.lanes.get(topicId)?.values() ?? []) count += lane.filter((one) => isDue(state, one)).length;
   return count;
@@ -162,7 +162,7 @@ export interface Waiting {
   readonly oldestMs: number;
 }
 
-export function waiting(state: AlertsState): Waiting {
+export function waiting(state: OwnershipState): Waiting {
   const { pending, outbox, nowMs } = state;
   let oldestMs = 0;
   const owned = [...pending.values()].filter((one) => isDue(state, one));
@@ -184,7 +184,7 @@ export interface Backlog {
   readonly isDone: boolean;
 }
 
-export function backlog(state: AlertsState): Backlog {
+export function backlog(state: OwnershipState): Backlog {
   const alive = new Set(state.view.members.filter(({ status }) => status === 'alive').map(({ id }) => id));
   // If a live owner is ranked ahead of this member, that owner will send the event.
   const isOurs = ({ deliveries, owners, rank }: Pending): boolean =>

@@ -7,7 +7,7 @@ import { restoreCompleted, restorePending } from './ownership/restoring.ts';
 import { noteAnnounced } from './ownership/seen.ts';
 import { restoreOutbox } from './publishing/restoring.ts';
 import { placeRecord } from './silences/book.ts';
-import type { AlertsState } from './state.ts';
+import type { SilencesState } from './silences/state.ts';
 import { restoreLeaps } from './step/age.ts';
 import type { AlertsTable, RestoredTables } from './step/alerts-io.ts';
 import { placeHeld } from './topics/held.ts';
@@ -24,7 +24,7 @@ import {
   isStoredSilence,
 } from './wire/message-reader.ts';
 
-export function restoreTables(state: AlertsState, tables: RestoredTables): void {
+export function restoreTables(state: SilencesState, tables: RestoredTables): void {
   restoreLeaps(state, [...rows(tables, 'alert-leaps', areStoredLeaps)].flat());
   for (const table of ['alert-registers', 'alert-inline'] as const)
     for (const [key, row] of tables[table] ?? [])

@@ -2,17 +2,17 @@
 import { present } from '../../base/assert.ts';
 import { never } from '../../base/deadline.ts';
 import type { DropReason } from '../../base/observation.ts';
-import type { StepContext } from '../step/state.ts';
 import type { AttemptFailure } from '../model/handler-port.ts';
-import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import { markLine, markQueue, type Delivery, type HandlerQueue, type Line } from './delivery.ts';
 import { noteAttempt } from './finishing.ts';
 import { hasNewFollower } from './following.ts';
 import { retryDelayMs } from './pace.ts';
+import type { DeliveryState } from './state.ts';
 
 /** Takes a changed line off its queue's lists, until it has been looked at. */
-export function unlistLine(state: AlertsState, line: Line): void {
+export function unlistLine(state: DeliveryState, line: Line): void {
   const { queue } = line;
   markQueue(state, queue);
   queue.fresh.clear(line);
@@ -20,7 +20,7 @@ export function unlistLine(state: AlertsState, line: Line): void {
 }
 
 /** Lists the line of this delivery, which is its first, for an attempt. */
-export function listLine({ nowMs }: AlertsState, first: Delivery): void {
+export function listLine({ nowMs }: StepState, first: Delivery): void {
   const { line } = first;
   if (hasNewFollower(first)) first.dueMs = nowMs;
   if (first.tries === 0 && first.dueMs === 0) line.queue.fresh.set(line, first.sequence, line);
@@ -28,7 +28,7 @@ export function listLine({ nowMs }: AlertsState, first: Delivery): void {
 }
 
 /** The delivery whose attempt may start now. If there is none, a timer is set for the next one. */
-export function takeDue({ nowMs, timers }: AlertsState, queue: HandlerQueue): Delivery | undefined {
+export function takeDue({ nowMs, timers }: DeliveryState, queue: HandlerQueue): Delivery | undefined {
   const { pace, fresh, retries } = queue;
   // An attempt that ends also brings the queue back here, so a full window needs no timer.
   if (queue.runningCount >= pace.window) return undefined;
@@ -42,7 +42,7 @@ export function takeDue({ nowMs, timers }: AlertsState, queue: HandlerQueue): De
 }
 
 /** Returns the attempt's number. */
-export function beginAttempt(state: AlertsState, delivery: Delivery): number {
+export function beginAttempt(state: DeliveryState, delivery: Delivery): number {
   const { line } = delivery;
   delivery.status = 'running';
   delivery.tries++;
@@ -55,7 +55,7 @@ export function beginAttempt(state: AlertsState, delivery: Delivery): number {
 }
 
 /** Undefined if the member was removed from its cluster during the attempt, and has dropped the event. */
-export function endAttempt(state: AlertsState, attempt: number): Delivery | undefined {
+export function endAttempt(state: DeliveryState, attempt: number): Delivery | undefined {
   const delivery = present(state.attempts.get(attempt), 'an attempt ends once');
   const { line } = delivery;
   state.attempts.delete(attempt);
@@ -68,7 +68,7 @@ export function endAttempt(state: AlertsState, attempt: number): Delivery | unde
 }
 
 export function noteAccepted(
-  context: StepContext<AlertsState>,
+  context: StepContext<DeliveryState>,
   { line: { queue }, ref }: Delivery,
   durationMs: number,
 ): void {
@@ -81,7 +81,7 @@ export function noteAccepted(
 
 /** Plans the retry. Returns why the event must be given up instead, or null. */
 export function noteFailure(
-  context: StepContext<AlertsState>,
+  context: StepContext<StepState>,
   delivery: Delivery,
   failure: AttemptFailure,
   durationMs: number,
@@ -104,7 +104,7 @@ export function noteFailure(
   return reason;
 }
 
-function adjustWindow(state: AlertsState, queue: HandlerQueue, durationMs: number): void {
+function adjustWindow(state: StepState, queue: HandlerQueue, durationMs: number): void {
   const { effect } = queue.prepared;
   if (effect.kind !== 'send') return;
   const { fresh, retries } = queue;
@@ -121,7 +121,7 @@ function adjustWindow(state: AlertsState, queue: HandlerQueue, durationMs: numbe
  * The receiver works again, so the waiting retries need not wait. This happens once per event, because an event that
  * fails although others succeed would otherwise be retried after each of them.
  */
-function hurryRetries(state: AlertsState, queue: HandlerQueue): void {
+function hurryRetries(state: DeliveryState, queue: HandlerQueue): void {
   for (const line of queue.retries.tasks()) {
     const [first] = line.deliveries;
     if (first === undefined || first.wasHurried || first.timeouts > 0) continue;

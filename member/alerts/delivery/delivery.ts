@@ -11,9 +11,9 @@ import type { HandlerSpec, PreparedHandler } from '../model/event.ts';
 import type { AttemptFailure, Outcome } from '../model/handler-port.ts';
 import { movesHeadUnchanged, type Level, type Publication } from '../model/publication.ts';
 import { noSends, type Sends } from '../model/sends.ts';
-import type { AlertsState } from '../state.ts';
 import { Timers } from '../step/timers.ts';
 import { Pace } from './pace.ts';
+import type { DeliveryState } from './state.ts';
 
 export interface HandlerQueue {
   /** A changed definition keeps the queue, so correcting a wrong URL also rescues the backlog. */
@@ -203,37 +203,37 @@ export function handlerName({ topic, id }: Pick<HandlerSpec, 'topic' | 'id'>): s
 export type QueueTimer = { readonly kind: 'aggregate' | 'queue'; readonly queue: HandlerQueue };
 
 /** A number that no other delivery of this member has. */
-export function nextSequence(state: AlertsState): number {
+export function nextSequence(state: DeliveryState): number {
   return state.nextDelivery++;
 }
 
 /** Whoever changes a line says so, and `sending/` looks at it before the step ends. */
-export function markLine({ changedLines }: AlertsState, line: Line): void {
+export function markLine({ changedLines }: DeliveryState, line: Line): void {
   changedLines.add(line);
 }
 
-export function markQueue({ changedQueues }: AlertsState, queue: HandlerQueue): void {
+export function markQueue({ changedQueues }: DeliveryState, queue: HandlerQueue): void {
   changedQueues.add(queue);
 }
 
 /** Also yields the lines that change meanwhile. */
-export function* takeChangedLines({ changedLines }: AlertsState): Iterable<Line> {
+export function* takeChangedLines({ changedLines }: DeliveryState): Iterable<Line> {
   for (const line of changedLines) if (changedLines.delete(line)) yield line;
 }
 
-export function* takeChangedQueues({ changedQueues }: AlertsState): Iterable<HandlerQueue> {
+export function* takeChangedQueues({ changedQueues }: DeliveryState): Iterable<HandlerQueue> {
   for (const queue of changedQueues) if (changedQueues.delete(queue)) yield queue;
 }
 
 /** It is this member's turn to send the event. */
-export function activate(state: AlertsState, delivery: Delivery): void {
+export function activate(state: DeliveryState, delivery: Delivery): void {
   delivery.status = 'queued';
   delivery.turnSinceMs = state.nowMs;
   delivery.failure = null;
   markLine(state, delivery.line);
 }
 
-export function standBy(state: AlertsState, delivery: Delivery): void {
+export function standBy(state: DeliveryState, delivery: Delivery): void {
   delivery.status = 'standby';
   delivery.isCollected = false;
   markLine(state, delivery.line);

@@ -1,13 +1,13 @@
 /** Takes deliveries out of their queue, and reports attempts and the events that a handler gives up on. */
 import type { Millis } from '../../base/deadline.ts';
 import { dropReasons, type DropReason, type EventRef } from '../../base/observation.ts';
-import type { StepContext } from '../step/state.ts';
 import type { Outcome } from '../model/handler-port.ts';
-import type { AlertsState } from '../state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import { holdsPlace, overtakes, type Delivery, type HandlerQueue } from './delivery.ts';
+import type { DeliveryState } from './state.ts';
 
 /** Only takes the delivery out of its line. Without an outcome, another owner has dealt with the event. */
-export function unqueue(state: AlertsState, delivery: Delivery, outcome: Outcome | null): void {
+export function unqueue(state: DeliveryState, delivery: Delivery, outcome: Outcome | null): void {
   if (delivery.status === 'finished') return;
   const { line } = delivery;
   const { queue, deliveries } = line;
@@ -32,7 +32,7 @@ export function isDropReason(outcome: Outcome): outcome is DropReason {
 }
 
 export function noteDrop(
-  { state, out }: StepContext<AlertsState>,
+  { state, out }: StepContext<StepState>,
   queue: HandlerQueue,
   ref: EventRef,
   reason: DropReason,
@@ -47,7 +47,7 @@ export function noteDrop(
 }
 
 export function noteAttempt(
-  { out }: StepContext<AlertsState>,
+  { out }: StepContext<StepState>,
   { spec }: HandlerQueue,
   { topic, event, level, eventTime, key }: EventRef,
   result: { readonly durationMs: Millis; readonly error: string | null; readonly retryInMs?: Millis | undefined },

@@ -1,11 +1,12 @@
 /** Reports what each handler has not delivered, so that nothing is delayed or given up silently (rule D18). */
 import type { Millis } from '../../base/deadline.ts';
 import { formatGoDuration } from '../../base/duration.ts';
-import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
+import type { StepState } from '../step/state.ts';
 import type { HandlerQueue } from './delivery.ts';
 import { allQueues } from './handler-set.ts';
 import { isAggregate } from './intervals.ts';
+import type { DeliveryState } from './state.ts';
 
 export interface HandlerBacklog {
   readonly topic: string;
@@ -29,7 +30,10 @@ const givenUpWarningMs = 3_600_000;
 const mostWarnings = 10;
 
 /** Sorted by topic and ID. A handler is troubled if it has events waiting, or has had a failure. */
-export function handlerBacklogs(state: AlertsState, which: 'troubled' | 'all' = 'troubled'): readonly HandlerBacklog[] {
+export function handlerBacklogs(
+  state: DeliveryState,
+  which: 'troubled' | 'all' = 'troubled',
+): readonly HandlerBacklog[] {
   return allQueues(state)
     .filter((queue) => which === 'all' || waitingIn(queue) > 0 || queue.lastFailure !== null || queue.givenUp.count > 0)
     .map((queue) => backlogOf(state, queue))
@@ -41,7 +45,7 @@ function waitingIn(queue: HandlerQueue): number {
   return isAggregate(queue) ? 0 : queue.size;
 }
 
-function backlogOf(state: AlertsState, queue: HandlerQueue): HandlerBacklog {
+function backlogOf(state: StepState, queue: HandlerQueue): HandlerBacklog {
   const { spec, lines, lastFailure, givenUp } = queue;
   let oldest: HandlerBacklog['oldest'] = null;
   let isFailing = false;

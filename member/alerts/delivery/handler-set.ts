@@ -1,13 +1,13 @@
 /** Starts, changes and stops the handlers of topics. A queue outlives its handler until it is empty. */
 import type { HandlerSpec } from '../model/event.ts';
 import type { Publication } from '../model/publication.ts';
-import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { handlerName, markLine, newQueue, type HandlerQueue } from './delivery.ts';
 import { beginInterval, isAggregate } from './intervals.ts';
+import type { DeliveryState } from './state.ts';
 
 /** Stops the topics' handlers that differ from these, and returns those that have to be started. */
-export function stopChangedHandlers(state: AlertsState, specs: readonly HandlerSpec[]): Iterable<HandlerSpec> {
+export function stopChangedHandlers(state: DeliveryState, specs: readonly HandlerSpec[]): Iterable<HandlerSpec> {
   const wanted = new Map(specs.map((spec) => [handlerName(spec), spec]));
   for (const topic of state.handlers.keys())
     stopHandlers(state, topic, (queue) => {
@@ -21,7 +21,7 @@ export function stopChangedHandlers(state: AlertsState, specs: readonly HandlerS
 
 /** Starts a handler, with the backlog of the last one that had its ID. Reports a definition that is invalid. */
 export function addHandler(
-  context: StepContext<AlertsState>,
+  context: StepContext<DeliveryState>,
   spec: HandlerSpec,
   isInline: boolean,
 ): HandlerQueue | undefined {
@@ -46,7 +46,7 @@ export function addHandler(
 }
 
 /** Applies a changed configuration to the handlers' limits, and retries what the old configuration could not send. */
-export function reconfigureHandlers({ state }: StepContext<AlertsState>): void {
+export function reconfigureHandlers({ state }: StepContext<DeliveryState>): void {
   for (const queue of [...state.handlers.values()].flat()) {
     const prepared = state.options.prepareHandler(queue.spec);
     if (prepared.ok) queue.prepared = prepared.value;
@@ -55,7 +55,7 @@ export function reconfigureHandlers({ state }: StepContext<AlertsState>): void {
 }
 
 /** The chosen handlers get no more events. They go on sending those that they have. */
-export function stopHandlers(state: AlertsState, topic: string, isChosen: (queue: HandlerQueue) => boolean): void {
+export function stopHandlers(state: DeliveryState, topic: string, isChosen: (queue: HandlerQueue) => boolean): void {
   const kept: HandlerQueue[] = [];
   for (const queue of state.handlers.get(topic) ?? []) {
     if (!isChosen(queue)) {
@@ -69,13 +69,13 @@ export function stopHandlers(state: AlertsState, topic: string, isChosen: (queue
   else state.handlers.set(topic, kept);
 }
 
-export function markDeleted(state: AlertsState, queue: HandlerQueue): void {
+export function markDeleted(state: DeliveryState, queue: HandlerQueue): void {
   queue.isDeleted = true;
   for (const line of queue.lines.values()) markLine(state, line);
 }
 
 /** Retries everything at once. For a handler whose definition has changed. */
-function retryNow(state: AlertsState, queue: HandlerQueue): void {
+function retryNow(state: DeliveryState, queue: HandlerQueue): void {
   queue.pace.reset();
   for (const line of queue.lines.values()) {
     for (const delivery of line.deliveries) {
@@ -87,16 +87,16 @@ function retryNow(state: AlertsState, queue: HandlerQueue): void {
 }
 
 /** Looks at every line again, because events expire with age. Forgets the queues that only drained, and are empty. */
-export function reviewQueues(state: AlertsState): void {
+export function reviewQueues(state: DeliveryState): void {
   for (const queue of state.drainingQueues.values())
     if (queue.size === 0) state.drainingQueues.delete(handlerName(queue.spec));
   for (const queue of allQueues(state)) for (const line of queue.lines.values()) state.changedLines.add(line);
 }
 
-export function allQueues({ handlers, drainingQueues }: AlertsState): readonly HandlerQueue[] {
+export function allQueues({ handlers, drainingQueues }: DeliveryState): readonly HandlerQueue[] {
   return [...[...handlers.values()].flat(), ...drainingQueues.values()];
 }
 
-export function handlersOf({ handlers }: AlertsState, { topic }: Publication): readonly HandlerQueue[] {
+export function handlersOf({ handlers }: DeliveryState, { topic }: Publication): readonly HandlerQueue[] {
   return handlers.get(topic) ?? [];
 }

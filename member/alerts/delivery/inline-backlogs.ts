@@ -3,13 +3,13 @@
  * old events would reach another handler's receiver, or its own after newer ones (rule D18).
  */
 import type { HandlerSpec } from '../model/event.ts';
-import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { handlerName, nextSequence, type HandlerQueue } from './delivery.ts';
 import { persistQueue } from './local-deliveries.ts';
+import type { DeliveryState } from './state.ts';
 
 /** Call this with the new name of each inline topic whose node has been renumbered. */
-export function followRenamedTopics(context: StepContext<AlertsState>, names: ReadonlyMap<string, string>): void {
+export function followRenamedTopics(context: StepContext<DeliveryState>, names: ReadonlyMap<string, string>): void {
   const taken = new Set(names.values());
   const moves = new Map<HandlerQueue, HandlerSpec>();
   for (const queue of stoppedQueues(context)) {
@@ -22,7 +22,7 @@ export function followRenamedTopics(context: StepContext<AlertsState>, names: Re
 
 /** Call this before a topic's handlers start. A backlog goes to the handler with the same options, if there is one. */
 export function followMovedHandlers(
-  context: StepContext<AlertsState>,
+  context: StepContext<DeliveryState>,
   topic: string,
   specs: readonly HandlerSpec[],
 ): void {
@@ -41,7 +41,7 @@ export function followMovedHandlers(
   move(context, moves);
 }
 
-function stoppedQueues({ state }: StepContext<AlertsState>): readonly HandlerQueue[] {
+function stoppedQueues({ state }: StepContext<DeliveryState>): readonly HandlerQueue[] {
   return [...state.drainingQueues.values()].filter(({ isInline }) => isInline);
 }
 
@@ -50,12 +50,12 @@ function isAlike({ spec }: HandlerQueue, { kind, options }: HandlerSpec): boolea
 }
 
 /** A unique name for the backlog of a removed handler, whose place another one has taken. */
-function outOfTheWay({ state }: StepContext<AlertsState>, { spec }: HandlerQueue): HandlerSpec {
+function outOfTheWay({ state }: StepContext<DeliveryState>, { spec }: HandlerQueue): HandlerSpec {
   return { ...spec, id: `${spec.kind}-removed-${nextSequence(state)}` };
 }
 
 /** All move at once, because one may get the former name of another. */
-function move(context: StepContext<AlertsState>, moves: ReadonlyMap<HandlerQueue, HandlerSpec>): void {
+function move(context: StepContext<DeliveryState>, moves: ReadonlyMap<HandlerQueue, HandlerSpec>): void {
   const { drainingQueues } = context.state;
   for (const { spec } of moves.keys()) drainingQueues.delete(handlerName(spec));
   for (const [queue, spec] of moves) {

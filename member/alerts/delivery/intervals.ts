@@ -1,9 +1,10 @@
 /** The intervals of `aggregate` handlers (see `sending/aggregating.ts`). */
 import { never, type Millis } from '../../base/deadline.ts';
 import type { Level } from '../model/publication.ts';
-import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
+import type { StepState } from '../step/state.ts';
 import type { Delivery, HandlerQueue } from './delivery.ts';
+import type { DeliveryState } from './state.ts';
 
 export function isAggregate({ prepared }: HandlerQueue): boolean {
   return prepared.effect.kind === 'aggregate';
@@ -13,13 +14,13 @@ export function intervalMs({ prepared: { effect } }: HandlerQueue): Millis {
   return effect.kind === 'aggregate' ? Math.max(1, Number(effect.intervalNs / 1_000_000n)) : never;
 }
 
-export function leftMs(state: AlertsState, { line, sinceWallMs }: Delivery): Millis {
+export function leftMs(state: StepState, { line, sinceWallMs }: Delivery): Millis {
   return intervalMs(line.queue) - ageMs(state, sinceWallMs);
 }
 
 /** If only summaries still need this event, how long the first of them may take. Otherwise null. */
 export function untilSummaryMs(
-  state: AlertsState,
+  state: StepState,
   { deliveries }: { readonly deliveries: readonly Delivery[] },
 ): Millis | null {
   const open = deliveries.filter(({ status }) => status !== 'finished');
@@ -27,19 +28,19 @@ export function untilSummaryMs(
   return Math.min(...open.map((delivery) => leftMs(state, delivery)));
 }
 
-export function beginInterval(state: AlertsState, queue: HandlerQueue): void {
+export function beginInterval(state: DeliveryState, queue: HandlerQueue): void {
   if (!isAggregate(queue)) return;
   endIntervalAt(state, queue, state.nowMs + intervalMs(queue));
   for (const line of queue.lines.values()) state.changedLines.add(line);
 }
 
-export function endIntervalAt({ timers }: AlertsState, queue: HandlerQueue, atMs: Millis): void {
+export function endIntervalAt({ timers }: DeliveryState, queue: HandlerQueue, atMs: Millis): void {
   queue.summaryAtMs = atMs;
   timers.set(queue, atMs, { kind: 'aggregate', queue });
 }
 
 /** Begins the next interval, unless the handler has stopped. */
-export function nextInterval(state: AlertsState, queue: HandlerQueue): void {
+export function nextInterval(state: DeliveryState, queue: HandlerQueue): void {
   if (state.handlers.get(queue.spec.topic)?.includes(queue) === true) beginInterval(state, queue);
   else queue.summaryAtMs = never;
 }

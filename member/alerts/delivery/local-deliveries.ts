@@ -8,8 +8,8 @@ import { eventKey, eventRef, sequenceRowKey } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { publicationBytes } from '../model/size.ts';
-import type { AlertsState } from '../state.ts';
-import type { StepContext } from '../step/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { fromWirePublication, toWirePublication } from '../wire/events.ts';
 import { isStoredDelivery, isStoredRetry, type StoredDelivery } from '../wire/message-reader.ts';
 import { addDelivery, handlerName, newQueue, nextSequence, type Delivery, type HandlerQueue } from './delivery.ts';
@@ -17,15 +17,16 @@ import { noteDrop } from './finishing.ts';
 import { handlersOf } from './handler-set.ts';
 import { isAggregate } from './intervals.ts';
 import { followersAfter, follows, judgeMatch } from './matching.ts';
+import type { DeliveryState } from './state.ts';
 
-export function forgetLocal({ state, out }: StepContext<AlertsState>, { publication, sequence }: Delivery): void {
+export function forgetLocal({ state, out }: StepContext<DeliveryState>, { publication, sequence }: Delivery): void {
   state.queuedBytes -= publicationBytes(publication);
   out.write('alert-deliveries', sequenceRowKey(sequence), null);
 }
 
 /** The handlers that follow the alert after this event (rule D43). `last` is the alert's state before it. */
 export function localFollowers(
-  state: AlertsState,
+  state: DeliveryState,
   publication: Publication,
   { trail, previousLevel }: Origin,
   last: Register | undefined,
@@ -41,7 +42,7 @@ export function localFollowers(
  * Each handler may queue `queueLimit` events, and more while all queues together fit in memory. If a failing handler
  * already has an event with this ID, the new one replaces it (see `thinning.ts`).
  */
-export function isFull({ queuedBytes, options }: AlertsState, queue: HandlerQueue, { event }: Publication): boolean {
+export function isFull({ queuedBytes, options }: DeliveryState, queue: HandlerQueue, { event }: Publication): boolean {
   if (queue.size < options.queueLimit || queuedBytes < options.queueBytesLimit) return false;
   return queue.pace.failing === null || !queue.lines.has(event);
 }
@@ -50,7 +51,7 @@ type LocalFacts = Pick<Delivery, 'sequence' | 'publication' | 'ref' | 'sinceWall
 
 /** Queues a new event, and stores it. */
 export function queueLocal(
-  context: StepContext<AlertsState>,
+  context: StepContext<DeliveryState>,
   queue: HandlerQueue,
   facts: Omit<LocalFacts, 'sequence'>,
   isResent = false,
@@ -62,7 +63,7 @@ export function queueLocal(
   persist(context, delivery);
 }
 
-function hold(state: AlertsState, queue: HandlerQueue, facts: LocalFacts): Delivery {
+function hold(state: DeliveryState, queue: HandlerQueue, facts: LocalFacts): Delivery {
   const { sequence, publication, ref, sinceWallMs, previousLevel } = facts;
   const delivery = addDelivery(queue, { sequence, publication, ref, sinceWallMs, previousLevel, pending: null });
   state.queuedBytes += publicationBytes(publication);
@@ -72,7 +73,7 @@ function hold(state: AlertsState, queue: HandlerQueue, facts: LocalFacts): Deliv
 
 /** The row includes the handler's definition, because an inline handler's task may not run after a restart. */
 function persist(
-  { out }: StepContext<AlertsState>,
+  { out }: StepContext<StepState>,
   { sequence, publication, ref, previousLevel, sinceWallMs, line }: Delivery,
 ): void {
   const { spec, isInline } = line.queue;
@@ -88,12 +89,12 @@ function persist(
 }
 
 /** Writes an inline handler's rows again, after it has got another name. */
-export function persistQueue(context: StepContext<AlertsState>, { lines }: HandlerQueue): void {
+export function persistQueue(context: StepContext<StepState>, { lines }: HandlerQueue): void {
   for (const { deliveries } of lines.values()) for (const delivery of deliveries) persist(context, delivery);
 }
 
 /** Queues the deliveries from before a restart. They are sent whether or not their handler comes back. */
-export function restoreDeliveries(context: StepContext<AlertsState>, rows: StoreRows): void {
+export function restoreDeliveries(context: StepContext<DeliveryState>, rows: StoreRows): void {
   const { state, out } = context;
   for (const [rowKey, row] of rows) {
     const sequence = Number(rowKey);
@@ -117,7 +118,7 @@ export function restoreDeliveries(context: StepContext<AlertsState>, rows: Store
   }
 }
 
-export function restoreOldRetries({ oldRetries }: AlertsState, rows: StoreRows): void {
+export function restoreOldRetries({ oldRetries }: DeliveryState, rows: StoreRows): void {
   for (const [key, row] of rows) oldRetries.set(key, row);
 }
 
@@ -126,7 +127,7 @@ export function restoreOldRetries({ oldRetries }: AlertsState, rows: StoreRows):
  * a newer event was sent after them, so one is dropped if the alert has a different level by now. What an `aggregate`
  * handler had collected in store format 4 comes the same way, and is all kept.
  */
-export function adoptOldRetries(context: StepContext<AlertsState>, queue: HandlerQueue): void {
+export function adoptOldRetries(context: StepContext<DeliveryState & TopicsState>, queue: HandlerQueue): void {
   const { state, out } = context;
   for (const [rowKey, row] of state.oldRetries) {
     if (!isStoredRetry(row) || row.handler !== queue.spec.id || row.publication.topic !== queue.spec.topic) continue;

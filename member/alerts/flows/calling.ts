@@ -4,12 +4,13 @@
  */
 import { never } from '../../base/deadline.ts';
 import { originOf } from '../delivery/origin.ts';
+import type { DeliveryState } from '../delivery/state.ts';
 import { noFollowers, registerOf, type Register } from '../model/register.ts';
 import { noSends } from '../model/sends.ts';
 import { sourceForPeers } from '../older-members.ts';
 import { isSteady } from '../ownership/headway.ts';
 import { toHandlerProgress } from '../ownership/pending.ts';
-import type { Pending } from '../ownership/state.ts';
+import type { OwnershipState, Pending } from '../ownership/state.ts';
 import {
   mayAsk,
   takeAsks,
@@ -23,13 +24,15 @@ import {
 import { call, callTimeoutMs, timeoutMs } from '../peers/calls.ts';
 import { isCatchingUp } from '../peers/catching-up.ts';
 import { publishAtMs, releaseSpares, tellAtMs } from '../peers/queues.ts';
-import type { Call, Peer } from '../peers/state.ts';
+import type { Call, Peer, PeersState } from '../peers/state.ts';
 import { datedCopy } from '../publishing/outbox.ts';
+import type { OutboxState } from '../publishing/state.ts';
 import { recordsFor } from '../silences/book.ts';
-import type { AlertsState } from '../state.ts';
+import type { SilencesState } from '../silences/state.ts';
 import { ageMs } from '../step/age.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { findHeld } from '../topics/held.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { findHead } from '../topics/topics.ts';
 import { toWireCopy, toWireHeld } from '../wire/events.ts';
 import type { Completion, CompletionsRequest, EventProgress, PeerRequest, PublicationCopy } from '../wire/messages.ts';
@@ -39,7 +42,7 @@ import { toWireRegister } from '../wire/registers.ts';
 const completionBytes = 700;
 
 /** Sends everything that is ready to go. Called once at the end of every step. */
-export function flushPeers(state: AlertsState, out: Outgoing): void {
+export function flushPeers(state: SilencesState, out: Outgoing): void {
   for (const peer of state.peers.values()) {
     while (mayAsk(peer)) sendAsk(state, out, peer);
     if (peer.spares.length > 0) releaseSpares(peer, state.isStopping ? never : state.nowMs, state.outbox);
@@ -51,7 +54,7 @@ export function flushPeers(state: AlertsState, out: Outgoing): void {
   }
 }
 
-function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
+function sendPublications(state: OutboxState, out: Outgoing, peer: Peer): void {
   const sequences: number[] = [];
   const copies: PublicationCopy[] = [];
   // The age of an event's copy is measured from when the event was first published, even if the copy is being resent.
@@ -71,7 +74,7 @@ function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
   out.now(call(state, details, message, timeoutMs(state, peer, bytes)));
 }
 
-function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
+function sendCompletions(state: SilencesState, out: Outgoing, peer: Peer): void {
   const held = takeHeld(peer, (publication) => findHeld(state, publication));
   const bytesOf = (key: string): number => {
     const texts = state.pending.get(key)?.publication ?? registerOfCompleted(state, state.completed.get(key));
@@ -105,7 +108,7 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
   out.afterDisk(call(state, details, message, timeoutMs(state, peer, bytes + notes.bytes + held.bytes)));
 }
 
-function progressOf(state: AlertsState, pending: Pending, peer: Peer): EventProgress {
+function progressOf(state: DeliveryState, pending: Pending, peer: Peer): EventProgress {
   const { key, publication, source, deliveries, union, updatedWallMs } = pending;
   if (union.has(peer.id)) return { key, handlers: deliveries.map(toHandlerProgress), seen: null };
   const register = registerOf(publication, {
@@ -125,13 +128,13 @@ function progressOf(state: AlertsState, pending: Pending, peer: Peer): EventProg
 }
 
 /** The stored state of an event that has been handled. Null if a later event has changed the level. */
-function registerOfCompleted(state: AlertsState, completion: Completion | undefined): Register | null {
+function registerOfCompleted(state: TopicsState, completion: Completion | undefined): Register | null {
   if (completion === undefined) return null;
   const register = findHead(state, completion.topic, completion.event, completion.group ?? null);
   return register?.level === completion.level ? register : null;
 }
 
-function sendAsk(state: AlertsState, out: Outgoing, peer: Peer): void {
+function sendAsk(state: OwnershipState, out: Outgoing, peer: Peer): void {
   const keys = takeAsks(peer);
   const events = keys.flatMap((key) => {
     const pending = state.pending.get(key);
@@ -148,14 +151,14 @@ function sendAsk(state: AlertsState, out: Outgoing, peer: Peer): void {
   out.now(call(state, { kind: 'ask', to: peer.id, keys, sentMs: state.nowMs }, message, callTimeoutMs(state)));
 }
 
-function sendDeletion(state: AlertsState, out: Outgoing, peer: Peer, topic: string): void {
+function sendDeletion(state: TopicsState & PeersState, out: Outgoing, peer: Peer, topic: string): void {
   const atWallMs = state.deletions.get(topic);
   if (atWallMs === undefined) return;
   const message: PeerRequest = { kind: 'deletion', deletion: { topic, atWallMs } };
   out.afterDisk(call(state, { kind: 'deletion', to: peer.id, topic }, message, callTimeoutMs(state)));
 }
 
-function sendSilences(state: AlertsState, out: Outgoing, peer: Peer): void {
+function sendSilences(state: SilencesState, out: Outgoing, peer: Peer): void {
   const ids = takeSilences(peer);
   const silences = ids.flatMap((id) => state.silences.records.get(id) ?? []);
   const message: PeerRequest = { kind: 'completions', completions: [], progress: [], silences };

@@ -1,13 +1,13 @@
 /** Ends an alert because a person says so, for example that of a retired host (rule D35). */
 import { ofNoNode, type Publication } from '../model/publication.ts';
 import { otherShownSources, seenState, shownState, type SeenState } from '../ownership/seen.ts';
-import type { AlertsState } from '../state.ts';
+import type { SilencesState } from '../silences/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { dropAllHeld, heldOf } from '../topics/held.ts';
 import type { Topic } from '../topics/state.ts';
 import { publish } from './publishing.ts';
 
-export function clearEvent(context: StepContext<AlertsState>, id: string, event: string, evaluatedNs: bigint): void {
+export function clearEvent(context: StepContext<SilencesState>, id: string, event: string, evaluatedNs: bigint): void {
   const { state } = context;
   const topic = state.topics.get(id);
   const shown = topic === undefined ? undefined : shownState(state, topic, event);
@@ -23,7 +23,7 @@ export function clearEvent(context: StepContext<AlertsState>, id: string, event:
 }
 
 /** Publishes OK for every open source with this ID. The handlers are told once, and only if they knew of the alert. */
-function clearHere(context: StepContext<AlertsState>, topic: Topic, event: string, evaluatedNs: bigint): void {
+function clearHere(context: StepContext<SilencesState>, topic: Topic, event: string, evaluatedNs: bigint): void {
   const { state } = context;
   const { id } = topic;
   const shown = shownState(state, topic, event);
@@ -53,7 +53,7 @@ function clearHere(context: StepContext<AlertsState>, topic: Topic, event: strin
 type ClearedAt = Pick<Publication, 'timeNs' | 'placeNs'>;
 
 function publishCleared(
-  context: StepContext<AlertsState>,
+  context: StepContext<SilencesState>,
   topic: string,
   event: string,
   { origin, durationNs }: SeenState,

@@ -2,14 +2,15 @@
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import { addHandler, markDeleted, stopChangedHandlers } from '../delivery/handler-set.ts';
 import { adoptOldRetries } from '../delivery/local-deliveries.ts';
+import type { DeliveryState } from '../delivery/state.ts';
 import type { HandlerSpec } from '../model/event.ts';
 import { followHandler, leaveHandler } from '../ownership/shared-deliveries.ts';
-import type { AlertsState } from '../state.ts';
+import type { OwnershipState } from '../ownership/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { ensureTopic } from '../topics/topics.ts';
 
 /** Replaces the handlers that are defined on topics, not in scripts. */
-export function replaceHandlers(context: StepContext<AlertsState>, specs: readonly HandlerSpec[]): void {
+export function replaceHandlers(context: StepContext<OwnershipState>, specs: readonly HandlerSpec[]): void {
   for (const spec of stopChangedHandlers(context.state, specs)) {
     ensureTopic(context.state, spec.topic);
     startHandler(context, spec, false);
@@ -17,7 +18,7 @@ export function replaceHandlers(context: StepContext<AlertsState>, specs: readon
   deleteStopped(context, (queue) => !queue.isInline);
 }
 
-export function startHandler(context: StepContext<AlertsState>, spec: HandlerSpec, isInline: boolean): void {
+export function startHandler(context: StepContext<OwnershipState>, spec: HandlerSpec, isInline: boolean): void {
   const queue = addHandler(context, spec, isInline);
   if (queue === undefined) return;
   // People must be able to give the target topic its handlers before the first group fires.
@@ -27,7 +28,7 @@ export function startHandler(context: StepContext<AlertsState>, spec: HandlerSpe
 }
 
 /** Marks stopped handlers as gone for good. Their events are still sent, as in Kapacitor 1.5.4, but not retried. */
-export function deleteStopped(context: StepContext<AlertsState>, isChosen: (queue: HandlerQueue) => boolean): void {
+export function deleteStopped(context: StepContext<DeliveryState>, isChosen: (queue: HandlerQueue) => boolean): void {
   for (const queue of context.state.drainingQueues.values()) {
     if (queue.isDeleted || !isChosen(queue)) continue;
     leaveHandler(context, queue);

@@ -1,13 +1,15 @@
 /** Starts and stops a task's own topics together with the handlers in its script (rule D13). */
 import { stopHandlers } from '../delivery/handler-set.ts';
 import { followMovedHandlers, followRenamedTopics } from '../delivery/inline-backlogs.ts';
+import type { DeliveryState } from '../delivery/state.ts';
 import type { HandlerSpec } from '../model/event.ts';
-import type { AlertsState } from '../state.ts';
+import type { OwnershipState } from '../ownership/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { closeTopic, forgetClosed, renameClosed, reopenTopic } from '../topics/inline-topics.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { deleteStopped, startHandler } from './handlers.ts';
 
-export function openInline(context: StepContext<AlertsState>, id: string, handlers: readonly HandlerSpec[]): void {
+export function openInline(context: StepContext<OwnershipState>, id: string, handlers: readonly HandlerSpec[]): void {
   closeInline(context.state, id);
   reopenTopic(context.state, id);
   followMovedHandlers(context, id, handlers);
@@ -15,16 +17,19 @@ export function openInline(context: StepContext<AlertsState>, id: string, handle
   deleteStopped(context, ({ spec }) => spec.topic === id);
 }
 
-export function closeInline(state: AlertsState, id: string): void {
+export function closeInline(state: DeliveryState & TopicsState, id: string): void {
   if (closeTopic(state, id)) stopHandlers(state, id, ({ isInline }) => isInline);
 }
 
-export function renameInline(context: StepContext<AlertsState>, names: ReadonlyMap<string, string>): void {
+export function renameInline(
+  context: StepContext<DeliveryState & TopicsState>,
+  names: ReadonlyMap<string, string>,
+): void {
   followRenamedTopics(context, names);
   renameClosed(context, names);
 }
 
-export function deleteInline(context: StepContext<AlertsState>, id: string): void {
+export function deleteInline(context: StepContext<DeliveryState & TopicsState>, id: string): void {
   closeInline(context.state, id);
   deleteStopped(context, ({ spec }) => spec.topic === id);
   forgetClosed(context, id);

@@ -1,20 +1,21 @@
 /** What becomes of a member's own alerts when it joins a cluster (rule D9). */
 import { beginCopy } from '../history/copying.ts';
 import { awaitSilences } from '../silences/book.ts';
-import type { AlertsState } from '../state.ts';
+import type { SilencesState } from '../silences/state.ts';
 import type { StepContext } from '../step/state.ts';
 import type { SetAsideRow } from '../topics/deleting.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { forgetEvent, registersOf } from '../topics/topics.ts';
 import { toWireRegister } from '../wire/registers.ts';
 
 /** True from the join until the first sync, also across a restart. The member that adds another one is never new. */
-export function isNewcomer({ view, options, expiry }: AlertsState): boolean {
+export function isNewcomer({ view, options, expiry }: TopicsState): boolean {
   const mayOwn = view.members.find(({ id }) => id === options.self)?.mayOwn;
   return mayOwn === false && Object.keys(expiry.syncedMs).length === 0;
 }
 
 /** What this member has handled alone, the cluster's handlers were never told. It must not pass for their state. */
-export function setOwnStatesAside(context: StepContext<AlertsState>): void {
+export function setOwnStatesAside(context: StepContext<SilencesState>): void {
   const { state, out } = context;
   const rows: SetAsideRow[] = [];
   for (const topic of state.topics.values()) {

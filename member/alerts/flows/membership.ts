@@ -2,18 +2,19 @@ import { reviewQueues } from '../delivery/handler-set.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';
 import { forgetSharedEvents, shareWithNewOwners } from '../ownership/membership.ts';
 import { begin } from '../ownership/owning.ts';
+import type { OwnershipState } from '../ownership/state.ts';
 import { addPeer, dropRemovedPeers, followStatus, forgetPeers, setSynced } from '../peers/contact.ts';
 import { queueNote } from '../peers/queues.ts';
 import { emptyOutbox, reassignOutbox, unacknowledgedBy } from '../publishing/outbox.ts';
-import type { AlertsState } from '../state.ts';
 import type { MembersView } from '../step/alerts-io.ts';
 import { setView, type StepContext } from '../step/state.ts';
+import type { SyncState } from '../sync/state.ts';
 import { armFullSync, startSync } from '../sync/sync.ts';
 import { forgetDeletions, takeSharedTopics } from '../topics/deleting.ts';
 import { saveExpiry } from '../topics/expiry.ts';
 import { isNewcomer, setOwnStatesAside } from './joining.ts';
 
-export function takeMembers(context: StepContext<AlertsState>, view: MembersView): void {
+export function takeMembers(context: StepContext<SyncState>, view: MembersView): void {
   const { state } = context;
   const before = state.view;
   const restored = before.isInitialized ? [] : Array.from(state.pending.values());
@@ -29,7 +30,7 @@ export function takeMembers(context: StepContext<AlertsState>, view: MembersView
  * Applies a change to the list of members. Adds a `Peer` for each new member, and resumes sending to members that have
  * returned. Syncs with new and returning members, or with all live members if the owners have changed.
  */
-function followMembers(context: StepContext<AlertsState>, view: MembersView): void {
+function followMembers(context: StepContext<SyncState>, view: MembersView): void {
   const { state } = context;
   const before = state.view;
   setView(state, view);
@@ -72,7 +73,7 @@ function followMembers(context: StepContext<AlertsState>, view: MembersView): vo
  * Called when this member is removed from the cluster. Outputs the member's shared alert data so that it can be backed
  * up for the operator, then deletes that data from its state and store (rule D11).
  */
-function setAside(context: StepContext<AlertsState>): void {
+function setAside(context: StepContext<OwnershipState>): void {
   const { state, out } = context;
   const rows = takeSharedTopics(context);
   emptyOutbox(state, out);

@@ -23,12 +23,12 @@ import { takeCorrections } from '../ownership/corrections.ts';
 import { publishShared } from '../ownership/owning.ts';
 import { shownAlert } from '../ownership/seen.ts';
 import { holdInhibited, passGate, toldOf } from '../silences/gate.ts';
-import type { AlertsState } from '../state.ts';
+import type { SilencesState } from '../silences/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { countCollected, ensureTopic, localRegister, setLocalState } from '../topics/topics.ts';
 
 /** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
-export function publish(context: StepContext<AlertsState>, given: Publication, origin: Origin | null): void {
+export function publish(context: StepContext<SilencesState>, given: Publication, origin: Origin | null): void {
   const { state } = context;
   const publication = passGate(context, given, origin);
   if (publication === null) return;
@@ -47,7 +47,7 @@ export function publish(context: StepContext<AlertsState>, given: Publication, o
 }
 
 /** For an event that another folder has returned. */
-export function publishUnsent(context: StepContext<AlertsState>, unsent: Unsent | null): void {
+export function publishUnsent(context: StepContext<SilencesState>, unsent: Unsent | null): void {
   if (unsent !== null) publish(context, unsent.publication, unsent.origin);
 }
 
@@ -56,7 +56,7 @@ export function publishUnsent(context: StepContext<AlertsState>, unsent: Unsent 
  * arrive determines the topic's state, and every handler gets the event immediately.
  */
 function handleHere(
-  context: StepContext<AlertsState>,
+  context: StepContext<SilencesState>,
   publication: Publication,
   { trail, previousLevel: givenLevel }: Origin,
 ): void {
@@ -89,7 +89,7 @@ function handleHere(
 
 /** Passes an event to each of its topic's handlers whose `match` accepts it, or that follows the alert. */
 function dispatch(
-  context: StepContext<AlertsState>,
+  context: StepContext<SilencesState>,
   publication: Publication,
   ref: EventRef,
   origin: Origin,
@@ -134,7 +134,7 @@ function dispatch(
 
 /** Gives an event to a handler that passes it on at once: `publish` or `group`. */
 export function passOn(
-  context: StepContext<AlertsState>,
+  context: StepContext<SilencesState>,
   queue: HandlerQueue,
   publication: Publication,
   origin: Origin,
@@ -146,7 +146,7 @@ export function passOn(
 }
 
 /** Returns true if there was one. */
-export function publishCorrections(context: StepContext<AlertsState>): boolean {
+export function publishCorrections(context: StepContext<SilencesState>): boolean {
   const corrections = takeCorrections(context.state);
   for (const correction of corrections) publishUnsent(context, correction);
   return corrections.length > 0;

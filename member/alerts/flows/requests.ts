@@ -9,6 +9,7 @@ import { noteHeadway } from '../ownership/headway.ts';
 import { receiveCopy } from '../ownership/owning.ts';
 import { receiveProgress } from '../ownership/progress.ts';
 import { shownAlert } from '../ownership/seen.ts';
+import type { OwnershipState } from '../ownership/state.ts';
 import { endCall, peerAnswered, peerFailed, resume } from '../peers/calls.ts';
 import { advanceCatchUp, hearBacklog } from '../peers/catching-up.ts';
 import { hear, noteRequest, noteStall } from '../peers/contact.ts';
@@ -17,16 +18,16 @@ import type { Peer } from '../peers/state.ts';
 import { acknowledged } from '../publishing/outbox.ts';
 import { mergeRecords, shareRecords } from '../silences/book.ts';
 import { receiveHeld } from '../silences/sharing.ts';
-import type { AlertsState } from '../state.ts';
 import type { CallResult } from '../step/alerts-io.ts';
 import type { StepContext } from '../step/state.ts';
+import type { SyncState } from '../sync/state.ts';
 import { answerSync, noteSynced, syncAnswered, syncFailed } from '../sync/sync.ts';
 import { applyDeletion } from '../topics/deleting.ts';
 import { fromWireCopy, fromWireHeld } from '../wire/events.ts';
 import type { PeerAnswer, PeerRequest } from '../wire/messages.ts';
 
 /** Handles a request from a peer. The response is sent once the data it acknowledges is on disk. */
-export function answer(context: StepContext<AlertsState>, from: MemberId, request: PeerRequest): PeerAnswer {
+export function answer(context: StepContext<SyncState>, from: MemberId, request: PeerRequest): PeerAnswer {
   const { state } = context;
   const peer = state.peers.get(from);
   if (peer !== undefined) noteRequest(peer);
@@ -70,16 +71,11 @@ export function answer(context: StepContext<AlertsState>, from: MemberId, reques
  * events that are about to arrive. So, as after a blocked event loop, it asks those owners before handling them (rule
  * D19).
  */
-function hearFrom(context: StepContext<AlertsState>, peer: Peer | undefined): void {
+function hearFrom(context: StepContext<OwnershipState>, peer: Peer | undefined): void {
   if (peer !== undefined && hear(context.state, peer)) recoverFromStall(context);
 }
 
-export function takeAnswer(
-  context: StepContext<AlertsState>,
-  from: MemberId,
-  token: number,
-  message: CallResult,
-): void {
+export function takeAnswer(context: StepContext<SyncState>, from: MemberId, token: number, message: CallResult): void {
   const { state, out } = context;
   const ended = endCall(state, token);
   if (ended === undefined) return;
@@ -100,7 +96,7 @@ export function takeAnswer(
   else if (message.kind === 'sync-part') syncAnswered(context, peer, message);
 }
 
-export function recoverFromStall(context: StepContext<AlertsState>): void {
+export function recoverFromStall(context: StepContext<OwnershipState>): void {
   noteStall(context.state);
   doubtAll(context);
 }

@@ -3,13 +3,13 @@
  * other, so it can't overtake a newer level or be overtaken by one (rule D42).
  */
 import { nextSequence } from '../delivery/delivery.ts';
-import { restatement } from '../publishing/restatement.ts';
-import type { AlertsState } from '../state.ts';
-import type { StepContext } from '../step/state.ts';
 import { seenState } from '../ownership/seen.ts';
+import { restatement } from '../publishing/restatement.ts';
+import type { SilencesState } from '../silences/state.ts';
+import type { StepContext } from '../step/state.ts';
 import { publish } from './publishing.ts';
 
-export function sendAgain(context: StepContext<AlertsState>, topic: string, event: string, handler: string): void {
+export function sendAgain(context: StepContext<SilencesState>, topic: string, event: string, handler: string): void {
   const { state } = context;
   const known = state.topics.get(topic);
   const seen = known && seenState(state, known, event);

@@ -1,11 +1,11 @@
 /** Finds the `group` handlers, and follows events from one topic to the next. */
 import type { GroupHandler } from '../delivery/group-name.ts';
+import type { DeliveryState } from '../delivery/state.ts';
 import type { HandlerEffect, HandlerSpec } from '../model/event.ts';
 import { areAllStale, type Roster } from '../model/roster.ts';
 import { allKnowPlaces } from '../older-members.ts';
-import type { AlertsState } from '../state.ts';
 
-export function groupHandlers({ handlers }: AlertsState): readonly GroupHandler[] {
+export function groupHandlers({ handlers }: DeliveryState): readonly GroupHandler[] {
   return [...handlers.values()].flat().flatMap((queue) => {
     const { effect } = queue.prepared;
     return effect.kind === 'group' ? [{ queue, effect }] : [];
@@ -13,7 +13,7 @@ export function groupHandlers({ handlers }: AlertsState): readonly GroupHandler[
 }
 
 /** A group can't end if all its alerts are stale, or if its handler was deleted or now publishes elsewhere. */
-export function canGroupEnd({ handlers }: AlertsState, target: string, { topic, handler, alerts }: Roster): boolean {
+export function canGroupEnd({ handlers }: DeliveryState, target: string, { topic, handler, alerts }: Roster): boolean {
   const effect = handlers.get(topic)?.find(({ spec }) => spec.id === handler)?.prepared.effect;
   return effect?.kind === 'group' && effect.topic === target && !areAllStale(alerts);
 }
@@ -28,7 +28,7 @@ function targetsOf(effect: HandlerEffect): readonly string[] {
  * because a group that contains itself would never end. `replaced` is the ID of a handler that this one replaces.
  */
 export function findCycle(
-  { handlers }: AlertsState,
+  { handlers }: DeliveryState,
   spec: HandlerSpec,
   effect: HandlerEffect,
   replaced = spec.id,
@@ -49,7 +49,7 @@ export function findCycle(
 }
 
 /** Why this handler can't be defined, or null. */
-export function groupRefusal(state: AlertsState, spec: HandlerSpec, replaced: string): string | null {
+export function groupRefusal(state: DeliveryState, spec: HandlerSpec, replaced: string): string | null {
   const prepared = state.options.prepareHandler(spec);
   if (!prepared.ok) return null;
   const { effect } = prepared.value;
@@ -61,7 +61,7 @@ export function groupRefusal(state: AlertsState, spec: HandlerSpec, replaced: st
 }
 
 /** Two members can each define half of a cycle at the same time, and an old member can be added later. */
-export function groupWarnings(state: AlertsState): readonly string[] {
+export function groupWarnings(state: DeliveryState): readonly string[] {
   return groupHandlers(state).flatMap(({ queue: { spec }, effect }) => {
     const name = `the group handler ${spec.id} of topic ${spec.topic}`;
     const cycle = findCycle(state, spec, effect);

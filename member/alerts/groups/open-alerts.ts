@@ -2,6 +2,7 @@
 import { byteOrder } from '../../base/byte-order.ts';
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import { nameOf, type GroupHandler, type GroupName } from '../delivery/group-name.ts';
+import type { DeliveryState } from '../delivery/state.ts';
 import { alertKey, sourceOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
 import type { Publication } from '../model/publication.ts';
@@ -13,8 +14,9 @@ import {
   shownState,
   type SeenState,
 } from '../ownership/seen.ts';
-import type { AlertsState } from '../state.ts';
+import type { OwnershipState } from '../ownership/state.ts';
 import { findHeld, heldIn } from '../topics/held.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { fromWireValue, mapValues } from '../wire/events.ts';
 import { findCycle } from './group-handlers.ts';
 
@@ -44,7 +46,7 @@ function isMatched({ prepared }: HandlerQueue, { level, name, task, durationNs, 
 }
 
 /** Each source whose last published level is not OK. */
-export function openAlerts(state: AlertsState, handler: GroupHandler): readonly OpenAlert[] {
+export function openAlerts(state: OwnershipState, handler: GroupHandler): readonly OpenAlert[] {
   const { queue, effect } = handler;
   const topic = state.topics.get(queue.spec.topic);
   if (topic === undefined) return [];
@@ -64,14 +66,14 @@ export function openAlerts(state: AlertsState, handler: GroupHandler): readonly 
 }
 
 /** Whether the alert has recovered while it was inhibited. Its task publishes that only at its next evaluation. */
-export function hasUnsentOk(state: AlertsState, { topic, id, seen: { origin, placeNs } }: OpenAlert): boolean {
+export function hasUnsentOk(state: TopicsState, { topic, id, seen: { origin, placeNs } }: OpenAlert): boolean {
   if (origin === null) return false;
   const held = findHeld(state, { ...origin, topic: origin.via ?? topic, event: id })?.publication;
   return held?.level === 'OK' && held.recoverable && held.placeNs > placeNs;
 }
 
 /** The open alerts that are held back, also in the topics that forward their events to the source topic. */
-export function heldAlerts(state: AlertsState, handler: GroupHandler): readonly OpenAlert[] {
+export function heldAlerts(state: OwnershipState, handler: GroupHandler): readonly OpenAlert[] {
   const { queue } = handler;
   return [...state.held.keys()].flatMap((id) => {
     const topic = state.topics.get(id);
@@ -90,7 +92,7 @@ export function heldAlerts(state: AlertsState, handler: GroupHandler): readonly 
 }
 
 /** Whether `publish` handlers would forward the event from one topic to the other. Null stands for any event. */
-function reaches({ handlers }: AlertsState, from: string, to: string, event: Matched | null): boolean {
+function reaches({ handlers }: DeliveryState, from: string, to: string, event: Matched | null): boolean {
   const reached = new Set([from]);
   for (const topic of reached)
     for (const queue of handlers.get(topic) ?? []) {

@@ -2,16 +2,17 @@
 import type { Millis } from '../../base/deadline.ts';
 import { catchUpPatienceMs } from '../peers/catching-up.ts';
 import { isDead, isReachable, possibleHolders } from '../peers/reachability.ts';
-import type { AlertsState } from '../state.ts';
+import type { PeersState } from '../peers/state.ts';
 import { currentOwners } from '../step/owners.ts';
-import { isFetchingFrom } from '../sync/state.ts';
+import type { StepState } from '../step/state.ts';
+import { isFetchingFrom, type SyncState } from '../sync/state.ts';
 
-export function isOwner(state: AlertsState, topic: string): boolean {
+export function isOwner(state: StepState, topic: string): boolean {
   return !state.view.isInitialized || currentOwners(state, topic).includes(state.options.self);
 }
 
 /** One delay for each living owner that is ranked ahead of this member, as for any event (rule D18). */
-export function turnMs(state: AlertsState, topic: string): Millis {
+export function turnMs(state: PeersState, topic: string): Millis {
   if (!state.view.isInitialized) return 0;
   const owners = currentOwners(state, topic);
   const ahead = owners.slice(0, owners.indexOf(state.options.self)).flatMap((id) => state.peers.get(id) ?? []);
@@ -19,7 +20,7 @@ export function turnMs(state: AlertsState, topic: string): Millis {
 }
 
 /** Whether this member may lack alerts that the others have: after a start, a pause or lost contact. */
-export function isBehind(state: AlertsState): boolean {
+export function isBehind(state: SyncState): boolean {
   if (!state.view.isInitialized || state.peers.size === 0) return false;
   // A lone survivor never syncs, and must still be able to end a group.
   const isStarting = state.syncedWallMs === null && state.nowMs - state.startedMs < catchUpPatienceMs(state);
@@ -29,6 +30,6 @@ export function isBehind(state: AlertsState): boolean {
 }
 
 /** How long a member that is behind waits to catch up. Then it sends what it has, except for an OK. */
-export function patienceMs({ view }: AlertsState): Millis {
+export function patienceMs({ view }: StepState): Millis {
   return Math.max(5_000, view.delayPerMemberMs);
 }

@@ -3,16 +3,16 @@
  * its owner asks them for the open alerts that it may lack, and they ask it. Delete this with the support for 0.3.0.
  */
 import type { MemberId } from '../../base/ids.ts';
-import type { Witness } from '../publishing/opinions.ts';
-import type { AlertsState } from '../state.ts';
+import { isAbove } from '../model/roster.ts';
 import { seenState, type SeenState } from '../ownership/seen.ts';
+import type { OwnershipState } from '../ownership/state.ts';
+import type { Witness } from '../publishing/opinions.ts';
 import { groupHandlers } from './group-handlers.ts';
 import { heldAlerts, openAlerts, type OpenAlert } from './open-alerts.ts';
-import { isAbove } from '../model/roster.ts';
 
 /** Forgets the answers that no longer count. What a member held back counts after it has died, until a later event. */
 export function currentWitnesses(
-  state: AlertsState,
+  state: OwnershipState,
   answers: Map<MemberId, readonly Witness[]>,
   living: readonly MemberId[],
 ): readonly Witness[] {
@@ -25,7 +25,7 @@ export function currentWitnesses(
 }
 
 /** For each group, the newest published alert and the worst held alert that this member knows to be open. */
-export function witnesses(state: AlertsState): readonly Witness[] {
+export function witnesses(state: OwnershipState): readonly Witness[] {
   return groupHandlers(state).flatMap((handler) => [
     ...onePerGroup(openAlerts(state, handler), false, (a, b) => a.placeNs > b.placeNs),
     ...onePerGroup(heldAlerts(state, handler), true, (a, b) => isAbove(a.level, b.level)),
@@ -49,7 +49,7 @@ function onePerGroup(
 }
 
 /** False once this member has the witness's event or a later one, and can judge the alert itself. */
-function isUnknownHere(state: AlertsState, { topic, event, placeNs }: Witness): boolean {
+function isUnknownHere(state: OwnershipState, { topic, event, placeNs }: Witness): boolean {
   const known = state.topics.get(topic);
   const seen = known && seenState(state, known, event);
   return seen === undefined || seen.placeNs < BigInt(placeNs);

@@ -1,9 +1,9 @@
 /** A new member copies the history from the others, newest first, and knows from when its own is complete (rule D42). */
-import type { StepContext } from '../step/state.ts';
 import type { Change, Note, Position } from '../model/notes.ts';
-import type { AlertsState } from '../state.ts';
+import type { StepContext } from '../step/state.ts';
 import { historyLastsMs } from './log.ts';
 import { startOf } from './position.ts';
+import type { HistoryState } from './state.ts';
 
 export type Copy = {
   /** When this member joined its cluster, or 0. */
@@ -15,7 +15,7 @@ export type Copy = {
 /** The row is in the table `history-open`. */
 export const copyKey = 'copy';
 
-export function beginCopy(context: StepContext<AlertsState>): void {
+export function beginCopy(context: StepContext<HistoryState>): void {
   const { state, out } = context;
   const joinedMs = Math.floor(state.wallMs);
   saveCopy(context, { joinedMs, reached: startOf(joinedMs) });
@@ -23,22 +23,22 @@ export function beginCopy(context: StepContext<AlertsState>): void {
 }
 
 /** What this member did alone with a shared topic says nothing about the cluster's alert. */
-export function isFromBeforeJoining({ history }: AlertsState, { member, topic, ms }: Change): boolean {
+export function isFromBeforeJoining({ history }: HistoryState, { member, topic, ms }: Change): boolean {
   return member !== '' && ms <= history.copy.joinedMs && !topic.startsWith('main:');
 }
 
-export function takeCopied(context: StepContext<AlertsState>, notes: readonly Note[], reached: Position | null): void {
+export function takeCopied(context: StepContext<HistoryState>, notes: readonly Note[], reached: Position | null): void {
   const { log, copy } = context.state.history;
   const hasRoom = notes.length === 0 || log.addCopied(context.out, notes);
   saveCopy(context, { ...copy, reached: hasRoom ? reached : null });
 }
 
-function saveCopy({ state, out }: StepContext<AlertsState>, copy: Copy): void {
+function saveCopy({ state, out }: StepContext<HistoryState>, copy: Copy): void {
   state.history.copy = copy;
   out.write('history-open', copyKey, copy);
 }
 
 /** Null if this member lacks nothing of the time that the history covers. */
-export function completeFromMs({ history: { copy }, wallMs }: AlertsState): number | null {
+export function completeFromMs({ history: { copy }, wallMs }: HistoryState): number | null {
   return copy.reached !== null && copy.reached.ms > wallMs - historyLastsMs ? copy.reached.ms : null;
 }

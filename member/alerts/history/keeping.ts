@@ -3,7 +3,7 @@ import type { ReadRow } from '../../base/store.ts';
 import { identityOf, worstOutcome, type Change, type NewAct, type Note } from '../model/notes.ts';
 import type { PlacedState } from '../model/register.ts';
 import { queueNote } from '../peers/queues.ts';
-import type { AlertsState } from '../state.ts';
+import type { PeersState } from '../peers/state.ts';
 import { ageMs } from '../step/age.ts';
 import type { RestoredTables } from '../step/alerts-io.ts';
 import type { StepContext } from '../step/state.ts';
@@ -11,6 +11,7 @@ import { copyKey, isFromBeforeJoining } from './copying.ts';
 import { historyLastsMs, readBlock } from './log.ts';
 import { isCopy } from './note-reader.ts';
 import { withCounts, type Open } from './open-changes.ts';
+import type { HistoryState } from './state.ts';
 
 /** The state that people are shown of the alert in question, if there is one. */
 export type Shown = Pick<PlacedState, 'level' | 'placeNs'> | undefined;
@@ -18,7 +19,7 @@ export type Shown = Pick<PlacedState, 'level' | 'placeNs'> | undefined;
 const mostFiled = 10_000;
 const saveSliceMs = 50;
 
-export function restoreHistory(state: AlertsState, tables: RestoredTables, readRow: ReadRow): void {
+export function restoreHistory(state: HistoryState, tables: RestoredTables, readRow: ReadRow): void {
   const { log, open } = state.history;
   log.restore(tables['history-summaries'] ?? [], tables['history-tail'] ?? []);
   const firstUnsaved = open.restore(tables['history-open'] ?? []);
@@ -34,17 +35,17 @@ export function restoreHistory(state: AlertsState, tables: RestoredTables, readR
 }
 
 /** Keeps a note that this member has written, and sends it to all others. */
-export function writeNote(context: StepContext<AlertsState>, note: Note, shown: Shown): void {
+export function writeNote(context: StepContext<HistoryState>, note: Note, shown: Shown): void {
   share(context.state, note);
   keepNote(context, note, shown);
 }
 
-export function writeActs(context: StepContext<AlertsState>, acts: readonly NewAct[]): void {
+export function writeActs(context: StepContext<HistoryState>, acts: readonly NewAct[]): void {
   const { wallMs, options } = context.state;
   for (const act of acts) writeNote(context, { ...act, ms: Math.floor(wallMs), member: options.self }, undefined);
 }
 
-export function keepNote(context: StepContext<AlertsState>, given: Note, shown: Shown): void {
+export function keepNote(context: StepContext<HistoryState>, given: Note, shown: Shown): void {
   const { state, out } = context;
   const note = given.kind === 'change' ? filed(state, given) : given;
   state.history.log.append(out, note);
@@ -52,17 +53,17 @@ export function keepNote(context: StepContext<AlertsState>, given: Note, shown: 
 }
 
 /** An alert that another member keeps for itself has the same name as this member's, but its own outcomes. */
-function concernsSelf(state: AlertsState, note: Note): note is Change {
+function concernsSelf(state: HistoryState, note: Note): note is Change {
   if (note.kind !== 'change') return false;
   return note.member === '' || (note.member === state.options.self && !isFromBeforeJoining(state, note));
 }
 
-function share(state: AlertsState, note: Note): void {
+function share(state: PeersState, note: Note): void {
   for (const peer of state.peers.values()) queueNote(state, peer, note);
 }
 
 /** The counts of an ended change are final, so they go into a note. */
-function closeAll({ state, out }: StepContext<AlertsState>, ended: readonly Open[]): void {
+function closeAll({ state, out }: StepContext<HistoryState>, ended: readonly Open[]): void {
   for (const open of ended) {
     if (open.passed + open.held === 0) continue;
     const note = withCounts(open, state.options.self);
@@ -71,7 +72,7 @@ function closeAll({ state, out }: StepContext<AlertsState>, ended: readonly Open
   }
 }
 
-function filed({ history: { filedMs } }: AlertsState, change: Change): Change {
+function filed({ history: { filedMs } }: HistoryState, change: Change): Change {
   if (change.member !== '') return change;
   const identity = identityOf(change);
   const ms = filedMs.get(identity);
@@ -88,7 +89,7 @@ function isOutdated({ level, placeNs }: Change, shown: Shown): boolean {
 }
 
 /** Call this once a minute, and when the timer `history` is due. */
-export function tendHistory(context: StepContext<AlertsState>, shownOf: (change: Change) => Shown): void {
+export function tendHistory(context: StepContext<HistoryState>, shownOf: (change: Change) => Shown): void {
   const { state, out } = context;
   const { log, open } = state.history;
   const isOver = (change: Change): boolean => {
@@ -109,10 +110,10 @@ export function tendHistory(context: StepContext<AlertsState>, shownOf: (change:
 }
 
 /** Call this at the end of each step. */
-export function saveHistory({ state, out }: StepContext<AlertsState>): void {
+export function saveHistory({ state, out }: StepContext<HistoryState>): void {
   state.history.log.save(out);
 }
 
-export function saveRepeatCounts({ state, out }: StepContext<AlertsState>): void {
+export function saveRepeatCounts({ state, out }: StepContext<HistoryState>): void {
   state.history.open.saveCounts(out);
 }

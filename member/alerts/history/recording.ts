@@ -11,9 +11,9 @@ import { handlersOf } from '../delivery/handler-set.ts';
 import type { Outcome } from '../model/handler-port.ts';
 import { isAlike, type Change, type HandlerResult, type Hold } from '../model/notes.ts';
 import type { Level, Publication } from '../model/publication.ts';
-import type { AlertsState } from '../state.ts';
-import type { StepContext } from '../step/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import { writeNote, type Shown } from './keeping.ts';
+import type { HistoryState } from './state.ts';
 
 /** An event, and what this member knows about it. */
 export interface Occasion {
@@ -38,7 +38,7 @@ const givenUpReasons: Readonly<Record<Exclude<DropReason, 'refused' | 'merged'> 
 };
 
 /** A receiver may act only on a change, so an alert that is sent again looks like the change that it has missed. */
-export function levelBeforeChange({ history }: AlertsState, publication: Publication): Level {
+export function levelBeforeChange({ history }: HistoryState, publication: Publication): Level {
   const open = history.open.get(publication);
   return open?.change.level === publication.level ? (open.earlier ?? open.change).previous : publication.level;
 }
@@ -49,7 +49,7 @@ export function isEntry({ level, roster, kind }: Publication, previousLevel: Lev
 }
 
 export function recordOutcome(
-  context: StepContext<AlertsState>,
+  context: StepContext<HistoryState>,
   occasion: Occasion,
   queue: HandlerQueue,
   outcome: Exclude<Outcome, 'no-change' | 'merged'>,
@@ -78,7 +78,7 @@ function whyUntold({ isStateOnly, recoverable }: Publication): string | null {
 
 /** For an event that is not published. `hold` is null if its level is the one that the handlers already have. */
 export function recordHeld(
-  context: StepContext<AlertsState>,
+  context: StepContext<HistoryState>,
   publication: Publication,
   hold: Hold | null,
   shown: Shown,
@@ -105,12 +105,12 @@ export function recordHeld(
   record(context, occasion, results, true);
 }
 
-export function resultOf({ options, wallMs }: AlertsState, { spec }: HandlerQueue, outcome: HistoryOutcome) {
+export function resultOf({ options, wallMs }: StepState, { spec }: HandlerQueue, outcome: HistoryOutcome) {
   return { handler: spec.id, kind: spec.kind, outcome, ms: Math.floor(wallMs), member: options.self };
 }
 
 export function record(
-  context: StepContext<AlertsState>,
+  context: StepContext<HistoryState>,
   occasion: Occasion,
   results: readonly HandlerResult[],
   isHeld = false,
@@ -147,7 +147,7 @@ export function record(
 }
 
 export function changeOf(
-  { options }: AlertsState,
+  { options }: StepState,
   { publication, sinceWallMs, isShared, handlerCount }: Occasion,
   results: readonly HandlerResult[],
   previous: Level,

@@ -13,12 +13,12 @@ import {
   type Note,
   type Position,
 } from '../model/notes.ts';
-import type { AlertsState } from '../state.ts';
 import { completeFromMs } from './copying.ts';
 import { noteFilter } from './filter.ts';
 import { readBlock, readNames, type BlockSummary, type LogSnapshot } from './log.ts';
 import { withCounts } from './open-changes.ts';
 import { comparePositions, newestFirst, positionOf, startOf } from './position.ts';
+import type { HistoryState } from './state.ts';
 import { mayHave, namesFilter, termOf } from './terms.ts';
 
 export type Search = {
@@ -49,7 +49,7 @@ const mostBlocks = 200;
 /** What reading a block's names costs, compared with reading the block. */
 const namesCost = 0.05;
 
-export function searchHistory(state: AlertsState, snapshot: LogSnapshot, search: Search, readRow: ReadRow): Found {
+export function searchHistory(state: HistoryState, snapshot: LogSnapshot, search: Search, readRow: ReadRow): Found {
   const { before, fromMs, outcome } = search;
   const match = unpackMatch(search.match);
   const isWanted = amongFilter(search, noteFilter(match));
@@ -172,7 +172,7 @@ function blocksFor(
 
 /** Adds the parts of a change that a search by outcome has passed over, and the repeats counted so far. */
 function whole(
-  { history, options }: AlertsState,
+  { history, options }: HistoryState,
   found: Change,
   blocks: readonly BlockSummary[],
   read: (block: BlockSummary) => readonly Note[],

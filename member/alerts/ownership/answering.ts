@@ -1,18 +1,17 @@
 /** Answers another owner's question about pending events (see `asking.ts`). */
 import type { MemberId } from '../../base/ids.ts';
-import type { AlertsState } from '../state.ts';
 import { findHead } from '../topics/topics.ts';
 import type { AskAnswer, AskedState, AskRequest } from '../wire/messages.ts';
 import { toWireRegister } from '../wire/registers.ts';
 import { backlogAgeMs, backlogOf } from './backlog.ts';
 import { laneOf, toHandlerProgress } from './pending.ts';
 import { noClaim } from './progress.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { releaseIfStuck } from './turns.ts';
 
 export function answerAsk(
-  state: AlertsState,
+  state: OwnershipState,
   { keys, events, isCatchingUp = false }: AskRequest,
   from: MemberId,
 ): AskAnswer {
@@ -36,7 +35,7 @@ export function answerAsk(
   };
 }
 
-function stateOf(state: AlertsState, key: string): AskedState {
+function stateOf(state: OwnershipState, key: string): AskedState {
   const pending = state.pending.get(key);
   const completion = state.completed.get(key) ?? pending?.completion ?? undefined;
   if (completion !== undefined) {
@@ -78,6 +77,6 @@ export function claimOf({ deliveries, rank }: Pending): number {
  * `disclaimed` lists the events that other owners asked about before this member had received them. Entries expire
  * after `delayPerMemberMs`, because a copy that arrives later than that is treated as old anyway.
  */
-export function pruneDisclaimed({ disclaimed, nowMs, view }: AlertsState): void {
+export function pruneDisclaimed({ disclaimed, nowMs, view }: OwnershipState): void {
   for (const [key, atMs] of disclaimed) if (nowMs - atMs >= view.delayPerMemberMs) disclaimed.delete(key);
 }

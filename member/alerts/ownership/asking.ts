@@ -14,8 +14,8 @@ import { callTimeoutMs } from '../peers/calls.ts';
 import { queueAsk } from '../peers/queues.ts';
 import { canAnswer, isDead, isKnownDead, possibleHolders } from '../peers/reachability.ts';
 import { isStarved, starvedPatienceMs } from '../peers/starvation.ts';
-import type { AlertsState } from '../state.ts';
-import type { StepContext } from '../step/state.ts';
+import type { PeersState } from '../peers/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import { newerOf } from '../topics/topics.ts';
 import type { AskAnswer, AskedState, UnfinishedEvent } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
@@ -24,12 +24,12 @@ import { receiveCompletion } from './completing.ts';
 import { workingTowards } from './headway.ts';
 import { sharePending, wakePending } from './pending.ts';
 import { announce, mergeProgress, noClaim } from './progress.ts';
-import type { AskReason, AskRound, Pending } from './state.ts';
+import type { AskReason, AskRound, OwnershipState, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release, takeTurn } from './turns.ts';
 
 /** The number of owners ranked ahead of this member, excluding those declared dead (rule D18). */
-function turnsBefore(state: AlertsState, { union, rank }: Pending): number {
+function turnsBefore(state: PeersState, { union, rank }: Pending): number {
   if (rank === 0) return 0;
   return [...union].slice(0, rank).filter((id) => {
     const peer = state.peers.get(id);
@@ -38,12 +38,12 @@ function turnsBefore(state: AlertsState, { union, rank }: Pending): number {
 }
 
 /** How long this member must wait after receiving the event before it may send it. */
-export function untilTurnMs(state: AlertsState, pending: Pending): Millis {
+export function untilTurnMs(state: PeersState, pending: Pending): Millis {
   return turnsBefore(state, pending) * state.view.delayPerMemberMs;
 }
 
 /** Called when an owner is declared dead, so that pending events stop waiting for it. */
-export function skipDead({ state }: StepContext<AlertsState>): void {
+export function skipDead({ state }: StepContext<OwnershipState>): void {
   for (const pending of state.pending.values())
     if (pending.asking === null)
       wakePending(
@@ -54,7 +54,7 @@ export function skipDead({ state }: StepContext<AlertsState>): void {
 }
 
 /** Asks the other owners about the event, and whoever may hold an earlier one. Members that can't respond are skipped. */
-export function ask(context: StepContext<AlertsState>, pending: Pending): void {
+export function ask(context: StepContext<OwnershipState>, pending: Pending): void {
   const { state, out } = context;
   const { askFirst: reason, rank } = pending;
   const owners = [...pending.union].filter((id) => state.peers.has(id));
@@ -79,7 +79,7 @@ export function ask(context: StepContext<AlertsState>, pending: Pending): void {
 }
 
 /** When a question's time is up. It allows for one retry, because a member that seems healthy may just be busy. */
-function endOf(state: AlertsState, { startedMs, awaited }: AskRound): Millis {
+function endOf(state: PeersState, { startedMs, awaited }: AskRound): Millis {
   const usualMs = 2 * callTimeoutMs(state);
   // The question may be waiting behind thousands of others, which the member is answering.
   const answeredMs = Math.max(startedMs, ...[...awaited].map((id) => state.peers.get(id)?.answeredMs ?? 0));
@@ -88,7 +88,7 @@ function endOf(state: AlertsState, { startedMs, awaited }: AskRound): Millis {
 }
 
 /** Returns false if the time is up. A starved member looks again and again, because it may recover meanwhile. */
-export function awaitAnswers(state: AlertsState, pending: Pending, round: AskRound): boolean {
+export function awaitAnswers(state: PeersState, pending: Pending, round: AskRound): boolean {
   const endMs = endOf(state, round);
   if (endMs <= state.nowMs) return false;
   wakePending(
@@ -105,7 +105,7 @@ function isFresh(reason: AskReason | null): reason is 'same-level' | 'catching-u
 }
 
 /** Takes the turns that no other owner has or may have first. Call this when all have responded or timed out. */
-export function settle(context: StepContext<AlertsState>, pending: Pending, round: AskRound): void {
+export function settle(context: StepContext<OwnershipState>, pending: Pending, round: AskRound): void {
   const { state } = context;
   const { deliveries } = pending;
   pending.asking = null;
@@ -132,7 +132,7 @@ export function settle(context: StepContext<AlertsState>, pending: Pending, roun
 }
 
 function noteTakeover(
-  { state, out }: StepContext<AlertsState>,
+  { state, out }: StepContext<StepState>,
   { ref, rank, receivedMs }: Pending,
   silent: readonly MemberId[],
   unable: readonly MemberId[],
@@ -141,7 +141,7 @@ function noteTakeover(
   out.observe(unable.length === 0 ? takeover : { ...takeover, unable });
 }
 
-function causeOf(state: AlertsState, reason: AskReason | null, silent: readonly MemberId[]): HandlingCause {
+function causeOf(state: PeersState, reason: AskReason | null, silent: readonly MemberId[]): HandlingCause {
   if (isFresh(reason)) return 'first-owner';
   if (reason === 'newer-owner') return 'membership-change';
   if (reason !== null) return reason === 'stale-copy' ? 'delay-ran-out' : 'owner-failed';
@@ -151,7 +151,7 @@ function causeOf(state: AlertsState, reason: AskReason | null, silent: readonly 
 }
 
 export function askAnswered(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   from: MemberId,
   { states, registers, held }: AskAnswer,
 ): void {
@@ -183,7 +183,7 @@ export function askAnswered(
 
 /** For each ID, the place of the earliest of these events that has not arrived here. */
 function firstMissingNs(
-  { pending, completed }: AlertsState,
+  { pending, completed }: OwnershipState,
   held: readonly UnfinishedEvent[],
 ): ReadonlyMap<string, bigint> {
   const places = new Map<string, bigint>();
@@ -196,7 +196,7 @@ function firstMissingNs(
 }
 
 function hearClaims(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   { pending, round, from }: { readonly pending: Pending; readonly round: AskRound; readonly from: MemberId },
   asked: Extract<AskedState, { state: 'waiting' | 'handling' }>,
 ): void {
@@ -220,7 +220,7 @@ function hearClaims(
 }
 
 /** Called when an `ask` request gets no response. Retries if there is time left and the member may still respond. */
-export function askFailed(context: StepContext<AlertsState>, from: MemberId, keys: readonly string[]): void {
+export function askFailed(context: StepContext<OwnershipState>, from: MemberId, keys: readonly string[]): void {
   const { state } = context;
   const againMs = state.nowMs + 20;
   for (const key of keys) {
@@ -232,16 +232,16 @@ export function askFailed(context: StepContext<AlertsState>, from: MemberId, key
   }
 }
 
-export function askAgain({ state }: StepContext<AlertsState>, key: string, peer: MemberId): void {
+export function askAgain({ state }: StepContext<OwnershipState>, key: string, peer: MemberId): void {
   if (state.pending.get(key)?.asking?.awaited.has(peer) === true) queueAsk(state, peer, key);
 }
 
 /** Stops waiting for responses from owners that were removed. */
-export function forgetAsked(context: StepContext<AlertsState>, gone: ReadonlySet<MemberId>): void {
+export function forgetAsked(context: StepContext<OwnershipState>, gone: ReadonlySet<MemberId>): void {
   for (const pending of context.state.pending.values()) for (const id of gone) notAsked(context, pending, id);
 }
 
-function notAsked(context: StepContext<AlertsState>, pending: Pending, id: MemberId): void {
+function notAsked(context: StepContext<OwnershipState>, pending: Pending, id: MemberId): void {
   const round = pending.asking;
   if (round?.awaited.delete(id) !== true) return;
   round.unanswered.push(id);
@@ -252,7 +252,7 @@ function notAsked(context: StepContext<AlertsState>, pending: Pending, id: Membe
  * Called after the event loop was blocked. During the stall, other owners may have taken over, so this member gives up
  * its turns and asks before it sends anything more (rule D19).
  */
-export function doubtAll(context: StepContext<AlertsState>): void {
+export function doubtAll(context: StepContext<OwnershipState>): void {
   const { state } = context;
   for (const pending of state.pending.values()) {
     const wasSending = pending.deliveries.some(({ status }) => status === 'queued');

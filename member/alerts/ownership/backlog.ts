@@ -4,15 +4,15 @@ import type { MemberId } from '../../base/ids.ts';
 import type { EventCopy } from '../model/copy.ts';
 import { joinKey } from '../model/event-key.ts';
 import { unacknowledgedBy } from '../publishing/outbox.ts';
-import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { AskedEvent } from '../wire/messages.ts';
+import type { OwnershipState } from './state.ts';
 
 /** An answer names at most this many events, the oldest of each ID first. Later answers name the rest. */
 const namedLimit = 5_000;
 
 /** The age of the oldest event that this member holds and the owner may lack, or 0 if there is none. */
-export function backlogAgeMs(state: AlertsState, owner: MemberId): Millis {
+export function backlogAgeMs(state: OwnershipState, owner: MemberId): Millis {
   let oldestWallMs = state.wallMs;
   for (const { publishedWallMs } of unacknowledgedBy(state, owner))
     oldestWallMs = Math.min(oldestWallMs, publishedWallMs);
@@ -22,7 +22,7 @@ export function backlogAgeMs(state: AlertsState, owner: MemberId): Millis {
 }
 
 /** The events with these IDs that this member holds and the owner may lack. */
-export function backlogOf(state: AlertsState, owner: MemberId, events: readonly AskedEvent[]): readonly EventCopy[] {
+export function backlogOf(state: OwnershipState, owner: MemberId, events: readonly AskedEvent[]): readonly EventCopy[] {
   const byId = new Map<string, EventCopy[]>();
   for (const { topic, event } of events) {
     const id = joinKey([topic, event]);

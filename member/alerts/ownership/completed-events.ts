@@ -1,19 +1,19 @@
 /** Remembers which events are complete, so that a late copy of one is not sent again (rule D21). */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { ageMs } from '../step/age.ts';
-import type { StepContext } from '../step/state.ts';
-import type { Completion } from '../wire/messages.ts';
-import { tell } from '../peers/queues.ts';
-import type { AlertsState } from '../state.ts';
 import { textHash } from '../model/murmur3.ts';
+import { tell } from '../peers/queues.ts';
+import { ageMs } from '../step/age.ts';
+import type { StepContext, StepState } from '../step/state.ts';
+import type { Completion } from '../wire/messages.ts';
+import type { OwnershipState } from './state.ts';
 import { indexTwin } from './twins.ts';
 
 const minuteMs = 60_000;
 /** Approximate memory used by a completed event. */
 const completionBytes = 1000;
 
-export function rememberCompletion({ state, out }: StepContext<AlertsState>, completion: Completion): void {
+export function rememberCompletion({ state, out }: StepContext<OwnershipState>, completion: Completion): void {
   if (!state.completed.has(completion.key)) hashCompletion(state, completion, 1);
   state.completed.set(completion.key, completion);
   indexTwin(state, completion.key);
@@ -23,12 +23,12 @@ export function rememberCompletion({ state, out }: StepContext<AlertsState>, com
 }
 
 /** The maximum number of completed events that a member remembers. */
-export function completedLimit({ options }: AlertsState): number {
+export function completedLimit({ options }: StepState): number {
   return options.statesBytesLimit / completionBytes;
 }
 
 /** Evicts the oldest completed events to limit memory use. */
-function forgetCompleted({ state, out }: StepContext<AlertsState>, count: number): void {
+function forgetCompleted({ state, out }: StepContext<OwnershipState>, count: number): void {
   let left = count;
   for (const completion of state.completed.values()) {
     if (left-- === 0) return;
@@ -37,7 +37,7 @@ function forgetCompleted({ state, out }: StepContext<AlertsState>, count: number
   }
 }
 
-function forgetCompletion({ state, out }: StepContext<AlertsState>, completion: Completion): void {
+function forgetCompletion({ state, out }: StepContext<OwnershipState>, completion: Completion): void {
   state.completed.delete(completion.key);
   hashCompletion(state, completion, -1);
   indexTwin(state, completion.key);
@@ -49,7 +49,7 @@ function forgetCompletion({ state, out }: StepContext<AlertsState>, completion: 
  * hash if `sign` is 1, and removes it if `sign` is -1. Call this whenever an entry is added to or deleted from
  * `state.completed`.
  */
-export function hashCompletion(state: AlertsState, { topic, key, atWallMs }: Completion, sign: 1 | -1): void {
+export function hashCompletion(state: OwnershipState, { topic, key, atWallMs }: Completion, sign: 1 | -1): void {
   let minutes = state.completedHashes.get(topic);
   if (minutes === undefined) state.completedHashes.set(topic, (minutes = new Map()));
   const minute = Math.floor(atWallMs / minuteMs);
@@ -71,7 +71,7 @@ export function hashCompletion(state: AlertsState, { topic, key, atWallMs }: Com
  * the completion too (rule D20).
  */
 export function widenCompletion(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   completion: Completion,
   owners: readonly MemberId[],
 ): void {
@@ -90,7 +90,7 @@ export function widenCompletion(
 }
 
 /** Whether this member has already discarded its records of events that were completed at `atWallMs`. */
-export function isCompletedForgotten(state: AlertsState, atWallMs: number): boolean {
+export function isCompletedForgotten(state: OwnershipState, atWallMs: number): boolean {
   return atWallMs <= state.completedSinceWallMs || ageMs(state, atWallMs) >= completedKeptMs(state);
 }
 
@@ -98,11 +98,11 @@ export function isCompletedForgotten(state: AlertsState, atWallMs: number): bool
  * The keys of completed events are kept for two full-sync intervals or for the retention time, whichever is longer
  * (rule D21).
  */
-export function completedKeptMs({ view, options }: AlertsState): Millis {
+export function completedKeptMs({ view, options }: StepState): Millis {
   return Math.max(2 * view.fullSyncIntervalMs, options.retentionMs);
 }
 
-export function pruneCompleted(context: StepContext<AlertsState>): void {
+export function pruneCompleted(context: StepContext<OwnershipState>): void {
   const { state } = context;
   const keepMs = completedKeptMs(state);
   for (const completion of state.completed.values())

@@ -13,9 +13,9 @@ import { sourceForPeers } from '../older-members.ts';
 import { countEvent } from '../peers/batching.ts';
 import { tell } from '../peers/queues.ts';
 import { forgetPublished } from '../publishing/outbox.ts';
-import type { AlertsState } from '../state.ts';
 import { currentOwners } from '../step/owners.ts';
-import type { StepContext } from '../step/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { countCollected, deletedWallMs, ensureTopic } from '../topics/topics.ts';
 import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
@@ -25,18 +25,18 @@ import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
 import { happenedMs, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 import { lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
 
 /** Called when this member starts to send an event, or finds that no handler wants it. */
-export function noteSend(state: AlertsState, pending: Pending): void {
+export function noteSend(state: TopicsState, pending: Pending): void {
   pending.confirmedMs = state.nowMs;
   if (!pending.isCounted) countCollected(ensureTopic(state, pending.publication.topic));
   pending.isCounted = true;
 }
 
 /** Call this when no handler needs the event any more, and it is this member's turn to say so. */
-export function complete(context: StepContext<AlertsState>, pending: Pending): void {
+export function complete(context: StepContext<OwnershipState>, pending: Pending): void {
   const { state, out } = context;
   const { publication, key, rank, cause, ref } = pending;
   const { topic, event, level } = publication;
@@ -76,7 +76,7 @@ export function complete(context: StepContext<AlertsState>, pending: Pending): v
   if (pending.deliveries.some((delivery) => delivery.outcome === 'late')) renewCorrection(context, pending);
 }
 
-function outcomeOf(state: AlertsState, pending: Pending): Completion['outcome'] {
+function outcomeOf(state: OwnershipState, pending: Pending): Completion['outcome'] {
   const { deliveries } = pending;
   if (deliveries.length === 0) return reasonToDrop(state, pending) ?? 'handled';
   if (deliveries.some(({ outcome }) => outcome !== 'late' && outcome !== 'no-change')) return 'handled';
@@ -89,7 +89,7 @@ function becomesState({ publication, deliveries }: Pending, outcome: Completion[
   return !deliveries.some((delivery) => delivery.outcome === 'merged');
 }
 
-function registerFor(state: AlertsState, pending: Pending, ownSend: OwnSend | null): Register {
+function registerFor(state: OwnershipState, pending: Pending, ownSend: OwnSend | null): Register {
   const { publication, key, source, deliveries } = pending;
   const { self } = state.options;
   const last = lastComplete(state, pending);
@@ -110,14 +110,14 @@ function registerFor(state: AlertsState, pending: Pending, ownSend: OwnSend | nu
 }
 
 /** Unless the topic was deleted since, the event counts as arriving after the one that the topic shows. */
-function arrivalOf(state: AlertsState, { publication, source, updatedWallMs }: Pending): number {
+function arrivalOf(state: TopicsState, { publication, source, updatedWallMs }: Pending): number {
   const shown = state.topics.get(publication.topic)?.events.get(publication.event);
   if (shown === undefined || updatedWallMs <= deletedWallMs(state, publication.topic)) return updatedWallMs;
   const followsByPlace = shown.source === source && shown.placeNs < publication.placeNs;
   return Math.max(updatedWallMs, shown.updatedWallMs + (followsByPlace ? 0 : 1));
 }
 
-function remember(context: StepContext<AlertsState>, completion: Completion): void {
+function remember(context: StepContext<OwnershipState>, completion: Completion): void {
   rememberCompletion(context, completion);
   forgetPublished(context.state, context.out, completion.key);
 }
@@ -127,7 +127,7 @@ function remember(context: StepContext<AlertsState>, completion: Completion): vo
  * owner that handled the event, in response to this member's `AskRequest`, or during a sync.
  */
 export function receiveCompletion(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   completion: Completion,
   register: WireRegister | null,
 ): void {
@@ -161,7 +161,7 @@ export function receiveCompletion(
  * Called when an attempt ends although another owner has completed its event. If it got through, this member reports a
  * completion of its own. The two completions then show that the event was delivered twice.
  */
-export function finishStraggler(context: StepContext<AlertsState>, pending: Pending): void {
+export function finishStraggler(context: StepContext<OwnershipState>, pending: Pending): void {
   const { completion, deliveries, key } = pending;
   if (completion === null || deliveries.some(({ status }) => status !== 'finished')) return;
   if (!deliveries.some(({ outcome }) => outcome === 'accepted')) return adopt(context, pending, completion);
@@ -170,7 +170,7 @@ export function finishStraggler(context: StepContext<AlertsState>, pending: Pend
   if (own !== undefined) noteSecondDelivery(context, own, completion);
 }
 
-function adopt(context: StepContext<AlertsState>, pending: Pending, completion: Completion): void {
+function adopt(context: StepContext<OwnershipState>, pending: Pending, completion: Completion): void {
   const { state, out } = context;
   passOnSends(state, pending);
   removePending(state, out, pending);
@@ -183,7 +183,7 @@ function adopt(context: StepContext<AlertsState>, pending: Pending, completion: 
   if (own !== null) checkOwnSend(context, pending, own);
 }
 
-function noteSecondDelivery({ state, out }: StepContext<AlertsState>, known: Completion, other: Completion): void {
+function noteSecondDelivery({ state, out }: StepContext<StepState>, known: Completion, other: Completion): void {
   if (known.by === other.by || known.outcome !== 'handled' || other.outcome !== 'handled') return;
   if (known.by !== state.options.self && other.by !== state.options.self) return;
   const cause =

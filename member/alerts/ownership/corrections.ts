@@ -8,17 +8,16 @@ import type { Unsent } from '../model/copy.ts';
 import type { Register } from '../model/register.ts';
 import { coversSends, joinSends, noSends, type OwnSend } from '../model/sends.ts';
 import { restatement } from '../publishing/restatement.ts';
-import type { AlertsState } from '../state.ts';
-import type { StepContext } from '../step/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import { addOwnSend, isUnknownTo, mergeHead } from '../topics/merging.ts';
 import { findHead } from '../topics/topics.ts';
 import { isDropped, laneOf, laterThan, pendingBefore } from './pending.ts';
 import { hasSent, sendOf } from './sends.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 
 /** Stores the state of a complete event, unless a newer one is known. Returns true if it was stored. */
 export function mergeComplete(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   topic: string,
   event: string,
   register: Register,
@@ -32,7 +31,7 @@ export function mergeComplete(
  * A merged repeat is complete before its turn, and never becomes the alert's state. The repeat that has replaced it
  * lists its sends instead. Otherwise, their sender would take them for overtaken.
  */
-export function passOnSends(state: AlertsState, pending: Pending): void {
+export function passOnSends(state: OwnershipState, pending: Pending): void {
   const hasSameSource = (other: Pending): boolean => other.source === pending.source;
   if (pendingBefore(state, pending, hasSameSource) === undefined) return;
   const next = laterThan(state, pending).find(hasSameSource);
@@ -45,7 +44,7 @@ export function passOnSends(state: AlertsState, pending: Pending): void {
 }
 
 /** Null if no attempt of this member can have reached a receiver. */
-export function ownSendOf({ options: { self } }: AlertsState, { publication, deliveries }: Pending): OwnSend | null {
+export function ownSendOf({ options: { self } }: StepState, { publication, deliveries }: Pending): OwnSend | null {
   let sends = noSends;
   for (const delivery of deliveries) if (hasSent(self, delivery)) sends = joinSends(sends, sendOf(self, delivery));
   const { level, name, group, tags, task, recoverable } = publication;
@@ -53,7 +52,7 @@ export function ownSendOf({ options: { self } }: AlertsState, { publication, del
 }
 
 /** Called when an event is complete that this member may have sent, and has not become the alert's state here. */
-export function checkOwnSend(context: StepContext<AlertsState>, pending: Pending, own: OwnSend): void {
+export function checkOwnSend(context: StepContext<OwnershipState>, pending: Pending, own: OwnSend): void {
   const { state } = context;
   const { topic, event, level, placeNs } = pending.publication;
   const known = findHead(state, topic, event, pending.source);
@@ -75,7 +74,7 @@ export function checkOwnSend(context: StepContext<AlertsState>, pending: Pending
 const mostRenewals = 8;
 
 /** A newer event has overtaken a correction. That event may have arrived before the overtaken attempt, so try again. */
-export function renewCorrection(context: StepContext<AlertsState>, { publication, trail, source }: Pending): void {
+export function renewCorrection(context: StepContext<OwnershipState>, { publication, trail, source }: Pending): void {
   const { topic, event } = publication;
   const known = findHead(context.state, topic, event, source);
   const renewals = trail.ordinal.split('+').length;
@@ -93,7 +92,7 @@ export function renewCorrection(context: StepContext<AlertsState>, { publication
  * no data, so the correction has only the overtaken event's tags.
  */
 function correct(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   { topic, event }: { readonly topic: string; readonly event: string },
   overtaken: Omit<OwnSend, 'sends'>,
   stored: Register,
@@ -126,7 +125,7 @@ function correct(
 }
 
 /** The corrections that have become necessary since the last call. The caller must publish them. */
-export function takeCorrections({ corrections }: AlertsState): readonly Unsent[] {
+export function takeCorrections({ corrections }: OwnershipState): readonly Unsent[] {
   return corrections.length === 0 ? none : corrections.splice(0);
 }
 

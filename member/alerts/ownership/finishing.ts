@@ -2,19 +2,19 @@
 import { holdsPlace, type Delivery } from '../delivery/delivery.ts';
 import type { Outcome } from '../model/handler-port.ts';
 import { joinSends, noSends, type Sends } from '../model/sends.ts';
-import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { complete, finishStraggler } from './completing.ts';
 import { laterThan, pendingBefore, pendingOf } from './pending.ts';
 import { tellOwners } from './progress.ts';
 import { endDelivery } from './recording.ts';
 import { sendOf, sendsTo } from './sends.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 import { lastComplete } from './verdict.ts';
 
 /** Ends a delivery on this member's own decision. `matchError` is set if the handler's `match` has failed. */
 export function finishShared(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   delivery: Delivery,
   outcome: Outcome,
   matchError: string | null = null,
@@ -32,7 +32,7 @@ export function finishShared(
   tellOwners(state, pending);
 }
 
-export function mayHaveArrived(state: AlertsState, delivery: Delivery): void {
+export function mayHaveArrived(state: TopicsState, delivery: Delivery): void {
   const pending = pendingOf(delivery);
   const { placeNs } = pending.publication;
   delivery.sends = joinSends(delivery.sends, sendOf(state.options.self, delivery));
@@ -43,7 +43,7 @@ export function mayHaveArrived(state: AlertsState, delivery: Delivery): void {
  * The sends to this handler that the receiver had got before this event: those of the event before it, or of the newer
  * one that has made it late.
  */
-export function sendsBefore(state: AlertsState, delivery: Delivery): Sends {
+export function sendsBefore(state: OwnershipState, delivery: Delivery): Sends {
   const pending = pendingOf(delivery);
   const isPlaced = (one: Pending): boolean => one.source === pending.source && placedIn(one, delivery) !== undefined;
   const other =

@@ -4,21 +4,20 @@
  */
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import { followersAfter, follows, judgeMatch, mayNeedCorrection } from '../delivery/matching.ts';
-import type { AlertsState } from '../state.ts';
 import { newerOf } from '../topics/topics.ts';
 import { isBefore, isDropped, laneOf } from './pending.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 import { previousLevelOf } from './verdict.ts';
 
 /** Whether the handler must get this event whatever its `match` says. */
-export function isOwedChange(state: AlertsState, pending: Pending, queue: HandlerQueue): boolean {
+export function isOwedChange(state: OwnershipState, pending: Pending, queue: HandlerQueue): boolean {
   const { publication, trail } = pending;
   if (queue.prepared.isUntilOk !== true || publication.level === previousLevelOf(state, pending)) return false;
   const isCorrected = trail.corrects !== undefined && mayNeedCorrection(queue, publication, trail.corrects);
   return isCorrected || followsBefore(state, pending, queue);
 }
 
-export function followersOf(state: AlertsState, pending: Pending): readonly string[] {
+export function followersOf(state: OwnershipState, pending: Pending): readonly string[] {
   const { publication } = pending;
   const isFollower = (queue: HandlerQueue): boolean =>
     isGiven(state, pending, queue) || followsBefore(state, pending, queue);
@@ -26,14 +25,14 @@ export function followersOf(state: AlertsState, pending: Pending): readonly stri
 }
 
 /** Whether this is the first event of the alert that some handler with `until-ok` gets. */
-export function gainsFollower(state: AlertsState, pending: Pending): boolean {
+export function gainsFollower(state: OwnershipState, pending: Pending): boolean {
   return pending.deliveries.some(
     ({ line: { queue } }) =>
       queue.prepared.isUntilOk === true && isGiven(state, pending, queue) && !followsBefore(state, pending, queue),
   );
 }
 
-function followsBefore(state: AlertsState, pending: Pending, queue: HandlerQueue): boolean {
+function followsBefore(state: OwnershipState, pending: Pending, queue: HandlerQueue): boolean {
   const { publication, told } = pending;
   const last = newerOf(state.topics.get(publication.topic)?.events.get(publication.event), told ?? undefined);
   const lane = laneOf(state, publication);
@@ -47,7 +46,7 @@ function followsBefore(state: AlertsState, pending: Pending, queue: HandlerQueue
 }
 
 /** An event that the handler has given up on counts too, because an attempt may have arrived. */
-function isGiven(state: AlertsState, pending: Pending, queue: HandlerQueue): boolean {
+function isGiven(state: OwnershipState, pending: Pending, queue: HandlerQueue): boolean {
   const delivery = pending.deliveries.find(({ line }) => line.queue === queue);
   if (delivery === undefined) return false;
   const { outcome, tries, isResent } = delivery;

@@ -5,8 +5,8 @@
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import type { AlertsState } from '../state.ts';
-import type { Pending } from './state.ts';
+import type { DeliveryState } from '../delivery/state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 
 /** The last completion in a topic by an owner whose handlers were all getting through. */
 export interface Headway {
@@ -20,7 +20,7 @@ export interface Headway {
 export const turnShareOfDelay = 0.75;
 
 /** Whether each of this member's handlers for the topic is getting through. */
-export function isSteady({ handlers, nowMs, view }: AlertsState, topic: string): boolean {
+export function isSteady({ handlers, nowMs, view }: DeliveryState, topic: string): boolean {
   const limitMs = nowMs - turnShareOfDelay * view.delayPerMemberMs;
   const queues = handlers.get(topic) ?? [];
   return queues.every(
@@ -29,7 +29,7 @@ export function isSteady({ handlers, nowMs, view }: AlertsState, topic: string):
 }
 
 /** Call this before the event leaves `pending`. */
-export function noteHeadway(state: AlertsState, by: MemberId, topic: string, key: string, wasSteady: boolean): void {
+export function noteHeadway(state: OwnershipState, by: MemberId, topic: string, key: string, wasSteady: boolean): void {
   const { headways, pending, completed, nowMs } = state;
   // An answer or a sync may have brought the completion already. It then says nothing about how far the owner is.
   const reachedMs =
@@ -40,7 +40,7 @@ export function noteHeadway(state: AlertsState, by: MemberId, topic: string, key
 
 /** The owner that is still on its way to this event, and until when that can be assumed. */
 export function workingTowards(
-  { headways, nowMs, view, options }: AlertsState,
+  { headways, nowMs, view, options }: OwnershipState,
   { publication, receivedMs, union, hasHadTurn, deliveries }: Pending,
 ): { readonly by: MemberId; readonly untilMs: Millis } | undefined {
   const headway = headways.get(publication.topic);
@@ -53,6 +53,6 @@ export function workingTowards(
   return isLeftOut ? undefined : { by, untilMs: atMs + slackMs };
 }
 
-export function pruneHeadways({ headways, nowMs }: AlertsState, keepMs: Millis): void {
+export function pruneHeadways({ headways, nowMs }: OwnershipState, keepMs: Millis): void {
   for (const [topic, { atMs }] of headways) if (nowMs - atMs > keepMs) headways.delete(topic);
 }

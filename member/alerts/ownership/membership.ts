@@ -1,12 +1,12 @@
 /** What a change of members means for the pending events. */
-import type { AlertsState } from '../state.ts';
 import { currentOwners } from '../step/owners.ts';
 import type { StepContext } from '../step/state.ts';
 import { removePending, sharePending } from './pending.ts';
 import { pruneAnnounced } from './seen.ts';
+import type { OwnershipState } from './state.ts';
 
 /** A backlog can outlive its owners, for example if members are replaced while a receiver is down (rule D20). */
-export function shareWithNewOwners({ state, out }: StepContext<AlertsState>): void {
+export function shareWithNewOwners({ state, out }: StepContext<OwnershipState>): void {
   for (const pending of state.pending.values()) {
     const added = currentOwners(state, pending.publication.topic).filter((id) => !pending.union.has(id));
     if (added.length === 0) continue;
@@ -17,7 +17,7 @@ export function shareWithNewOwners({ state, out }: StepContext<AlertsState>): vo
 }
 
 /** For a member that has left its cluster. */
-export function forgetSharedEvents({ state, out }: StepContext<AlertsState>): void {
+export function forgetSharedEvents({ state, out }: StepContext<OwnershipState>): void {
   for (const pending of state.pending.values()) removePending(state, out, pending);
   pruneAnnounced(state, out, 0);
   for (const key of state.completed.keys()) out.write('alert-completed', key, null);

@@ -9,7 +9,6 @@ import type { Publication } from '../model/publication.ts';
 import { isKnownDead, possibleHolders } from '../peers/reachability.ts';
 import { acknowledged, datedCopy, newCopy, nextOwn, noteHeldBy, sendToOwners } from '../publishing/outbox.ts';
 import type { OutboxEntry } from '../publishing/state.ts';
-import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../step/state.ts';
 import { deletedWallMs } from '../topics/topics.ts';
@@ -18,7 +17,7 @@ import { widenCompletion } from './completed-events.ts';
 import { workingTowards } from './headway.ts';
 import { hasRoom, holdPending, newPending, wakePending } from './pending.ts';
 import { queueForHandlers } from './shared-deliveries.ts';
-import type { AskReason, Pending } from './state.ts';
+import type { AskReason, OwnershipState, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { takeTurn } from './turns.ts';
 import { reasonToDrop } from './verdict.ts';
@@ -28,7 +27,7 @@ import { reasonToDrop } from './verdict.ts';
  * room for it. The sender then keeps the copy and retries later.
  */
 export function receiveCopy(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   copy: EventCopy,
   from: MemberId,
   sentWallMs: number,
@@ -67,7 +66,11 @@ export function receiveCopy(
 }
 
 /** Sends an event to its topic's owners, which may include this member. */
-export function publishShared(context: StepContext<AlertsState>, publication: Publication, trail: Trail | null): void {
+export function publishShared(
+  context: StepContext<OwnershipState>,
+  publication: Publication,
+  trail: Trail | null,
+): void {
   const { state, out } = context;
   const copy = newCopy(state, out, publication, trail);
   if (sendToOwners(state, out, copy, { hasRoom: hasRoom(state), isComplete: state.completed.has(copy.key) }))
@@ -78,7 +81,7 @@ export function publishShared(context: StepContext<AlertsState>, publication: Pu
  * Accepts the events that this member has published to topics it owns. Each event waits in the outbox until the member
  * has room for another pending event. Returns true if there was one.
  */
-export function receiveOwn(context: StepContext<AlertsState>): boolean {
+export function receiveOwn(context: StepContext<OwnershipState>): boolean {
   const { state, out } = context;
   const { self } = state.options;
   const next = (): OutboxEntry | undefined => (hasRoom(state) ? nextOwn(state) : undefined);
@@ -95,7 +98,7 @@ export function receiveOwn(context: StepContext<AlertsState>): boolean {
  * member must ask the other owners first (rule D19). Returns null if the copy is fresh.
  */
 function doubt(
-  state: AlertsState,
+  state: OwnershipState,
   copy: { readonly key: string; readonly sentWallMs: number; readonly isNewOwner: boolean },
 ): AskReason | null {
   if (copy.isNewOwner) return 'newer-owner';
@@ -110,7 +113,7 @@ function doubt(
  * ask the other owners first. Also used after a restart, when this member or another owner may already have sent the
  * event.
  */
-export function begin(context: StepContext<AlertsState>, pending: Pending): void {
+export function begin(context: StepContext<OwnershipState>, pending: Pending): void {
   const { state, out } = context;
   const { ref, rank } = pending;
   const waitMs = untilTurnMs(state, pending);
@@ -125,7 +128,7 @@ export function begin(context: StepContext<AlertsState>, pending: Pending): void
 }
 
 /** Called when it is time to ask the other owners, or when they have not all responded in time. */
-export function pendingDue(context: StepContext<AlertsState>, key: string): void {
+export function pendingDue(context: StepContext<OwnershipState>, key: string): void {
   const pending = context.state.pending.get(key);
   if (pending === undefined) return;
   const working = pending.asking === null ? workingTowards(context.state, pending) : undefined;

@@ -14,15 +14,16 @@ import type { Register } from '../model/register.ts';
 import { joinSends, noSends } from '../model/sends.ts';
 import { publicationBytes } from '../model/size.ts';
 import { shareCopy } from '../publishing/outbox.ts';
-import type { AlertsState } from '../state.ts';
+import type { OutboxState } from '../publishing/state.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { currentOwners } from '../step/owners.ts';
+import type { StepState } from '../step/state.ts';
 import { compareOrder, ensureTopic } from '../topics/topics.ts';
 import { toWireCopy } from '../wire/events.ts';
 import type { StoredPending } from '../wire/message-reader.ts';
 import type { HandlerProgress } from '../wire/messages.ts';
 import { sendOf } from './sends.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 import { indexTwin } from './twins.ts';
 
 /**
@@ -30,7 +31,7 @@ import { indexTwin } from './twins.ts';
  * the owners from all copies. When restoring an entry after a restart, pass its saved `union` in `facts.union`.
  */
 export function newPending(
-  state: AlertsState,
+  state: StepState,
   copy: EventCopy,
   facts: Pick<Pending, 'askFirst' | 'receivedWallMs' | 'updatedWallMs'> & { readonly union?: readonly MemberId[] },
 ): Pending {
@@ -73,7 +74,7 @@ export function newPending(
   };
 }
 
-export function holdPending(state: AlertsState, pending: Pending): void {
+export function holdPending(state: OwnershipState, pending: Pending): void {
   const { topic, event, placeNs, kind, stateChangesOnly } = pending.publication;
   state.pending.set(pending.key, pending);
   state.pendingBytes += pending.bytes;
@@ -105,7 +106,7 @@ export function isBefore({ source, publication: { placeNs }, updatedWallMs }: Pe
   );
 }
 
-export function removePending(state: AlertsState, out: Outgoing, pending: Pending): void {
+export function removePending(state: OwnershipState, out: Outgoing, pending: Pending): void {
   const { topic, event } = pending.publication;
   if (!state.pending.delete(pending.key)) return;
   state.pendingBytes -= pending.bytes;
@@ -122,13 +123,13 @@ export function removePending(state: AlertsState, out: Outgoing, pending: Pendin
 }
 
 /** The pending events with this topic and ID, oldest first. */
-export function laneOf(state: AlertsState, { topic, event }: { topic: string; event: string }): readonly Pending[] {
+export function laneOf(state: OwnershipState, { topic, event }: { topic: string; event: string }): readonly Pending[] {
   return state.lanes.get(topic)?.get(event) ?? [];
 }
 
 /** The last of the wanted events that come before this one in its lane. */
 export function pendingBefore(
-  state: AlertsState,
+  state: OwnershipState,
   pending: Pending,
   isWanted: (earlier: Pending) => boolean,
 ): Pending | undefined {
@@ -140,18 +141,18 @@ export function pendingBefore(
   return undefined;
 }
 
-export function laterThan(state: AlertsState, pending: Pending): readonly Pending[] {
+export function laterThan(state: OwnershipState, pending: Pending): readonly Pending[] {
   const lane = laneOf(state, pending.publication);
   return lane.slice(lane.lastIndexOf(pending) + 1);
 }
 
 /** Sets the event's timeout: `pendingDue` (in owning.ts) will be called at `atMs`. */
-export function wakePending(state: AlertsState, { key }: Pending, atMs: Millis): void {
+export function wakePending(state: StepState, { key }: Pending, atMs: Millis): void {
   state.timers.set(key, atMs, { kind: 'pending', key });
 }
 
 /** Writes the rows of the pending events that this step has changed. */
-export function persistPending({ options, changedPending }: AlertsState, out: Outgoing): void {
+export function persistPending({ options, changedPending }: OwnershipState, out: Outgoing): void {
   for (const pending of changedPending) {
     const { key, union, receivedWallMs, updatedWallMs, deliveries } = pending;
     const handlers = deliveries.flatMap((delivery) => {
@@ -202,10 +203,10 @@ export function happenedMs({ happenedWallMs, receivedWallMs }: Pending): number 
  * Whether this owner is still below its size limit for pending events. If not, publishers keep new events in their
  * outboxes.
  */
-export function hasRoom({ pendingBytes, options }: AlertsState): boolean {
+export function hasRoom({ pendingBytes, options }: OwnershipState): boolean {
   return pendingBytes < options.queueBytesLimit;
 }
 
-export function sharePending(state: AlertsState, out: Outgoing, pending: Pending, owners: readonly MemberId[]): void {
+export function sharePending(state: OutboxState, out: Outgoing, pending: Pending, owners: readonly MemberId[]): void {
   shareCopy(state, out, { ...pending, happenedWallMs: happenedMs(pending) }, owners);
 }

@@ -4,17 +4,18 @@
  */
 import type { Delivery } from '../delivery/delivery.ts';
 import { unqueue } from '../delivery/finishing.ts';
+import type { DeliveryState } from '../delivery/state.ts';
 import { joinSends } from '../model/sends.ts';
 import { tell } from '../peers/queues.ts';
-import type { AlertsState } from '../state.ts';
+import type { PeersState } from '../peers/state.ts';
 import type { StepContext } from '../step/state.ts';
 import type { EventProgress, HandlerProgress } from '../wire/messages.ts';
 import { noteAnnounced } from './seen.ts';
 import { sendsOfEvent } from './sends.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 
 /** Merges what another owner, or this one before a restart, knew about a delivery. Returns true if it has ended. */
-export function takeProgress(state: AlertsState, delivery: Delivery, known: HandlerProgress): boolean {
+export function takeProgress(state: DeliveryState, delivery: Delivery, known: HandlerProgress): boolean {
   delivery.timeouts = Math.max(delivery.timeouts, known.timeouts);
   delivery.sends = joinSends(delivery.sends, sendsOfEvent(delivery, known.sends));
   if (known.state === 'waiting' || known.state === 'trying') {
@@ -32,7 +33,7 @@ export function takeProgress(state: AlertsState, delivery: Delivery, known: Hand
 /** The claim of an owner that does not want the turn. */
 export const noClaim = 2 ** 32 - 1;
 
-export function mergeProgress(state: AlertsState, pending: Pending, handlers: readonly HandlerProgress[]): void {
+export function mergeProgress(state: OwnershipState, pending: Pending, handlers: readonly HandlerProgress[]): void {
   let hasEnded = false;
   for (const delivery of pending.deliveries) {
     const known = handlers.find(({ handler }) => handler === delivery.line.queue.spec.id);
@@ -41,18 +42,18 @@ export function mergeProgress(state: AlertsState, pending: Pending, handlers: re
   if (hasEnded) state.changedPending.add(pending);
 }
 
-export function receiveProgress({ state, out }: StepContext<AlertsState>, progress: EventProgress): void {
+export function receiveProgress({ state, out }: StepContext<OwnershipState>, progress: EventProgress): void {
   const pending = state.pending.get(progress.key);
   if (pending !== undefined) mergeProgress(state, pending, progress.handlers);
   else if (progress.seen !== null) noteAnnounced(state, out, progress.seen);
 }
 
-export function tellOwners(state: AlertsState, { union, key }: Pending): void {
+export function tellOwners(state: PeersState, { union, key }: Pending): void {
   for (const peer of state.peers.values()) if (union.has(peer.id)) tell(state, peer, key, true);
 }
 
 /** Tells the members that don't own the topic about an event that is taking long, so that they show its level too. */
-export function announce(state: AlertsState, pending: Pending): void {
+export function announce(state: PeersState, pending: Pending): void {
   if (pending.isAnnounced) return;
   pending.isAnnounced = true;
   for (const peer of state.peers.values()) if (!pending.union.has(peer.id)) tell(state, peer, pending.key, false);

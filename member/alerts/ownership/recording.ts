@@ -9,13 +9,13 @@ import { compileMatch } from '../matchers/matching.ts';
 import { unpackMatch } from '../matchers/packed-match.ts';
 import type { Outcome } from '../model/handler-port.ts';
 import type { Note } from '../model/notes.ts';
-import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { happenedMs, pendingOrNull } from './pending.ts';
 import { shownAlert } from './seen.ts';
+import type { OwnershipState } from './state.ts';
 import { previousLevelOf, reasonToDrop } from './verdict.ts';
 
-function occasionOf(state: AlertsState, delivery: Delivery): Occasion {
+function occasionOf(state: OwnershipState, delivery: Delivery): Occasion {
   const { publication, previousLevel, sinceWallMs, isResent } = delivery;
   const pending = pendingOrNull(delivery);
   return {
@@ -31,7 +31,7 @@ function occasionOf(state: AlertsState, delivery: Delivery): Occasion {
 
 /** Takes a delivery that this member has ended out of its line. `matchError` is set if the handler's `match` has failed. */
 export function endDelivery(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   delivery: Delivery,
   outcome: Outcome,
   matchError: string | null,
@@ -42,7 +42,7 @@ export function endDelivery(
 }
 
 function recordDelivery(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   delivery: Delivery,
   outcome: Outcome,
   matchError: string | null,
@@ -60,13 +60,13 @@ function recordDelivery(
 }
 
 /** Opens a change whose first attempt has failed, so that its repeats have something to be counted with. */
-export function recordDelay(context: StepContext<AlertsState>, delivery: Delivery): void {
+export function recordDelay(context: StepContext<OwnershipState>, delivery: Delivery): void {
   const occasion = occasionOf(context.state, delivery);
   if (isEntry(delivery.publication, occasion.previousLevel) && !delivery.isResent) record(context, occasion, []);
 }
 
 /** Like the log's snapshot, with the changes that are still on their way to a handler as a part of the tail. */
-export function historySnapshot(state: AlertsState, { match }: Search): LogSnapshot {
+export function historySnapshot(state: OwnershipState, { match }: Search): LogSnapshot {
   const { blocks, tail } = state.history.log.snapshot();
   const isWanted = compileMatch(unpackMatch(match));
   const waiting: Note[] = [];

@@ -1,13 +1,13 @@
 /** Puts the stored rows of pending and completed events back into memory. */
-import type { AlertsState } from '../state.ts';
 import { fromWireCopy } from '../wire/events.ts';
 import type { StoredPending } from '../wire/message-reader.ts';
 import type { Completion } from '../wire/messages.ts';
 import { completedLimit, hashCompletion } from './completed-events.ts';
 import { holdPending, newPending } from './pending.ts';
+import type { OwnershipState } from './state.ts';
 import { indexTwin } from './twins.ts';
 
-export function restorePending(state: AlertsState, row: StoredPending): void {
+export function restorePending(state: OwnershipState, row: StoredPending): void {
   if (state.completed.has(row.key)) return;
   const { receivedWallMs = state.wallMs, updatedWallMs = receivedWallMs, union = [], handlers = [] } = row;
   // The event may already have been handled before the restart, by this member or another one.
@@ -21,7 +21,7 @@ export function restorePending(state: AlertsState, row: StoredPending): void {
   holdPending(state, pending);
 }
 
-export function restoreCompleted(state: AlertsState, rows: Iterable<Completion>): void {
+export function restoreCompleted(state: OwnershipState, rows: Iterable<Completion>): void {
   const limit = completedLimit(state);
   for (const row of rows) {
     if (state.completed.size >= limit) break;

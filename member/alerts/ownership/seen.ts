@@ -4,11 +4,11 @@
  * put the events that are still on their way on top of the stored ones.
  */
 import { originOf } from '../delivery/origin.ts';
+import type { DeliveryState } from '../delivery/state.ts';
 import { isSameSource, ofTask, type Held, type Trail } from '../model/copy.ts';
 import { joinKey, sourceOf } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import type { EventOrigin, PlacedState, Register } from '../model/register.ts';
-import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { heldOf } from '../topics/held.ts';
@@ -17,7 +17,7 @@ import { deletedWallMs, ensureTopic, findHead, headsOf, newerOf } from '../topic
 import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { isBefore, isDropped, laneOf } from './pending.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 
 /** An event's state, with the node that it came from. */
 export interface SeenState extends PlacedState {
@@ -25,13 +25,13 @@ export interface SeenState extends PlacedState {
 }
 
 /** The newest published state of an event ID. */
-export function seenState(state: AlertsState, topic: Topic, event: string): SeenState | undefined {
+export function seenState(state: OwnershipState, topic: Topic, event: string): SeenState | undefined {
   const pending = laneOf(state, { topic: topic.id, event }).findLast((one) => !isDropped(one));
   return newestOf(state, topic, topic.events.get(event), state.announced.get(topic.id)?.get(event), pending);
 }
 
 /** Like `seenState`, for one source of a shared topic. */
-export function seenHead(state: AlertsState, topic: Topic, event: string, source: string): SeenState | undefined {
+export function seenHead(state: OwnershipState, topic: Topic, event: string, source: string): SeenState | undefined {
   const announced = state.announced.get(topic.id)?.get(event);
   const pending = laneOf(state, { topic: topic.id, event }).findLast((one) => one.source === source && !isDropped(one));
   const stored = findHead(state, topic.id, event, source);
@@ -39,7 +39,7 @@ export function seenHead(state: AlertsState, topic: Topic, event: string, source
 }
 
 function newestOf(
-  state: AlertsState,
+  state: OwnershipState,
   topic: Topic,
   stored: Register | undefined,
   announced: Register | undefined,
@@ -54,13 +54,13 @@ function newestOf(
     : stateOfPublication(state, pending.publication, pending.trail);
 }
 
-export function stateOfPublication(state: AlertsState, publication: Publication, trail: Trail): SeenState {
+export function stateOfPublication(state: DeliveryState, publication: Publication, trail: Trail): SeenState {
   const { level, timeNs, placeNs, durationNs, message, details } = publication;
   return { level, timeNs, placeNs, durationNs, message, details, origin: originOf(state, publication, trail) };
 }
 
 /** The state that people are shown. It includes a level that is held back. */
-export function shownState(state: AlertsState, topic: Topic, event: string): SeenState | undefined {
+export function shownState(state: OwnershipState, topic: Topic, event: string): SeenState | undefined {
   const seen = seenState(state, topic, event);
   const held = heldStates(state, topic, event).at(-1);
   if (held === undefined || seen === undefined) return held ?? seen;
@@ -70,7 +70,7 @@ export function shownState(state: AlertsState, topic: Topic, event: string): See
 
 /** Like `shownState`, by the topic's name. */
 export function shownAlert(
-  state: AlertsState,
+  state: OwnershipState,
   { topic, event }: Pick<Publication, 'topic' | 'event'>,
 ): SeenState | undefined {
   const known = state.topics.get(topic);
@@ -78,7 +78,7 @@ export function shownAlert(
 }
 
 /** The held events with this ID, oldest first. Those whose source has published a later event are left out. */
-export function heldStates(state: AlertsState, topic: Topic, event: string): readonly SeenState[] {
+export function heldStates(state: OwnershipState, topic: Topic, event: string): readonly SeenState[] {
   const all = heldOf(state, { topic: topic.id, event });
   if (all.length === 0) return none;
   const isOvertaken = ({ publication }: Held): boolean => {
@@ -96,7 +96,7 @@ const none: readonly SeenState[] = [];
 
 /** If other sources share the ID with the one of `last`, the newest published state of each that is open. */
 export function otherOpenSources(
-  state: AlertsState,
+  state: OwnershipState,
   topic: Topic,
   event: string,
   last: SeenState,
@@ -112,7 +112,7 @@ export function otherOpenSources(
 
 /** Like `otherOpenSources`, with the levels that are held back. */
 export function otherShownSources(
-  state: AlertsState,
+  state: OwnershipState,
   topic: Topic,
   event: string,
   last: SeenState,
@@ -127,7 +127,7 @@ export function otherShownSources(
 }
 
 /** The IDs in a topic of which some source's stored, pending or held level may not be OK. */
-export function possiblyOpen(state: AlertsState, id: string): ReadonlySet<string> {
+export function possiblyOpen(state: OwnershipState, id: string): ReadonlySet<string> {
   const ids = new Set(undeliveredIds(state, id));
   const topic = state.topics.get(id);
   for (const [event, { level }] of topic?.events.outlines() ?? []) if (level !== 'OK') ids.add(event);
@@ -136,12 +136,12 @@ export function possiblyOpen(state: AlertsState, id: string): ReadonlySet<string
 }
 
 /** The event IDs whose shown state may differ from the stored one. */
-export function undeliveredIds({ lanes, announced, held }: AlertsState, topic: string): ReadonlySet<string> {
+export function undeliveredIds({ lanes, announced, held }: OwnershipState, topic: string): ReadonlySet<string> {
   return new Set([lanes, announced, held].flatMap((events) => [...(events.get(topic)?.keys() ?? [])]));
 }
 
 /** Remembers an event that the topic's owners have announced. `out` is null while the stored state is restored. */
-export function noteAnnounced(state: AlertsState, out: Outgoing | null, wire: WireRegister): void {
+export function noteAnnounced(state: OwnershipState, out: Outgoing | null, wire: WireRegister): void {
   const register = fromWireRegister(wire);
   const topic = ensureTopic(state, wire.topic);
   const known = seenHead(state, topic, wire.event, register.source ?? '');
@@ -152,14 +152,18 @@ export function noteAnnounced(state: AlertsState, out: Outgoing | null, wire: Wi
 }
 
 /** Call this when the owners have dropped an event, because it then never becomes the state. */
-export function withdrawAnnounced({ announced }: AlertsState, out: Outgoing, { topic, event, key }: Completion): void {
+export function withdrawAnnounced(
+  { announced }: OwnershipState,
+  out: Outgoing,
+  { topic, event, key }: Completion,
+): void {
   if (announced.get(topic)?.get(event)?.key !== key) return;
   announced.get(topic)?.delete(event);
   out.write('alert-announced', joinKey([topic, event]), null);
 }
 
 /** Forgets the announced events that are complete by now, or that have been pending for longer than `keepMs`. */
-export function pruneAnnounced(state: AlertsState, out: Outgoing, keepMs: number): void {
+export function pruneAnnounced(state: OwnershipState, out: Outgoing, keepMs: number): void {
   for (const [id, events] of state.announced) {
     const topic = state.topics.get(id);
     for (const [event, register] of events) {
@@ -173,7 +177,11 @@ export function pruneAnnounced(state: AlertsState, out: Outgoing, keepMs: number
 }
 
 /** Whether an event with this ID is on its way, held back, or waiting for a handler. */
-export function isUnderWay({ lanes, announced, held, handlers }: AlertsState, topic: string, event: string): boolean {
+export function isUnderWay(
+  { lanes, announced, held, handlers }: OwnershipState,
+  topic: string,
+  event: string,
+): boolean {
   const isQueued = handlers.get(topic)?.some(({ lines }) => lines.has(event)) === true;
   return isQueued || [lanes, announced, held].some((events) => events.get(topic)?.has(event) === true);
 }

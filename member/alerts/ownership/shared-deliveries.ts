@@ -15,22 +15,22 @@ import {
 import { unqueue } from '../delivery/finishing.ts';
 import { isAggregate } from '../delivery/intervals.ts';
 import { judgeMatch } from '../delivery/matching.ts';
+import type { DeliveryState } from '../delivery/state.ts';
 import { levelBeforeChange } from '../history/recording.ts';
 import { isUnplacedChange } from '../older-members.ts';
-import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { finishStraggler, noteSend } from './completing.ts';
 import { mayHaveArrived, placedIn, sendsBefore } from './finishing.ts';
 import { isOwedChange } from './followers.ts';
 import { laterThan, pendingOf, wakePending } from './pending.ts';
 import { announce, takeProgress } from './progress.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release } from './turns.ts';
 import { isLateAfter, previousLevelOf, reasonToDrop } from './verdict.ts';
 
 /** Decides whether the handler gets the event. Changes nothing, so the queue may also ask about later events. */
-export function judgeShared(state: AlertsState, delivery: Delivery): Verdict {
+export function judgeShared(state: OwnershipState, delivery: Delivery): Verdict {
   const pending = pendingOf(delivery);
   const { publication, trail } = pending;
   const { queue } = delivery.line;
@@ -60,7 +60,7 @@ export function judgeShared(state: AlertsState, delivery: Delivery): Verdict {
 }
 
 /** The handler is about to get the event. */
-export function startShared(state: AlertsState, delivery: Delivery): void {
+export function startShared(state: OwnershipState, delivery: Delivery): void {
   const pending = pendingOf(delivery);
   noteSend(state, pending);
   delivery.sendsBefore = sendsBefore(state, delivery);
@@ -71,7 +71,7 @@ export function startShared(state: AlertsState, delivery: Delivery): void {
 }
 
 /** An attempt has failed. This may finish the delivery, or leave it to another owner. */
-export function failShared(context: StepContext<AlertsState>, delivery: Delivery): void {
+export function failShared(context: StepContext<OwnershipState>, delivery: Delivery): void {
   const { state } = context;
   const pending = pendingOf(delivery);
   const kind = delivery.failure?.kind;
@@ -98,7 +98,7 @@ export function failShared(context: StepContext<AlertsState>, delivery: Delivery
 }
 
 /** For a delivery whose handler has already dealt with a newer event from the same source. */
-function isLateInLine(state: AlertsState, delivery: Delivery): boolean {
+function isLateInLine(state: OwnershipState, delivery: Delivery): boolean {
   const { publication } = delivery;
   // The newer event may be complete by now, and is then no longer in the lane.
   const { kind } = publication;
@@ -107,7 +107,7 @@ function isLateInLine(state: AlertsState, delivery: Delivery): boolean {
   return newest !== undefined && isLateAfter(state, publication, newest.publication);
 }
 
-function overtakerOf(state: AlertsState, delivery: Delivery): Pending | undefined {
+function overtakerOf(state: OwnershipState, delivery: Delivery): Pending | undefined {
   return laterThan(state, pendingOf(delivery)).findLast((later) => {
     const other = placedIn(later, delivery);
     return other !== undefined && overtakes(other, delivery);
@@ -115,11 +115,11 @@ function overtakerOf(state: AlertsState, delivery: Delivery): Pending | undefine
 }
 
 /** Queues a new pending event for its topic's handlers. */
-export function queueForHandlers(state: AlertsState, pending: Pending): void {
+export function queueForHandlers(state: OwnershipState, pending: Pending): void {
   for (const queue of state.handlers.get(pending.publication.topic) ?? []) queueFor(state, pending, queue);
 }
 
-function queueFor(state: AlertsState, pending: Pending, queue: HandlerQueue): Delivery {
+function queueFor(state: OwnershipState, pending: Pending, queue: HandlerQueue): Delivery {
   const { publication, ref, receivedWallMs: sinceWallMs } = pending;
   const sequence = nextSequence(state);
   const delivery = addDelivery(queue, { sequence, publication, ref, sinceWallMs, pending, previousLevel: null });
@@ -132,7 +132,7 @@ function queueFor(state: AlertsState, pending: Pending, queue: HandlerQueue): De
 }
 
 /** A new handler also gets the events that are still pending. All owners do the same, so their lines stay alike. */
-export function followHandler({ state }: StepContext<AlertsState>, queue: HandlerQueue): void {
+export function followHandler({ state }: StepContext<OwnershipState>, queue: HandlerQueue): void {
   for (const lane of state.lanes.get(queue.spec.topic)?.values() ?? [])
     for (const pending of lane) {
       if (pending.completion !== null || pending.deliveries.some(({ line }) => line.queue.spec.id === queue.spec.id))
@@ -144,7 +144,7 @@ export function followHandler({ state }: StepContext<AlertsState>, queue: Handle
 }
 
 /** A deleted handler keeps only the deliveries whose turn this member has. */
-export function leaveHandler({ state }: StepContext<AlertsState>, queue: HandlerQueue): void {
+export function leaveHandler({ state }: StepContext<DeliveryState>, queue: HandlerQueue): void {
   for (const delivery of [...queue.lines.values()].flatMap(({ deliveries }) => deliveries)) {
     if (delivery.status !== 'standby') continue;
     const { deliveries } = pendingOf(delivery);

@@ -5,14 +5,13 @@
  * D18).
  */
 import { canAnswer } from '../peers/reachability.ts';
-import type { Peer } from '../peers/state.ts';
-import type { AlertsState } from '../state.ts';
+import type { Peer, PeersState } from '../peers/state.ts';
 import { noteStopping } from '../step/state.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 import { release } from './turns.ts';
 import { reasonToDrop } from './verdict.ts';
 
-export function beginStopping(state: AlertsState): void {
+export function beginStopping(state: OwnershipState): void {
   noteStopping(state);
   for (const pending of state.pending.values()) {
     // The next owner would send an unchanged level again, because it can't ask this member any more (rule D16).
@@ -28,12 +27,12 @@ export function beginStopping(state: AlertsState): void {
 }
 
 /** True if this member is about to stop and another owner can handle the event. */
-export function leavesToOthers(state: AlertsState, { union }: Pending): boolean {
+export function leavesToOthers(state: PeersState, { union }: Pending): boolean {
   return state.isStopping && [...union].some((id) => canAnswer(state, id));
 }
 
 /** True if no attempt is running or about to start, and the other members know what has been sent. */
-export function mayStop(state: AlertsState): boolean {
+export function mayStop(state: OwnershipState): boolean {
   return state.attempts.size === 0 && [...state.peers.values()].every(isInformed);
 }
 

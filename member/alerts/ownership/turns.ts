@@ -7,19 +7,19 @@ import type { HandlingCause } from '../../base/observation.ts';
 import { activate, scheduleAttempt, standBy, type Delivery } from '../delivery/delivery.ts';
 import { isAggregate } from '../delivery/intervals.ts';
 import { timeoutDelayMs } from '../delivery/pace.ts';
+import type { DeliveryState } from '../delivery/state.ts';
 import { isDead } from '../peers/reachability.ts';
-import type { AlertsState } from '../state.ts';
-import type { StepContext } from '../step/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import { complete } from './completing.ts';
 import { finishShared } from './finishing.ts';
 import { turnShareOfDelay } from './headway.ts';
 import { pendingOf } from './pending.ts';
 import { announce } from './progress.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 
 /** Makes this member the sender of these deliveries. Completes the event if no handler needs it. */
 export function takeTurn(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   pending: Pending,
   deliveries: readonly Delivery[],
   cause: HandlingCause,
@@ -39,7 +39,7 @@ export function takeTurn(
 }
 
 /** Puts a delivery back on standby. This member must ask the other owners before it tries again. */
-export function release(state: AlertsState, delivery: Delivery): void {
+export function release(state: DeliveryState, delivery: Delivery): void {
   if (delivery.status !== 'queued') return;
   standBy(state, delivery);
   // The answers to a question that is under way were given while this member had the turn.
@@ -47,7 +47,7 @@ export function release(state: AlertsState, delivery: Delivery): void {
 }
 
 /** Called when another owner asks about an event. Gives up the turns in which this member does not get through. */
-export function releaseIfStuck(state: AlertsState, { deliveries }: Pending): void {
+export function releaseIfStuck(state: DeliveryState, { deliveries }: Pending): void {
   for (const delivery of deliveries) {
     if (delivery.status !== 'queued' || !isStuck(state, delivery)) continue;
     release(state, delivery);
@@ -55,7 +55,7 @@ export function releaseIfStuck(state: AlertsState, { deliveries }: Pending): voi
   }
 }
 
-function isStuck(state: AlertsState, { line }: Delivery): boolean {
+function isStuck(state: StepState, { line }: Delivery): boolean {
   const [first] = line.deliveries;
   if (first === undefined || line.isRunning) return false;
   // The later events of an ID follow the first one to its new sender.
@@ -68,7 +68,7 @@ function isStuck(state: AlertsState, { line }: Delivery): boolean {
   return first.timeouts <= 1 && tryingSinceMs !== null && tryingSinceMs <= limitMs;
 }
 
-function hasRefused({ options }: AlertsState, { refusedBy }: Delivery): boolean {
+function hasRefused({ options }: StepState, { refusedBy }: Delivery): boolean {
   return refusedBy.includes(options.self);
 }
 
@@ -76,7 +76,7 @@ function hasRefused({ options }: AlertsState, { refusedBy }: Delivery): boolean 
  * Ends a delivery that every owner has been refused, and returns true if it did. A dead owner is waited for only until
  * a newer event with the same ID needs the line.
  */
-export function checkRefusal(context: StepContext<AlertsState>, delivery: Delivery): boolean {
+export function checkRefusal(context: StepContext<OwnershipState>, delivery: Delivery): boolean {
   const { state } = context;
   const { pending, refusedBy, line } = delivery;
   if (pending === null || delivery.status !== 'queued' || !hasRefused(state, delivery)) return false;

@@ -1,9 +1,9 @@
 /** Finds the twins of an event: the same evaluation, which another member has given another place (rule D15). */
 import { twinKeyOf } from '../model/event-key.ts';
-import type { AlertsState } from '../state.ts';
+import type { OwnershipState } from './state.ts';
 
 /** Call this whenever a key enters or leaves `state.pending` or `state.completed`. */
-export function indexTwin({ twins, pending, completed }: AlertsState, key: string): void {
+export function indexTwin({ twins, pending, completed }: OwnershipState, key: string): void {
   const twin = twinKeyOf(key);
   if (twin === key) return;
   const keys = (twins.get(twin) ?? []).filter((other) => other !== key);
@@ -12,7 +12,7 @@ export function indexTwin({ twins, pending, completed }: AlertsState, key: strin
   else twins.set(twin, keys);
 }
 
-export function hasSentTwin({ twins, pending, completed }: AlertsState, key: string): boolean {
+export function hasSentTwin({ twins, pending, completed }: OwnershipState, key: string): boolean {
   if (twins.size === 0) return false;
   const twin = twinKeyOf(key);
   const hasBegun = (one: string): boolean =>

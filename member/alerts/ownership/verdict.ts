@@ -10,11 +10,13 @@ import { isNodeKind, type Level, type Publication } from '../model/publication.t
 import type { Register } from '../model/register.ts';
 import { allKnowPlaces, isUnplacedChange, repeatsUnplaced } from '../older-members.ts';
 import { canAnswer } from '../peers/reachability.ts';
-import type { AlertsState } from '../state.ts';
+import type { PeersState } from '../peers/state.ts';
+import type { StepState } from '../step/state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { findHead, newerOf } from '../topics/topics.ts';
 import { isBefore, isDropped, laneOf, pendingBefore } from './pending.ts';
-import type { Pending } from './state.ts';
+import type { OwnershipState, Pending } from './state.ts';
 import { hasSentTwin } from './twins.ts';
 
 type Head = Pick<Register, 'level' | 'placeNs' | 'confirmedMs'>;
@@ -22,12 +24,12 @@ type Placed = Pick<Head, 'level' | 'placeNs'>;
 type DropReason = 'late' | 'no-change';
 
 /** The newest complete event from this event's source, as far as this member and those that it asked know. */
-export function lastComplete(state: AlertsState, { publication, source, told }: Pending): Register | undefined {
+export function lastComplete(state: TopicsState, { publication, source, told }: Pending): Register | undefined {
   return newerOf(findHead(state, publication.topic, publication.event, source), told ?? undefined);
 }
 
 /** Null if the event must be sent. */
-export function reasonToDrop(state: AlertsState, pending: Pending): DropReason | null {
+export function reasonToDrop(state: OwnershipState, pending: Pending): DropReason | null {
   const { publication, key } = pending;
   const { kind, level, placeNs, afterNs, isStateOnly } = publication;
   if (hasOutlivedRecoveries(state, pending.receivedWallMs)) return 'late';
@@ -53,7 +55,7 @@ export function reasonToDrop(state: AlertsState, pending: Pending): DropReason |
 }
 
 /** Two members have published one change in different places, and a handler has begun with the later one. */
-function isSaidByNext(state: AlertsState, pending: Pending): boolean {
+function isSaidByNext(state: OwnershipState, pending: Pending): boolean {
   const { publication, source, confirmedMs } = pending;
   const lane = laneOf(state, publication);
   if (lane.at(-1) === pending || confirmedMs !== null) return false;
@@ -68,7 +70,7 @@ function isSaidByNext(state: AlertsState, pending: Pending): boolean {
 }
 
 /** Whether an event is out of date once the handlers have had this one, which is not placed before it. */
-export function isLateAfter({ view }: AlertsState, event: Publication, head: Placed): boolean {
+export function isLateAfter({ view }: StepState, event: Publication, head: Placed): boolean {
   switch (event.kind) {
     case 'point':
       return isPointLate(event, head);
@@ -96,7 +98,11 @@ function isPointLate(point: Placed, head: Placed): boolean {
   return point.placeNs < head.placeNs && point.level !== head.level;
 }
 
-function reasonForOtherKind(state: AlertsState, pending: Pending, complete: Register | undefined): DropReason | null {
+function reasonForOtherKind(
+  state: OwnershipState,
+  pending: Pending,
+  complete: Register | undefined,
+): DropReason | null {
   const { publication } = pending;
   if (complete !== undefined && isLateAfter(state, publication, complete)) return 'late';
   const head = isUnplacedChange(publication) ? headBefore(state, pending, complete) : undefined;
@@ -104,7 +110,7 @@ function reasonForOtherKind(state: AlertsState, pending: Pending, complete: Regi
   return repeatsUnplaced(publication, head) && !mayHaveChanged(state, pending, head) ? 'no-change' : null;
 }
 
-function headBefore(state: AlertsState, pending: Pending, complete: Register | undefined): Head | undefined {
+function headBefore(state: OwnershipState, pending: Pending, complete: Register | undefined): Head | undefined {
   const before = pendingBefore(state, pending, (one) => one.source === pending.source && !isDropped(one));
   if (before === undefined || (complete !== undefined && before.publication.placeNs < complete.placeNs))
     return complete;
@@ -123,7 +129,7 @@ function headBefore(state: AlertsState, pending: Pending, complete: Register | u
  * Whether an owner that does not respond may have sent another level since this member sent `last`. The event is then sent even though
  * it repeats the level, because a duplicate is better than a missed change.
  */
-function mayHaveChanged(state: AlertsState, { unanswered, union, askedMs }: Pending, { confirmedMs }: Head): boolean {
+function mayHaveChanged(state: PeersState, { unanswered, union, askedMs }: Pending, { confirmedMs }: Head): boolean {
   const isUnreachable = (id: MemberId): boolean => state.peers.has(id) && !canAnswer(state, id);
   return (unanswered ?? [...union].filter(isUnreachable)).some((id) => {
     const peer = state.peers.get(id);
@@ -133,7 +139,7 @@ function mayHaveChanged(state: AlertsState, { unanswered, union, askedMs }: Pend
 }
 
 /** The level that the alert had before this event, from any source. */
-export function previousLevelOf(state: AlertsState, pending: Pending): Level {
+export function previousLevelOf(state: OwnershipState, pending: Pending): Level {
   const { publication, key, trail } = pending;
   if (trail.corrects !== undefined) return trail.corrects;
   const complete = state.topics.get(publication.topic)?.events.get(publication.event);

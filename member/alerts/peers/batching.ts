@@ -3,7 +3,7 @@
  * trades a little time for far fewer calls. On a quiet one, the first entry after a pause goes at once.
  */
 import type { Millis } from '../../base/deadline.ts';
-import type { AlertsState } from '../state.ts';
+import type { PeersState } from './state.ts';
 
 /** A member is busy from this many events per second. */
 const busyRate = 30;
@@ -27,17 +27,17 @@ const waits = {
   spare: { share: 1 / 10, quietMs: 0, busyMs: 400 },
 } as const;
 
-export function waitMs(state: AlertsState, kind: keyof typeof waits): Millis {
+export function waitMs(state: PeersState, kind: keyof typeof waits): Millis {
   const { share, quietMs, busyMs } = waits[kind];
   const limitMs = rateOf(state) >= busyRate ? busyMs * state.peers.size : quietMs;
   return Math.min(share * state.view.delayPerMemberMs, limitMs);
 }
 
 /** Call this for each event that this member publishes or completes. */
-export function countEvent(state: AlertsState): void {
+export function countEvent(state: PeersState): void {
   state.eventRate = { perSecond: rateOf(state) + 1, atMs: state.nowMs };
 }
 
-function rateOf({ eventRate, nowMs }: AlertsState): number {
+function rateOf({ eventRate, nowMs }: PeersState): number {
   return eventRate.perSecond * Math.exp((eventRate.atMs - nowMs) / 1_000);
 }

@@ -2,12 +2,12 @@
 import { present } from '../../base/assert.ts';
 import type { Millis } from '../../base/deadline.ts';
 import { heldRowKey } from '../model/copy.ts';
-import type { AlertsState } from '../state.ts';
 import type { AlertsOutput } from '../step/alerts-io.ts';
+import type { StepState } from '../step/state.ts';
 import type { PeerRequest } from '../wire/messages.ts';
 import { waitMs } from './batching.ts';
 import { isStarved } from './starvation.ts';
-import { firstBackoffMs, type Call, type Peer, type RunningCall } from './state.ts';
+import { firstBackoffMs, type Call, type Peer, type PeersState, type RunningCall } from './state.ts';
 
 /** The slowest supported network speed between members: 200 kB/s. */
 const slowestBytesPerMs = 200;
@@ -22,7 +22,7 @@ const startingMs = 10_000;
  * started is still loading code and opening connections, and must not take its own slowness for theirs. Nor must a
  * starved one.
  */
-export function callTimeoutMs(state: AlertsState): Millis {
+export function callTimeoutMs(state: PeersState): Millis {
   const isStarting = state.syncedWallMs === null && state.nowMs - state.startedMs < startingMs;
   const { delayPerMemberMs } = state.view;
   return Math.max(isStarting ? 2_500 : 200, isStarved(state) ? 2 * delayPerMemberMs : Math.floor(delayPerMemberMs / 4));
@@ -32,18 +32,18 @@ export function callTimeoutMs(state: AlertsState): Millis {
  * The timeout starts out short, so that events lost in transit are resent before the next owner takes over. It doubles
  * after each failure, so that a peer that is merely slow is not sent the same events over and over.
  */
-export function timeoutMs(state: AlertsState, { halvings }: Peer, bytes: number): Millis {
+export function timeoutMs(state: PeersState, { halvings }: Peer, bytes: number): Millis {
   return (2 * callTimeoutMs(state) + Math.floor(bytes / slowestBytesPerMs)) * 2 ** Math.min(halvings, 4);
 }
 
-export function call(state: AlertsState, details: Call, message: PeerRequest, timeoutMs: Millis): AlertsOutput {
+export function call(state: PeersState, details: Call, message: PeerRequest, timeoutMs: Millis): AlertsOutput {
   const token = state.nextToken++;
   state.calls.set(token, { ...details, dueMs: state.nowMs + timeoutMs });
   noteCall(state, present(state.peers.get(details.to), 'only peers are called'), details);
   return { kind: 'send', to: details.to, token, message, timeoutMs };
 }
 
-function noteCall(state: AlertsState, peer: Peer, details: Call): void {
+function noteCall(state: PeersState, peer: Peer, details: Call): void {
   if (details.kind === 'publications') {
     peer.isPublishing = true;
     peer.publishAtMs = state.nowMs + waitMs(state, 'publish');
@@ -55,7 +55,7 @@ function noteCall(state: AlertsState, peer: Peer, details: Call): void {
 
 /** Undefined if the call was given up, or its peer has been removed. */
 export function endCall(
-  state: AlertsState,
+  state: PeersState,
   token: number,
 ): { readonly peer: Peer; readonly details: RunningCall } | undefined {
   const details = state.calls.get(token);
@@ -69,7 +69,7 @@ export function endCall(
 }
 
 /** Called when the peer responds. Queued entries can then be sent immediately. */
-export function peerAnswered({ nowMs }: AlertsState, peer: Peer, answered: Call): void {
+export function peerAnswered({ nowMs }: StepState, peer: Peer, answered: Call): void {
   if (answered.kind === 'ask') peer.answeredMs = nowMs;
   peer.failing = null;
   peer.backoffMs = firstBackoffMs;
@@ -79,7 +79,7 @@ export function peerAnswered({ nowMs }: AlertsState, peer: Peer, answered: Call)
 }
 
 /** Ends the backoff for a peer that is evidently running, so that it gets its backlog at once and in full batches. */
-export function resume({ calls, nowMs }: AlertsState, peer: Peer): void {
+export function resume({ calls, nowMs }: PeersState, peer: Peer): void {
   peer.retryAtMs = Math.min(peer.retryAtMs, nowMs);
   peer.halvings = 0;
   for (const [token, running] of calls) {
@@ -95,7 +95,7 @@ export function resume({ calls, nowMs }: AlertsState, peer: Peer): void {
  * Handles a failed call to the peer. Its entries return to the front of the queue and are resent after a delay, in
  * smaller batches. An entry that is rejected even when sent alone moves to the back of the queue.
  */
-export function peerFailed(state: AlertsState, peer: Peer, failed: Call, isRejected: boolean): void {
+export function peerFailed(state: StepState, peer: Peer, failed: Call, isRejected: boolean): void {
   peer.retryAtMs = state.nowMs + peer.backoffMs;
   peer.backoffMs = Math.min(peer.backoffMs * 2, 5000, Math.max(firstBackoffMs, state.view.delayPerMemberMs / 2));
   if (failed.kind === 'deletion') peer.deletions.add(failed.topic);

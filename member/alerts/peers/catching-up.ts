@@ -3,27 +3,27 @@
  * them late. So until a peer has handed over its backlog, the owner asks it before sending anything (rule D38).
  */
 import type { Millis } from '../../base/deadline.ts';
-import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
+import type { StepState } from '../step/state.ts';
 import type { Peer } from './state.ts';
 
-export function beginCatchUp({ nowMs }: AlertsState, peer: Peer): void {
+export function beginCatchUp({ nowMs }: StepState, peer: Peer): void {
   peer.catchUp = { sinceMs: nowMs, advancedMs: nowMs, isBacklogOver: false };
 }
 
 /** A peer that hands nothing over for this long can't reach this member, and new alerts must not wait for it. */
-export function catchUpPatienceMs({ view }: AlertsState): Millis {
+export function catchUpPatienceMs({ view }: StepState): Millis {
   return Math.max(10_000, 3 * view.delayPerMemberMs);
 }
 
-export function isCatchingUp(state: AlertsState, { catchUp, hasCalled }: Peer): boolean {
+export function isCatchingUp(state: StepState, { catchUp, hasCalled }: Peer): boolean {
   // A peer that has not got through to this member yet may still be collecting a backlog.
   if (catchUp === null || (catchUp.isBacklogOver && hasCalled)) return false;
   return state.nowMs - catchUp.advancedMs < catchUpPatienceMs(state);
 }
 
 /** Called when this member has accepted events from the peer, of which the oldest has the given time. */
-export function advanceCatchUp(state: AlertsState, { catchUp }: Peer, publishedWallMs: number): void {
+export function advanceCatchUp(state: StepState, { catchUp }: Peer, publishedWallMs: number): void {
   if (catchUp !== null && state.nowMs - ageMs(state, publishedWallMs) < catchUp.sinceMs)
     catchUp.advancedMs = state.nowMs;
 }

@@ -2,12 +2,12 @@
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { MemberStatus } from '../../base/observation.ts';
-import type { AlertsState } from '../state.ts';
 import type { MembersView } from '../step/alerts-io.ts';
+import type { StepState } from '../step/state.ts';
 import { resume } from './calls.ts';
 import { beginCatchUp } from './catching-up.ts';
 import { isGone } from './reachability.ts';
-import { firstBackoffMs, newPeer, type Peer } from './state.ts';
+import { firstBackoffMs, newPeer, type Peer, type PeersState } from './state.ts';
 
 /** How often a cluster member wakes up to check whether the event loop was blocked. */
 const heartbeatMs = 200;
@@ -16,7 +16,7 @@ const heartbeatMs = 200;
  * Call this when a request or response arrives from a peer. Returns true if this member was cut off until now, meaning
  * it had not heard from any peer for `delayPerMemberMs`. In that case its view of the others is out of date.
  */
-export function hear(state: AlertsState, peer: Peer): boolean {
+export function hear(state: PeersState, peer: Peer): boolean {
   const wasCutOff =
     state.nowMs - state.heardMs >= state.view.delayPerMemberMs &&
     [...state.peers.values()].every(({ failing, goneMs }) => failing !== null || goneMs !== null);
@@ -31,7 +31,7 @@ export function hear(state: AlertsState, peer: Peer): boolean {
   return wasCutOff;
 }
 
-export function setSynced(state: AlertsState, isSynced: boolean): void {
+export function setSynced(state: PeersState, isSynced: boolean): void {
   state.syncedWallMs = isSynced ? state.wallMs : null;
 }
 
@@ -40,18 +40,18 @@ export function setSynced(state: AlertsState, isSynced: boolean): void {
  * the meantime. The member then asks the other owners before handling them (rule D19). Shorter pauses are harmless,
  * because no other owner takes over as long as this member responds within a quarter of `delayPerMemberMs`.
  */
-export function stallLimitMs({ view }: AlertsState): number {
+export function stallLimitMs({ view }: StepState): number {
   return Math.max(500, view.delayPerMemberMs / 4);
 }
 
 /** Returns when the core must wake up at the latest, so that it notices a stall. */
-export function expectHeartbeat(state: AlertsState): Millis {
+export function expectHeartbeat(state: PeersState): Millis {
   const { isInitialized, members } = state.view;
   state.expectedByMs = isInitialized && members.length > 1 ? state.nowMs + heartbeatMs : Number.POSITIVE_INFINITY;
   return state.expectedByMs;
 }
 
-export function noteStall(state: AlertsState): void {
+export function noteStall(state: PeersState): void {
   state.stalledMs = state.nowMs;
   state.doubtUntilMs = state.nowMs + state.view.delayPerMemberMs;
   // A peer that was dead or had stopped may have come back and sent alerts while this member was stalled. Treat the
@@ -68,7 +68,7 @@ export function noteRequest(peer: Peer): void {
 }
 
 /** `publications` are the outbox entries that it has not acknowledged. */
-export function addPeer(state: AlertsState, id: MemberId, publications: readonly number[]): Peer {
+export function addPeer(state: PeersState, id: MemberId, publications: readonly number[]): Peer {
   const peer = newPeer(id, state.nowMs);
   peer.publications = [...publications];
   beginCatchUp(state, peer);
@@ -77,7 +77,7 @@ export function addPeer(state: AlertsState, id: MemberId, publications: readonly
 }
 
 /** Forgets the peers that are no members any more, and returns their IDs. */
-export function dropRemovedPeers({ peers, view }: AlertsState): ReadonlySet<MemberId> {
+export function dropRemovedPeers({ peers, view }: PeersState): ReadonlySet<MemberId> {
   const removed = new Set([...peers.keys()].filter((id) => !view.members.some((member) => member.id === id)));
   for (const id of removed) peers.delete(id);
   return removed;
@@ -85,7 +85,7 @@ export function dropRemovedPeers({ peers, view }: AlertsState): ReadonlySet<Memb
 
 /** Applies a peer's status. `before` is the previous list of members. Returns what has changed. */
 export function followStatus(
-  state: AlertsState,
+  state: PeersState,
   peer: Peer,
   status: MemberStatus,
   before: MembersView,
@@ -105,7 +105,7 @@ export function followStatus(
 }
 
 /** For a member that has left its cluster. */
-export function forgetPeers(state: AlertsState): void {
+export function forgetPeers(state: PeersState): void {
   state.peers.clear();
   state.calls.clear();
   setSynced(state, false);

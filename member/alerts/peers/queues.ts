@@ -4,10 +4,10 @@ import type { MemberId } from '../../base/ids.ts';
 import { heldRowKey, type EventCopy, type Held } from '../model/copy.ts';
 import type { Note } from '../model/notes.ts';
 import type { Publication } from '../model/publication.ts';
-import type { AlertsState } from '../state.ts';
+import type { StepState } from '../step/state.ts';
 import { batchLimit, hasNews } from './batches.ts';
 import { waitMs } from './batching.ts';
-import type { Peer } from './state.ts';
+import type { Peer, PeersState } from './state.ts';
 
 /**
  * Maximum number of completions (notices that an event has been handled) queued for an unresponsive peer. Older ones
@@ -23,7 +23,7 @@ type Queued = EventCopy & { readonly sequence: number; readonly isStored: boolea
 
 /** Queues an outbox entry. A spare is a copy that only matters if the first owner does not complete the event. */
 export function queuePublication(
-  state: AlertsState,
+  state: PeersState,
   peer: Peer,
   entry: Queued,
   isSpare: boolean,
@@ -57,18 +57,18 @@ export function releaseSpares({ spares, spareTopics, publications }: Peer, upToM
 }
 
 /** Only one call carries publications at a time, so that a failed one is never overtaken. */
-export function publishAtMs(state: AlertsState, peer: Peer): Millis {
+export function publishAtMs(state: StepState, peer: Peer): Millis {
   if (peer.publications.length === 0 || peer.isPublishing) return never;
   return state.isStopping || peer.publications.length >= batchLimit ? 0 : peer.publishAtMs;
 }
 
-export function tellAtMs(state: AlertsState, peer: Peer): Millis {
+export function tellAtMs(state: StepState, peer: Peer): Millis {
   if (!hasNews(peer) || peer.isTelling) return never;
   return state.isStopping || peer.tells.length >= batchLimit ? 0 : peer.tellAtMs;
 }
 
 /** When queued entries can next be sent. Returns `never` if nothing is queued. */
-export function peersDeadlineMs(state: AlertsState): Millis {
+export function peersDeadlineMs(state: PeersState): Millis {
   let next = never;
   for (const peer of state.peers.values()) {
     const dueMs =
@@ -79,19 +79,19 @@ export function peersDeadlineMs(state: AlertsState): Millis {
 }
 
 /** Queues the news about an event: its completion or, if it is still pending when the call is made, its progress. */
-export function tell(state: AlertsState, peer: Peer, key: string, isOwner: boolean): void {
+export function tell(state: PeersState, peer: Peer, key: string, isOwner: boolean): void {
   peer.tells.push(key);
   peer.tellAtMs = Math.min(peer.tellAtMs, peer.toldMs + waitMs(state, isOwner ? 'tellOwner' : 'tellOther'));
   if (peer.tells.length > tellLimit) peer.tells.shift();
 }
 
 /** A peer that is away for long misses the oldest notes. A search still finds them on the other members. */
-export function queueNote(state: AlertsState, peer: Peer, note: Note): void {
+export function queueNote(state: PeersState, peer: Peer, note: Note): void {
   if (peer.notes.push(note) > tellLimit) peer.notes.shift();
   peer.tellAtMs = Math.min(peer.tellAtMs, state.nowMs + waitMs(state, 'tellOther'));
 }
 
-export function queueHeld(state: AlertsState, peer: Peer, one: Held): void {
+export function queueHeld(state: PeersState, peer: Peer, one: Held): void {
   // A peer that is away for long gets the rest when it syncs.
   if (peer.held.size < tellLimit || peer.failing === null) peer.held.set(heldRowKey(one.publication), one);
   peer.tellAtMs = Math.min(peer.tellAtMs, peer.toldMs + waitMs(state, 'tellOwner'));
@@ -101,15 +101,15 @@ export function queueDeletion(peer: Peer, topic: string): void {
   peer.deletions.add(topic);
 }
 
-export function queueAsk({ peers }: AlertsState, to: MemberId, key: string): void {
+export function queueAsk({ peers }: PeersState, to: MemberId, key: string): void {
   peers.get(to)?.asks.add(key);
 }
 
-export function queueSilence({ peers }: AlertsState, to: MemberId, id: string): void {
+export function queueSilence({ peers }: PeersState, to: MemberId, id: string): void {
   peers.get(to)?.silences.add(id);
 }
 
 /** Call this if the peer turns out to have the event. */
-export function unqueueHeld({ peers }: AlertsState, to: MemberId, publication: Publication): void {
+export function unqueueHeld({ peers }: PeersState, to: MemberId, publication: Publication): void {
   peers.get(to)?.held.delete(heldRowKey(publication));
 }

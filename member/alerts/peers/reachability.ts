@@ -2,16 +2,16 @@
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { MemberStatus } from '../../base/observation.ts';
-import type { AlertsState } from '../state.ts';
+import type { StepState } from '../step/state.ts';
 import { isCatchingUp } from './catching-up.ts';
 import { isStarved } from './starvation.ts';
-import type { Peer } from './state.ts';
+import type { Peer, PeersState } from './state.ts';
 
 /** A timeout may be reported this much before its time. */
 const timerSlackMs = 5;
 
 /** Records that a call has failed. `dueMs` is when it would have timed out. */
-export function noteFailedCall(state: AlertsState, peer: Peer, dueMs: Millis): void {
+export function noteFailedCall(state: PeersState, peer: Peer, dueMs: Millis): void {
   if (state.nowMs >= dueMs - timerSlackMs && isStarved(state)) return;
   peer.failing ??= { sinceMs: state.nowMs, untilMs: state.nowMs };
   peer.failing.untilMs = state.nowMs;
@@ -21,7 +21,7 @@ export function noteFailedCall(state: AlertsState, peer: Peer, dueMs: Millis): v
  * Whether a member's responses are worth waiting for (rule D19). False if the member is known to be dead, or if calls
  * to it have been failing for a quarter of `delayPerMemberMs`, even if gossip still considers it alive.
  */
-export function isReachable({ view, nowMs }: AlertsState, { failing, goneMs }: Peer): boolean {
+export function isReachable({ view, nowMs }: StepState, { failing, goneMs }: Peer): boolean {
   const { delayPerMemberMs } = view;
   const hasFailedForLong = failing !== null && failing.untilMs - failing.sinceMs >= delayPerMemberMs / 4;
   // Only recent failures count. As long as there is something to send, a failed call is retried within 3 ×
@@ -31,13 +31,13 @@ export function isReachable({ view, nowMs }: AlertsState, { failing, goneMs }: P
 }
 
 /** Like `isReachable`, but by ID. False for this member itself, and for a member that was removed. */
-export function canAnswer(state: AlertsState, id: MemberId): boolean {
+export function canAnswer(state: PeersState, id: MemberId): boolean {
   const peer = state.peers.get(id);
   return peer !== undefined && isReachable(state, peer);
 }
 
 /** The peers that may still hold earlier events for this member, and can say so (rule D38). */
-export function possibleHolders(state: AlertsState): readonly MemberId[] {
+export function possibleHolders(state: PeersState): readonly MemberId[] {
   const holders: MemberId[] = [];
   for (const peer of state.peers.values())
     if (isCatchingUp(state, peer) && isReachable(state, peer)) holders.push(peer.id);
@@ -48,12 +48,12 @@ export function possibleHolders(state: AlertsState): readonly MemberId[] {
  * Whether the peer was declared dead or has stopped, and has sent no request since. Such a peer handles no events, so
  * no owner waits for it (rule D18).
  */
-export function isDead(state: AlertsState, peer: Peer): boolean {
+export function isDead(state: StepState, peer: Peer): boolean {
   return isGone(state.view.members.find(({ id }) => id === peer.id)?.status) && !isReachable(state, peer);
 }
 
 /** Like `isDead`, but by ID. A member that was removed counts too. */
-export function isKnownDead(state: AlertsState, id: MemberId): boolean {
+export function isKnownDead(state: PeersState, id: MemberId): boolean {
   const peer = state.peers.get(id);
   return id !== state.options.self && (peer === undefined || isDead(state, peer));
 }

@@ -3,7 +3,8 @@
  * timeouts (rule D19). Its measure is how late its timers have fired recently.
  */
 import type { Millis } from '../../base/deadline.ts';
-import type { AlertsState } from '../state.ts';
+import type { StepState } from '../step/state.ts';
+import type { PeersState } from './state.ts';
 
 /** Lateness is forgotten with this time constant. */
 const memoryMs = 2_000;
@@ -14,22 +15,22 @@ const jitterMs = 15;
 const starvedFromMs = 200;
 
 /** `dueMs` is when the member should have woken up at the latest. */
-export function noteLateness(state: AlertsState, nowMs: Millis, dueMs: Millis): void {
+export function noteLateness(state: PeersState, nowMs: Millis, dueMs: Millis): void {
   const lateMs = nowMs - dueMs;
   if (lateMs > jitterMs)
     state.lateness = { ms: recentLatenessMs(state) + Math.min(lateMs, mostPerWakeMs), atMs: nowMs };
 }
 
 /** It fades only while the member runs, because a long pause is no sign of health. */
-function recentLatenessMs({ lateness, nowMs }: AlertsState): Millis {
+function recentLatenessMs({ lateness, nowMs }: PeersState): Millis {
   return lateness.ms === 0 ? 0 : lateness.ms * Math.exp(-Math.max(0, nowMs - lateness.atMs) / memoryMs);
 }
 
-export function isStarved(state: AlertsState): boolean {
+export function isStarved(state: PeersState): boolean {
   return recentLatenessMs(state) >= starvedFromMs;
 }
 
 /** How long a starved member waits for living owners before it takes their silence for permission. */
-export function starvedPatienceMs({ view }: AlertsState): Millis {
+export function starvedPatienceMs({ view }: StepState): Millis {
   return 6 * view.delayPerMemberMs;
 }

@@ -10,16 +10,17 @@ import type { Publication } from '../model/publication.ts';
 import { publicationBytes } from '../model/size.ts';
 import { countEvent } from '../peers/batching.ts';
 import { queuePublication } from '../peers/queues.ts';
-import type { AlertsState } from '../state.ts';
+import type { PeersState } from '../peers/state.ts';
 import { ageMs } from '../step/age.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { currentOwners } from '../step/owners.ts';
+import type { StepState } from '../step/state.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { toWireCopy } from '../wire/events.ts';
-import type { OutboxEntry } from './state.ts';
+import type { OutboxEntry, OutboxState } from './state.ts';
 
 /** Gives a published event its key and its owners. */
-export function newCopy(state: AlertsState, out: Outgoing, publication: Publication, given: Trail | null): EventCopy {
+export function newCopy(state: OutboxState, out: Outgoing, publication: Publication, given: Trail | null): EventCopy {
   const trail = given ?? { ordinal: nextOrdinal(state, publication), via: [], cause: 'first-owner' as const };
   const key = eventKey(publication, trail.ordinal);
   const owners = currentOwners(state, publication.topic);
@@ -32,7 +33,7 @@ export function newCopy(state: AlertsState, out: Outgoing, publication: Publicat
 
 /** Returns true if this member is an owner, and the caller must give it its copy now. */
 export function sendToOwners(
-  state: AlertsState,
+  state: OutboxState,
   out: Outgoing,
   copy: EventCopy,
   here: { readonly hasRoom: boolean; readonly isComplete: boolean },
@@ -50,7 +51,7 @@ export function sendToOwners(
 }
 
 /** Sends a pending event to owners that lack it: new ones, or those that were down for too long. */
-export function shareCopy(state: AlertsState, out: Outgoing, copy: EventCopy, owners: readonly MemberId[]): void {
+export function shareCopy(state: OutboxState, out: Outgoing, copy: EventCopy, owners: readonly MemberId[]): void {
   const targets = owners.filter((id) => state.outboxKeys.get(copy.key)?.unacknowledged.has(id) !== true);
   // The copy must look old, so that its receivers ask before they send it (rule D19).
   const publishedWallMs = state.wallMs - 2 * state.view.delayPerMemberMs;
@@ -58,7 +59,7 @@ export function shareCopy(state: AlertsState, out: Outgoing, copy: EventCopy, ow
 }
 
 function addEntry(
-  state: AlertsState,
+  state: OutboxState,
   out: Outgoing,
   { key, trail, publication, owners, ownersVersion, happenedWallMs = null }: EventCopy,
   {
@@ -87,19 +88,19 @@ function addEntry(
 }
 
 /** Called when an event is complete. Its owners hear of that anyway, so they no longer need a copy. */
-export function forgetPublished(state: AlertsState, out: Outgoing, key: string): void {
+export function forgetPublished(state: OutboxState, out: Outgoing, key: string): void {
   const entry = state.outboxKeys.get(key);
   if (entry !== undefined) dropEntry(state, out, entry);
 }
 
-function queueFor(state: AlertsState, owner: MemberId, entry: OutboxEntry): void {
+function queueFor(state: OutboxState, owner: MemberId, entry: OutboxEntry): void {
   const peer = state.peers.get(owner);
   if (owner === state.options.self) state.ownPublications.push(entry.sequence);
   else if (peer !== undefined) queuePublication(state, peer, entry, isSpare(state, owner, entry), state.outbox);
 }
 
 /** The first owner's copy is never a spare, nor are the copies that it sends. So two members get each event at once. */
-function isSpare({ peers }: AlertsState, owner: MemberId, { owners: [first] }: OutboxEntry): boolean {
+function isSpare({ peers }: PeersState, owner: MemberId, { owners: [first] }: OutboxEntry): boolean {
   const peer = first === undefined || first === owner ? undefined : peers.get(first);
   return peer !== undefined && peer.failing === null && peer.goneMs === null;
 }
@@ -108,7 +109,7 @@ function isSpare({ peers }: AlertsState, owner: MemberId, { owners: [first] }: O
  * While this member's queue of pending events is full, events that it publishes to topics it owns wait in the outbox.
  * Takes the next such event, if there is one.
  */
-export function nextOwn(state: AlertsState): OutboxEntry | undefined {
+export function nextOwn(state: OutboxState): OutboxEntry | undefined {
   while (state.ownPublications.length > 0 && state.view.isInitialized) {
     const entry = state.outbox.get(state.ownPublications.shift() ?? 0);
     if (entry?.unacknowledged.has(state.options.self) === true) return entry;
@@ -117,7 +118,7 @@ export function nextOwn(state: AlertsState): OutboxEntry | undefined {
 }
 
 /** Returns a number that distinguishes this publication from earlier, otherwise identical ones (rule D15). */
-function nextOrdinal(state: AlertsState, publication: Publication): string {
+function nextOrdinal(state: OutboxState, publication: Publication): string {
   const base = twinKey(publication, '');
   const count = state.ordinals.get(base)?.count ?? 0;
   state.ordinals.delete(base);
@@ -130,7 +131,7 @@ function nextOrdinal(state: AlertsState, publication: Publication): string {
 const ordinalBytes = 250;
 
 /** Limits memory use during a flood of alerts. When the table is full, its oldest tenth is evicted. */
-function boundOrdinals({ ordinals, options }: AlertsState): void {
+function boundOrdinals({ ordinals, options }: OutboxState): void {
   const limit = options.statesBytesLimit / ordinalBytes;
   if (ordinals.size <= limit) return;
   for (const base of ordinals.keys()) {
@@ -146,20 +147,20 @@ function persistEntry(out: Outgoing, entry: OutboxEntry): void {
   out.write('alert-outbox', sequenceRowKey(sequence), row);
 }
 
-export function holdEntry(state: AlertsState, entry: OutboxEntry): void {
+export function holdEntry(state: OutboxState, entry: OutboxEntry): void {
   state.outbox.set(entry.sequence, entry);
   state.outboxKeys.set(entry.key, entry);
   state.outboxBytes += entry.bytes;
 }
 
-function dropEntry(state: AlertsState, out: Outgoing, entry: OutboxEntry): void {
+function dropEntry(state: OutboxState, out: Outgoing, entry: OutboxEntry): void {
   if (state.outbox.delete(entry.sequence)) state.outboxBytes -= entry.bytes;
   if (state.outboxKeys.get(entry.key) === entry) state.outboxKeys.delete(entry.key);
   if (entry.isStored) out.write('alert-outbox', sequenceRowKey(entry.sequence), null);
 }
 
 /** Drops the oldest entries until the outbox is within its count and size limits (rule D17). */
-function dropOldest(state: AlertsState, out: Outgoing): void {
+function dropOldest(state: OutboxState, out: Outgoing): void {
   const { outboxLimit, outboxBytesLimit } = state.options;
   let count = 0;
   for (const entry of state.outbox.values()) {
@@ -171,13 +172,13 @@ function dropOldest(state: AlertsState, out: Outgoing): void {
 }
 
 /** An owner that sends this member a copy needs none in return. If it loses its own, `shareCopy` replaces it. */
-export function noteHeldBy(state: AlertsState, out: Outgoing, key: string, owner: MemberId): void {
+export function noteHeldBy(state: OutboxState, out: Outgoing, key: string, owner: MemberId): void {
   const entry = state.outboxKeys.get(key);
   if (entry?.isStored === false) acknowledged(state, out, owner, [entry.sequence]);
 }
 
 /** Called when an owner acknowledges that it has stored these publications on disk. */
-export function acknowledged(state: AlertsState, out: Outgoing, from: MemberId, sequences: readonly number[]): void {
+export function acknowledged(state: OutboxState, out: Outgoing, from: MemberId, sequences: readonly number[]): void {
   for (const sequence of sequences) {
     const entry = state.outbox.get(sequence);
     if (entry === undefined) continue;
@@ -191,7 +192,7 @@ export function acknowledged(state: AlertsState, out: Outgoing, from: MemberId, 
  * also sent to the topic's current owners. The entry keeps its original owner list, so that a new owner can tell that
  * it was not among the original owners (rule D20).
  */
-export function reassignOutbox(state: AlertsState, out: Outgoing): void {
+export function reassignOutbox(state: OutboxState, out: Outgoing): void {
   const present = new Set(state.view.members.map(({ id }) => id));
   for (const entry of state.outbox.values()) {
     const gone = [...entry.unacknowledged].filter((id) => !present.has(id));
@@ -208,7 +209,7 @@ export function reassignOutbox(state: AlertsState, out: Outgoing): void {
 }
 
 /** Drops and reports events that are older than the retention time (rule D17). */
-export function pruneOutbox(state: AlertsState, out: Outgoing, keepMs: Millis): void {
+export function pruneOutbox(state: OutboxState, out: Outgoing, keepMs: Millis): void {
   let count = 0;
   for (const entry of state.outbox.values()) {
     if (ageMs(state, entry.publishedWallMs) < keepMs) break;
@@ -226,18 +227,18 @@ export function pruneOutbox(state: AlertsState, out: Outgoing, keepMs: Millis): 
 const lateMs = 5_000;
 
 /** The copy to give to an owner now. If it is late, it says when the change has happened (rule D42). */
-export function datedCopy(state: AlertsState, entry: OutboxEntry): EventCopy {
+export function datedCopy(state: StepState, entry: OutboxEntry): EventCopy {
   const waitedMs = ageMs(state, entry.publishedWallMs);
   if (waitedMs < lateMs || typeof entry.happenedWallMs === 'number') return entry;
   return { ...entry, happenedWallMs: state.wallMs - waitedMs };
 }
 
-export function* unacknowledgedBy({ outbox }: AlertsState, owner: MemberId): Iterable<OutboxEntry> {
+export function* unacknowledgedBy({ outbox }: OutboxState, owner: MemberId): Iterable<OutboxEntry> {
   for (const entry of outbox.values()) if (entry.unacknowledged.has(owner)) yield entry;
 }
 
 /** For a member that has left its cluster. */
-export function emptyOutbox(state: AlertsState, out: Outgoing): void {
+export function emptyOutbox(state: OutboxState, out: Outgoing): void {
   for (const sequence of state.outbox.keys()) out.write('alert-outbox', sequenceRowKey(sequence), null);
   state.outbox.clear();
   state.outboxKeys.clear();

@@ -2,14 +2,13 @@
 import { memberId, type MemberId } from '../../base/ids.ts';
 import { twinKey } from '../model/event-key.ts';
 import { publicationBytes } from '../model/size.ts';
-import type { AlertsState } from '../state.ts';
 import { fromWireCopy } from '../wire/events.ts';
 import { isStoredCopy } from '../wire/message-reader.ts';
 import type { PublicationCopy } from '../wire/messages.ts';
 import { holdEntry } from './outbox.ts';
-import type { OutboxEntry } from './state.ts';
+import type { OutboxEntry, OutboxState } from './state.ts';
 
-export function restoreOutbox(state: AlertsState, sequence: number, value: unknown): void {
+export function restoreOutbox(state: OutboxState, sequence: number, value: unknown): void {
   if (!Number.isSafeInteger(sequence) || !isStoredCopy(value)) return;
   const copy: PublicationCopy & { publishedWallMs?: unknown; targets?: unknown } = value;
   const restored = fromWireCopy(copy);

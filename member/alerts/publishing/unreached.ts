@@ -1,22 +1,22 @@
 /** The events that this member has published, and that no owner of their topic has. Nothing sends them until one does. */
 import { canAnswer } from '../peers/reachability.ts';
-import type { AlertsState } from '../state.ts';
 import { ageMs } from '../step/age.ts';
-import type { OutboxEntry } from './state.ts';
+import type { StepState } from '../step/state.ts';
+import type { OutboxEntry, OutboxState } from './state.ts';
 
-export function isWithNoOwner({ options }: AlertsState, { owners, unacknowledged }: OutboxEntry): boolean {
+export function isWithNoOwner({ options }: StepState, { owners, unacknowledged }: OutboxEntry): boolean {
   return !owners.includes(options.self) && owners.every((id) => unacknowledged.has(id));
 }
 
 /** Oldest first. An event that is only on its way is left out. */
-export function unreachedEvents(state: AlertsState): readonly OutboxEntry[] {
+export function unreachedEvents(state: OutboxState): readonly OutboxEntry[] {
   const isOverdue = ({ owners, publishedWallMs }: OutboxEntry): boolean =>
     ageMs(state, publishedWallMs) >= state.view.delayPerMemberMs || !owners.some((id) => canAnswer(state, id));
   return [...state.outbox.values()].filter((entry) => isWithNoOwner(state, entry) && isOverdue(entry));
 }
 
 /** The text has no count, so that the log has it once. */
-export function unreachedWarnings(state: AlertsState): readonly string[] {
+export function unreachedWarnings(state: OutboxState): readonly string[] {
   const topics = [
     ...new Set(unreachedEvents(state).map(({ publication }) => JSON.stringify(publication.topic))),
   ].sort();

@@ -3,15 +3,15 @@
  * ends. So they stay on the disks of all owners until their summary is published (rule D18).
  */
 import { zeroTimeNs } from '../../base/rfc3339.ts';
-import type { StepContext } from '../step/state.ts';
 import type { Delivery, HandlerQueue, Line } from '../delivery/delivery.ts';
 import { collectForSummary, endIntervalAt, intervalMs, leftMs, nextInterval } from '../delivery/intervals.ts';
 import type { Unsent } from '../model/copy.ts';
 import type { HandlerEffect } from '../model/event.ts';
 import { levelRank } from '../model/level.ts';
 import { ofNoNode, type Level, type Publication } from '../model/publication.ts';
-import type { AlertsState } from '../state.ts';
 import { shownState } from '../ownership/seen.ts';
+import type { OwnershipState } from '../ownership/state.ts';
+import type { StepContext } from '../step/state.ts';
 import { finish, judge, mustSend, noteStart } from './deciding.ts';
 
 type Aggregate = Extract<HandlerEffect, { kind: 'aggregate' }>;
@@ -20,7 +20,7 @@ type Aggregate = Extract<HandlerEffect, { kind: 'aggregate' }>;
 const gatherMs = 3_000;
 
 /** A restart, an edit or a takeover doesn't make an event wait for a whole further interval. */
-export function awaitSummary(context: StepContext<AlertsState>, delivery: Delivery): void {
+export function awaitSummary(context: StepContext<OwnershipState>, delivery: Delivery): void {
   const { state } = context;
   const { queue } = delivery.line;
   if (queue.isDeleted) return finish(context, delivery, 'handler-deleted');
@@ -33,7 +33,7 @@ export function awaitSummary(context: StepContext<AlertsState>, delivery: Delive
 }
 
 /** Judges the newest events of a line. Those that the handler must not get stay, so that all leave it in order. */
-function collect(context: StepContext<AlertsState>, { deliveries }: Line): void {
+function collect(context: StepContext<OwnershipState>, { deliveries }: Line): void {
   for (const delivery of deliveries.slice(deliveries.findLastIndex(({ isCollected }) => isCollected) + 1)) {
     if (delivery.status !== 'queued') return;
     const verdict = judge(context.state, delivery);
@@ -42,7 +42,7 @@ function collect(context: StepContext<AlertsState>, { deliveries }: Line): void 
 }
 
 /** Returns the summary to publish, if there is one. */
-export function endInterval(context: StepContext<AlertsState>, queue: HandlerQueue): Unsent | null {
+export function endInterval(context: StepContext<OwnershipState>, queue: HandlerQueue): Unsent | null {
   const { state } = context;
   const { effect } = queue.prepared;
   const gathered: Delivery[] = [];
@@ -63,7 +63,7 @@ export function endInterval(context: StepContext<AlertsState>, queue: HandlerQue
  * Combines the events as 1.5.4 does. The summary has the highest level, the latest time, the longest duration and all
  * rows. Its details contain the messages, one per line.
  */
-function summaryOf(state: AlertsState, effect: Aggregate, events: readonly Publication[]): Publication {
+function summaryOf(state: OwnershipState, effect: Aggregate, events: readonly Publication[]): Publication {
   let level: Level = 'OK';
   let timeNs = zeroTimeNs;
   let durationNs = 0n;

@@ -1,5 +1,4 @@
 /** Decides about a delivery. That of a shared event involves its owners, and any other only this member. */
-import type { StepContext } from '../step/state.ts';
 import { approve, type Delivery, type Verdict } from '../delivery/delivery.ts';
 import { noteAttempt } from '../delivery/finishing.ts';
 import { forgetLocal } from '../delivery/local-deliveries.ts';
@@ -7,23 +6,24 @@ import type { Outcome } from '../model/handler-port.ts';
 import { finishShared } from '../ownership/finishing.ts';
 import { endDelivery } from '../ownership/recording.ts';
 import { judgeShared, startShared } from '../ownership/shared-deliveries.ts';
-import type { AlertsState } from '../state.ts';
+import type { OwnershipState } from '../ownership/state.ts';
+import type { StepContext } from '../step/state.ts';
 
 /** Whether the handler gets the event. Changes nothing, so the queue may also ask about later events. */
-export function judge(state: AlertsState, delivery: Delivery): Verdict {
+export function judge(state: OwnershipState, delivery: Delivery): Verdict {
   if (delivery.pending !== null) return judgeShared(state, delivery);
   // The `match` expression was applied when the event was queued.
   return { kind: 'send', previousLevel: delivery.previousLevel ?? 'OK' };
 }
 
 /** The handler is about to get the event. */
-export function noteStart(state: AlertsState, delivery: Delivery): void {
+export function noteStart(state: OwnershipState, delivery: Delivery): void {
   if (delivery.pending !== null) startShared(state, delivery);
 }
 
 /** Ends a delivery on this member's own decision. `matchError` is set if the handler's `match` has failed. */
 export function finish(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   delivery: Delivery,
   outcome: Outcome,
   matchError: string | null = null,
@@ -34,7 +34,7 @@ export function finish(
 }
 
 /** Ends the delivery if its handler must not get the event, and returns false then. */
-export function mustSend(context: StepContext<AlertsState>, delivery: Delivery): boolean {
+export function mustSend(context: StepContext<OwnershipState>, delivery: Delivery): boolean {
   const verdict = judge(context.state, delivery);
   if (verdict.kind === 'send') {
     approve(delivery, verdict.previousLevel);

@@ -27,13 +27,14 @@ import type { AttemptedEvent, AttemptFailure, AttemptResult } from '../model/han
 import { pendingOf } from '../ownership/pending.ts';
 import { recordDelay } from '../ownership/recording.ts';
 import { failShared } from '../ownership/shared-deliveries.ts';
-import type { AlertsState } from '../state.ts';
+import type { OwnershipState } from '../ownership/state.ts';
+import type { SilencesState } from '../silences/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { awaitSummary } from './aggregating.ts';
 import { finish, judge, mustSend, noteStart } from './deciding.ts';
 import { thinOut } from './thinning.ts';
 
-export function runQueues(context: StepContext<AlertsState>): void {
+export function runQueues(context: StepContext<SilencesState>): void {
   const { state } = context;
   while (state.changedLines.size > 0 || state.changedQueues.size > 0) {
     for (const line of takeChangedLines(state)) advance(context, line);
@@ -42,7 +43,7 @@ export function runQueues(context: StepContext<AlertsState>): void {
 }
 
 /** Finishes the first delivery of a line if it needs no attempt, and otherwise lists the line for one. */
-function advance(context: StepContext<AlertsState>, line: Line): void {
+function advance(context: StepContext<SilencesState>, line: Line): void {
   const { state } = context;
   if (!isAggregate(line.queue)) thinOut(context, line);
   unlistLine(state, line);
@@ -50,7 +51,7 @@ function advance(context: StepContext<AlertsState>, line: Line): void {
   if (first?.status === 'queued' && !line.isRunning && needsAttempt(context, first)) listLine(state, first);
 }
 
-function needsAttempt(context: StepContext<AlertsState>, delivery: Delivery): boolean {
+function needsAttempt(context: StepContext<SilencesState>, delivery: Delivery): boolean {
   const { queue } = delivery.line;
   if (!delivery.isCollected && !mustSend(context, delivery)) return false;
   if (queue.prepared.effect.kind === 'send') return true;
@@ -68,7 +69,7 @@ function needsAttempt(context: StepContext<AlertsState>, delivery: Delivery): bo
   return false;
 }
 
-function startAttempts(context: StepContext<AlertsState>, queue: HandlerQueue): void {
+function startAttempts(context: StepContext<SilencesState>, queue: HandlerQueue): void {
   const { state } = context;
   if (state.nowMs >= state.stopSendingAtMs) return;
   // Another owner may have sent a newer event while this one was waiting.
@@ -76,7 +77,7 @@ function startAttempts(context: StepContext<AlertsState>, queue: HandlerQueue): 
     if (needsAttempt(context, due)) start(context, due);
 }
 
-function start({ state, out }: StepContext<AlertsState>, delivery: Delivery): void {
+function start({ state, out }: StepContext<OwnershipState>, delivery: Delivery): void {
   const attempt = beginAttempt(state, delivery);
   noteStart(state, delivery);
   const own = toAlertEvent(delivery.publication, delivery.previousLevel ?? 'OK');
@@ -89,7 +90,7 @@ function start({ state, out }: StepContext<AlertsState>, delivery: Delivery): vo
 }
 
 export function attemptEnded(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   attempt: number,
   { failure, durationMs }: AttemptResult,
 ): void {
@@ -101,7 +102,7 @@ export function attemptEnded(
 }
 
 function attemptFailed(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   delivery: Delivery,
   failure: AttemptFailure,
   durationMs: number,

@@ -3,7 +3,7 @@ import type { Delivery, Line } from '../delivery/delivery.ts';
 import { sourceOf, twinKeyOf } from '../model/event-key.ts';
 import { gainsFollower } from '../ownership/followers.ts';
 import { pendingOf } from '../ownership/pending.ts';
-import type { AlertsState } from '../state.ts';
+import type { OwnershipState } from '../ownership/state.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../step/state.ts';
 import { finish, judge } from './deciding.ts';
@@ -11,7 +11,7 @@ import { finish, judge } from './deciding.ts';
 /** After this time, only each ID's newest event is kept. */
 const keepAllForMs = 3_600_000;
 
-export function thinOut(context: StepContext<AlertsState>, line: Line): void {
+export function thinOut(context: StepContext<OwnershipState>, line: Line): void {
   const { state } = context;
   const [first] = line.deliveries;
   if (first === undefined) return;
@@ -27,7 +27,7 @@ export function thinOut(context: StepContext<AlertsState>, line: Line): void {
 }
 
 /** Drops the deliveries of at least this age that come before the newest one that the handler would get. */
-function dropSuperseded(context: StepContext<AlertsState>, { deliveries }: Line, minAgeMs: number): void {
+function dropSuperseded(context: StepContext<OwnershipState>, { deliveries }: Line, minAgeMs: number): void {
   const newest = deliveries.findLastIndex((delivery) => wouldSend(context, delivery));
   for (const delivery of deliveries.slice(0, Math.max(0, newest))) {
     if (delivery.status !== 'queued' || ageMs(context.state, delivery.sinceWallMs) < minAgeMs) return;
@@ -37,7 +37,7 @@ function dropSuperseded(context: StepContext<AlertsState>, { deliveries }: Line,
 }
 
 /** Of the repeats at the end of a line, keeps the first, which is the change of level, and the newest. */
-function mergeRepeats(context: StepContext<AlertsState>, { deliveries }: Line): void {
+function mergeRepeats(context: StepContext<OwnershipState>, { deliveries }: Line): void {
   for (let at = deliveries.length - 2; at >= 1; at--) {
     const [before, middle, after] = deliveries.slice(at - 1, at + 2);
     if (before === undefined || middle === undefined || after === undefined) return;
@@ -61,6 +61,6 @@ function isRepeat({ publication: earlier }: Delivery, { publication: later }: De
   );
 }
 
-function wouldSend(context: StepContext<AlertsState>, delivery: Delivery): boolean {
+function wouldSend(context: StepContext<OwnershipState>, delivery: Delivery): boolean {
   return judge(context.state, delivery).kind === 'send';
 }

@@ -8,10 +8,10 @@ import type { Publication } from '../model/publication.ts';
 import { windowAt } from '../model/schedule.ts';
 import { overMs, type SilenceRecord } from '../model/silence.ts';
 import { shownState } from '../ownership/seen.ts';
+import type { OwnershipState } from '../ownership/state.ts';
 import { queueSilence } from '../peers/queues.ts';
-import type { AlertsState } from '../state.ts';
-import type { StepContext } from '../step/state.ts';
-import type { ActiveSilences } from './state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
+import type { ActiveSilences, SilencesState } from './state.ts';
 
 /** An ended record must outlive the copies on members that are down, or they would bring it back. */
 const keptMs = 30 * 86_400_000;
@@ -26,7 +26,7 @@ const longestExpiryWaitMs = 10_000;
 
 /** Merges new or ended records. `from` is the member that sent them. */
 export function mergeRecords(
-  context: StepContext<AlertsState>,
+  context: StepContext<SilencesState>,
   records: readonly SilenceRecord[],
   from: MemberId | null,
 ): void {
@@ -49,12 +49,12 @@ function supersedes(record: SilenceRecord, known: SilenceRecord): boolean {
   return (record.acknowledgement?.untilMs ?? Infinity) < (known.acknowledgement?.untilMs ?? Infinity);
 }
 
-export function armExpiry(state: AlertsState, afterMs: number): void {
+export function armExpiry(state: StepState, afterMs: number): void {
   state.timers.set('acknowledged', state.nowMs + afterMs, { kind: 'acknowledged' });
 }
 
 /** An expired acknowledgement is ended like any other, so that it also ends on the members that know no expiry. */
-export function expireAcknowledgements(context: StepContext<AlertsState>): void {
+export function expireAcknowledgements(context: StepContext<SilencesState>): void {
   const { state } = context;
   const { expiring, records } = state.silences;
   let nextMs = longestExpiryWaitMs;
@@ -67,14 +67,14 @@ export function expireAcknowledgements(context: StepContext<AlertsState>): void 
 }
 
 /** Plans the next look at the held events. */
-export function armCheck(state: AlertsState, afterMs: number): void {
+export function armCheck(state: SilencesState, afterMs: number): void {
   state.silences.isCheckDue = true;
   state.timers.set('silenced', state.nowMs + afterMs, { kind: 'silenced' });
 }
 
 /** Makes sure that the next look at the held events includes this one, even if no silence has changed. */
 export function checkSoon(
-  state: AlertsState,
+  state: SilencesState,
   { publication, isSilenced }: Pick<Held, 'publication' | 'isSilenced'>,
 ): void {
   if (isSilenced && silenceOf(state, publication, state.wallMs) === undefined) state.silences.checked = null;
@@ -82,7 +82,7 @@ export function checkSoon(
 }
 
 /** The silences and acknowledgements that cover these events. */
-export function recordsFor(state: AlertsState, held: readonly Held[]): readonly SilenceRecord[] {
+export function recordsFor(state: SilencesState, held: readonly Held[]): readonly SilenceRecord[] {
   const found = new Set<SilenceRecord | undefined>();
   for (const { publication } of held) {
     found.add(state.silences.records.get(silenceOf(state, publication, state.wallMs)?.id ?? ''));
@@ -91,7 +91,7 @@ export function recordsFor(state: AlertsState, held: readonly Held[]): readonly 
   return [...found].filter((record) => record !== undefined);
 }
 
-export function placeRecord({ silences }: AlertsState, record: SilenceRecord): void {
+export function placeRecord({ silences }: SilencesState, record: SilenceRecord): void {
   silences.records.set(record.id, record);
   if (record.acknowledgement === null) {
     silences.active = null;
@@ -112,18 +112,18 @@ export function placeRecord({ silences }: AlertsState, record: SilenceRecord): v
 }
 
 /** The records that still apply, as many as fit into a sync's first answer. `shareRecords` sends the rest. */
-export function openRecords({ silences, wallMs }: AlertsState, limitBytes: number): readonly SilenceRecord[] {
+export function openRecords({ silences, wallMs }: SilencesState, limitBytes: number): readonly SilenceRecord[] {
   let bytes = 0;
   const open = [...silences.records.values()].filter((record) => overMs(record) > wallMs);
   return open.filter((record) => (bytes += JSON.stringify(record).length) <= limitBytes);
 }
 
 /** Sends all records to a member that has asked for a sync. */
-export function shareRecords(state: AlertsState, to: MemberId): void {
+export function shareRecords(state: SilencesState, to: MemberId): void {
   for (const id of state.silences.records.keys()) queueSilence(state, to, id);
 }
 
-export function pruneRecords(context: StepContext<AlertsState>): void {
+export function pruneRecords(context: StepContext<SilencesState>): void {
   const { state, out } = context;
   for (const record of state.silences.records.values()) {
     if (state.wallMs - overMs(record) > keptMs) {
@@ -134,18 +134,18 @@ export function pruneRecords(context: StepContext<AlertsState>): void {
 }
 
 /** True for an old acknowledgement whose alert has gone without another event, for example with its task. */
-function isOrphan(state: AlertsState, { acknowledgement, endedMs, createdMs }: SilenceRecord): boolean {
+function isOrphan(state: OwnershipState, { acknowledgement, endedMs, createdMs }: SilenceRecord): boolean {
   if (acknowledgement === null || endedMs !== null || state.wallMs - createdMs < keptMs) return false;
   const topic = state.topics.get(acknowledgement.topic);
   return topic === undefined || shownState(state, topic, acknowledgement.event)?.level !== acknowledgement.level;
 }
 
-export function endRecord(context: StepContext<AlertsState>, record: SilenceRecord): void {
+export function endRecord(context: StepContext<SilencesState>, record: SilenceRecord): void {
   mergeRecords(context, [{ ...record, endedMs: context.state.wallMs }], null);
 }
 
 /** The result is cached until a silence starts, ends or changes. */
-export function activeSilences({ silences }: AlertsState, wallMs: number): ActiveSilences {
+export function activeSilences({ silences }: SilencesState, wallMs: number): ActiveSilences {
   const { active } = silences;
   if (active !== null && active.startMs <= wallMs && wallMs < active.endMs) return active;
   const index: ActiveSilences['index'] = new MatchIndex();
@@ -165,7 +165,7 @@ type Alert = Pick<Publication, 'topic' | 'event' | 'task' | 'tags'>;
 
 /** Of the silences that cover this alert, the one that lasts longest. */
 export function silenceOf(
-  state: AlertsState,
+  state: SilencesState,
   { topic, event: id, task, tags }: Alert,
   wallMs: number,
 ): { readonly id: string; readonly untilMs: number } | undefined {
@@ -179,7 +179,7 @@ export function silenceOf(
 const none: readonly SilenceRecord[] = [];
 
 export function acknowledgementsOf(
-  { silences }: AlertsState,
+  { silences }: SilencesState,
   alert: Pick<Alert, 'topic' | 'event'>,
 ): readonly SilenceRecord[] {
   if (silences.acknowledged.size === 0) return none;
@@ -192,21 +192,21 @@ export function acknowledgementsOf(
 /** A member that has just joined holds everything back, until it has the cluster's silences or this time has passed. */
 const silencesWaitMs = 2_500;
 
-export function awaitSilences({ silences, nowMs }: AlertsState): void {
+export function awaitSilences({ silences, nowMs }: SilencesState): void {
   silences.unknownUntilMs = nowMs + silencesWaitMs;
 }
 
-export function noteSilencesKnown({ silences }: AlertsState): void {
+export function noteSilencesKnown({ silences }: SilencesState): void {
   silences.unknownUntilMs = 0;
 }
 
 /** Makes the next look at the held events include all of them. */
-export function recheckHeld({ silences }: AlertsState): void {
+export function recheckHeld({ silences }: SilencesState): void {
   silences.checked = null;
 }
 
 /** `named` is empty if the inline topic's alert node publishes to no other topic. */
-export function nameInline({ silences }: AlertsState, topic: string, named: string): void {
+export function nameInline({ silences }: SilencesState, topic: string, named: string): void {
   if (named === '') silences.namedTopics.delete(topic);
   else silences.namedTopics.set(topic, named);
 }

@@ -12,17 +12,19 @@ import type { InhibitingAlert, Level, Publication } from '../model/publication.t
 import { hasGrown } from '../model/roster.ts';
 import type { SilenceRecord } from '../model/silence.ts';
 import { seenHead, seenState, shownAlert, shownState, type SeenState } from '../ownership/seen.ts';
-import type { AlertsState } from '../state.ts';
+import type { OwnershipState } from '../ownership/state.ts';
 import type { HeldVerdict } from '../step/alerts-io.ts';
-import type { StepContext } from '../step/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import { allHeld, dropHeld, findHeld, storeHeld } from '../topics/held.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { acknowledgementsOf, activeSilences, armCheck, checkMs, checkSoon, endRecord, silenceOf } from './book.ts';
 import { hold, isAhead, isShared } from './sharing.ts';
+import type { SilencesState } from './state.ts';
 
 /** Returns the event to publish, or null if it is held back. */
 export function passGate(
-  context: StepContext<AlertsState>,
+  context: StepContext<SilencesState>,
   publication: Publication,
   origin: Origin | null,
 ): Publication | null {
@@ -57,7 +59,7 @@ export function passGate(
 }
 
 /** The silence or the acknowledgement that holds this event back. */
-function holderOf(state: AlertsState, publication: Publication): SilenceRecord | undefined {
+function holderOf(state: SilencesState, publication: Publication): SilenceRecord | undefined {
   const { level } = publication;
   if (level === 'OK') return undefined;
   const silence = silenceOf(state, publication, state.wallMs);
@@ -71,7 +73,7 @@ function holdOf({ id, login = '', author, silence }: SilenceRecord): Hold {
   return { kind, id, by: personText({ login, author }), reason: silence?.reason.slice(0, 200) ?? '' };
 }
 
-function observeHeld({ out }: StepContext<AlertsState>, publication: Publication, holder: SilenceRecord): void {
+function observeHeld({ out }: StepContext<StepState>, publication: Publication, holder: SilenceRecord): void {
   const by = holder.silence === null ? 'acknowledgement' : 'silence';
   const ref = eventRef(eventKey(publication, '0'), publication);
   out.observe({ kind: 'held', ...ref, task: publication.task, by, reason: holdOf(holder).reason });
@@ -82,7 +84,7 @@ function inhibitedBy({ id, task }: InhibitingAlert): Hold {
 }
 
 /** The last published event of the source, or else of the ID. A task's own topic only knows the latter. */
-export function toldOf(state: AlertsState, publication: Publication): SeenState | undefined {
+export function toldOf(state: OwnershipState, publication: Publication): SeenState | undefined {
   const topic = state.topics.get(publication.topic);
   if (topic === undefined) return undefined;
   if (topic.isInline) return seenState(state, topic, publication.event);
@@ -90,7 +92,7 @@ export function toldOf(state: AlertsState, publication: Publication): SeenState 
 }
 
 /** What the handlers were last told of this source. Another source with the same ID doesn't speak for it. */
-export function levelTold(state: AlertsState, publication: Publication): Level {
+export function levelTold(state: OwnershipState, publication: Publication): Level {
   const told = toldOf(state, publication);
   const isOthers = told?.origin && !isSameSource(told.origin, publication) && !publication.topic.startsWith('main:');
   return told === undefined || isOthers ? 'OK' : told.level;
@@ -100,7 +102,7 @@ export function levelTold(state: AlertsState, publication: Publication): Level {
  * An acknowledgement ends with the next other level, or if the alert has begun anew without this member noticing. That
  * of a group also ends when an alert joins.
  */
-function endAcknowledgements(context: StepContext<AlertsState>, publication: Publication): void {
+function endAcknowledgements(context: StepContext<SilencesState>, publication: Publication): void {
   const { level, timeNs, placeNs, durationNs } = publication;
   for (const record of acknowledgementsOf(context.state, publication)) {
     const atNs = BigInt(record.acknowledgement?.timeNs ?? 0);
@@ -109,7 +111,7 @@ function endAcknowledgements(context: StepContext<AlertsState>, publication: Pub
   }
 }
 
-function hasGroupGrown(state: AlertsState, { topic: id, event, roster }: Publication): boolean {
+function hasGroupGrown(state: OwnershipState, { topic: id, event, roster }: Publication): boolean {
   const topic = state.topics.get(id);
   if (!roster || topic === undefined) return false;
   const before = shownState(state, topic, event)?.origin?.roster;
@@ -118,7 +120,7 @@ function hasGroupGrown(state: AlertsState, { topic: id, event, roster }: Publica
 
 /** Keeps an event that its alert node has not published, so that the topic shows it. May return one to publish. */
 export function holdInhibited(
-  context: StepContext<AlertsState>,
+  context: StepContext<OwnershipState>,
   publication: Publication,
   by: InhibitingAlert | undefined,
 ): Unsent | null {
@@ -141,7 +143,7 @@ export function holdInhibited(
  * The event that tells the owners that a level has returned to the last one sent. That ends the held event on the other
  * members, and a member that lags can't reopen the past.
  */
-function headMover(state: AlertsState, unsent: Unsent): Unsent | null {
+function headMover(state: TopicsState, unsent: Unsent): Unsent | null {
   const { publication, origin } = unsent;
   return isShared(state, unsent)
     ? { publication: { ...publication, kind: 'change', isStateOnly: true }, origin }
@@ -149,13 +151,13 @@ function headMover(state: AlertsState, unsent: Unsent): Unsent | null {
 }
 
 /** A deleted task's alerts stay, as stale ones. A new task with its name must not send them when their silence ends. */
-export function disownHeld(context: StepContext<AlertsState>, task: string): void {
+export function disownHeld(context: StepContext<TopicsState>, task: string): void {
   for (const one of allHeld(context.state))
     if (one.isSilenced && one.publication.task === task) storeHeld(context, { ...one, isSilenced: false });
 }
 
 /** Hands the events whose silence is over back to their alert nodes, which answer through `releaseHeld`. */
-export function checkHeld({ state, out }: StepContext<AlertsState>): void {
+export function checkHeld({ state, out }: StepContext<SilencesState>): void {
   const { silences } = state;
   const active = activeSilences(state, state.wallMs);
   if (silences.checked !== active && state.nowMs >= silences.unknownUntilMs) {
@@ -169,7 +171,7 @@ export function checkHeld({ state, out }: StepContext<AlertsState>): void {
 
 /** Returns the event to publish, if there is one. */
 export function releaseHeld(
-  context: StepContext<AlertsState>,
+  context: StepContext<SilencesState>,
   held: Held,
   verdict: HeldVerdict,
   by: InhibitingAlert | undefined,

@@ -6,25 +6,27 @@ import { textHash } from '../model/murmur3.ts';
 import type { Publication } from '../model/publication.ts';
 import { allKnowPlaces } from '../older-members.ts';
 import { queueHeld, unqueueHeld } from '../peers/queues.ts';
-import type { AlertsState } from '../state.ts';
+import type { PeersState } from '../peers/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { endsHeld, findHeld, heldIn, placeHeld, storeHeld } from '../topics/held.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { deletedWallMs, headsOf } from '../topics/topics.ts';
 import { checkSoon } from './book.ts';
+import type { SilencesState } from './state.ts';
 
 /** A group's own event is not shared, because its next review makes it again. */
-export function isShared({ view, topics }: AlertsState, { publication: { topic, roster }, origin }: Unsent): boolean {
+export function isShared({ view, topics }: TopicsState, { publication: { topic, roster }, origin }: Unsent): boolean {
   const isInline = topic.startsWith('main:') || topics.get(topic)?.isInline === true;
   return view.isInitialized && allKnowPlaces(view) && !isInline && !(roster && origin === null);
 }
 
 /** Whether another member has held back a later event than this one. This member is lagging then. */
-export function isAhead(state: AlertsState, held: Held, { placeNs }: Publication): boolean {
+export function isAhead(state: TopicsState, held: Held, { placeNs }: Publication): boolean {
   return held.publication.placeNs > placeNs && isShared(state, held);
 }
 
 /** Holds back one of this member's events, unless a later one is known. */
-export function hold(context: StepContext<AlertsState>, unsent: Unsent, isSilenced: boolean): void {
+export function hold(context: StepContext<TopicsState & PeersState>, unsent: Unsent, isSilenced: boolean): void {
   const { state } = context;
   const { publication, origin } = unsent;
   const heldWallMs = Math.max(state.wallMs, deletedWallMs(state, publication.topic) + 1);
@@ -43,7 +45,7 @@ export function hold(context: StepContext<AlertsState>, unsent: Unsent, isSilenc
 }
 
 /** Takes a copy from another member. Its silence may be over by now. */
-export function receiveHeld(context: StepContext<AlertsState>, one: Held, from: MemberId): void {
+export function receiveHeld(context: StepContext<SilencesState>, one: Held, from: MemberId): void {
   const { state } = context;
   const { publication } = one;
   if (!isShared(state, one) || one.heldWallMs <= deletedWallMs(state, publication.topic) || isOver(state, one)) return;
@@ -62,17 +64,17 @@ function compare({ publication: a }: Held, { publication: b }: Held): number {
   return a.placeNs === b.placeNs ? levelRank(a.level) - levelRank(b.level) : a.placeNs > b.placeNs ? 1 : -1;
 }
 
-function isOver({ topics }: AlertsState, one: Held): boolean {
+function isOver({ topics }: TopicsState, one: Held): boolean {
   const topic = topics.get(one.publication.topic);
   return topic !== undefined && headsOf(topic, one.publication.event).some((head) => endsHeld(head, one));
 }
 
-export function sharedIn(state: AlertsState, topic: string): readonly Held[] {
+export function sharedIn(state: TopicsState, topic: string): readonly Held[] {
   return heldIn(state, topic).filter((one) => isShared(state, one));
 }
 
 /** Places are left out, because each member has its own last repeat. */
-export function heldHash(state: AlertsState, topic: string): string {
+export function heldHash(state: TopicsState, topic: string): string {
   const lines = sharedIn(state, topic).map(({ publication }) => `${publication.level} ${heldRowKey(publication)}`);
   return lines.length === 0 ? '' : textHash(lines.sort().join('\n'));
 }

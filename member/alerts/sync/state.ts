@@ -1,7 +1,6 @@
 /** How far the syncs with each peer have come. Only this folder changes it. */
 import type { Peer } from '../peers/state.ts';
 import type { SilencesState } from '../silences/state.ts';
-import type { AlertsState } from '../state.ts';
 import type { Completion, SyncPosition, SyncRequest, WireHeld, WireRegister } from '../wire/messages.ts';
 
 export interface SyncState extends SilencesState {
@@ -36,12 +35,12 @@ export interface PeerSync {
   hasSynced: boolean;
 }
 
-export function syncWith({ syncs }: AlertsState, peer: Peer): PeerSync {
+export function syncWith({ syncs }: SyncState, peer: Peer): PeerSync {
   let sync = syncs.get(peer);
   if (sync === undefined) syncs.set(peer, (sync = { round: null, served: null, hasSynced: false }));
   return sync;
 }
 
-export function isFetchingFrom({ syncs }: AlertsState, peer: Peer): boolean {
+export function isFetchingFrom({ syncs }: SyncState, peer: Peer): boolean {
   return (syncs.get(peer)?.round ?? null) !== null;
 }

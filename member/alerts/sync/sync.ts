@@ -12,17 +12,18 @@ import { backlogAgeMs } from '../ownership/backlog.ts';
 import { isCompletedForgotten } from '../ownership/completed-events.ts';
 import { receiveCompletion } from '../ownership/completing.ts';
 import { mergeComplete } from '../ownership/corrections.ts';
+import type { OwnershipState } from '../ownership/state.ts';
 import { call } from '../peers/calls.ts';
 import { setSynced } from '../peers/contact.ts';
 import { isReachable } from '../peers/reachability.ts';
 import type { Peer } from '../peers/state.ts';
 import { mergeRecords, noteSilencesKnown, openRecords } from '../silences/book.ts';
 import { heldHash, receiveHeld, sharedIn } from '../silences/sharing.ts';
-import type { AlertsState } from '../state.ts';
 import { ownersOf } from '../step/owners.ts';
-import type { StepContext } from '../step/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import { applyDeletion } from '../topics/deleting.ts';
 import { expiryFacts, followExpiry, hasMissedExpiry, wouldBringBack } from '../topics/expiry.ts';
+import type { TopicsState } from '../topics/state.ts';
 import { registersHash, sortedRegisters } from '../topics/topics.ts';
 import { fromWireHeld, toWireHeld } from '../wire/events.ts';
 import type {
@@ -36,7 +37,7 @@ import type {
   WireRegister,
 } from '../wire/messages.ts';
 import { fromWireRegister, toWireRegister } from '../wire/registers.ts';
-import { isFetchingFrom, syncWith, type SyncEntry } from './state.ts';
+import { isFetchingFrom, syncWith, type SyncEntry, type SyncState } from './state.ts';
 
 /** A sync response ends with the entry that takes it past this size, measured as JSON. */
 const answerLimitBytes = 700_000;
@@ -46,7 +47,7 @@ const callTimeoutMs = 10_000;
 const parts: readonly SyncPosition['part'][] = ['registers', 'held', 'completions'];
 
 /** Starts fetching missing data from a peer, unless a sync with that peer is already in progress. */
-export function startSync(context: StepContext<AlertsState>, peer: Peer): void {
+export function startSync(context: StepContext<SyncState>, peer: Peer): void {
   if (isFetchingFrom(context.state, peer)) return;
   syncWith(context.state, peer).round = {
     after: null,
@@ -59,7 +60,7 @@ export function startSync(context: StepContext<AlertsState>, peer: Peer): void {
   requestPart(context, peer);
 }
 
-function requestPart({ state, out }: StepContext<AlertsState>, peer: Peer): void {
+function requestPart({ state, out }: StepContext<SyncState>, peer: Peer): void {
   const { round } = syncWith(state, peer);
   if (round === null) return;
   // Hashing a topic again for each part would take quadratic time.
@@ -76,7 +77,7 @@ function requestPart({ state, out }: StepContext<AlertsState>, peer: Peer): void
   out.now(call(state, { kind: 'sync', to: peer.id, sentMs: state.nowMs }, message, callTimeoutMs));
 }
 
-function digestsAfter(state: AlertsState, after: string | null): Pick<SyncRequest, 'topics' | 'upTo'> {
+function digestsAfter(state: OwnershipState, after: string | null): Pick<SyncRequest, 'topics' | 'upTo'> {
   const topics: TopicDigest[] = [];
   let bytes = 0;
   for (const id of sharedTopicNames(state)) {
@@ -89,13 +90,13 @@ function digestsAfter(state: AlertsState, after: string | null): Pick<SyncReques
   return { topics, upTo: null };
 }
 
-function sharedTopicNames(state: AlertsState): readonly string[] {
+function sharedTopicNames(state: OwnershipState): readonly string[] {
   const names = new Set<string>(state.completedHashes.keys());
   for (const topic of state.topics.values()) if (!topic.isInline) names.add(topic.id);
   return [...names].sort();
 }
 
-function digestOf(state: AlertsState, id: string): TopicDigest {
+function digestOf(state: OwnershipState, id: string): TopicDigest {
   const topic = state.topics.get(id);
   const completions: Record<string, string> = {};
   for (const [minute, [high, low, count]] of state.completedHashes.get(id) ?? [])
@@ -108,7 +109,7 @@ function digestOf(state: AlertsState, id: string): TopicDigest {
   };
 }
 
-function deletionsHash(state: AlertsState): string {
+function deletionsHash(state: TopicsState): string {
   return textHash(
     [...state.deletions]
       .map(([topic, at]) => joinKey([topic, String(at)]))
@@ -118,7 +119,7 @@ function deletionsHash(state: AlertsState): string {
 }
 
 /** Collects data that this member has and the peer lacks, as much as fits in one response. */
-export function answerSync(state: AlertsState, request: SyncRequest, from: MemberId): SyncAnswer {
+export function answerSync(state: SyncState, request: SyncRequest, from: MemberId): SyncAnswer {
   const peer = state.peers.get(from);
   const sync = peer && syncWith(state, peer);
   const { resume } = request;
@@ -153,7 +154,7 @@ export function answerSync(state: AlertsState, request: SyncRequest, from: Membe
  * The entries of a sync's responses, from where the previous one has ended. They are ordered by topic, then by part,
  * then by ID.
  */
-function* missingEntries(state: AlertsState, request: SyncRequest, from: MemberId): Generator<SyncEntry, void> {
+function* missingEntries(state: OwnershipState, request: SyncRequest, from: MemberId): Generator<SyncEntry, void> {
   const { after, upTo, resume } = request;
   const asked = new Map(request.topics.map((digest) => [digest.topic, digest]));
   const members = state.view.members.map((member) => member.id);
@@ -185,7 +186,7 @@ function* missingEntries(state: AlertsState, request: SyncRequest, from: MemberI
   }
 }
 
-function completionsByTopic({ completed }: AlertsState): ReadonlyMap<string, readonly Completion[]> {
+function completionsByTopic({ completed }: OwnershipState): ReadonlyMap<string, readonly Completion[]> {
   const byTopic = new Map<string, Completion[]>();
   for (const one of completed.values())
     if (byTopic.get(one.topic)?.push(one) === undefined) byTopic.set(one.topic, [one]);
@@ -193,7 +194,7 @@ function completionsByTopic({ completed }: AlertsState): ReadonlyMap<string, rea
 }
 
 /** Merges a peer's sync response, then requests the next part or ends the round. */
-export function syncAnswered(context: StepContext<AlertsState>, peer: Peer, answer: SyncAnswer): void {
+export function syncAnswered(context: StepContext<SyncState>, peer: Peer, answer: SyncAnswer): void {
   const { state, out } = context;
   const sync = syncWith(state, peer);
   const { round } = sync;
@@ -236,7 +237,7 @@ export function syncAnswered(context: StepContext<AlertsState>, peer: Peer, answ
 }
 
 /** Marks this member as up to date once it has synced with all other live, responsive members. */
-export function noteSynced({ state, out }: StepContext<AlertsState>): void {
+export function noteSynced({ state, out }: StepContext<SyncState>): void {
   if (state.syncedWallMs !== null || !state.view.isInitialized) return;
   const alive = state.view.members.filter(({ id, status }) => id !== state.options.self && status === 'alive');
   const peers = alive.flatMap(({ id }) => state.peers.get(id) ?? []);
@@ -248,7 +249,7 @@ export function noteSynced({ state, out }: StepContext<AlertsState>): void {
 }
 
 /** Called when a sync request fails. Retries soon if the peer seems alive, and otherwise when it comes back. */
-export function syncFailed({ state }: StepContext<AlertsState>, peer: Peer): void {
+export function syncFailed({ state }: StepContext<SyncState>, peer: Peer): void {
   syncWith(state, peer).round = null;
   const isAlive = state.view.members.some(({ id, status }) => id === peer.id && status === 'alive');
   if (isAlive)
@@ -258,12 +259,12 @@ export function syncFailed({ state }: StepContext<AlertsState>, peer: Peer): voi
     });
 }
 
-export function syncDue(context: StepContext<AlertsState>, id: MemberId | null): void {
+export function syncDue(context: StepContext<SyncState>, id: MemberId | null): void {
   const { state } = context;
   if (id === null) armFullSync(state);
   for (const peer of state.peers.values()) if (id === null || peer.id === id) startSync(context, peer);
 }
 
-export function armFullSync(state: AlertsState): void {
+export function armFullSync(state: StepState): void {
   state.timers.set('sync', state.nowMs + state.view.fullSyncIntervalMs, { kind: 'sync', peer: null });
 }

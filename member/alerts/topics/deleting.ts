@@ -2,7 +2,7 @@
 import type { JsonValue } from '../../base/store.ts';
 import { heldRowKey } from '../model/copy.ts';
 import { queueDeletion } from '../peers/queues.ts';
-import type { AlertsState } from '../state.ts';
+import type { PeersState } from '../peers/state.ts';
 import type { AlertsTable } from '../step/alerts-io.ts';
 import type { StepContext } from '../step/state.ts';
 import { toStoredHeld } from '../wire/events.ts';
@@ -10,13 +10,14 @@ import type { TopicDeletion } from '../wire/messages.ts';
 import { toWireRegister } from '../wire/registers.ts';
 import { dropAllHeld, dropHeld, heldIn } from './held.ts';
 import { emptyInline } from './inline-topics.ts';
+import type { TopicsState } from './state.ts';
 import { deletedWallMs, forgetEvents, registersOf } from './topics.ts';
 
 /**
  * Applies a topic deletion, which may have been made on this member or another one. Does nothing if this deletion, or
  * a later one, is already known (rule D23).
  */
-export function applyDeletion(context: StepContext<AlertsState>, { topic, atWallMs }: TopicDeletion): void {
+export function applyDeletion(context: StepContext<TopicsState>, { topic, atWallMs }: TopicDeletion): void {
   const { state, out } = context;
   if ((state.deletions.get(topic) ?? Number.NEGATIVE_INFINITY) >= atWallMs) return;
   state.deletions.set(topic, atWallMs);
@@ -26,7 +27,7 @@ export function applyDeletion(context: StepContext<AlertsState>, { topic, atWall
 }
 
 /** Deletes the topic's events and state. Its handlers stay, and get the next events. */
-export function deleteTopic(context: StepContext<AlertsState>, id: string): void {
+export function deleteTopic(context: StepContext<TopicsState & PeersState>, id: string): void {
   const { state, out } = context;
   dropAllHeld(context, heldIn(state, id));
   const topic = state.topics.get(id);
@@ -44,7 +45,7 @@ export function deleteTopic(context: StepContext<AlertsState>, id: string): void
 export type SetAsideRow = [AlertsTable, string, JsonValue];
 
 /** Takes out the states and held events of all shared topics, and returns their rows. */
-export function takeSharedTopics(context: StepContext<AlertsState>): readonly SetAsideRow[] {
+export function takeSharedTopics(context: StepContext<TopicsState>): readonly SetAsideRow[] {
   const { state, out } = context;
   const rows: SetAsideRow[] = [];
   for (const topic of state.topics.values()) {
@@ -61,7 +62,7 @@ export function takeSharedTopics(context: StepContext<AlertsState>): readonly Se
   return rows;
 }
 
-export function forgetDeletions({ state, out }: StepContext<AlertsState>): void {
+export function forgetDeletions({ state, out }: StepContext<TopicsState>): void {
   for (const topic of state.deletions.keys()) out.write('alert-deletions', topic.slice(0, 300), null);
   state.deletions.clear();
 }

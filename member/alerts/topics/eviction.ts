@@ -4,10 +4,9 @@
  * the least recently changed.
  */
 import { joinKey } from '../model/event-key.ts';
-import type { AlertsState } from '../state.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { registerBytes, type Outline, type Registers } from './registers.ts';
-import type { Topic } from './state.ts';
+import type { Topic, TopicsState } from './state.ts';
 import { forgetEvent } from './topics.ts';
 
 /**
@@ -27,7 +26,7 @@ interface Holder {
  * Evicts event states if they exceed the memory limit. `out` is null while the stored state is being restored. In that
  * case, evicted states are removed from memory but stay on disk.
  */
-export function boundStates(state: AlertsState, out: Outgoing | null): void {
+export function boundStates(state: TopicsState, out: Outgoing | null): void {
   const limit = state.options.statesBytesLimit;
   if (state.newStatesBytes < limit * slack) return;
   state.newStatesBytes = 0;
@@ -50,12 +49,12 @@ export function boundStates(state: AlertsState, out: Outgoing | null): void {
 }
 
 /** Call this at the end of each step. */
-export function limitMemory(state: AlertsState, out: Outgoing): void {
+export function limitMemory(state: TopicsState, out: Outgoing): void {
   boundStates(state, out);
   state.shelf.tidy(state.nowMs);
 }
 
-function holdersOf({ topics, closedInline }: AlertsState): readonly Holder[] {
+function holdersOf({ topics, closedInline }: TopicsState): readonly Holder[] {
   return [
     ...Array.from(topics.values(), (topic) => ({ id: topic.id, events: topic.events, topic })),
     ...Array.from(closedInline, ([id, events]) => ({ id, events, topic: null })),

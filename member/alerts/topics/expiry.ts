@@ -8,17 +8,18 @@ import { ownOf } from '../../base/own-members.ts';
 import { alertKey, joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
 import { allKnowPlaces } from '../older-members.ts';
-import type { AlertsState } from '../state.ts';
+import type { PeersState } from '../peers/state.ts';
 import { ageMs } from '../step/age.ts';
-import type { StepContext } from '../step/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import type { Expiry, SyncAnswer, WireRegister } from '../wire/messages.ts';
 import { dropAllHeld, heldIn } from './held.ts';
 import type { Outline } from './registers.ts';
+import type { TopicsState } from './state.ts';
 import { forgetEvent } from './topics.ts';
 
 /** Call this regularly. An alert that is still in use stays. */
 export function expireRecovered(
-  { state, out }: StepContext<AlertsState>,
+  { state, out }: StepContext<TopicsState & PeersState>,
   isInUse: (topic: string, event: string) => boolean,
 ): void {
   if (!isExpiring(state)) return;
@@ -40,16 +41,16 @@ export function expireRecovered(
 }
 
 /** In a cluster, all members must know of expiry, and this one must not have missed anything. */
-function isExpiring({ options, view, syncedWallMs }: AlertsState): boolean {
+function isExpiring({ options, view, syncedWallMs }: PeersState): boolean {
   return options.keepRecoveredMs > 0 && (!view.isInitialized || (allKnowPlaces(view) && syncedWallMs !== null));
 }
 
-function isExpired(state: AlertsState, { level, completedMs }: Outline): boolean {
+function isExpired(state: StepState, { level, completedMs }: Outline): boolean {
   return level === 'OK' && ageMs(state, completedMs) >= state.options.keepRecoveredMs;
 }
 
 /** Whether an event has waited so long that a recovery after it may have expired. Its retries are over by then. */
-export function hasOutlivedRecoveries(state: AlertsState, receivedWallMs: number): boolean {
+export function hasOutlivedRecoveries(state: PeersState, receivedWallMs: number): boolean {
   const { keepRecoveredMs, handlerRetryForMs } = state.options;
   const isOld = keepRecoveredMs > 0 && ageMs(state, receivedWallMs) > Math.max(keepRecoveredMs, 2 * handlerRetryForMs);
   return isOld && state.peers.size > 0 && allKnowPlaces(state.view);
@@ -57,23 +58,23 @@ export function hasOutlivedRecoveries(state: AlertsState, receivedWallMs: number
 
 type Facts = Pick<SyncAnswer, 'expiredMs' | 'syncedMs'>;
 
-export function expiryFacts(state: AlertsState, peer: MemberId): Required<Facts> {
+export function expiryFacts(state: TopicsState, peer: MemberId): Required<Facts> {
   return { expiredMs: state.expiry.expiredMs, syncedMs: lastSyncMs(state, peer) };
 }
 
 /** A peer that is new to this member can't know of anything later than its last sync with any other. */
-function lastSyncMs({ expiry: { syncedMs }, wallMs }: AlertsState, peer: MemberId): number {
+function lastSyncMs({ expiry: { syncedMs }, wallMs }: TopicsState, peer: MemberId): number {
   const all = Object.values(syncedMs);
   return ownOf(syncedMs, peer) ?? (all.length === 0 ? wallMs : Math.max(...all));
 }
 
-export function hasMissedExpiry(state: AlertsState, peer: MemberId, { expiredMs }: Facts): boolean {
+export function hasMissedExpiry(state: TopicsState, peer: MemberId, { expiredMs }: Facts): boolean {
   return lastSyncMs(state, peer) < (expiredMs ?? 0);
 }
 
 /** Whether a state from a peer's sync belongs to an alert that this member has expired, or soon would. */
 export function wouldBringBack(
-  state: AlertsState,
+  state: TopicsState,
   { topic, event }: Pick<WireRegister, 'topic' | 'event'>,
   register: Pick<Register, 'level' | 'completedMs'>,
   { syncedMs }: Facts,
@@ -85,7 +86,7 @@ export function wouldBringBack(
 
 /** Call this at the end of a sync. `theirs` is set if this member has missed an expiry, and lists the peer's alerts. */
 export function followExpiry(
-  context: StepContext<AlertsState>,
+  context: StepContext<TopicsState & PeersState>,
   peer: MemberId,
   facts: Facts,
   theirs: ReadonlySet<string> | null,
@@ -109,7 +110,7 @@ export function followExpiry(
   });
 }
 
-export function saveExpiry({ state, out }: StepContext<AlertsState>, expiry: Expiry): void {
+export function saveExpiry({ state, out }: StepContext<TopicsState>, expiry: Expiry): void {
   state.expiry = expiry;
   out.write('alert-expiry', 'all', expiry);
 }

@@ -1,19 +1,18 @@
 /** A task's own topics, which hold the handlers in its script (rule D13). Their state outlives each run of the task. */
 import { joinKey } from '../model/event-key.ts';
-import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { dropAllHeld, heldIn, storeHeld } from './held.ts';
-import type { Topic } from './state.ts';
+import type { Topic, TopicsState } from './state.ts';
 import { newTopic, registersOf, setLocalState } from './topics.ts';
 
 /** Called when the task starts. The topic's count of collected events starts again at 0. */
-export function reopenTopic(state: AlertsState, id: string): void {
+export function reopenTopic(state: TopicsState, id: string): void {
   state.topics.set(id, newTopic(state, id, true, state.closedInline.get(id)));
   state.closedInline.delete(id);
 }
 
 /** Returns false if no such topic was open. */
-export function closeTopic(state: AlertsState, id: string): boolean {
+export function closeTopic(state: TopicsState, id: string): boolean {
   const topic = state.topics.get(id);
   if (topic?.isInline !== true) return false;
   state.closedInline.set(id, topic.events);
@@ -21,13 +20,13 @@ export function closeTopic(state: AlertsState, id: string): boolean {
 }
 
 /** Deletes the states of a running task's topic. Its handlers stay. */
-export function emptyInline({ state, out }: StepContext<AlertsState>, { id, events }: Topic): void {
+export function emptyInline({ state, out }: StepContext<TopicsState>, { id, events }: Topic): void {
   for (const event of events.keys()) out.write('alert-inline', joinKey([id, event]), null);
   state.topics.set(id, newTopic(state, id, true));
 }
 
 /** All states move at once, because one node may get the former name of another. */
-export function renameClosed(context: StepContext<AlertsState>, names: ReadonlyMap<string, string>): void {
+export function renameClosed(context: StepContext<TopicsState>, names: ReadonlyMap<string, string>): void {
   const { state, out } = context;
   const moving = [...names].map(([from, to]) => ({
     to,
@@ -43,7 +42,7 @@ export function renameClosed(context: StepContext<AlertsState>, names: ReadonlyM
   }
 }
 
-export function forgetClosed(context: StepContext<AlertsState>, id: string): void {
+export function forgetClosed(context: StepContext<TopicsState>, id: string): void {
   const { state, out } = context;
   for (const event of state.closedInline.get(id)?.keys() ?? []) out.write('alert-inline', joinKey([id, event]), null);
   state.closedInline.delete(id);

@@ -2,9 +2,9 @@
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { coversSends, hasSendAfter, joinSends, type OwnSend } from '../model/sends.ts';
-import type { AlertsState } from '../state.ts';
 import type { StepContext } from '../step/state.ts';
 import { endHeld } from './held.ts';
+import type { TopicsState } from './state.ts';
 import { compareRegisters, findHead, mergeRegister, rewriteRegister } from './topics.ts';
 
 export interface Merged {
@@ -14,7 +14,7 @@ export interface Merged {
 }
 
 /** Stores the state of a complete event, unless a newer one is known. */
-export function mergeHead(context: StepContext<AlertsState>, topic: string, event: string, register: Register): Merged {
+export function mergeHead(context: StepContext<TopicsState>, topic: string, event: string, register: Register): Merged {
   const { state, out } = context;
   if (state.held.size > 0) endHeld(context, { topic, event }, register);
   const known = findHead(state, topic, event, register.source);
@@ -40,7 +40,7 @@ export function mergeHead(context: StepContext<AlertsState>, topic: string, even
 
 /** Notes a send of this member in the head of its source. If it had the head's own level, others are told of it too. */
 export function addOwnSend(
-  { state, out }: StepContext<AlertsState>,
+  { state, out }: StepContext<TopicsState>,
   { topic, event }: Pick<Publication, 'topic' | 'event'>,
   head: Register,
   own: OwnSend,

@@ -1,14 +1,14 @@
 /** Puts the stored rows of topics back into memory. */
 import { joinKey } from '../model/event-key.ts';
-import type { AlertsState } from '../state.ts';
 import type { StoredRegister } from '../wire/message-reader.ts';
 import type { Expiry, TopicDeletion } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { boundStates } from './eviction.ts';
 import { registerBytes, Registers } from './registers.ts';
+import type { TopicsState } from './state.ts';
 import { ensureTopic, placeRegister } from './topics.ts';
 
-export function restoreRegister(state: AlertsState, key: string, row: StoredRegister, isInline: boolean): void {
+export function restoreRegister(state: TopicsState, key: string, row: StoredRegister, isInline: boolean): void {
   const { topic, event } = row;
   const register = fromWireRegister(row);
   const events = isInline
@@ -24,10 +24,10 @@ export function restoreRegister(state: AlertsState, key: string, row: StoredRegi
   boundStates(state, null);
 }
 
-export function restoreDeletion({ deletions }: AlertsState, { topic, atWallMs }: TopicDeletion): void {
+export function restoreDeletion({ deletions }: TopicsState, { topic, atWallMs }: TopicDeletion): void {
   deletions.set(topic, atWallMs);
 }
 
-export function restoreExpiry(state: AlertsState, expiry: Expiry): void {
+export function restoreExpiry(state: TopicsState, expiry: Expiry): void {
   state.expiry = expiry;
 }

@@ -12,17 +12,16 @@ import {
 } from '../model/register.ts';
 import { noSends } from '../model/sends.ts';
 import { allKnowPlaces, areOneSource, headsOfGroup } from '../older-members.ts';
-import type { AlertsState } from '../state.ts';
 import type { Outgoing } from '../step/outgoing.ts';
-import type { StepContext } from '../step/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import { toStoredRegister } from '../wire/registers.ts';
 import { registerBytes, Registers } from './registers.ts';
-import type { Topic } from './state.ts';
+import type { Topic, TopicsState } from './state.ts';
 
 const noLevels = (): Topic['levelCounts'] => ({ OK: 0, INFO: 0, WARNING: 0, CRITICAL: 0 });
 
 /** `known` are the states that an inline topic had when its task stopped. */
-export function newTopic({ shelf }: AlertsState, id: string, isInline: boolean, known?: Registers): Topic {
+export function newTopic({ shelf }: TopicsState, id: string, isInline: boolean, known?: Registers): Topic {
   const events = known ?? new Registers(shelf, id, isInline);
   const levelCounts = noLevels();
   for (const [, { level }] of events.outlines()) levelCounts[level]++;
@@ -38,7 +37,7 @@ export function newTopic({ shelf }: AlertsState, id: string, isInline: boolean, 
 }
 
 /** Returns the topic, creating it if necessary. */
-export function ensureTopic(state: AlertsState, id: string): Topic {
+export function ensureTopic(state: TopicsState, id: string): Topic {
   const known = state.topics.get(id);
   if (known !== undefined) return known;
   const made = newTopic(state, id, false);
@@ -108,7 +107,7 @@ function storedHead(topic: Topic, event: string, source: string): Register | und
 }
 
 /** The last complete event of a source that was not dropped. */
-export function findHead(state: AlertsState, id: string, event: string, source: string | null): Register | undefined {
+export function findHead(state: TopicsState, id: string, event: string, source: string | null): Register | undefined {
   const topic = state.topics.get(id);
   if (topic === undefined || source === null || !topic.events.has(event)) return undefined;
   const exact = storedHead(topic, event, source);
@@ -118,7 +117,7 @@ export function findHead(state: AlertsState, id: string, event: string, source: 
 
 /** Stores an event's state if it is newer than the head of its source. Returns true if it was stored. */
 export function mergeRegister(
-  state: AlertsState,
+  state: TopicsState,
   out: Outgoing,
   topicId: string,
   event: string,
@@ -143,13 +142,13 @@ export function mergeRegister(
   return true;
 }
 
-export function deletedWallMs({ deletions }: AlertsState, topic: string): number {
+export function deletedWallMs({ deletions }: TopicsState, topic: string): number {
   return deletions.get(topic) ?? Number.NEGATIVE_INFINITY;
 }
 
 /** Saves a change to the `sends` or `ownSend` of a stored event state. */
 export function rewriteRegister(
-  state: AlertsState,
+  state: TopicsState,
   out: Outgoing,
   id: string,
   event: string,
@@ -218,7 +217,7 @@ function rowKey(topic: Topic, ...parts: readonly string[]): string {
 
 /** Overwrites the state of an event that this member handles without involving the topic's owners. */
 export function setLocalState(
-  state: AlertsState,
+  state: TopicsState,
   out: Outgoing,
   topic: Topic,
   event: string,
@@ -231,7 +230,7 @@ export function setLocalState(
 }
 
 /** Keeps the open state of another source that this one replaces. Returns the new state, dated after the others. */
-function keepOtherSource(state: AlertsState, out: Outgoing, topic: Topic, event: string, register: Register): Register {
+function keepOtherSource(state: StepState, out: Outgoing, topic: Topic, event: string, register: Register): Register {
   const before = topic.events.get(event);
   const { source } = register;
   if (before === undefined || (before.source === source && !topic.otherSources.has(event))) return register;
@@ -252,7 +251,7 @@ function keepOtherSource(state: AlertsState, out: Outgoing, topic: Topic, event:
 
 /** A state that no owner has had a part in. It has no key, because only owners use those. */
 export function localRegister(
-  state: AlertsState,
+  state: StepState,
   given: PlacedState,
   previousLevel: Level,
   origin: EventOrigin | null,
@@ -277,7 +276,7 @@ function noteCleared(out: Outgoing, { id }: Topic, event: string, { origin }: Re
   if (origin?.isCleared === true) out.now({ kind: 'cleared', topic: id, event, origin });
 }
 
-function persistRegister(state: AlertsState, out: Outgoing, topic: Topic, event: string, register: Register): void {
+function persistRegister(state: TopicsState, out: Outgoing, topic: Topic, event: string, register: Register): void {
   state.newStatesBytes += registerBytes(event, register);
   if (!state.options.persistTopics && !state.view.isInitialized) return;
   const row = toStoredRegister(topic.id, event, register);
@@ -303,7 +302,7 @@ export function registersHash(topic: Topic): string {
  * Deletes the topic's events that were last updated at or before `upToWallMs` (rule D23). Removes the topic if no
  * events are left.
  */
-export function forgetEvents(state: AlertsState, out: Outgoing, topicId: string, upToWallMs: number): void {
+export function forgetEvents(state: TopicsState, out: Outgoing, topicId: string, upToWallMs: number): void {
   const topic = state.topics.get(topicId);
   if (topic === undefined || topic.isInline) return;
   for (const [event, { updatedWallMs }] of topic.events.outlines())
@@ -322,7 +321,7 @@ export function forgetEvents(state: AlertsState, out: Outgoing, topicId: string,
 }
 
 export function updateEvent(
-  { state, out }: StepContext<AlertsState>,
+  { state, out }: StepContext<TopicsState>,
   topicId: string,
   event: string,
   given: EventState,
