@@ -17,6 +17,30 @@ const arrows = {
   handlers: ['alerts', 'api', 'template', 'tick'],
 };
 const cores = Object.keys(arrows);
+/** The parts of `member/alerts`, lowest first. Each may import only those before it, types included. */
+const alertsFloors = [
+  'matchers/',
+  'model/',
+  'older-members.ts',
+  'wire/',
+  'step/',
+  'peers/',
+  'topics/',
+  'publishing/',
+  'delivery/',
+  'history/',
+  'ownership/',
+  'silences/',
+  'sync/',
+  'state.ts',
+  'flows/',
+  'sending/',
+  'groups/',
+  'migrations/',
+  'queries.ts',
+  'restore.ts',
+  'alerts.ts',
+];
 /** The page's layers. The app shell may import the screens, and the screens may import the shared layers below them. */
 const pageFloors = {
   ui: [],
@@ -89,6 +113,13 @@ module.exports = {
       to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
     },
     ...coreRules,
+    ...alertsFloors.map((floor, index) => ({
+      name: `alerts-${floor.replace(/\/|\.ts/, '')}-imports`,
+      comment: `member/alerts/${floor} may import only what comes before it in alertsFloors`,
+      severity: 'error',
+      from: { path: `^member/alerts/${floor}`, ...noTests },
+      to: { path: '^member/alerts/', pathNot: `^member/alerts/${alternatives(alertsFloors.slice(0, index + 1))}` },
+    })),
     only('member-base-imports', '^member/base/', '^member/base/', 'member/base imports the language only'),
     only(
       'member-shell-imports',
