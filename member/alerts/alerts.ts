@@ -6,11 +6,13 @@
  * - An uninitialized member handles every event itself, immediately, as in Kapacitor 1.5.4. In a cluster, the same
  *   applies to topics that belong to tasks.
  * - An event stays on disk, and is retried, until each handler's receiver has accepted it or refused it for good. The
- *   events of one alert ID reach a handler in order (`delivery/`).
+ *   events of one alert ID reach a handler in order (`delivery/`, `sending/`).
  * - In a cluster, one of the owners handles each event in a shared topic. Without faults, the first owner handles it
  *   exactly once, and does not wait for a disk write. With faults, the event is handled at least once unless all owners
  *   fail, and the cause of every duplicate is recorded.
  * - Acknowledged data survives a crash: acknowledgements and completions are sent only once the data is on disk.
+ *
+ * The folders and their order are described in resources/docs/internals/architecture.md.
  *
  * The core ranks each topic's owners using the member list that it is given. It must not depend on gossip, gRPC,
  * handler options or lambdas.
@@ -31,9 +33,10 @@ import { unreachable } from '../base/assert.ts';
 import type { Core, Now } from '../base/core.ts';
 import { never } from '../base/deadline.ts';
 import type { ReadRow, StoreRows } from '../base/store.ts';
-import { markQueue, type QueueTimer } from './delivery/delivery.ts';
+import { markQueue } from './delivery/changes.ts';
 import { reconfigureHandlers, reviewQueues } from './delivery/handler-set.ts';
 import { restoreDeliveries } from './delivery/local-deliveries.ts';
+import type { QueueTimer } from './delivery/state.ts';
 import { flushPeers } from './flows/calling.ts';
 import { clearEvent } from './flows/clearing.ts';
 import { replaceHandlers } from './flows/handlers.ts';
@@ -85,7 +88,7 @@ import { updateEvent } from './topics/topics.ts';
 const pruneIntervalMs = 60_000;
 
 export interface Alerts extends Core<AlertsEvent, AlertsOutput> {
-  /** Only `queries.ts` may read this. */
+  /** For `queries.ts` and the other functions that only read. Use it only between steps. */
   readonly state: AlertsState;
 }
 

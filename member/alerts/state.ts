@@ -1,6 +1,6 @@
 import type { ReadRow } from '../base/store.ts';
-import type { HandlerQueue, QueueTimer } from './delivery/delivery.ts';
-import { noQueues } from './delivery/state.ts';
+import type { HandlerQueue } from './delivery/delivery.ts';
+import { noQueues, type QueueTimer } from './delivery/state.ts';
 import { emptyHistory } from './history/state.ts';
 import { noSharedEvents } from './ownership/state.ts';
 import { noPeers } from './peers/state.ts';
@@ -13,7 +13,8 @@ import { noSyncs, type SyncState } from './sync/state.ts';
 import { noTopics } from './topics/state.ts';
 
 /**
- * The core's complete state. Only functions in this folder change it, and only during `step`.
+ * The core's complete state. Each folder declares its part in its own `state.ts`, and is the only one that changes it.
+ * That happens only during `step`.
  *
  * An alert's level is in one of four places, by how far its event has come. `ownership/seen.ts` combines them.
  * 1. `held`: it was computed, and is silenced or inhibited. Every member has it.

@@ -199,51 +199,7 @@ export function handlerName({ topic, id }: Pick<HandlerSpec, 'topic' | 'id'>): s
   return JSON.stringify([topic, id]);
 }
 
-/** The timers of handlers are named by their queue. */
-export type QueueTimer = { readonly kind: 'aggregate' | 'queue'; readonly queue: HandlerQueue };
-
 /** A number that no other delivery of this member has. */
 export function nextSequence(state: DeliveryState): number {
   return state.nextDelivery++;
-}
-
-/** Whoever changes a line says so, and `sending/` looks at it before the step ends. */
-export function markLine({ changedLines }: DeliveryState, line: Line): void {
-  changedLines.add(line);
-}
-
-export function markQueue({ changedQueues }: DeliveryState, queue: HandlerQueue): void {
-  changedQueues.add(queue);
-}
-
-/** Also yields the lines that change meanwhile. */
-export function* takeChangedLines({ changedLines }: DeliveryState): Iterable<Line> {
-  for (const line of changedLines) if (changedLines.delete(line)) yield line;
-}
-
-export function* takeChangedQueues({ changedQueues }: DeliveryState): Iterable<HandlerQueue> {
-  for (const queue of changedQueues) if (changedQueues.delete(queue)) yield queue;
-}
-
-/** It is this member's turn to send the event. */
-export function activate(state: DeliveryState, delivery: Delivery): void {
-  delivery.status = 'queued';
-  delivery.turnSinceMs = state.nowMs;
-  delivery.failure = null;
-  markLine(state, delivery.line);
-}
-
-export function standBy(state: DeliveryState, delivery: Delivery): void {
-  delivery.status = 'standby';
-  delivery.isCollected = false;
-  markLine(state, delivery.line);
-}
-
-export function scheduleAttempt(delivery: Delivery, atMs: Millis): void {
-  delivery.dueMs = atMs;
-}
-
-/** The handler gets the event, and is told that the alert had this level before. */
-export function approve(delivery: Delivery, previousLevel: Level): void {
-  delivery.previousLevel = previousLevel;
 }

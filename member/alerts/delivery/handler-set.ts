@@ -2,7 +2,8 @@
 import type { HandlerSpec } from '../model/event.ts';
 import type { Publication } from '../model/publication.ts';
 import type { StepContext } from '../step/state.ts';
-import { handlerName, markLine, newQueue, type HandlerQueue } from './delivery.ts';
+import { markLine } from './changes.ts';
+import { handlerName, newQueue, type HandlerQueue } from './delivery.ts';
 import { beginInterval, isAggregate } from './intervals.ts';
 import type { DeliveryState } from './state.ts';
 

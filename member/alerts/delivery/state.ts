@@ -2,7 +2,7 @@
 import type { JsonValue } from '../../base/store.ts';
 import type { StepState, TimerTask } from '../step/state.ts';
 import type { Timers } from '../step/timers.ts';
-import type { Delivery, HandlerQueue, Line, QueueTimer } from './delivery.ts';
+import type { Delivery, HandlerQueue, Line } from './delivery.ts';
 
 export interface DeliveryState extends StepState {
   /** The handlers that get new events, by topic. */
@@ -22,6 +22,9 @@ export interface DeliveryState extends StepState {
   nextAttempt: number;
   readonly timers: Pick<Timers<TimerTask | QueueTimer, string | HandlerQueue>, 'set' | 'clear'>;
 }
+
+/** The timers of handlers are named by their queue. */
+export type QueueTimer = { readonly kind: 'aggregate' | 'queue'; readonly queue: HandlerQueue };
 
 export function noQueues(): Omit<DeliveryState, keyof StepState> {
   return {

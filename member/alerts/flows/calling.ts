@@ -139,13 +139,8 @@ function sendAsk(state: OwnershipState, out: Outgoing, peer: Peer): void {
   const events = keys.flatMap((key) => {
     const pending = state.pending.get(key);
     if (pending === undefined) return [];
-    return [
-      {
-        topic: pending.publication.topic,
-        event: pending.publication.event,
-        group: sourceForPeers(state.view, pending.source),
-      },
-    ];
+    const { topic, event } = pending.publication;
+    return [{ topic, event, group: sourceForPeers(state.view, pending.source) }];
   });
   const message: PeerRequest = { kind: 'ask', keys, events, isCatchingUp: isCatchingUp(state, peer) };
   out.now(call(state, { kind: 'ask', to: peer.id, keys, sentMs: state.nowMs }, message, callTimeoutMs(state)));

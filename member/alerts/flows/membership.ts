@@ -1,3 +1,4 @@
+/** Applies a new list of members to the peers, the outbox, the pending events and the syncs. */
 import { reviewQueues } from '../delivery/handler-set.ts';
 import { forgetAsked, skipDead } from '../ownership/asking.ts';
 import { forgetSharedEvents, shareWithNewOwners } from '../ownership/membership.ts';
@@ -45,13 +46,7 @@ function followMembers(context: StepContext<SyncState>, view: MembersView): void
   for (const { id, status } of view.members) {
     if (id === state.options.self) continue;
     const isNew = before.isInitialized && !state.peers.has(id);
-    const peer =
-      state.peers.get(id) ??
-      addPeer(
-        state,
-        id,
-        Array.from(unacknowledgedBy(state, id), ({ sequence }) => sequence),
-      );
+    const peer = state.peers.get(id) ?? addPeer(state, id, unacknowledgedBy(state, id));
     // Without these, it could not say what became of the alerts that are open already.
     if (isNew) for (const change of state.history.open.changes()) queueNote(state, peer, change);
     const news = followStatus(state, peer, status, before);

@@ -126,9 +126,7 @@ function dispatch(
       noteAttempt(context, queue, ref, { durationMs: 0, error });
       noteDrop(context, queue, ref, 'queue-full');
       recordOutcome(context, occasion, queue, 'queue-full', queue.lastFailure?.message ?? null);
-    } else {
-      queueLocal(context, queue, { publication, ref, previousLevel, sinceWallMs }, isResent);
-    }
+    } else queueLocal(context, queue, { publication, ref, previousLevel, sinceWallMs }, isResent);
   }
 }
 

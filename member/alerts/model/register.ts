@@ -1,4 +1,4 @@
-/** What a topic stores about one alert. */
+/** What a topic stores about one alert. Only `topics/` changes such a state once it is made. */
 import type { Millis } from '../../base/deadline.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Level, Publication } from './publication.ts';

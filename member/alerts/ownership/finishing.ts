@@ -19,9 +19,9 @@ export function finishShared(
   outcome: Outcome,
   matchError: string | null = null,
 ): void {
-  endDelivery(context, delivery, outcome, matchError);
   const { state } = context;
   const pending = pendingOf(delivery);
+  endDelivery(context, delivery, outcome, matchError);
   const isAccepted = delivery.outcome === 'accepted' && delivery.line.queue.prepared.effect.kind === 'send';
   const before = isAccepted ? delivery.sendsBefore : null;
   delivery.sends = joinSends(before ?? sendsBefore(state, delivery), delivery.sends);

@@ -2,12 +2,11 @@
  * Deliveries of events that a topic's owners share. Every owner queues every event for every handler, so that all keep
  * the same order. A delivery stays on standby until this member takes its turn (see `turns.ts`).
  */
+import { markLine, scheduleAttempt } from '../delivery/changes.ts';
 import {
   addDelivery,
-  markLine,
   nextSequence,
   overtakes,
-  scheduleAttempt,
   type Delivery,
   type HandlerQueue,
   type Verdict,

@@ -39,22 +39,6 @@ export interface OwnershipState extends HistoryState {
   readonly completedHashes: Map<string, Map<number, [number, number, number]>>;
 }
 
-export function noSharedEvents(): Omit<OwnershipState, keyof HistoryState> {
-  return {
-    pending: new Map(),
-    lanes: new Map(),
-    pendingBytes: 0,
-    changedPending: new Set(),
-    announced: new Map(),
-    disclaimed: new Map(),
-    corrections: [],
-    headways: new Map(),
-    completed: new Map(),
-    twins: new Map(),
-    completedSinceWallMs: 0,
-    completedHashes: new Map(),
-  };
-}
 /**
  * Why this member asks the other owners before handling an event. `same-level` means that, as far as this member knows,
  * the event does not change the alert's level. The event is dropped if the other owners agree (rule D16).
@@ -121,4 +105,21 @@ export interface AskRound {
   isOutranked: boolean;
   /** True if another member has an earlier event with the same ID, which has not arrived here. */
   lacksEarlier: boolean;
+}
+
+export function noSharedEvents(): Omit<OwnershipState, keyof HistoryState> {
+  return {
+    pending: new Map(),
+    lanes: new Map(),
+    pendingBytes: 0,
+    changedPending: new Set(),
+    announced: new Map(),
+    disclaimed: new Map(),
+    corrections: [],
+    headways: new Map(),
+    completed: new Map(),
+    twins: new Map(),
+    completedSinceWallMs: 0,
+    completedHashes: new Map(),
+  };
 }

@@ -4,7 +4,8 @@
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
-import { activate, scheduleAttempt, standBy, type Delivery } from '../delivery/delivery.ts';
+import { activate, scheduleAttempt, standBy } from '../delivery/changes.ts';
+import type { Delivery } from '../delivery/delivery.ts';
 import { isAggregate } from '../delivery/intervals.ts';
 import { timeoutDelayMs } from '../delivery/pace.ts';
 import type { DeliveryState } from '../delivery/state.ts';

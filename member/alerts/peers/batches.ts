@@ -13,7 +13,6 @@ interface BatchLimit {
 }
 
 export const batchLimit = 200;
-
 const usualBatch: BatchLimit = { entries: batchLimit, bytes: 1_000_000 };
 
 /**
@@ -23,7 +22,6 @@ const usualBatch: BatchLimit = { entries: batchLimit, bytes: 1_000_000 };
 const completionsBatch: BatchLimit = { entries: 4_000, bytes: 4_000_000 };
 
 const askCallLimit = 4;
-
 const askBatchLimit = 1_000;
 
 interface Batch<Entry> {
@@ -53,7 +51,7 @@ export function takeTells(peer: Peer, bytesOf: (key: string) => number): Batch<s
   return takeBatch(peer, peer.held.size > 0 ? [] : peer.tells, bytesOf, completionsBatch);
 }
 
-/** Call this after the two above. */
+/** Call this after `takeHeld` and `takeTells`. */
 export function takeNotes(peer: Peer): Batch<Note> {
   const batch = takeBatch(peer, peer.notes, noteBytes, completionsBatch);
   if (!hasNews(peer)) peer.tellAtMs = never;

@@ -67,10 +67,10 @@ export function noteRequest(peer: Peer): void {
   peer.hasCalled = true;
 }
 
-/** `publications` are the outbox entries that it has not acknowledged. */
-export function addPeer(state: PeersState, id: MemberId, publications: readonly number[]): Peer {
+/** `entries` are those of the outbox that it has not acknowledged. */
+export function addPeer(state: PeersState, id: MemberId, entries: Iterable<{ readonly sequence: number }>): Peer {
   const peer = newPeer(id, state.nowMs);
-  peer.publications = [...publications];
+  peer.publications = Array.from(entries, ({ sequence }) => sequence);
   beginCatchUp(state, peer);
   state.peers.set(id, peer);
   return peer;

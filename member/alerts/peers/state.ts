@@ -34,21 +34,6 @@ export interface PeersState extends StepState {
   heardMs: Millis;
 }
 
-export function noPeers(): Omit<PeersState, keyof StepState> {
-  return {
-    peers: new Map(),
-    calls: new Map(),
-    nextToken: 1,
-    eventRate: { perSecond: 0, atMs: 0 },
-    syncedWallMs: null,
-    doubtUntilMs: Number.NEGATIVE_INFINITY,
-    stalledMs: Number.NEGATIVE_INFINITY,
-    expectedByMs: Number.POSITIVE_INFINITY,
-    lateness: { ms: 0, atMs: 0 },
-    heardMs: Number.NEGATIVE_INFINITY,
-  };
-}
-
 /** The call state and outgoing queues for one peer. */
 export interface Peer {
   readonly id: MemberId;
@@ -154,3 +139,18 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
 
 /** `dueMs` is when it times out. */
 export type RunningCall = Call & { readonly dueMs: Millis };
+
+export function noPeers(): Omit<PeersState, keyof StepState> {
+  return {
+    peers: new Map(),
+    calls: new Map(),
+    nextToken: 1,
+    eventRate: { perSecond: 0, atMs: 0 },
+    syncedWallMs: null,
+    doubtUntilMs: Number.NEGATIVE_INFINITY,
+    stalledMs: Number.NEGATIVE_INFINITY,
+    expectedByMs: Number.POSITIVE_INFINITY,
+    lateness: { ms: 0, atMs: 0 },
+    heardMs: Number.NEGATIVE_INFINITY,
+  };
+}

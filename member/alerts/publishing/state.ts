@@ -23,6 +23,15 @@ export interface OutboxState extends PeersState, TopicsState {
   readonly ordinals: Map<string, { count: number; atMs: Millis }>;
 }
 
+export interface OutboxEntry extends EventCopy {
+  readonly sequence: number;
+  readonly unacknowledged: Set<MemberId>;
+  readonly publishedWallMs: number;
+  /** False if the event is pending here. Its row is enough, because owners pass on what another one lacks. */
+  readonly isStored: boolean;
+  readonly bytes: number;
+}
+
 export function noOutbox(): Omit<OutboxState, keyof (PeersState & TopicsState)> {
   return {
     outbox: new Map(),
@@ -32,12 +41,4 @@ export function noOutbox(): Omit<OutboxState, keyof (PeersState & TopicsState)> 
     nextSequence: 1,
     ordinals: new Map(),
   };
-}
-export interface OutboxEntry extends EventCopy {
-  readonly sequence: number;
-  readonly unacknowledged: Set<MemberId>;
-  readonly publishedWallMs: number;
-  /** False if the event is pending here. Its row is enough, because owners pass on what another one lacks. */
-  readonly isStored: boolean;
-  readonly bytes: number;
 }

@@ -1,5 +1,6 @@
 /** Decides about a delivery. That of a shared event involves its owners, and any other only this member. */
-import { approve, type Delivery, type Verdict } from '../delivery/delivery.ts';
+import { approve } from '../delivery/changes.ts';
+import type { Delivery, Verdict } from '../delivery/delivery.ts';
 import { noteAttempt } from '../delivery/finishing.ts';
 import { forgetLocal } from '../delivery/local-deliveries.ts';
 import type { Outcome } from '../model/handler-port.ts';

@@ -12,13 +12,8 @@ import {
   takeDue,
   unlistLine,
 } from '../delivery/attempts.ts';
-import {
-  takeChangedLines,
-  takeChangedQueues,
-  type Delivery,
-  type HandlerQueue,
-  type Line,
-} from '../delivery/delivery.ts';
+import { takeChangedLines, takeChangedQueues } from '../delivery/changes.ts';
+import type { Delivery, HandlerQueue, Line } from '../delivery/delivery.ts';
 import { offerFollowers } from '../delivery/following.ts';
 import { isAggregate } from '../delivery/intervals.ts';
 import { passOn } from '../flows/publishing.ts';

@@ -8,12 +8,6 @@ export interface SyncState extends SilencesState {
   readonly syncs: WeakMap<Peer, PeerSync>;
 }
 
-export function noSyncs(): Omit<SyncState, keyof SilencesState> {
-  return {
-    syncs: new WeakMap(),
-  };
-}
-
 export type SyncEntry = SyncPosition & { readonly value: WireRegister | WireHeld | Completion };
 
 export interface SyncRound {
@@ -43,4 +37,8 @@ export function syncWith({ syncs }: SyncState, peer: Peer): PeerSync {
 
 export function isFetchingFrom({ syncs }: SyncState, peer: Peer): boolean {
   return (syncs.get(peer)?.round ?? null) !== null;
+}
+
+export function noSyncs(): Omit<SyncState, keyof SilencesState> {
+  return { syncs: new WeakMap() };
 }

@@ -1,4 +1,4 @@
-/** Deletes a topic's states: because a person says so (rule D23), or because this member joins or leaves a cluster. */
+/** Deletes a topic's states: because a person says so (rule D23), or because this member leaves its cluster. */
 import type { JsonValue } from '../../base/store.ts';
 import { heldRowKey } from '../model/copy.ts';
 import { queueDeletion } from '../peers/queues.ts';

@@ -20,22 +20,10 @@ export interface TopicsState extends StepState {
   hasForgottenStates: boolean;
   readonly deletions: Map<string, number>;
   expiry: Expiry;
-  /** The events that are held back, by topic and ID (see `topics/held.ts`). */
+  /** The events that are held back, by topic and ID (see `held.ts`). */
   readonly held: Map<string, Map<string, readonly Held[]>>;
 }
 
-export function noTopics(options: StepState['options'], readRow: ReadRow): Omit<TopicsState, keyof StepState> {
-  return {
-    topics: new Map(),
-    closedInline: new Map(),
-    shelf: new Shelf(readRow, options.wholeRecoveries),
-    newStatesBytes: 0,
-    hasForgottenStates: false,
-    deletions: new Map(),
-    expiry: { expiredMs: 0, syncedMs: {} },
-    held: new Map(),
-  };
-}
 export interface Topic {
   readonly id: string;
   /** A task's own topic (rule D13): it has no owners, no deduplication and no sync. */
@@ -49,4 +37,17 @@ export interface Topic {
   collected: number;
   /** Cached hash of all event states (registers). Null after a change. */
   hash: string | null;
+}
+
+export function noTopics(options: StepState['options'], readRow: ReadRow): Omit<TopicsState, keyof StepState> {
+  return {
+    topics: new Map(),
+    closedInline: new Map(),
+    shelf: new Shelf(readRow, options.wholeRecoveries),
+    newStatesBytes: 0,
+    hasForgottenStates: false,
+    deletions: new Map(),
+    expiry: { expiredMs: 0, syncedMs: {} },
+    held: new Map(),
+  };
 }
