@@ -42,8 +42,6 @@ test('only the folder that declares a field changes it', { timeout: 120_000 }, (
   };
   for (const file of program.getSourceFiles()) if (folderOf(file) !== '..') visit(file);
   // Every folder sets its own timers. The other two records say who changes them.
-  expect([...foreign].filter((one) => !one.endsWith(': timers')).toSorted()).toEqual([
-    'ownership: OwnersNotes',
-    'topics: Register',
-  ]);
+  const others = [...foreign].filter((one) => !one.endsWith(': timers'));
+  expect(new Set(others)).toEqual(new Set(['ownership: OwnersNotes', 'topics: Register']));
 });
