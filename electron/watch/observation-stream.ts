@@ -68,6 +68,6 @@ function readObservation(line: string): StampedObservation | null {
   }
   if (typeof json !== 'object' || json === null || !('seq' in json) || !('run' in json) || !('kind' in json))
     return null;
-  // A lab's members run the same version as the lab itself, so only the fields needed to follow the stream are checked.
+  // Members of other versions have other kinds and fields, so only those needed to follow the stream are checked.
   return typeof json.seq === 'number' && typeof json.run === 'string' ? (json as StampedObservation) : null;
 }

@@ -1,6 +1,8 @@
 /**
- * What is needed only while the cluster has a member of an earlier release (rule D7). Such a member may know no places,
- * no sources and no state-only events, and may not follow each handler by itself.
+ * What the core needs only for members of earlier releases, and for the rows that they have stored (rule D7). Such a
+ * member may know no places, no sources and no state-only events, and may not follow each handler by itself.
+ * `cluster/versions.ts` says which releases may join. Alert nodes and the API also read `Versions`, which
+ * `daemon/compose/cluster-view.ts` works out.
  */
 import { isNodeKind, type Level, type Publication } from './model/publication.ts';
 import type { EventState, Register } from './model/register.ts';

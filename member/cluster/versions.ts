@@ -12,7 +12,7 @@ export interface VersionRanges {
 }
 
 export const ownVersionRanges: VersionRanges = {
-  // Version 1 of the RPC protocol is not supported, because it did not use TLS.
+  // RPC 2 is that of release 0.1.0, 3 of 0.2.0, 4 of 0.3.0 and 5 of 0.4.0. RPC 1 did not use TLS, so it is not supported.
   rpc: { min: 2, max: 5 },
   metadata: { min: 1, max: 1 },
   store: { min: 1, max: 5 },

@@ -40,7 +40,7 @@ export function localFollowers(
 
 /**
  * Each handler may queue `queueLimit` events, and more while all queues together fit in memory. If a failing handler
- * already has an event with this ID, the new one replaces it (see `thinning.ts`).
+ * already has an event with this ID, the new one replaces it (see `sending/thinning.ts`).
  */
 export function isFull({ queuedBytes, options }: DeliveryState, queue: HandlerQueue, { event }: Publication): boolean {
   if (queue.size < options.queueLimit || queuedBytes < options.queueBytesLimit) return false;

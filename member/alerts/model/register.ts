@@ -18,7 +18,7 @@ export interface PlacedState extends EventState {
   readonly placeNs: bigint;
 }
 
-/** The state of one event ID (rule D23). In a shared topic, it is that of the last complete event (see `seen.ts`). */
+/** The state of one event ID (rule D23). In a shared topic, it is that of the last complete event (see `ownership/seen.ts`). */
 export interface Register extends PlacedState {
   readonly member: string;
   readonly key: string;

@@ -3,7 +3,7 @@ import type { Publication } from './publication.ts';
 
 /**
  * For each member and handler, the place of the newest event with this ID that the member has sent to the handler, and
- * that can't have left the receiver on another level (see `corrections.ts`).
+ * that can't have left the receiver on another level.
  */
 export type Sends = { readonly [memberAndHandler: string]: string };
 

@@ -1,7 +1,7 @@
 /**
  * Holds back the events that are silenced, and the repeats of acknowledged alerts (rule D36). This happens on the member
  * that would publish them, so the published state of an alert is always what its handlers were last told. The topic
- * shows the held level meanwhile (see `held.ts`).
+ * shows the held level meanwhile (see `topics/held.ts`).
  */
 import { personText } from '../../base/history-words.ts';
 import { recordHeld } from '../history/recording.ts';

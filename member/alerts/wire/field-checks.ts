@@ -27,7 +27,7 @@ export const reportedAlert = message<Reported>({
   toMs: [4, number],
 });
 
-/** A field that the rows of earlier versions lack. */
+/** A field that the rows or messages of earlier versions lack. */
 export function added(check: Check): Check {
   const wire = present(check.wire, 'the format of an added field');
   return written(wire, (value, at) => (value === undefined ? null : check(value, at)));

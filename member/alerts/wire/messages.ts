@@ -1,6 +1,7 @@
 /**
- * The alert messages that members exchange, as plain JSON. 64-bit integers are decimal strings. A message from a peer
- * must not be used until `readPeerRequest` or `readPeerAnswer` has validated it.
+ * The alert messages that members exchange. They are plain values here, with 64-bit integers as decimal strings. They
+ * travel as protobuf, so a field also needs a number in `message-reader.ts`, which serves both directions. A message
+ * from a peer must not be used until `readPeerRequest` or `readPeerAnswer` has validated it.
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
@@ -57,7 +58,7 @@ export type CompletionsRequest = {
   readonly silences?: readonly SilenceRecord[];
   /** So do the notes of the history, which then reach the disk together with the completions that they describe. */
   readonly notes?: readonly Note[];
-  /** The topics in which the sender's handlers are getting through (see `headway.ts`). Earlier versions name none. */
+  /** The topics in which the sender's handlers are getting through (see `ownership/headway.ts`). Earlier versions name none. */
   readonly steady?: readonly string[];
   /** Events that are held back. `silences` then has those that hold them. */
   readonly held?: readonly WireHeld[];
@@ -177,7 +178,7 @@ export type AskAnswer = {
   readonly registers: readonly WireRegister[];
   /** Each ID's oldest pending event. A member that is catching up is told of all that it may lack. */
   readonly held: readonly UnfinishedEvent[];
-  /** See `backlogAgeMs` in `catching-up.ts`. Only a member that is catching up is told. */
+  /** See `backlogAgeMs` in `ownership/backlog.ts`. Only a member that is catching up is told. */
   readonly backlogAgeMs?: number | null;
 };
 
@@ -211,7 +212,7 @@ export type SyncAnswer = {
   readonly completions: readonly Completion[];
   readonly deletions: readonly TopicDeletion[];
   readonly next: SyncPosition | null;
-  /** See `backlogAgeMs` in `catching-up.ts`. Members running earlier versions don't send it. */
+  /** See `backlogAgeMs` in `ownership/backlog.ts`. Members running earlier versions don't send it. */
   readonly backlogAgeMs?: number | null;
   /** In a sync's first response, the silences and acknowledgements that apply. */
   readonly silences?: readonly SilenceRecord[];
@@ -220,7 +221,7 @@ export type SyncAnswer = {
   readonly syncedMs?: number | null;
 };
 
-/** What a member knows about recovered alerts that were forgotten (see `expiry.ts`). Times are by the wall clock. */
+/** What a member knows about recovered alerts that were forgotten (see `topics/expiry.ts`). Times are by the wall clock. */
 export type Expiry = {
   /** When the last of them was completed. 0 if there is none. */
   readonly expiredMs: number;
