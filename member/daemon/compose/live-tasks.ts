@@ -27,7 +27,7 @@ import { LateChanges } from './late-changes.ts';
 import type { TasksApi } from './member.ts';
 import { askAll, type OpinionPeers } from './opinion-peers.ts';
 import type { ClockPort } from './ports.ts';
-import { Releases } from './releases.ts';
+import { Releases } from './held-releases.ts';
 import { SecondOpinions } from './second-opinions.ts';
 import type { StoreLink } from './store-link.ts';
 import { WatchedGroups } from './watched-groups.ts';
