@@ -4,7 +4,14 @@ import { forgetAsked, skipDead } from '../ownership/asking.ts';
 import { forgetSharedEvents, shareWithNewOwners } from '../ownership/membership.ts';
 import { begin } from '../ownership/owning.ts';
 import type { OwnershipState } from '../ownership/state.ts';
-import { addPeer, dropRemovedPeers, followStatus, forgetPeers, setSynced } from '../peers/contact.ts';
+import {
+  addPeer,
+  dropRemovedPeers,
+  followStatus,
+  forgetPeers,
+  noteOwnersChanged,
+  setSynced,
+} from '../peers/contact.ts';
 import { queueNote } from '../peers/queues.ts';
 import { emptyOutbox, reassignOutbox, unacknowledgedBy } from '../publishing/outbox.ts';
 import type { MembersView } from '../step/alerts-io.ts';
@@ -42,6 +49,7 @@ function followMembers(context: StepContext<SyncState>, view: MembersView): void
   if (!before.isInitialized && isNewcomer(state)) setOwnStatesAside(context);
   const haveOwnersChanged = !before.isInitialized || view.ownersVersion !== before.ownersVersion;
   const gone = dropRemovedPeers(state);
+  if (before.isInitialized && haveOwnersChanged) noteOwnersChanged(state, before);
   let hasNewDead = false;
   for (const { id, status } of view.members) {
     if (id === state.options.self) continue;

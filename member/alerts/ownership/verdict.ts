@@ -9,7 +9,7 @@ import { levelRank } from '../model/level.ts';
 import { isNodeKind, type Level, type Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { allKnowPlaces, isUnplacedChange, repeatsUnplaced } from '../older-members.ts';
-import { canAnswer } from '../peers/reachability.ts';
+import { canAnswer, silentFormerOwners } from '../peers/reachability.ts';
 import type { PeersState } from '../peers/state.ts';
 import type { StepState } from '../step/state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
@@ -126,12 +126,14 @@ function headBefore(state: OwnershipState, pending: Pending, complete: Register 
 }
 
 /**
- * Whether an owner that does not respond may have sent another level since this member sent `last`. The event is then sent even though
- * it repeats the level, because a duplicate is better than a missed change.
+ * Whether an owner that does not respond, or a former one, may have sent another level since this member sent the head.
+ * The event is then sent even though it repeats the level, because a duplicate is better than a missed change.
  */
-function mayHaveChanged(state: PeersState, { unanswered, union, askedMs }: Pending, { confirmedMs }: Head): boolean {
+function mayHaveChanged(state: PeersState, pending: Pending, { confirmedMs }: Head): boolean {
+  const { unanswered, union, askedMs, publication } = pending;
   const isUnreachable = (id: MemberId): boolean => state.peers.has(id) && !canAnswer(state, id);
-  return (unanswered ?? [...union].filter(isUnreachable)).some((id) => {
+  const silent = [...(unanswered ?? [...union].filter(isUnreachable)), ...silentFormerOwners(state, publication.topic)];
+  return silent.some((id) => {
     const peer = state.peers.get(id);
     const lostMs = Math.min(peer?.goneMs ?? never, peer?.failing?.sinceMs ?? never, askedMs);
     return confirmedMs === null || confirmedMs < lostMs;

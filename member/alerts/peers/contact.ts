@@ -104,6 +104,14 @@ export function followStatus(
   return 'back';
 }
 
+export function noteOwnersChanged({ peers }: PeersState, before: MembersView): void {
+  for (const peer of peers.values()) peer.formerViews = [...peer.formerViews, before];
+}
+
+export function noteSyncedWith(peer: Peer): void {
+  peer.formerViews = [];
+}
+
 /** For a member that has left its cluster. */
 export function forgetPeers(state: PeersState): void {
   state.peers.clear();

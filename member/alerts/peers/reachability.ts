@@ -2,6 +2,7 @@
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { MemberStatus } from '../../base/observation.ts';
+import { ownersIn } from '../step/owners.ts';
 import type { StepState } from '../step/state.ts';
 import { isCatchingUp } from './catching-up.ts';
 import { isStarved } from './starvation.ts';
@@ -60,4 +61,11 @@ export function isKnownDead(state: PeersState, id: MemberId): boolean {
 
 export function isGone(status: MemberStatus | undefined): boolean {
   return status === 'dead' || status === 'left';
+}
+
+/** The peers that don't answer, and have owned the topic since this member last synced with them (rule D16). */
+export function silentFormerOwners(state: PeersState, topic: string): readonly MemberId[] {
+  const hasOwned = ({ id, formerViews }: Peer): boolean =>
+    formerViews.some((view) => ownersIn(view, topic).some((owner) => owner.id === id));
+  return [...state.peers.values()].filter((peer) => !isReachable(state, peer) && hasOwned(peer)).map(({ id }) => id);
 }

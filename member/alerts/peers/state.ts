@@ -3,6 +3,7 @@ import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Held } from '../model/copy.ts';
 import type { Note } from '../model/notes.ts';
+import type { MembersView } from '../step/alerts-io.ts';
 import type { StepState } from '../step/state.ts';
 
 export interface PeersState extends StepState {
@@ -80,6 +81,8 @@ export interface Peer {
   /** True once a request from the peer has arrived. */
   hasCalled: boolean;
   catchUp: CatchUp | null;
+  /** The lists of members that have been replaced since the last sync with the peer. They say what it has owned. */
+  formerViews: readonly MembersView[];
 }
 
 /** How far a peer is with handing over the events that it has kept for this member (see `catching-up.ts`). */
@@ -134,6 +137,7 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
     goneMs: null,
     hasCalled: false,
     catchUp: null,
+    formerViews: [],
   };
 }
 

@@ -14,7 +14,7 @@ import { receiveCompletion } from '../ownership/completing.ts';
 import { mergeComplete } from '../ownership/corrections.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import { call } from '../peers/calls.ts';
-import { setSynced } from '../peers/contact.ts';
+import { noteSyncedWith, setSynced } from '../peers/contact.ts';
 import { isReachable } from '../peers/reachability.ts';
 import type { Peer } from '../peers/state.ts';
 import { mergeRecords, noteSilencesKnown, openRecords } from '../silences/book.ts';
@@ -229,6 +229,7 @@ export function syncAnswered(context: StepContext<SyncState>, peer: Peer, answer
   else {
     sync.round = null;
     sync.hasSynced = true;
+    noteSyncedWith(peer);
     followExpiry(context, peer.id, answer, round.received);
     out.observe({ kind: 'topics-synced', with: peer.id, registers: round.registers, completions: round.completions });
     return noteSynced(context);
