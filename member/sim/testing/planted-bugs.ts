@@ -18,7 +18,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/owning.ts',
     right: 'rank > 0 || pending.askFirst !== null',
     wrong: 'rank > 0 || pending.askFirst === "same-level"',
-    seed: 36,
+    seed: 58,
   },
   {
     name: 'an outbox entry is dropped after one acknowledgement',
@@ -74,7 +74,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/turns.ts',
     right: 'if ([...pending.union].some(mayStillTry)) return false;',
     wrong: '',
-    seed: 54,
+    seed: 35,
   },
   {
     name: 'a stale attempt is not corrected (rule D31)',
@@ -259,7 +259,7 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/grouping.ts',
     right: 'standing.isInhibited || ',
     wrong: '',
-    seed: 45,
+    seed: 12,
   },
   {
     name: 'a new group does not wait',
