@@ -279,6 +279,16 @@ describe('encoded messages', () => {
     expect(method.readResponse(method.writeResponse(response))).toMatchObject({ ok: true, value: response });
   });
 
+  test('an alert ID that starts with a byte order mark arrives unchanged', () => {
+    const copies = alertRequests.flatMap((sent) => (sent.kind === 'publications' ? sent.copies : []));
+    const marked = copies.map((sent) => ({ ...sent, publication: { ...publication, event: '\ufeffweb-1' } }));
+    const request = { service: 'alerts', message: { kind: 'publications', sentWallMs: 1, copies: marked } } as const;
+    const method = methodOf(request);
+    expect(method.readRequest(method.writeRequest(request))).toMatchObject({
+      value: { message: { copies: [{ publication: { event: '\ufeffweb-1' } }] } },
+    });
+  });
+
   test('tags, fields and series with special JavaScript names arrive unchanged', () => {
     const names = ['__proto__', '___proto__', '_proto__', 'constructor', 'hasOwnProperty', 'toString'];
     const tags = Object.fromEntries(names.map((name) => [name, `of ${name}`]));
