@@ -39,8 +39,14 @@ export function mapEntry(value: WirePart): WireFields {
   return [undefined, { name: 'name', wire: 'text' }, { name: 'value', wire: value }];
 }
 
+/** The same check with a wire format. */
 export function written(wire: Wire, check: Check): Check {
-  return Object.assign((value: unknown, at: string) => check(value, at), { wire });
+  return setWire(wire, (value, at) => check(value, at));
+}
+
+/** Changes `check`, so it must be a new function. Each received field saves a call this way. */
+function setWire(wire: Wire, check: Check): Check {
+  return Object.assign(check, { wire });
 }
 
 /**
@@ -48,27 +54,27 @@ export function written(wire: Wire, check: Check): Check {
  * format from its items' format. Nested containers (a list of lists) get no wire format, because they can't be sent.
  */
 function within({ wire }: Check, wireOf: (part: WirePart) => Wire, check: Check): Check {
-  return wire !== undefined && isPart(wire) ? written(wireOf(wire), check) : check;
+  return wire !== undefined && isPart(wire) ? setWire(wireOf(wire), check) : check;
 }
 
 function isPart(wire: Wire): wire is WirePart {
   return typeof wire === 'string' || 'fields' in wire;
 }
 
-export const text = written('text', (value, at) => (typeof value === 'string' ? null : `${at}: expected text`));
+export const text = setWire('text', (value, at) => (typeof value === 'string' ? null : `${at}: expected text`));
 
-export const flag = written('flag', (value, at) =>
+export const flag = setWire('flag', (value, at) =>
   typeof value === 'boolean' ? null : `${at}: expected true or false`,
 );
 
 export function matching(isAllowed: (value: string) => boolean, allowed: string): Check {
-  return written('text', (value, at) =>
+  return setWire('text', (value, at) =>
     typeof value === 'string' && isAllowed(value) ? null : `${at}: expected ${allowed}`,
   );
 }
 
 export function integer(min: number, max: number): Check {
-  return written(max < 2 ** 32 ? 'uint32' : 'double', (value, at) =>
+  return setWire(max < 2 ** 32 ? 'uint32' : 'double', (value, at) =>
     typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
       ? null
       : `${at}: expected an integer from ${min} to ${max}`,
@@ -95,8 +101,8 @@ export function list(check: Check, limit = Infinity): Check {
     (value, at) => {
       if (!Array.isArray(value) || value.length > limit) return `${at}: expected ${allowed}`;
       for (let i = 0; i < value.length; i++) {
-        const problem = check(value[i], `${at}[${i}]`);
-        if (problem !== null) return problem;
+        const problem = check(value[i], '');
+        if (problem !== null) return `${at}[${i}]${problem}`;
       }
       return null;
     },
@@ -110,9 +116,9 @@ export function record(check: Check): Check {
     (wire) => ({ map: mapEntry(wire) }),
     (value, at) => {
       if (!isObject(value)) return `${at}: expected an object`;
-      for (const [name, entry] of Object.entries(value)) {
-        const problem = check(entry, `${at}.${name}`);
-        if (problem !== null) return problem;
+      for (const name of Object.keys(value)) {
+        const problem = check(value[name], '');
+        if (problem !== null) return `${at}.${name}${problem}`;
       }
       return null;
     },
@@ -121,10 +127,10 @@ export function record(check: Check): Check {
 
 /** Additional properties are allowed, because a newer member may send more. */
 export function shape(checks: Readonly<Record<string, Check>>): Check {
-  const entries = Object.entries(checks);
+  const fields = Object.entries(checks).map(([name, check]) => ({ name, check }));
   return (value, at) => {
     if (!isObject(value)) return `${at}: expected an object`;
-    for (const [name, check] of entries) {
+    for (const { name, check } of fields) {
       // Nearly every value is valid, so its path is put together only for a problem.
       const problem = check(value[name], '');
       if (problem !== null) return `${at}.${name}${problem}`;
@@ -147,7 +153,7 @@ export function message<Message>(fields: MessageFields<Message>): Check {
     checks[name] = check;
     numbered[number] = { name, wire: present(check.wire, `the format of ${name}`) };
   }
-  return written({ fields: numbered }, shape(checks));
+  return setWire({ fields: numbered }, shape(checks));
 }
 
 type VariantOf<Union, Tag extends keyof Union, Kind> = Union extends unknown
@@ -186,7 +192,7 @@ export function messageOneOf(
       fields[number] = { name: field.name, wire: isPart(field.wire) ? { optional: field.wire } : field.wire };
     }
   }
-  return written({ fields }, oneOf(kinds, tag[1]));
+  return setWire({ fields }, oneOf(kinds, tag[1]));
 }
 
 /** Selects a check based on the discriminator property named by `tag`. */
