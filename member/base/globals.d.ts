@@ -2,6 +2,7 @@
 // them here avoids loading the full Node or DOM type libraries.
 interface TextEncoder {
   encode(input?: string): Uint8Array<ArrayBuffer>;
+  encodeInto(source: string, destination: Uint8Array): { read: number; written: number };
 }
 declare const TextEncoder: { new (): TextEncoder };
 interface TextDecoder {

@@ -31,10 +31,13 @@ function byteAt(bytes: Uint8Array, index: number): number {
 }
 
 const encoder = new TextEncoder();
+/** Most texts are keys, and fit in here. A new buffer for each would cost more than the hash. */
+const scratch = new Uint8Array(1_024);
 
 /** Returns a 64-bit hash of a string as 16 hex digits, made by combining two hashes with different seeds. */
 export function textHash(text: string): string {
-  const bytes = encoder.encode(text);
+  const { read, written } = encoder.encodeInto(text, scratch);
+  const bytes = read === text.length ? scratch.subarray(0, written) : encoder.encode(text);
   return hex8(murmur3(bytes, 0)) + hex8(murmur3(bytes, 0x9747b28c));
 }
 
