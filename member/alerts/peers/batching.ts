@@ -13,10 +13,12 @@ const busyRate = 30;
  * peer, so that a member of a large cluster makes no more calls than one of a small cluster.
  */
 const waits = {
-  /** From the first event of a burst to the call that carries the burst. */
+  /** From the first event of a burst to the call that carries the burst to the first owner. */
   burst: { share: 1 / 100, quietMs: 0, busyMs: 5 },
-  /** The same for a copy to the first owner, which may be about to send its own. */
+  /** The same if this member is an owner too. The first owner may then be about to send its own copy. */
   echo: { share: 1 / 100, quietMs: 0, busyMs: 50 },
+  /** The same for a copy to a later owner. No handler waits for it, so one call may as well carry the whole burst. */
+  backup: { share: 1 / 100, quietMs: 0, busyMs: 25 },
   /** Between two calls with events. */
   publish: { share: 1 / 40, quietMs: 50, busyMs: 50 },
   /** Between two calls with completions for an owner. If the sender crashes meanwhile, these events are sent twice. */

@@ -40,7 +40,7 @@ export function queuePublication(
     return;
   }
   // The first owner usually runs the same task. If its copy arrives meanwhile, it needs none (see `noteHeldBy`).
-  const burstMs = waitMs(state, entry.owners[0] === peer.id && !entry.isStored ? 'echo' : 'burst');
+  const burstMs = waitMs(state, entry.owners[0] !== peer.id ? 'backup' : entry.isStored ? 'burst' : 'echo');
   // A copy must not overtake an earlier one in its topic.
   if (peer.spareTopics.has(topic)) releaseSpares(peer, never, outbox);
   if (peer.publications.length === 0) peer.publishAtMs = Math.max(peer.publishAtMs, state.nowMs + burstMs);
