@@ -27,6 +27,7 @@ import { announce, mergeProgress, noClaim } from './progress.ts';
 import type { AskReason, AskRound, OwnershipState, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release, takeTurn } from './turns.ts';
+import { otherSenders } from './verdict.ts';
 
 /** The number of owners ranked ahead of this member, excluding those declared dead (rule D18). */
 function turnsBefore(state: PeersState, { union, rank }: Pending): number {
@@ -53,11 +54,11 @@ export function skipDead({ state }: StepContext<OwnershipState>): void {
       );
 }
 
-/** Asks the other owners about the event, and whoever may hold an earlier one. Members that can't respond are skipped. */
+/** Asks whoever may have sent the event, or may hold an earlier one. Members that can't respond are skipped. */
 export function ask(context: StepContext<OwnershipState>, pending: Pending): void {
   const { state, out } = context;
   const { askFirst: reason, rank } = pending;
-  const owners = [...pending.union].filter((id) => state.peers.has(id));
+  const owners = otherSenders(state, pending);
   const of = owners.filter((id) => canAnswer(state, id));
   const round: AskRound = {
     awaited: new Set([...of, ...possibleHolders(state)]),
@@ -109,7 +110,10 @@ export function settle(context: StepContext<OwnershipState>, pending: Pending, r
   const { state } = context;
   const { deliveries } = pending;
   pending.asking = null;
-  pending.unanswered = [...round.unanswered, ...round.awaited].filter((id) => pending.union.has(id));
+  const senders = otherSenders(state, pending);
+  pending.unanswered = [...round.unanswered, ...round.awaited].filter(
+    (id) => pending.union.has(id) || senders.includes(id),
+  );
   const waitMs = Math.min(round.lacksEarlier ? callTimeoutMs(state) : never, state.view.delayPerMemberMs);
   // Nothing happens to an event before its summary is due, unless an owner dies.
   const restMs =

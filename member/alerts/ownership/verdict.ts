@@ -9,7 +9,7 @@ import { levelRank } from '../model/level.ts';
 import { isNodeKind, type Level, type Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { allKnowPlaces, isUnplacedChange, repeatsUnplaced } from '../older-members.ts';
-import { canAnswer, silentFormerOwners } from '../peers/reachability.ts';
+import { canAnswer, formerOwners } from '../peers/reachability.ts';
 import type { PeersState } from '../peers/state.ts';
 import type { StepState } from '../step/state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
@@ -130,14 +130,19 @@ function headBefore(state: OwnershipState, pending: Pending, complete: Register 
  * The event is then sent even though it repeats the level, because a duplicate is better than a missed change.
  */
 function mayHaveChanged(state: PeersState, pending: Pending, { confirmedMs }: Head): boolean {
-  const { unanswered, union, askedMs, publication } = pending;
-  const isUnreachable = (id: MemberId): boolean => state.peers.has(id) && !canAnswer(state, id);
-  const silent = [...(unanswered ?? [...union].filter(isUnreachable)), ...silentFormerOwners(state, publication.topic)];
+  const { unanswered, askedMs } = pending;
+  const silent = unanswered ?? otherSenders(state, pending).filter((id) => !canAnswer(state, id));
   return silent.some((id) => {
     const peer = state.peers.get(id);
     const lostMs = Math.min(peer?.goneMs ?? never, peer?.failing?.sinceMs ?? never, askedMs);
     return confirmedMs === null || confirmedMs < lostMs;
   });
+}
+
+/** The peers that may have sent this event or an earlier one: its owners, and its topic's former owners. */
+export function otherSenders(state: PeersState, { union, publication }: Pending): readonly MemberId[] {
+  const former = formerOwners(state, publication.topic).filter((id) => !union.has(id));
+  return [...union, ...former].filter((id) => state.peers.has(id));
 }
 
 /** The level that the alert had before this event, from any source. */

@@ -104,12 +104,13 @@ export function followStatus(
   return 'back';
 }
 
-export function noteOwnersChanged({ peers }: PeersState, before: MembersView): void {
-  for (const peer of peers.values()) peer.formerViews = [...peer.formerViews, before];
+export function noteOwnersChanged({ peers, nowMs }: PeersState, before: MembersView): void {
+  for (const peer of peers.values()) peer.formerViews = [...peer.formerViews, { view: before, replacedMs: nowMs }];
 }
 
-export function noteSyncedWith(peer: Peer): void {
-  peer.formerViews = [];
+/** A sync right after the owners have changed says too little, because the peer may not know of the change yet. */
+export function noteSyncedWith({ nowMs, view }: PeersState, peer: Peer): void {
+  peer.formerViews = peer.formerViews.filter(({ replacedMs }) => nowMs - replacedMs < view.delayPerMemberMs);
 }
 
 /** For a member that has left its cluster. */

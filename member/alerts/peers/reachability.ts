@@ -63,9 +63,9 @@ export function isGone(status: MemberStatus | undefined): boolean {
   return status === 'dead' || status === 'left';
 }
 
-/** The peers that don't answer, and have owned the topic since this member last synced with them (rule D16). */
-export function silentFormerOwners(state: PeersState, topic: string): readonly MemberId[] {
+/** The peers that have owned the topic since this member last synced with them (rule D16). */
+export function formerOwners({ peers }: PeersState, topic: string): readonly MemberId[] {
   const hasOwned = ({ id, formerViews }: Peer): boolean =>
-    formerViews.some((view) => ownersIn(view, topic).some((owner) => owner.id === id));
-  return [...state.peers.values()].filter((peer) => !isReachable(state, peer) && hasOwned(peer)).map(({ id }) => id);
+    formerViews.some(({ view }) => ownersIn(view, topic).some((owner) => owner.id === id));
+  return [...peers.values()].filter(hasOwned).map(({ id }) => id);
 }

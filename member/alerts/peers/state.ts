@@ -81,8 +81,8 @@ export interface Peer {
   /** True once a request from the peer has arrived. */
   hasCalled: boolean;
   catchUp: CatchUp | null;
-  /** The lists of members that have been replaced since the last sync with the peer. They say what it has owned. */
-  formerViews: readonly MembersView[];
+  /** The replaced lists of members under which the peer may have sent what this member has not heard of. */
+  formerViews: readonly { readonly view: MembersView; readonly replacedMs: Millis }[];
 }
 
 /** How far a peer is with handing over the events that it has kept for this member (see `catching-up.ts`). */

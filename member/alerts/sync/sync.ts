@@ -229,7 +229,7 @@ export function syncAnswered(context: StepContext<SyncState>, peer: Peer, answer
   else {
     sync.round = null;
     sync.hasSynced = true;
-    noteSyncedWith(peer);
+    noteSyncedWith(state, peer);
     followExpiry(context, peer.id, answer, round.received);
     out.observe({ kind: 'topics-synced', with: peer.id, registers: round.registers, completions: round.completions });
     return noteSynced(context);
