@@ -174,7 +174,7 @@ describe('the first owner', () => {
 
   test.each([
     ['nobody answers', null, ['h cpu CRITICAL>CRITICAL']],
-    ['another owner has seen OK since', 'OK', ['h cpu CRITICAL>CRITICAL']],
+    ['another owner has seen OK since', 'OK', ['h cpu OK>CRITICAL']],
     ['another owner confirms the level', 'CRITICAL', []],
   ] as const)(
     'D16 a restarted owner that has not synced asks the others before dropping an event as unchanged: %s',

@@ -66,5 +66,5 @@ test.for([
     const answer = former.step({ kind: 'request', from: A, token, message }).find(({ kind }) => kind === 'acknowledge');
     sent.push(...bench.step({ kind: 'answer', from: to, token, message: answer.message }));
   }
-  expect(attempts([...sent, ...bench.pass(1_000)])).toEqual(Array(count).fill('h cpu CRITICAL>CRITICAL'));
+  expect(attempts([...sent, ...bench.pass(1_000)])).toEqual(Array(count).fill('h cpu OK>CRITICAL'));
 });

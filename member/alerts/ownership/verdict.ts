@@ -147,9 +147,9 @@ export function otherSenders(state: PeersState, { union, publication }: Pending)
 
 /** The level that the alert had before this event, from any source. */
 export function previousLevelOf(state: OwnershipState, pending: Pending): Level {
-  const { publication, key, trail } = pending;
+  const { publication, key, trail, told } = pending;
   if (trail.corrects !== undefined) return trail.corrects;
-  const complete = state.topics.get(publication.topic)?.events.get(publication.event);
+  const complete = newerOf(state.topics.get(publication.topic)?.events.get(publication.event), told ?? undefined);
   if (complete?.key === key) return complete.previousLevel;
   const before = pendingBefore(state, pending, (one) => !isDropped(one));
   const isPendingNewer = before !== undefined && (complete === undefined || !isBefore(before, complete));
