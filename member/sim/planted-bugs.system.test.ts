@@ -10,6 +10,7 @@ import {
   groupBugs,
   historyBugs,
   plantedBugs,
+  rareBug,
   rulesSwitchedOff,
   type PlantedBug,
 } from './testing/planted-bugs.ts';
@@ -51,6 +52,12 @@ async function firstFindingSeed(bug: PlantedBug, run: (seed: number) => Promise<
 test.for(plantedBugs)('within 300 seeds, the simulator finds that $name', { timeout: 900_000 }, async (bug) => {
   const { runSeed } = await simulatorWith('random-run.ts', bug);
   expect(await firstFindingSeed(bug, (seed) => runSeed(seed, 'short'))).toBeLessThanOrEqual(300);
+});
+
+test(`a long run finds that ${rareBug.name}`, { timeout: 300_000 }, async () => {
+  const { runSeed } = await simulatorWith('random-run.ts', rareBug);
+  const { violations } = await runSeed(rareBug.seed, 'long');
+  expect(JSON.stringify(violations)).toContain('was never accepted');
 });
 
 test.for([...rulesSwitchedOff, ...historyBugs])(

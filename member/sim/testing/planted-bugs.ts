@@ -85,6 +85,15 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
 ];
 
+/** About one long run in a thousand finds it, so the test does not search for another seed. */
+export const rareBug: PlantedBug = {
+  name: 'a new owner forgets the former ones (rule D16)',
+  file: 'alerts/ownership/verdict.ts',
+  right: '[...union, ...former]',
+  wrong: '[...union]',
+  seed: 833,
+};
+
 /** Each switches off one rule that makes a cluster speak with one voice. The oracle must notice. */
 export const rulesSwitchedOff: readonly PlantedBug[] = [
   {
