@@ -42,12 +42,14 @@ export function isHeapFull(): boolean {
   return usedBytes() > fullBytes;
 }
 
-/** Calls `listener` after each full garbage collection. */
-export function watchHeap(listener: (isNearlyFull: boolean) => void): { dispose(): void } {
+/** Calls `listener` after each full garbage collection, with what it has left. */
+export function watchHeap(listener: (isNearlyFull: boolean, liveBytes: number) => void): { dispose(): void } {
   const isComplete = (entry: PerformanceEntry & { readonly detail?: { readonly kind: number } }): boolean =>
     entry.detail?.kind === constants.NODE_PERFORMANCE_GC_MAJOR;
   const observer = new PerformanceObserver((list) => {
-    if (list.getEntries().some(isComplete)) listener(usedBytes() > nearlyFullBytes);
+    if (!list.getEntries().some(isComplete)) return;
+    const liveBytes = usedBytes();
+    listener(liveBytes > nearlyFullBytes, liveBytes);
   });
   observer.observe({ entryTypes: ['gc'] });
   return { dispose: () => observer.disconnect() };
