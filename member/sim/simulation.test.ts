@@ -13,6 +13,7 @@ const regressions = [
 const longRegressions = [
   [24, 'a late correction passed for the earlier send of the same event, and the receiver kept a false OK'],
   [356, 'no later state listed the send of a merged repeat, so its sender corrected it'],
+  [628, 'the check missed a handler on disk that was deleted before its creation was acknowledged'],
   [833, 'a new owner dropped a change, because it had never heard what the former owner had sent'],
   [9118, 'a correction inherited the send that it corrected, and was corrected for ever'],
   [9182, 'the send of a merged repeat was judged by the older events that were complete after it'],

@@ -38,6 +38,8 @@ export class Workload {
   #handlerCount = 0;
   /** The handlers whose deletion was acknowledged, as `id=kind`. */
   readonly #deleted = new Set<string>();
+  /** The IDs of the handlers that somebody has begun to delete. */
+  readonly #doomed = new Set<string>();
   isOver = false;
   published = 0;
   handlerChanges = 0;
@@ -116,6 +118,7 @@ export class Workload {
   }
 
   #delete(member: Member, { id, kind }: HandlerSpec): void {
+    this.#doomed.add(id);
     this.#world.track(member.handlers.delete(churnTopic, id), ({ ok }) => {
       if (!ok) return;
       this.handlerChanges++;
@@ -140,6 +143,8 @@ export class Workload {
       if (!result.ok) return;
       this.handlerChanges++;
       if (created === undefined || target.process.state !== 'running') return;
+      // While the answer waits for a slow member, another one may delete the handler, and even its tombstone may go.
+      if (this.#doomed.has(created.id)) return;
       if (target.store.rows('cluster-handlers').has(`${churnTopic}/${created.id}`)) return;
       this.#ledger.violate(5, `${target.name} acknowledged handler ${created.id}, which is not on its disk`);
     });
