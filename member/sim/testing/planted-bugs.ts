@@ -18,14 +18,14 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/owning.ts',
     right: 'rank > 0 || pending.askFirst !== null',
     wrong: 'rank > 0 || pending.askFirst === "same-level"',
-    seed: 58,
+    seed: 20,
   },
   {
     name: 'an outbox entry is dropped after one acknowledgement',
     file: 'alerts/publishing/outbox.ts',
     right: 'entry.unacknowledged.delete(from);',
     wrong: 'entry.unacknowledged.clear();',
-    seed: 5,
+    seed: 2,
   },
   {
     name: 'rank 2 waits like rank 1',
@@ -39,7 +39,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'cluster/membership-keeper.ts',
     right: 'memberships.every((membership) => acks.includes(membership))',
     wrong: 'acks.length > 1',
-    seed: 34,
+    seed: 12,
   },
   {
     name: 'a failed attempt counts as delivered',
@@ -60,7 +60,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/turns.ts',
     right: 'if (deliveries.length === 0) return',
     wrong: 'if (deliveries.length === 0 || pending.askFirst === "same-level") return',
-    seed: 1,
+    seed: 8,
   },
   {
     name: 'an owner takes over while another one is trying',
@@ -74,7 +74,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/turns.ts',
     right: 'if ([...pending.union].some(mayStillTry)) return false;',
     wrong: '',
-    seed: 35,
+    seed: 7,
   },
   {
     name: 'a stale attempt is not corrected (rule D31)',
@@ -268,7 +268,7 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/grouping.ts',
     right: 'standing.isInhibited || ',
     wrong: '',
-    seed: 12,
+    seed: 16,
   },
   {
     name: 'a new group does not wait',
