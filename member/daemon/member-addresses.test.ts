@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadConfig } from '../config/config.ts';
-import { advertised, memberAddresses } from './member-addresses.ts';
+import { advertised, listening, memberAddresses } from './member-addresses.ts';
 
 test.for([
   ['kap1.example', '10.0.0.5', 'kap1.example:9092'],
@@ -18,4 +18,6 @@ test.for([
   }).value;
   const { api, rpc } = memberAddresses(config, { isLabMember: false, hasHostname }).value;
   expect([advertised(api, 0), advertised(rpc, 0)]).toEqual([listed, `${host}:9091`]);
+  // Programs read the log's address to reach the member, so it must not become a name that leads elsewhere.
+  expect(listening(api, 9092)).toBe(`${host}:9092`);
 });

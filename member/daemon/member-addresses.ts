@@ -49,10 +49,9 @@ function service(
   const told = advertise === '' ? undefined : parseListenAddress(advertise);
   if (told?.ok === false) return err(`${section} advertise-address = ${told.error}`);
   const host = bound.value.host === '' ? missingHost : bound.value.host;
-  const isOpen = host === '' || host === '0.0.0.0' || host === '::';
   return ok({
     bind: { host, port: bound.value.port },
-    advertise: told?.value ?? { host: isOpen ? hostname : host, port: bound.value.port },
+    advertise: told?.value ?? { host: isOpen(host) ? hostname : host, port: bound.value.port },
   });
 }
 
@@ -60,6 +59,16 @@ function service(
 export function advertised(address: ServiceAddress, boundPort: number): string {
   const { host, port } = address.advertise;
   return formatHostPort(host, port === 0 ? boundPort : port);
+}
+
+/** The `host:port` that the service is bound to. One that listens on all interfaces has the advertised host. */
+export function listening(address: ServiceAddress, boundPort: number): string {
+  const { host } = isOpen(address.bind.host) ? address.advertise : address.bind;
+  return formatHostPort(host, boundPort);
+}
+
+function isOpen(host: string): boolean {
+  return host === '' || host === '0.0.0.0' || host === '::';
 }
 
 /** Whether the address can be reached only from this machine. */

@@ -21,7 +21,7 @@ import type { Router } from '../shell/http/router.ts';
 import type { Log } from '../shell/log/log.ts';
 import { tableBytesLimit } from '../shell/memory/heap.ts';
 import { openStore, type DurableStore } from '../shell/store/lmdb-store.ts';
-import { advertised, isLocalOnly, memberAddresses, type MemberAddresses } from './member-addresses.ts';
+import { advertised, isLocalOnly, listening, memberAddresses, type MemberAddresses } from './member-addresses.ts';
 import { readOwnCertificates } from './own-certificates.ts';
 import { createSystemRandom } from '../shell/crypto/system-random.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
@@ -106,7 +106,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
   log.info(
     'listening on',
     ['service', 'http'],
-    ['addr', told.api],
+    ['addr', listening(addresses.value.api, opened.value.api.address.port)],
     ['protocol', config.http['https-enabled'] ? 'https' : 'http'],
   );
   return ok({
