@@ -11,13 +11,14 @@ import { joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
 import { claimOnWholeEvent, groupOfSource } from '../older-members.ts';
 import { callTimeoutMs } from '../peers/calls.ts';
+import { isNewContact } from '../peers/catching-up.ts';
 import { queueAsk } from '../peers/queues.ts';
 import { canAnswer, isDead, isKnownDead, possibleHolders } from '../peers/reachability.ts';
 import { isStarved, starvedPatienceMs } from '../peers/starvation.ts';
 import type { PeersState } from '../peers/state.ts';
 import type { StepContext, StepState } from '../step/state.ts';
 import { newerOf } from '../topics/topics.ts';
-import type { AskAnswer, AskedState, UnfinishedEvent } from '../wire/messages.ts';
+import type { AskAnswer, AskedState, HandlerProgress, UnfinishedEvent } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { claimOf } from './answering.ts';
 import { receiveCompletion } from './completing.ts';
@@ -67,7 +68,7 @@ export function ask(context: StepContext<OwnershipState>, pending: Pending): voi
     taken: new Set(),
     unable: [],
     isOutranked: false,
-    lacksEarlier: false,
+    isBehind: false,
   };
   pending.asking = round;
   if (pending.askCount++ === 0) pending.askedMs = state.nowMs;
@@ -114,12 +115,12 @@ export function settle(context: StepContext<OwnershipState>, pending: Pending, r
   pending.unanswered = [...round.unanswered, ...round.awaited].filter(
     (id) => pending.union.has(id) || senders.includes(id),
   );
-  const waitMs = Math.min(round.lacksEarlier ? callTimeoutMs(state) : never, state.view.delayPerMemberMs);
+  const waitMs = Math.min(round.isBehind ? callTimeoutMs(state) : never, state.view.delayPerMemberMs);
   // Nothing happens to an event before its summary is due, unless an owner dies.
   const restMs =
-    round.lacksEarlier || round.unanswered.length + round.awaited.size > 0 ? 0 : (untilSummaryMs(state, pending) ?? 0);
+    round.isBehind || round.unanswered.length + round.awaited.size > 0 ? 0 : (untilSummaryMs(state, pending) ?? 0);
   wakePending(state, pending, state.nowMs + Math.max(waitMs, restMs));
-  if (pending.completion !== null || leavesToOthers(state, pending) || round.lacksEarlier) return;
+  if (pending.completion !== null || leavesToOthers(state, pending) || round.isBehind) return;
   if (pending.hasHadTurn) announce(state, pending);
   // An owner that is too busy to answer is still sending.
   const busy = workingTowards(state, pending)?.by;
@@ -177,7 +178,7 @@ export function askAnswered(
       told.get(joinKey([topic, event, groupOfSource(pending.source)]));
     if (register !== undefined) pending.told = newerOf(pending.told ?? undefined, register) ?? null;
     // The other member has an earlier event with this ID, which is still on its way here and must be sent first.
-    if ((missingNs.get(joinKey([topic, event])) ?? placeNs) < placeNs) round.lacksEarlier = true;
+    if ((missingNs.get(joinKey([topic, event])) ?? placeNs) < placeNs) round.isBehind = true;
     if (asked.state === 'unknown' && pending.union.has(from) && (pending.askCount > 1 || pending.askFirst !== null))
       sharePending(state, out, pending, [from]);
     if (asked.state === 'waiting' || asked.state === 'handling') hearClaims(context, { pending, round, from }, asked);
@@ -209,6 +210,7 @@ function hearClaims(
   const beats = (claim: number, own: number): boolean => claim < own || (claim === own && from < state.options.self);
   mergeProgress(state, pending, asked.handlers);
   if (asked.state === 'handling' || beats(asked.rank, claimOf(pending))) round.isOutranked = true;
+  if (isNewContact(state, from) && asked.handlers.some((theirs) => isLacking(pending, theirs))) round.isBehind = true;
   for (const delivery of pending.deliveries) {
     const { id } = delivery.line.queue.spec;
     const theirs =
@@ -221,6 +223,11 @@ function hearClaims(
     // Both have been trying, because they could not hear each other.
     if (theirs.state === 'trying' && isBetter) release(state, delivery);
   }
+}
+
+/** A member that was restored from a backup may not have got a handler yet. It must not complete the event without it. */
+function isLacking({ deliveries }: Pending, { handler, state }: HandlerProgress): boolean {
+  return (state === 'waiting' || state === 'trying') && !deliveries.some(({ line }) => line.queue.spec.id === handler);
 }
 
 /** Called when an `ask` request gets no response. Retries if there is time left and the member may still respond. */

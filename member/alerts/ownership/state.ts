@@ -103,8 +103,8 @@ export interface AskRound {
   readonly unable: MemberId[];
   /** True if it is up to another owner to complete the event, in case no handler needs it any more. */
   isOutranked: boolean;
-  /** True if another member has an earlier event with the same ID, which has not arrived here. */
-  lacksEarlier: boolean;
+  /** True if another member has what has not arrived here: an earlier event with the same ID, or a handler for this one. */
+  isBehind: boolean;
 }
 
 export function noSharedEvents(): Omit<OwnershipState, keyof HistoryState> {

@@ -3,9 +3,10 @@
  * them late. So until a peer has handed over its backlog, the owner asks it before sending anything (rule D38).
  */
 import type { Millis } from '../../base/deadline.ts';
+import type { MemberId } from '../../base/ids.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepState } from '../step/state.ts';
-import type { Peer } from './state.ts';
+import type { Peer, PeersState } from './state.ts';
 
 export function beginCatchUp({ nowMs }: StepState, peer: Peer): void {
   peer.catchUp = { sinceMs: nowMs, advancedMs: nowMs, isBacklogOver: false };
@@ -14,6 +15,12 @@ export function beginCatchUp({ nowMs }: StepState, peer: Peer): void {
 /** A peer that hands nothing over for this long can't reach this member, and new alerts must not wait for it. */
 export function catchUpPatienceMs({ view }: StepState): Millis {
   return Math.max(10_000, 3 * view.delayPerMemberMs);
+}
+
+/** Whether the two have been in contact so briefly that this member may still lack handlers that the peer has. */
+export function isNewContact(state: PeersState, id: MemberId): boolean {
+  const sinceMs = state.peers.get(id)?.catchUp?.sinceMs ?? -Infinity;
+  return state.nowMs - sinceMs < catchUpPatienceMs(state);
 }
 
 export function isCatchingUp(state: StepState, { catchUp, hasCalled }: Peer): boolean {
