@@ -98,7 +98,7 @@ export function createAlerts(options: AlertsOptions, restored: RestoredTables, r
   restoreTables(state, restored);
   restoreHistory(state, restored, readRow);
   let deadlineMs = never;
-  // Restoring these rows can have outputs, so it is part of the first step.
+  // Restoring these rows needs the time, so it is part of the first step.
   let deliveries: StoreRows | undefined = restored['alert-deliveries'];
   return {
     state,
@@ -122,7 +122,7 @@ function step(
   const out = new Outgoing();
   const context = { state, out };
   const isStalled = readClocks(state, out, clocks);
-  if (stored !== undefined) restoreDeliveries(context, stored);
+  if (stored !== undefined) restoreDeliveries(state, stored);
   if (isStalled) recoverFromStall(context);
   runDueTimers(context);
   take(context, input);

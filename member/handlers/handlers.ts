@@ -86,11 +86,11 @@ export function prepareForCore(environment: () => HandlerEnvironment, compileMat
   return (spec) => {
     const current = environment();
     const runnable = prepareHandler(spec, current);
-    if (!runnable.ok) return runnable;
-    const effect = withConcurrency(runnable.value.effect, spec.kind, current);
-    if (spec.match === '') return ok({ effect, matches: null });
-    const matches = compileMatch(spec.match);
-    return matches.ok ? ok({ effect, matches: matches.value, isUntilOk: isUntilOk(spec) }) : matches;
+    const matches = spec.match === '' ? ok(null) : compileMatch(spec.match);
+    if (!matches.ok) return runnable.ok ? matches : runnable;
+    const selection = spec.match === '' ? { matches: null } : { matches: matches.value, isUntilOk: isUntilOk(spec) };
+    if (!runnable.ok) return { ...runnable, selection };
+    return ok({ effect: withConcurrency(runnable.value.effect, spec.kind, current), ...selection });
   };
 }
 

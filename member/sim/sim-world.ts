@@ -1,7 +1,7 @@
 /** Simulated members on a simulated network. They run the real member code, and only their I/O is simulated. */
 import type { StampedObservation } from '../base/observation.ts';
 import { randomBelow, randomFloat, seededRandom, type Random } from '../base/random.ts';
-import { ok } from '../base/result.ts';
+import { err, ok } from '../base/result.ts';
 import type { StoreWrite } from '../base/store.ts';
 import { utc } from '../base/time-zone.ts';
 import type { Publication } from '../alerts/model/publication.ts';
@@ -45,6 +45,8 @@ export interface SimMember {
   member: Member | undefined;
   /** The member's ID, available once it has started for the first time. */
   id: string;
+  /** The handlers that this member's configuration doesn't allow, as `topic/id`. */
+  readonly unprepared: Set<string>;
 }
 
 export interface Witness extends ReceiverWitness {
@@ -95,6 +97,7 @@ export class SimWorld {
       process,
       member: undefined,
       id: '',
+      unprepared: new Set(),
       store: new SimStore(this.random, (write) => this.#witness.onDurable?.(name, write)),
     };
     this.members.set(name, created);
@@ -243,10 +246,13 @@ export class SimWorld {
         if (!matcher.ok) return matcher;
         const own = withoutUntilOk(spec);
         if (!own.ok) return own;
+        const selection = { matches: matcher.value, isUntilOk: isUntilOk(spec) };
+        if (target.unprepared.has(`${spec.topic}/${spec.id}`))
+          return { ...err('the service is not set up'), selection };
         const internal = [publish, aggregate, group].find((one) => one.kind === kind)?.prepare(own.value, noServices);
         if (internal?.ok === false) return internal;
         const effect = internal?.value.effect ?? { kind: 'send', ...simSendLimits };
-        return ok({ effect, matches: matcher.value, isUntilOk: isUntilOk(spec) });
+        return ok({ effect, ...selection });
       },
       run: `${target.name}-${target.process.incarnation}`,
       onFatal: (reason) => this.#witness.onFatal(target, reason),

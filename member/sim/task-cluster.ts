@@ -74,6 +74,11 @@ export class TaskCluster {
     return this.#target(index).host;
   }
 
+  /** See `SimMember`. */
+  unprepared(index: number): Set<string> {
+    return this.#target(index).unprepared;
+  }
+
   /** See `SimStore.backup`. */
   backup(index: number): () => void {
     return this.#target(index).store.backup();

@@ -1,7 +1,7 @@
 /** Starts, changes and stops the handlers of topics. A queue outlives its handler until it is empty. */
-import type { HandlerSpec } from '../model/event.ts';
+import type { HandlerSpec, PreparedHandler } from '../model/event.ts';
 import type { Publication } from '../model/publication.ts';
-import type { StepContext } from '../step/state.ts';
+import type { StepContext, StepState } from '../step/state.ts';
 import { markLine } from './changes.ts';
 import { handlerName, newQueue, type HandlerQueue } from './delivery.ts';
 import { beginInterval, isAggregate } from './intervals.ts';
@@ -20,37 +20,46 @@ export function stopChangedHandlers(state: DeliveryState, specs: readonly Handle
   return wanted.values();
 }
 
-/** Starts a handler, with the backlog of the last one that had its ID. Reports a definition that is invalid. */
-export function addHandler(
-  context: StepContext<DeliveryState>,
-  spec: HandlerSpec,
-  isInline: boolean,
-): HandlerQueue | undefined {
+/**
+ * A handler that this member can't prepare gets a stand-in, whatever its kind. Without a queue, its events would count
+ * as complete, and no other owner would send them (rule D18).
+ */
+export function prepareOrStandIn({ options }: StepState, spec: HandlerSpec): PreparedHandler {
+  const prepared = options.prepareHandler(spec);
+  if (prepared.ok) return prepared.value;
+  const effect = { kind: 'send', concurrency: 1, timeoutMs: 0 } as const;
+  return { effect, matches: null, ...prepared.selection, problem: prepared.error };
+}
+
+/** Starts a handler, with the backlog of the last one that had its ID. Reports one that this member can't run. */
+export function addHandler(context: StepContext<DeliveryState>, spec: HandlerSpec, isInline: boolean): HandlerQueue {
   const { state, out } = context;
-  const prepared = state.options.prepareHandler(spec);
-  if (!prepared.ok) {
-    out.observe({ kind: 'handler-set-aside', topic: spec.topic, handler: spec.id, reason: prepared.error });
-    return undefined;
-  }
+  const prepared = prepareOrStandIn(state, spec);
+  if (prepared.problem !== undefined)
+    out.observe({ kind: 'handler-set-aside', topic: spec.topic, handler: spec.id, reason: prepared.problem });
   const name = handlerName(spec);
   const before = state.drainingQueues.get(name);
-  const isSameSort = before?.prepared.effect.kind === prepared.value.effect.kind && before.isInline === isInline;
-  const queue = isSameSort ? before : newQueue(spec, prepared.value, isInline);
+  const isSameSort =
+    before?.isInline === isInline &&
+    (before.spec.kind === spec.kind || before.prepared.effect.kind === prepared.effect.kind);
+  const queue = isSameSort ? before : newQueue(spec, prepared, isInline);
   if (isSameSort) {
     state.drainingQueues.delete(name);
     if (JSON.stringify(queue.spec) !== JSON.stringify(spec)) retryNow(state, queue);
-    Object.assign(queue, { spec, prepared: prepared.value, isDeleted: false });
+    Object.assign(queue, { spec, prepared, isDeleted: false });
   }
   state.handlers.set(spec.topic, [...(state.handlers.get(spec.topic) ?? []), queue]);
   beginInterval(state, queue);
   return queue;
 }
 
-/** Applies a changed configuration to the handlers' limits, and retries what the old configuration could not send. */
+/** Applies a changed configuration, which may end a stand-in, and retries what the old one could not send. */
 export function reconfigureHandlers({ state }: StepContext<DeliveryState>): void {
   for (const queue of [...state.handlers.values()].flat()) {
     const prepared = state.options.prepareHandler(queue.spec);
+    const wasStandIn = queue.prepared.problem !== undefined;
     if (prepared.ok) queue.prepared = prepared.value;
+    if (wasStandIn) beginInterval(state, queue);
     retryNow(state, queue);
   }
 }

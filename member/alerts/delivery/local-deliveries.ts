@@ -15,6 +15,7 @@ import { isStoredDelivery, isStoredRetry, type StoredDelivery } from '../wire/me
 import { addDelivery, handlerName, newQueue, nextSequence, type Delivery, type HandlerQueue } from './delivery.ts';
 import { noteDrop } from './finishing.ts';
 import { handlersOf } from './handler-set.ts';
+import { prepareOrStandIn } from './handler-set.ts';
 import { isAggregate } from './intervals.ts';
 import { followersAfter, follows, judgeMatch } from './matching.ts';
 import type { DeliveryState } from './state.ts';
@@ -94,8 +95,7 @@ export function persistQueue(context: StepContext<StepState>, { lines }: Handler
 }
 
 /** Queues the deliveries from before a restart. They are sent whether or not their handler comes back. */
-export function restoreDeliveries(context: StepContext<DeliveryState>, rows: StoreRows): void {
-  const { state, out } = context;
+export function restoreDeliveries(state: DeliveryState, rows: StoreRows): void {
   for (const [rowKey, row] of rows) {
     const sequence = Number(rowKey);
     if (!Number.isSafeInteger(sequence) || !isStoredDelivery(row)) continue;
@@ -104,16 +104,11 @@ export function restoreDeliveries(context: StepContext<DeliveryState>, rows: Sto
     const publication = fromWirePublication(row.publication);
     const ref = eventRef(row.key, publication);
     let queue = state.drainingQueues.get(handlerName(spec));
-    if (queue === undefined) {
-      const prepared = state.options.prepareHandler(spec);
-      if (!prepared.ok) {
-        const about = { handler: spec.id, handlerKind: spec.kind, error: prepared.error };
-        out.observe({ kind: 'delivery-dropped', ...ref, ...about, reason: 'refused' });
-        out.write('alert-deliveries', rowKey, null);
-        continue;
-      }
-      state.drainingQueues.set(handlerName(spec), (queue = newQueue(spec, prepared.value, row.isInline)));
-    }
+    if (queue === undefined)
+      state.drainingQueues.set(
+        handlerName(spec),
+        (queue = newQueue(spec, prepareOrStandIn(state, spec), row.isInline)),
+      );
     hold(state, queue, { sequence, publication, ref, previousLevel, sinceWallMs });
   }
 }

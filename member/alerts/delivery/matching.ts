@@ -8,7 +8,7 @@ import type { HandlerQueue, Verdict } from './delivery.ts';
  * the handler follows the alert, and the event changes its level (rule D43).
  */
 export function judgeMatch(
-  { prepared }: HandlerQueue,
+  { prepared, spec }: HandlerQueue,
   publication: Publication,
   previousLevel: Level,
   isOwedChange = false,
@@ -17,7 +17,7 @@ export function judgeMatch(
   // The publisher of a silenced recovery may not have known that the alert was sent (rule D36).
   const isOwed = level === 'OK' && previousLevel !== 'OK' && recoverable && !isCleared;
   // Other topics must hear of a state-only event, or their state would be wrong.
-  if (isStateOnly && !isOwed && prepared.effect.kind !== 'publish') return { kind: 'unmatched', error: null };
+  if (isStateOnly && !isOwed && spec.kind !== 'publish') return { kind: 'unmatched', error: null };
   if (isOwedChange) return { kind: 'send', previousLevel };
   const result = prepared.matches?.({
     level: levelRank(level),

@@ -18,6 +18,7 @@ export function originOf({ handlers }: DeliveryState, publication: Publication, 
   return roster ? { ...origin, roster } : origin;
 }
 
-function mayReadFields({ prepared }: HandlerQueue): boolean {
-  return prepared.effect.kind === 'group' && prepared.matches !== null;
+/** Goes by the definition, because the group may run only on other owners. */
+function mayReadFields({ spec }: HandlerQueue): boolean {
+  return spec.kind === 'group' && spec.match !== '';
 }

@@ -20,7 +20,6 @@ export function replaceHandlers(context: StepContext<OwnershipState>, specs: rea
 
 export function startHandler(context: StepContext<OwnershipState>, spec: HandlerSpec, isInline: boolean): void {
   const queue = addHandler(context, spec, isInline);
-  if (queue === undefined) return;
   // People must be able to give the target topic its handlers before the first group fires.
   if (queue.prepared.effect.kind === 'group') ensureTopic(context.state, queue.prepared.effect.topic);
   adoptOldRetries(context, queue);

@@ -14,8 +14,9 @@ export function groupHandlers({ handlers }: DeliveryState): readonly GroupHandle
 
 /** A group can't end if all its alerts are stale, or if its handler was deleted or now publishes elsewhere. */
 export function canGroupEnd({ handlers }: DeliveryState, target: string, { topic, handler, alerts }: Roster): boolean {
-  const effect = handlers.get(topic)?.find(({ spec }) => spec.id === handler)?.prepared.effect;
-  return effect?.kind === 'group' && effect.topic === target && !areAllStale(alerts);
+  const { effect, problem } = handlers.get(topic)?.find(({ spec }) => spec.id === handler)?.prepared ?? {};
+  const mayRunElsewhere = problem !== undefined;
+  return (mayRunElsewhere || (effect?.kind === 'group' && effect.topic === target)) && !areAllStale(alerts);
 }
 
 function targetsOf(effect: HandlerEffect): readonly string[] {

@@ -148,10 +148,15 @@ export interface PreparedHandler {
   readonly matches: Matcher | null;
   /** True if the handler gets every change of an alert that it has got, until the alert recovers (rule D43). */
   readonly isUntilOk?: boolean;
+  /** Why this member can't run the handler. It is then a stand-in, whose every attempt is refused (rule D18). */
+  readonly problem?: string;
 }
+
+/** Which events a handler gets. A member may know this although it can't run the handler. */
+type Selection = Pick<PreparedHandler, 'matches' | 'isUntilOk'>;
 
 /**
  * Turns a definition into a runnable handler. This function is injected, because the alerts core knows nothing about
  * handler options or lambda expressions.
  */
-export type PrepareHandler = (spec: HandlerSpec) => Result<PreparedHandler, string>;
+export type PrepareHandler = (spec: HandlerSpec) => Result<PreparedHandler, string> & { selection?: Selection };

@@ -75,15 +75,16 @@ function hasRefused({ options }: StepState, { refusedBy }: Delivery): boolean {
 
 /**
  * Ends a delivery that every owner has been refused, and returns true if it did. A dead owner is waited for only until
- * a newer event with the same ID needs the line.
+ * a newer event with the same ID needs the line. A stand-in waits on, because no receiver has refused anything.
  */
 export function checkRefusal(context: StepContext<OwnershipState>, delivery: Delivery): boolean {
   const { state } = context;
   const { pending, refusedBy, line } = delivery;
   if (pending === null || delivery.status !== 'queued' || !hasRefused(state, delivery)) return false;
+  const skipsDead = line.deliveries.length > 1 && line.queue.prepared.problem === undefined;
   const mayStillTry = (id: MemberId): boolean => {
     const peer = state.peers.get(id);
-    return peer !== undefined && !refusedBy.includes(id) && !(line.deliveries.length > 1 && isDead(state, peer));
+    return peer !== undefined && !refusedBy.includes(id) && !(skipsDead && isDead(state, peer));
   };
   if ([...pending.union].some(mayStillTry)) return false;
   finishShared(context, delivery, 'refused');

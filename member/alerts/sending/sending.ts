@@ -72,8 +72,12 @@ function startAttempts(context: StepContext<SilencesState>, queue: HandlerQueue)
     if (needsAttempt(context, due)) start(context, due);
 }
 
-function start({ state, out }: StepContext<OwnershipState>, delivery: Delivery): void {
+function start(context: StepContext<OwnershipState>, delivery: Delivery): void {
+  const { state, out } = context;
   const attempt = beginAttempt(state, delivery);
+  const { problem } = delivery.line.queue.prepared;
+  if (problem !== undefined)
+    return attemptEnded(context, attempt, { failure: { kind: 'sender-refused', message: problem }, durationMs: 0 });
   noteStart(state, delivery);
   const own = toAlertEvent(delivery.publication, delivery.previousLevel ?? 'OK');
   const following = offerFollowers(delivery).flatMap((later) => {

@@ -44,12 +44,15 @@ export interface AlertHandlers {
 }
 
 const testLimitMs = 10_000;
+/** The reason is left to the log, because it may quote an option. */
+const unprepared = 'this member does not accept its definition; see its log';
 
 export function createAlertHandlers(options: AlertHandlersOptions): AlertHandlers {
   const environment = (): HandlerEnvironment => environmentOf(options);
   const ports = createHandlerPorts(options.sender);
   const runner = new HandlerRunner(ports, environment());
   const logger = options.logger.with(['service', 'alert']);
+  const prepare = prepareForCore(environment, (text) => compileMatch(text, systemClock));
   let obstacles = new WeakMap<HandlerSpec, string | null>();
   const open = new Set<Promise<void>>();
   /**
@@ -65,7 +68,7 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
     runner.setEnvironment(environment());
   };
   return {
-    prepare: prepareForCore(environment, (text) => compileMatch(text, systemClock)),
+    prepare,
     port: {
       attempt(spec, event, done) {
         const startedAt = systemClock.nowMs();
@@ -100,7 +103,7 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
     obstacle(spec) {
       const known = obstacles.get(spec);
       if (known !== undefined) return known;
-      const found = obstacleOf(spec, environment());
+      const found = obstacleOf(spec, environment()) ?? (prepare(spec).ok ? null : unprepared);
       obstacles.set(spec, found);
       return found;
     },
