@@ -133,6 +133,22 @@ describe('a lab with fake members', () => {
     );
   });
 
+  test('starts again as it was stopped, whatever options it was first planned with', async () => {
+    const names = (): string[] => lab.store.state.members.map(({ name }) => name);
+    await lab.replan({ members: 3, data: { kind: 'none' }, delayPerMemberMs: 700 });
+    await lab.start();
+    await lab.members.remove('kapacitor-2');
+    await lab.running?.data.pause(false);
+    await lab.stop();
+    expect(await lab.start()).toEqual({ ok: true, value: undefined });
+    expect(names()).toEqual(['kapacitor-1', 'kapacitor-3']);
+    expect(lab.plan).toMatchObject({ data: { kind: 'generator' }, delayPerMemberMs: 700 });
+    await lab.members.add();
+    await lab.stop();
+    expect(await lab.start()).toEqual({ ok: true, value: undefined });
+    expect(names()).toEqual(['kapacitor-1', 'kapacitor-3', 'kapacitor-4']);
+  });
+
   test('notices a deleted folder; a member then says why it cannot start, and the lab can be started again', async () => {
     await lab.start();
     await lab.faults.crash('kapacitor-2');

@@ -181,6 +181,8 @@ export class Lab implements LabCore {
     await running.end();
     running.showNobody();
     this.current = running.context.plan;
+    // The plan now holds the options, and what has changed since. Applied again, they would bring removed members back.
+    this.options = { name: this.options.name, dir: this.options.dir };
     this.run = null;
     this.ending = null;
     updateLab(this, { status: 'stopped', steps: [], plan: planShown(this.current) });
