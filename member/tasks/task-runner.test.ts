@@ -48,6 +48,7 @@ function puppet(own: Partial<PipelineRun> = {}): { readonly state: Puppet; reado
     places: new Map(),
     watched: [],
     nodeNames: [],
+    nodes: [],
     measurements: [],
     planQueries: () => ok([]),
     dot: () => '',

@@ -13,6 +13,7 @@ import type { Dbrp, PipelineDefinition } from '../pipeline/definition.ts';
 import type { PipelineEnvironment } from '../pipeline/environment.ts';
 import type { DotView, PipelineRun, RunStats } from '../pipeline/run.ts';
 import { contain, startContained, type ContainedRun } from './contained-run.ts';
+import { categoriesOf, inhibitorsFirst, type Categories } from './inhibition-order.ts';
 import { Ingress, type IngressCount } from './ingress.ts';
 
 export interface StartedTask {
@@ -29,6 +30,7 @@ export interface TaskFailure {
 
 interface Running extends ContainedRun {
   readonly task: StartedTask;
+  readonly categories: Categories;
   deadline: Millis;
 }
 
@@ -39,7 +41,8 @@ interface Running extends ContainedRun {
 export const backlogLimit = 10_000;
 
 export class TaskRunner {
-  private readonly running = new Map<string, Running>();
+  /** In the order in which the tasks get a write, and are woken. */
+  private running = new Map<string, Running>();
   private readonly received = new Ingress();
   /** The IDs of the tasks that read each database and retention policy. */
   private routes = new Map<string, Map<string, readonly string[]>>();
@@ -54,9 +57,14 @@ export class TaskRunner {
   ): Result<void, string> {
     const started = startContained(() => definition.start(environment, { dbrps: task.dbrps, snapshot }));
     if (!started.ok) return started;
-    const entry: Running = { task, run: started.value, stack: undefined, deadline: never };
+    const categories = categoriesOf(definition);
+    const entry: Running = { task, categories, run: started.value, stack: undefined, deadline: never };
     this.running.set(task.id, entry);
-    this.addRoutes(task);
+    if (categories.inhibited.length === 0) this.addRoutes(task);
+    else {
+      this.running = inhibitorsFirst(this.running);
+      this.reroute();
+    }
     this.settle(entry);
     return ok(undefined);
   }
@@ -83,7 +91,7 @@ export class TaskRunner {
     return [...this.running.keys()];
   }
 
-  /** The tasks that read a database and retention policy, in the order in which they were started. */
+  /** The tasks that read a database and retention policy: first those that inhibit, then the others as they were started. */
   targets(db: string, rp: string): readonly string[] {
     return this.routes.get(db)?.get(rp) ?? [];
   }

@@ -33,6 +33,7 @@ function scene(
       places: new Map(),
       watched: [],
       nodeNames: [],
+      nodes: [],
       measurements: [],
       planQueries: () => ok([]),
       dot: () => '',
