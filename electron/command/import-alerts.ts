@@ -1,7 +1,7 @@
 /** The part of `kapacitor-lab import --to` that carries the open alerts across, so that they don't page again. */
 import { z } from 'zod';
 import type { CarriedAlert } from '../../member/api/carried-alerts.ts';
-import { carriedAlertsPath, firingPath } from '../../member/api/paths.ts';
+import { carriedAlertsPath, firingPath, topicPath } from '../../member/api/paths.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { KapacitorApi, Query } from '../deploy/server/kapacitor-api.ts';
 
@@ -44,7 +44,7 @@ export async function carryAlerts(
   const untold = await untoldAlerts(from);
   const alerts: CarriedAlert[] = [];
   for (const { id: topic } of topics.filter(({ level }) => level !== 'OK')) {
-    const path = `/alerts/topics/${encodeURIComponent(topic)}/events`;
+    const path = `${topicPath(topic)}/events`;
     const events = await read(from, path, eventList, { 'min-level': 'INFO' });
     if (!events.ok) return events;
     for (const {

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { firingList, type FiringAlert } from '../../member/api/firing.ts';
-import { firingPath } from '../../member/api/paths.ts';
+import { firingPath, topicPath } from '../../member/api/paths.ts';
 import { parseGoDuration } from '../../member/base/duration.ts';
 import { ok, type Result } from '../../member/base/result.ts';
 import type { Get } from './api-answers.ts';
@@ -83,7 +83,7 @@ async function readTopics({ get, now, onProgress }: Reading, before: MemberFirin
   for (let at = 0; at < due.length; at += concurrency) {
     onProgress(`Read ${at} of ${due.length} topics`);
     const reads = due.slice(at, at + concurrency).map(async ({ id, level, collected }) => {
-      const events = await get(`/alerts/topics/${encodeURIComponent(id)}/events`, eventList);
+      const events = await get(`${topicPath(id)}/events`, eventList);
       topics.set(id, { level, collected, alerts: events.ok ? alertsOf(id, events.value) : null, outdatedAt: null });
     });
     await Promise.all(reads);

@@ -1,5 +1,6 @@
 /** Lets a rollout treat templates, tasks and handlers alike. Null represents a definition that does not exist. */
 import { isDeepStrictEqual } from 'node:util';
+import { segmentOf, topicPath } from '../../member/api/paths.ts';
 import { isObject } from '../../member/base/shape.ts';
 import { isSameName, type DefinitionName } from '../contract/connections.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition, TemplateDefinition } from './server/definitions.ts';
@@ -47,10 +48,10 @@ export function affectedTasks(
 
 /** Where a new definition of this name is posted. */
 export function collectionOf({ kind, topic }: DefinitionName): string {
-  return topic === null ? `/${kind}s` : `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
+  return topic === null ? `/${kind}s` : `${topicPath(topic)}/handlers`;
 }
 
-export const pathOf = (name: DefinitionName): string => `${collectionOf(name)}/${encodeURIComponent(name.id)}`;
+export const pathOf = (name: DefinitionName): string => `${collectionOf(name)}/${segmentOf(name.id)}`;
 
 export type Body = Readonly<Record<string, unknown>>;
 

@@ -5,6 +5,7 @@
 import { request, type ClientRequest, type IncomingMessage } from 'node:http';
 import { request as secureRequest } from 'node:https';
 import { z } from 'zod';
+import { topicPath } from '../../member/api/paths.ts';
 import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, jsonCall, type Access, type HttpAnswer, type HttpCall } from './http-call.ts';
@@ -107,7 +108,7 @@ export class MemberClient {
     handler: HandlerDefinition,
     newUrl: (url: string) => string,
   ): Promise<Result<unknown, string>> {
-    const path = `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
+    const path = `${topicPath(topic)}/handlers`;
     const known = await this.call(`${path}/${handler.id}`, {});
     const old = known.ok ? handlerWithUrl.safeParse(known.value).data : undefined;
     if (known.ok && (old === undefined || newUrl(old.options.url) === old.options.url)) return known;

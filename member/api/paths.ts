@@ -13,3 +13,20 @@ export const loginPath = '/login';
 export const historyPath = '/alerts/history';
 export const summaryPath = '/alerts/history/summary';
 export const sendAgainPath = '/alerts/send-again';
+
+/** Like the paths above. A topic and an alert's ID can be any text (http-api.md#alert-topics). */
+export const topicPath = (topic: string): string => `/alerts/topics/${segmentOf(topic)}`;
+export const eventPath = (topic: string, id: string): string => `${topicPath(topic)}/events/${segmentOf(id)}`;
+export const handlerPath = (topic: string, id: string): string => `${topicPath(topic)}/handlers/${segmentOf(id)}`;
+
+/** Clients and proxies resolve `.` and `..` even if they are escaped. Clearing such an alert would delete its topic. */
+const dotsMark = '@';
+
+export function segmentOf(name: string): string {
+  if (name === '.' || name === '..') return dotsMark + name;
+  return encodeURIComponent(name.replaceAll(/\p{Cs}/gu, '\uFFFD'));
+}
+
+export function withoutDotsMark(segment: string): string {
+  return segment === `${dotsMark}.` || segment === `${dotsMark}..` ? segment.slice(dotsMark.length) : segment;
+}

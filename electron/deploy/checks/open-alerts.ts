@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import { firingList } from '../../../member/api/firing.ts';
-import { firingPath } from '../../../member/api/paths.ts';
+import { eventPath, firingPath, topicPath } from '../../../member/api/paths.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { withChecks, type Change, type Member, type Step } from '../change.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
@@ -175,7 +175,6 @@ function listed(alerts: readonly OpenAlert[], most = 50): string {
   return names.slice(0, most).join(', ') + (names.length > most ? ` and ${names.length - most} more` : '');
 }
 
-const topicPath = (topic: string): string => `/alerts/topics/${encodeURIComponent(topic)}`;
 const withIds = z.array(z.object({ id: z.string() })).nullable();
 
 async function firingAt(api: KapacitorApi): Promise<readonly OpenAlert[] | undefined> {
@@ -193,6 +192,6 @@ async function firingAt(api: KapacitorApi): Promise<readonly OpenAlert[] | undef
 
 /** Clearing an alert that another member has just cleared does nothing. */
 async function clear({ api, topic, id }: Stranded): Promise<boolean> {
-  const answer = await api.call('DELETE', `${topicPath(topic)}/events/${encodeURIComponent(id)}`);
+  const answer = await api.call('DELETE', eventPath(topic, id));
   return answer.ok && answer.value.body.ok;
 }

@@ -1,5 +1,6 @@
 /** Reads the templates, tasks and topic handlers from a running Kapacitor. Sends only GET requests. */
 import { z } from 'zod';
+import { topicPath } from '../../../member/api/paths.ts';
 import { digests, hiddenText } from '../../../member/api/hidden.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { KapacitorApi, Query } from './kapacitor-api.ts';
@@ -156,7 +157,7 @@ class Reader {
     const all = (await this.list('/alerts/topics', {}, topics)).topics;
     for (const [index, { id: topic }] of all.entries()) {
       this.onProgress(`Read the handlers of ${index} of ${all.length} topics`);
-      const path = `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
+      const path = `${topicPath(topic)}/handlers`;
       const { handlers } = await this.list(path, {}, z.object({ handlers: z.array(z.unknown()) }));
       for (const handler of handlers) {
         const parsed = handlerSchema.safeParse(handler);

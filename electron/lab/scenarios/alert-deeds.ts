@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import { resultText } from '../../../member/api/history-text.ts';
 import { historyPage } from '../../../member/api/history.ts';
-import { historyPath, silencesPath } from '../../../member/api/paths.ts';
+import { historyPath, silencesPath, topicPath } from '../../../member/api/paths.ts';
 import { silenceList, type SilenceRequest, type SilenceView } from '../../../member/api/silences.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
@@ -23,7 +23,6 @@ type Group = Extract<ScenarioItem, { group: unknown }>['group'];
 /** The ID of the handlers that a scenario adds, and the author of its silences. */
 const lesson = 'lesson';
 const spreadLimitMs = 10_000;
-const topicPath = (topic: string): string => `/alerts/topics/${encodeURIComponent(topic)}`;
 
 /** Runs the steps one after another. Stops at the first failure. */
 export async function inOrder(steps: readonly (() => Done)[]): Done<void> {

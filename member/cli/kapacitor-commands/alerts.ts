@@ -1,6 +1,6 @@
 /** `ack` and `clear`, which do what the keys A and Delete do in the window's Firing screen. */
 import { userInfo } from 'node:os';
-import { acknowledgementsPath, basePath, firingPath } from '../../api/paths.ts';
+import { acknowledgementsPath, basePath, eventPath, firingPath } from '../../api/paths.ts';
 import { option } from '../../base/command-help.ts';
 import type { Connection } from '../client/connection.ts';
 import type { Command, CommandContext } from '../client/context.ts';
@@ -93,8 +93,8 @@ async function firingOn(connection: Connection): Promise<readonly JsonObject[]> 
 
 async function clearOn(connection: Connection, alerts: readonly JsonObject[], flags: ParsedFlags): Promise<void> {
   for (const alert of alerts) {
-    const [topic, id] = ['topic', 'id'].map((key) => encodeURIComponent(textOf(alert, key)));
-    await connection.json('DELETE', `/alerts/topics/${topic}/events/${id}`, { query: { author: authorOf(flags) } });
+    const path = eventPath(textOf(alert, 'topic'), textOf(alert, 'id'));
+    await connection.json('DELETE', path, { query: { author: authorOf(flags) } });
   }
 }
 

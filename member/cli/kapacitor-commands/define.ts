@@ -1,4 +1,4 @@
-import { wholeTasksPath } from '../../api/paths.ts';
+import { handlerPath, topicPath, wholeTasksPath } from '../../api/paths.ts';
 import { option } from '../../base/command-help.ts';
 import { isObject } from '../../base/shape.ts';
 import { parseJson } from '../../base/text-checks.ts';
@@ -160,9 +160,10 @@ export const defineTopicHandler: Command = {
     if (typeof topic !== 'string' || topic === '') throw failed(`${path}: topic must be the name of a topic`);
     if (typeof handler['id'] !== 'string' || handler['id'] === '')
       throw failed(`${path}: id must be the name of the handler`);
-    const handlers = `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
-    const existing = await find(context, `${handlers}/${encodeURIComponent(handler['id'])}`);
+    const handlers = `${topicPath(topic)}/handlers`;
+    const own = handlerPath(topic, handler['id']);
+    const existing = await find(context, own);
     if (existing === null) await context.connection.json('POST', handlers, { json: handler });
-    else await context.connection.json('PUT', `${handlers}/${encodeURIComponent(handler['id'])}`, { json: handler });
+    else await context.connection.json('PUT', own, { json: handler });
   },
 };

@@ -1,4 +1,5 @@
 /** Fetches the objects whose IDs match the patterns on a command line. */
+import { topicPath } from '../../api/paths.ts';
 import type { CommandContext } from '../client/context.ts';
 import type { JsonObject } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
@@ -32,7 +33,7 @@ export function topicsOf({ connection }: CommandContext, patterns: readonly stri
 }
 
 export function handlersOf({ connection }: CommandContext, topic: string, patterns: readonly string[]): Found {
-  const path = `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
+  const path = `${topicPath(topic)}/handlers`;
   return forEachPattern(patterns, (pattern) => connection.list(path, 'handlers', { pattern }));
 }
 

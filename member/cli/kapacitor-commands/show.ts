@@ -1,3 +1,4 @@
+import { handlerPath, topicPath } from '../../api/paths.ts';
 import { option } from '../../base/command-help.ts';
 import { formatGoDuration } from '../../base/duration.ts';
 import type { Command } from '../client/context.ts';
@@ -106,7 +107,7 @@ export const showTopicHandler: Command = {
     const [topic, id, ...surplus] = args;
     if (topic === undefined || id === undefined) throw badArguments('a topic and a handler ID are required');
     if (surplus.length > 0) throw badArguments(`too many arguments: ${surplus.join(' ')}`);
-    const path = `/alerts/topics/${encodeURIComponent(topic)}/handlers/${encodeURIComponent(id)}`;
+    const path = handlerPath(topic, id);
     const handler = await context.connection.json('GET', path);
     context.out(
       [
@@ -135,7 +136,7 @@ export const showTopic: Command = {
   text: 'Prints a topic: its level, handlers and events.',
   async run(context, args) {
     const id = onlyWord(args, 'topic');
-    const path = `/alerts/topics/${encodeURIComponent(id)}`;
+    const path = topicPath(id);
     const topic = await context.connection.json('GET', path);
     const events = await context.connection.list(`${path}/events`, 'events', { 'min-level': 'OK' });
     const handlers = await handlersOf(context, id, []);

@@ -29,6 +29,7 @@ import { parseQuery, withoutPassword } from '../network/query.ts';
 import { BodyError, readBody } from './read-body.ts';
 import type { Router } from './router.ts';
 import { laterWriteError } from './routes/later-writes.ts';
+import { isCleanTopicPath } from './topic-paths.ts';
 import type { FastWrite } from './write-lane.ts';
 import type { Admission } from '../users/admission.ts';
 import { areaOf, maySeeSecrets, refusalOf, seesDigests, type Refusal, type User } from '../users/permissions.ts';
@@ -87,6 +88,8 @@ const corsHeaders = [
   'Access-Control-Allow-Headers',
   'Accept, Accept-Encoding, Authorization, Content-Length, Content-Type, X-CSRF-Token, X-HTTP-Method-Override',
 ];
+/** Node's 16 kB are too few for a long ID in the path, and for the cookies of a single sign-on. */
+const maxHeaderSize = 128 * 1024;
 const jsonType = 'application/json; charset=utf-8';
 
 export async function openApiServer(
@@ -108,7 +111,7 @@ export async function openApiServer(
   const { patienceMs } = limits;
   // As in 1.5.4, idle connections stay open, and long uploads and log sessions are not interrupted.
   const timeouts = { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: patienceMs };
-  const serverOptions: ServerOptions = { ...timeouts, connectionsCheckingInterval: patienceMs };
+  const serverOptions: ServerOptions = { ...timeouts, connectionsCheckingInterval: patienceMs, maxHeaderSize };
   const { certificate } = options;
   const server =
     certificate === undefined
@@ -272,9 +275,10 @@ async function serve(request: IncomingMessage, response: ServerResponse, serving
   const { options } = serving;
   const { url: uri = '/', method = 'GET' } = request;
   const mark = uri.indexOf('?');
-  const rawPath = decodePath(mark < 0 ? uri : uri.slice(0, mark));
+  const sent = mark < 0 ? uri : uri.slice(0, mark);
+  const rawPath = decodePath(sent);
   const queryText = mark < 0 ? '' : uri.slice(mark + 1);
-  const path = cleanPath(rawPath);
+  const path = isCleanTopicPath(sent) ? rawPath : cleanPath(rawPath);
   if (path !== rawPath) return redirect(request, response, encodeURI(path) + (mark < 0 ? '' : `?${queryText}`));
   const requestId = randomUUID();
   const headers = ['Request-Id', requestId];

@@ -1,6 +1,7 @@
 /** Topics and their handlers, as returned by the members' API under `/alerts/topics`. */
 import { useMemo } from 'react';
 import { z } from 'zod';
+import { segmentOf, topicPath } from '../../../member/api/paths.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
 import { useLivePaths, type Live } from './use-live.ts';
@@ -27,8 +28,8 @@ export interface TopicHandlers {
 }
 
 export function handlersPath(topic: string, handler?: string): string {
-  const path = `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
-  return handler === undefined ? path : `${path}/${encodeURIComponent(handler)}`;
+  const path = `${topicPath(topic)}/handlers`;
+  return handler === undefined ? path : `${path}/${segmentOf(handler)}`;
 }
 
 /** Each topic's handlers. They are the same on all members of a cluster, so only one member is queried. */

@@ -17,6 +17,7 @@ import { applyJsonPatch } from '../../json/json-patch.ts';
 import { failure, json, noContent, personOf, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
+import { linkedName, readTopicPath, type TopicPath } from '../topic-paths.ts';
 import { selfLink } from './task-view.ts';
 
 interface TopicSummary {
@@ -45,33 +46,21 @@ export function topicRoutes(api: TopicApi): readonly Route[] {
   const below = `${topicsPath}/`;
   return [
     { method: 'GET', pattern: topicsPath, handle: (exchange) => listTopics(exchange, api) },
-    { method: 'GET', pattern: below, handle: (exchange) => get(exchange, pathBelow(exchange), api) },
-    { method: 'POST', pattern: below, handle: (exchange) => createHandler(exchange, pathBelow(exchange).topic, api) },
-    { method: 'PUT', pattern: below, handle: (exchange) => putHandler(exchange, pathBelow(exchange), api) },
-    { method: 'PATCH', pattern: below, handle: (exchange) => patchHandler(exchange, pathBelow(exchange), api) },
-    { method: 'DELETE', pattern: below, handle: (exchange) => remove(pathBelow(exchange), api, personOf(exchange)) },
+    { method: 'GET', pattern: below, handle: (exchange) => get(exchange, readTopicPath(exchange.uri), api) },
+    {
+      method: 'POST',
+      pattern: below,
+      handle: (exchange) => createHandler(exchange, readTopicPath(exchange.uri).topic, api),
+    },
+    { method: 'PUT', pattern: below, handle: (exchange) => putHandler(exchange, readTopicPath(exchange.uri), api) },
+    { method: 'PATCH', pattern: below, handle: (exchange) => patchHandler(exchange, readTopicPath(exchange.uri), api) },
+    {
+      method: 'DELETE',
+      pattern: below,
+      handle: (exchange) => remove(readTopicPath(exchange.uri), api, personOf(exchange)),
+    },
     { method: 'OPTIONS', pattern: below, handle: () => noContent },
   ];
-}
-
-/**
- * A parsed topic path. The first segment is the topic. The rest is ignored unless it is `events`, `events/ID`,
- * `handlers` or `handlers/ID`.
- */
-interface TopicPath {
-  readonly topic: string;
-  readonly part: 'topic' | 'events' | 'event' | 'handlers' | 'handler';
-  readonly id: string;
-}
-
-function pathBelow(exchange: Exchange): TopicPath {
-  const [topic = '', collection, id, ...more] = exchange.path.slice(topicsPath.length + 1).split('/');
-  // An event's ID may contain slashes, as in `disk:path=/var`.
-  if (collection === 'events' && id !== undefined) return { topic, part: 'event', id: [id, ...more].join('/') };
-  if (more.length === 0 && (collection === 'events' || collection === 'handlers')) {
-    return id === undefined ? { topic, part: collection, id: '' } : { topic, part: 'handler', id };
-  }
-  return { topic, part: 'topic', id: '' };
 }
 
 function listTopics(exchange: Exchange, api: TopicApi): PlainReply {
@@ -112,7 +101,7 @@ function listEvents(exchange: Exchange, topic: string, api: TopicApi): PlainRepl
   const events = api.topics.events(topic, minLevel.value);
   // Status 500, as in 1.5.4.
   if (events === undefined) return failure(500, `failed to get topic events: unknown topic ${JSON.stringify(topic)}`);
-  const link = selfLink(`${topicsPath}/${topic}/events`);
+  const link = selfLink(`${hrefOf(topic)}/events`);
   return json({ link, topic, events: events.map((event) => eventJson(topic, event.id, event)) });
 }
 
@@ -174,8 +163,12 @@ function unknownHandler(id: string): PlainReply {
   return failure(404, `unknown handler: ${JSON.stringify(id)}`);
 }
 
+function hrefOf(topic: string): string {
+  return `${topicsPath}/${linkedName(topic, 'topic')}`;
+}
+
 function topicJson(topic: TopicSummary): GoJson {
-  const href = `${topicsPath}/${topic.id}`;
+  const href = hrefOf(topic.id);
   return {
     link: selfLink(href),
     id: topic.id,
@@ -188,7 +181,7 @@ function topicJson(topic: TopicSummary): GoJson {
 
 function eventJson(topic: string, id: string, state: ShownState): GoJson {
   return {
-    link: selfLink(`${topicsPath}/${topic}/events/${id}`),
+    link: selfLink(`${hrefOf(topic)}/events/${linkedName(id, 'event')}`),
     id,
     state: {
       message: state.message,
@@ -203,7 +196,7 @@ function eventJson(topic: string, id: string, state: ShownState): GoJson {
 
 function handlerJson(spec: HandlerSpec): GoJson {
   return {
-    link: selfLink(`${topicsPath}/${spec.topic}/handlers/${spec.id}`),
+    link: selfLink(`${hrefOf(spec.topic)}/handlers/${linkedName(spec.id, 'handler')}`),
     id: spec.id,
     kind: spec.kind,
     options: spec.options === null ? null : sorted(spec.options),

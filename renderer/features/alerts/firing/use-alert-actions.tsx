@@ -3,7 +3,7 @@ import { CircleX, Eraser, Send, UserCheck } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import { acknowledgementsPath, sendAgainPath } from '../../../../member/api/paths.ts';
+import { acknowledgementsPath, eventPath, sendAgainPath } from '../../../../member/api/paths.ts';
 import { acknowledgementList } from '../../../../member/api/silences.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
@@ -139,7 +139,7 @@ export function useAlertActions(capable: readonly string[]): AlertActions {
       grouped(targets, ({ member }) => member),
       ([member, own]) => {
         const changes = own.map(({ alert: { topic, id } }) => {
-          const path = byAuthor(`/alerts/topics/${encodeURIComponent(topic)}/events/${encodeURIComponent(id)}`, author);
+          const path = byAuthor(eventPath(topic, id), author);
           const url = `${withoutSecret(addressOf(member)?.api ?? '')}/kapacitor/v1${path}`;
           return { method: 'DELETE' as const, path, command: commandLine(curl, '-X', 'DELETE', url) };
         });
