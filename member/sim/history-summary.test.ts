@@ -150,7 +150,7 @@ test('a member counts what it has missed from the copies of the others, and name
   await bench.wait(20_000);
   const summary = await summaryOf(bench, 0);
   expect(summary.rules).toMatchObject([{ incidents: 1, pages: 1, 'longest-ms': 15_000 }]);
-  expect(summary['not-asked']).toMatchObject([{ reason: 'it is down' }]);
+  expect(summary['not-asked']).toMatchObject([{ reason: 'it is down or cut off' }]);
 });
 
 test('a change that has waited for its only owner keeps the time at which it happened', async () => {

@@ -1,12 +1,15 @@
 /** How the entries of the history are shown. The sentences are those of `kapacitor history`. */
 import { BellOff, Check, CircleHelp, CircleX, Hourglass, Minus, UserX, type LucideIcon } from 'lucide-react';
+import { publishedAt, startOf } from '../../../../electron/contract/alert-times.ts';
+import { handlerResults } from '../../../../electron/contract/handler-results.ts';
+import type { AlertRecord } from '../../../../electron/contract/state.ts';
 import { lastResults } from '../../../../member/alerts/model/notes.ts';
 import { tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import { remarksOn, resultText } from '../../../../member/api/history-text.ts';
 import type { HandlerResult, HistoryAct, HistoryChange, HistoryEntry } from '../../../../member/api/history.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { forwardingKinds, historyOutcomes, type HistoryOutcome } from '../../../../member/base/history-words.ts';
-import { capital, dayAndTime } from '../../../state/selectors/words.ts';
+import { capital, counted, dayAndTime, duration } from '../../../state/selectors/words.ts';
 
 const bad = 'font-[550] text-dead';
 
@@ -30,6 +33,33 @@ export function changeSummary(change: HistoryChange): string {
     ([text, own]) => `${own.map(({ handler }) => handler).join(', ')}: ${text}`,
   );
   return [...remarksOn({ ...change, repeats: 0, 'held-repeats': 0 }).map(capital), ...parts].join(' · ');
+}
+
+/** A delivery that takes this long is called late. */
+const lateMs = 5_000;
+
+/**
+ * Like `1 min 40 s late, after 15 failed attempts`. Null if the receivers got the change at once, or not at all. The members
+ * record only when it was accepted, so the attempts are known only if the window has a `trace`.
+ */
+export function latenessOf(change: HistoryChange | null, trace: AlertRecord | null): string | null {
+  const seen = trace === null ? [] : handlerResults(trace).filter(({ acceptedAt }) => acceptedAt !== null);
+  if (trace !== null && seen.length > 0) {
+    const at = Math.max(...seen.map(({ acceptedAt }) => acceptedAt ?? 0));
+    const failures = seen.reduce((sum, result) => sum + result.failures, 0);
+    const late = `${duration(at - startOf(trace))} late`;
+    if (failures > 0) return `${late}, after ${counted(failures, 'failed attempt')}`;
+    return at - publishedAt(trace) >= lateMs ? late : null;
+  }
+  if (change === null) return null;
+  // A handler that has also accepted a repeat had the change at its first result.
+  const accepted = grouped(
+    change.handlers.filter(({ outcome }) => outcome === 'accepted'),
+    ({ handler }) => handler,
+  );
+  const times = Array.from(accepted.values(), (own) => Math.min(...own.map(({ time }) => Date.parse(time))));
+  const ms = Math.max(...times) - Date.parse(change.time);
+  return ms >= lateMs ? `${duration(ms)} late` : null;
 }
 
 export const isAboutSilence = ({ kind }: HistoryEntry): boolean => kind === 'silenced' || kind === 'silence-ended';

@@ -15,7 +15,7 @@ import { wallNow } from '../../../ui/clock.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { EntryInspector } from './entry-inspector.tsx';
-import { actSubject, changeSummary, outcomeLooks } from './entry-words.ts';
+import { actSubject, changeSummary, latenessOf, outcomeLooks } from './entry-words.ts';
 import { subjectOf, traceRow, type HistoryRow } from './history-rows.ts';
 
 /** The chosen row. Another screen can choose one through the key of its trace, even if the list lacks it. */
@@ -114,9 +114,12 @@ function Cells({ row }: { readonly row: HistoryRow }): ReactElement {
 
 function Happened({ row: { entry, trace } }: { readonly row: HistoryRow }): ReactElement {
   const isLab = useIsLab();
+  const late = latenessOf(entry?.kind === 'change' ? entry : null, trace);
   const sender = useHost((host) => {
     const by = trace !== null && (isLab || entry === null) ? handledBy(host, trace) : null;
-    return by === null ? '' : by.member !== null ? `${by.member} ${by.text}` : entry === null ? by.text : '';
+    if (by === null) return '';
+    if (by.member !== null) return `${by.member} ${by.text}`;
+    return entry === null && (late === null || trace?.outcome !== 'once') ? by.text : '';
   });
   const { icon, ink, text } =
     entry === null
@@ -126,14 +129,18 @@ function Happened({ row: { entry, trace } }: { readonly row: HistoryRow }): Reac
         : { icon: UserRound, ink: 'text-ink-1', text: actText(entry) };
   return (
     <Cell
-      title={text}
+      title={[late, text].filter(Boolean).join(' · ')}
       className={classes(
         'flex gap-2 text-xs @max-[600px]:order-2 @max-[600px]:col-span-2 @max-[600px]:self-start',
         ink,
       )}
     >
       <Icon of={icon} size={13} className="mt-0.5 shrink-0" />
-      <span className="line-clamp-2 whitespace-normal [overflow-wrap:anywhere] @max-[600px]:line-clamp-1">{text}</span>
+      <span className="line-clamp-2 whitespace-normal [overflow-wrap:anywhere] @max-[600px]:line-clamp-1">
+        {late !== null && <b className="font-[550] text-suspect">{late}</b>}
+        {late !== null && text !== '' && ' · '}
+        {text}
+      </span>
       {/* Only a lab's inbox adds something to what the members have recorded. */}
       {trace !== null && (isLab || entry === null) && (
         <span

@@ -1,5 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { idOf } from '../../../../electron/contract/testing/states.ts';
 import { freshFilter } from './history-filter.ts';
 // This view is lazy-loaded. Importing it here makes it open immediately.
 import './history-view.tsx';
@@ -24,8 +25,8 @@ const act = (second: number) => ({
 type Answer = (member: string, query: URLSearchParams) => object | 404;
 
 /** Opens History on a lab whose members answer a search of the history like this. */
-async function open(answer: Answer) {
-  const lab = await renderLab('topology', { screen: 'alerts', views: { alerts: 'history' } });
+async function open(answer: Answer, scene = 'topology') {
+  const lab = await renderLab(scene, { screen: 'alerts', views: { alerts: 'history' } });
   setHistoryFilter(freshFilter);
   const { bridge, cluster } = lab.host;
   const members = Object.fromEntries(cluster.state.members.map(({ id, api }) => [id, api]));
@@ -52,6 +53,12 @@ test('asks the next member if the first is too old, and names the one that was n
   );
   expect(ids()).toEqual(['web-1']);
   expect(screen.getByText('old could not be asked, because it is down.')).toBeTruthy();
+});
+
+test('a member behind a split is cut off, not down', async () => {
+  const notAsked = [{ member: idOf(2), reason: 'it is down or cut off' }];
+  await open(() => ({ entries: [act(1)], 'not-asked': notAsked }), 'split-3');
+  expect(screen.getByText('kapacitor-2 could not be asked, because it is cut off from kapacitor-1.')).toBeTruthy();
 });
 
 test('for members without a history, the same list shows what the window saw, and says so', async () => {

@@ -1,6 +1,8 @@
 /** What has happened to alerts: as the members have recorded it, or else as the window has seen it. */
 import { History, SearchX, Send } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
+import { memberOf } from '../../../../electron/contract/member-names.ts';
+import type { HostState } from '../../../../electron/contract/state.ts';
 import type { HistoryPage } from '../../../../member/api/history.ts';
 import { RaiseAlert } from '../../../shared/alerts/raise-alert.tsx';
 import { useAlertViewCounts } from '../../../shared/alerts/use-firing.ts';
@@ -12,6 +14,7 @@ import { useActions } from '../../../shared/app/use-actions.tsx';
 import { FilterBar, greyWhenStale, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
+import { viewOf } from '../../../state/selectors/sides.ts';
 import { dayAndTime, dayName, hourMinute } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
@@ -152,7 +155,10 @@ interface MissingProps {
 
 function Missing({ page, member, notAsked, onAsk }: MissingProps): ReactElement {
   const nameOf = useNameOf(page.members);
-  const reasons = new Map(notAsked.map(({ member: id, reason }) => [nameOf(id), reason]));
+  const host = useHost((state) => state);
+  const reasons = new Map(
+    notAsked.map(({ member: id, reason }) => [nameOf(id), absenceOf(host, member, id) ?? reason]),
+  );
   const completeFrom = page['complete-from'];
   return (
     <>
@@ -175,6 +181,14 @@ function Missing({ page, member, notAsked, onAsk }: MissingProps): ReactElement 
       <OtherClusters member={member} addresses={page.members} onAsk={onAsk} />
     </>
   );
+}
+
+/** The member that has answered can't tell a crash from a split, but the window often can. Null if it can't. */
+function absenceOf(host: HostState, asked: string, id: string): string | null {
+  const missed = memberOf(host.members, id);
+  if (missed === undefined || viewOf(host, asked, missed.name)?.status !== 'dead') return null;
+  if (missed.process === 'running') return `it is cut off from ${asked}`;
+  return missed.process === 'crashed' || missed.process === 'stopped' ? 'it is down' : null;
 }
 
 function NoEntries({ page, filter }: { readonly page: HistoryPage; readonly filter: HistoryFilter }): ReactElement {
