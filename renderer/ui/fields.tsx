@@ -1,5 +1,13 @@
 /** Form fields with a label above. An error appears below its field, and screen readers read it out with the field. */
-import { useId, type InputHTMLAttributes, type ReactElement, type ReactNode, type TextareaHTMLAttributes } from 'react';
+import {
+  useId,
+  useState,
+  type InputHTMLAttributes,
+  type ReactElement,
+  type ReactNode,
+  type Ref,
+  type TextareaHTMLAttributes,
+} from 'react';
 import { classes } from './class-names.ts';
 
 interface FieldProps {
@@ -69,6 +77,7 @@ export function TextField({
     readonly value: string;
     readonly onChange: (value: string) => void;
     readonly isMono?: boolean;
+    readonly ref?: Ref<HTMLInputElement>;
   }): ReactElement {
   return (
     <Field label={label} error={error} hint={hint} {...(className === undefined ? {} : { className })}>
@@ -160,6 +169,54 @@ export function SelectField<V extends string>({
       )}
     </Field>
   );
+}
+
+/** The value of the last option. No name can hold a line break. */
+const another = '\n';
+
+/** Offers the names that are known, and lets the user type any other. */
+export function NameField({
+  value,
+  known,
+  onChange,
+  ...field
+}: FieldProps & {
+  readonly value: string;
+  readonly known: readonly string[];
+  readonly onChange: (value: string) => void;
+}): ReactElement {
+  const list = useId();
+  // While the user types, the text must stay a text, even if it is a known name for a moment.
+  const [isTyping, setTyping] = useState(false);
+  if (isTyping || known.length === 0 || (value !== '' && !known.includes(value)))
+    return (
+      <>
+        <TextField
+          {...field}
+          value={value}
+          list={list}
+          ref={(input) => void (isTyping && input?.focus())}
+          onFocus={() => setTyping(true)}
+          onBlur={() => setTyping(false)}
+          onChange={onChange}
+        />
+        <datalist id={list}>
+          {known.map((name) => (
+            <option key={name} value={name} />
+          ))}
+        </datalist>
+      </>
+    );
+  const options = [
+    ...(value === '' ? [{ value, name: 'choose' }] : []),
+    ...known.map((name) => ({ value: name, name })),
+    { value: another, name: 'Another name…' },
+  ];
+  const choose = (name: string): void => {
+    setTyping(name === another);
+    onChange(name === another ? '' : name);
+  };
+  return <SelectField {...field} value={value} options={options} onChange={choose} />;
 }
 
 export function CheckField({

@@ -11,7 +11,7 @@ import { parseOptionDuration } from '../../../member/handlers/options.ts';
 import { isUntilOk, untilOk } from '../../../member/handlers/until-ok.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { CheckField, LongTextField, SelectField, TextField } from '../../ui/fields.tsx';
+import { CheckField, LongTextField, NameField, SelectField, TextField } from '../../ui/fields.tsx';
 import { Time } from '../../shared/text/time.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
@@ -20,7 +20,8 @@ import { doesMatch, isUnknown, type EventColumn } from './who-gets-it.ts';
 
 interface HandlerFormProps {
   readonly handler: HandlerSpec;
-  readonly isNew: boolean;
+  /** The topics that a new handler can choose from. Null for a saved one, which keeps its name and topic. */
+  readonly topics: readonly string[] | null;
   readonly events: readonly EventColumn[];
   /** Sets a YAML key. A null value removes the key. */
   readonly onSet: (path: readonly string[], value: JsonValue) => void;
@@ -31,7 +32,7 @@ const kinds = handlerKinds
   .map(({ kind, form }) => ({ value: kind, name: form.title }))
   .toSorted((a, b) => a.name.localeCompare(b.name));
 
-export function HandlerForm({ handler, isNew, events, onSet, onKind }: HandlerFormProps): ReactElement {
+export function HandlerForm({ handler, topics, events, onSet, onKind }: HandlerFormProps): ReactElement {
   const [isWhole, setWhole] = useState(false);
   const { kind, options } = handler;
   const { fields = [], alternative } = handlerKind(kind)?.form ?? {};
@@ -40,7 +41,17 @@ export function HandlerForm({ handler, isNew, events, onSet, onKind }: HandlerFo
   const choices = handlerKind(kind) === undefined ? [{ value: kind, name: kind || 'Choose one' }, ...kinds] : kinds;
   return (
     <div className="grid min-w-0 content-start gap-3 py-3.5 pr-4 pl-5">
-      {isNew && <TextField label="Name" value={handler.id} onChange={(id) => onSet(['id'], id)} />}
+      {topics !== null && (
+        <>
+          <NameField
+            label="For the topic"
+            value={handler.topic}
+            known={topics}
+            onChange={(name) => onSet(['topic'], name)}
+          />
+          <TextField label="Name" value={handler.id} onChange={(id) => onSet(['id'], id)} />
+        </>
+      )}
       <SelectField label="Type" value={kind} options={choices} onChange={onKind} />
       {alternative && (
         <div className="grid justify-items-start gap-2 rounded-md bg-grey-soft px-3 py-2.5 text-xs text-ink-2">

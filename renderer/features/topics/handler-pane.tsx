@@ -31,9 +31,10 @@ interface HandlerPaneProps {
   /** The other handlers on the same topic. */
   readonly others: readonly HandlerSpec[];
   readonly events: readonly EventColumn[];
+  readonly topics: readonly string[];
 }
 
-export function HandlerPane({ editing, others, all, events }: HandlerPaneProps): ReactElement | null {
+export function HandlerPane({ editing, others, all, events, topics }: HandlerPaneProps): ReactElement | null {
   const { isNarrow } = useFrame();
   const canChange = useCanChange();
   const { choice, saved, text, savedText, read, refusal } = editing;
@@ -62,7 +63,7 @@ export function HandlerPane({ editing, others, all, events }: HandlerPaneProps):
         {refusal !== null && (
           <RefusalPanel
             refusal={refusal}
-            topic={choice.topic}
+            topic={shown?.topic ?? choice.topic}
             onRetry={async () => {
               if (refusal.did !== 'deleted') await editing.save();
               else if (saved !== null) await editing.remove(saved);
@@ -75,7 +76,7 @@ export function HandlerPane({ editing, others, all, events }: HandlerPaneProps):
               <HandlerForm
                 key={editing.editorKey}
                 handler={shown}
-                isNew={isNew}
+                topics={isNew ? topics : null}
                 events={events}
                 onSet={(path, value) => editing.setText(withValue(text, path, value))}
                 onKind={(kind) => editing.setText(withKind(text, kind))}
@@ -133,7 +134,7 @@ function Warnings({ text }: { readonly text: string }): ReactElement[] {
 }
 
 function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
-  const { choice, saved, isEdited, read } = editing;
+  const { saved, isEdited, read } = editing;
   const canChange = useCanChange();
   const verb = saved === null ? 'Create' : 'Save';
   return (
@@ -146,9 +147,6 @@ function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
       >
         {saved?.id ?? 'New handler'}
       </h2>
-      {saved === null && (
-        <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">for {choice?.topic}</span>
-      )}
       {saved !== null && isEdited && <Chip tone="focus">edited</Chip>}
       <span className="ml-auto flex items-center gap-1.5">
         {isEdited && (
@@ -190,7 +188,7 @@ function Note({
   all,
   events,
   editing,
-}: HandlerPaneProps & { readonly handler: HandlerSpec }): ReactElement | null {
+}: Omit<HandlerPaneProps, 'topics'> & { readonly handler: HandlerSpec }): ReactElement | null {
   const note = noteOn(handler, others, events, all);
   if (note === null) return null;
   return (

@@ -1,9 +1,12 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { readAgain } from '../../shared/api/read-again.ts';
+import { aTask } from '../../testing/fake-tasks.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 // The app lazy-loads this screen. Importing it here makes it open immediately. The test can't wait for it to load,
 // because the test's clock is frozen.
 import './topics-screen.tsx';
+import '../tasks/tasks-screen.tsx';
 
 async function openTopics(scene: string): Promise<RenderedLab> {
   const lab = await renderLab(scene, { screen: 'topics' });
@@ -177,4 +180,48 @@ test('a save that is answered late does not take the selection back', async () =
   answer();
   await lab.pass(100);
   expect(screen.getByRole('region', { name: /^Handler / }).ariaLabel).toBe('Handler escalate');
+});
+
+/** Gives the members one task, which names a topic that has had neither an event nor a handler. */
+async function withUnheardTask(lab: RenderedLab): Promise<void> {
+  const script = "stream|from()|alert().topic('queues')";
+  lab.host.options.api['GET /tasks'] = () => ({ tasks: [aTask('queue_long', { script })] });
+  readAgain();
+  await lab.pass(1_500);
+}
+
+const created = ({ host }: RenderedLab): unknown => host.asked.findLast(({ name }) => name === 'api.change')?.input;
+
+test('a topic that a task names is listed before its first alert', async () => {
+  const lab = await openTopics('topics');
+  await withUnheardTask(lab);
+  await lab.user.click(screen.getByRole('button', { name: 'queues' }));
+  await lab.pass(200);
+  expect(screen.getByRole('row', { name: /^queues/ }).textContent).toBe('queuesno eventsqueue_long00');
+  expect(screen.getByText('This topic has no handlers.')).toBeTruthy();
+});
+
+test('"Nobody is told" leads to a new handler for the task’s topic', async () => {
+  const lab = await renderLab('topics', { screen: 'tasks', isTaskTable: false });
+  await withUnheardTask(lab);
+  await lab.user.click(screen.getByRole('button', { name: 'Add a handler' }));
+  await lab.pass(200);
+  expect(screen.getByRole('combobox', { name: 'For the topic' })).toHaveProperty('value', 'queues');
+  await lab.user.click(screen.getByRole('button', { name: 'Create handler' }));
+  await lab.pass(200);
+  expect(created(lab)).toMatchObject({ method: 'POST', path: '/alerts/topics/queues/handlers' });
+});
+
+test('a new handler can be for a topic that nothing names yet, and that topic is then shown', async () => {
+  const lab = await openTopics('topics');
+  await lab.user.click(screen.getByRole('button', { name: 'New handler' }));
+  await lab.user.selectOptions(screen.getByRole('combobox', { name: 'For the topic' }), 'Another name…');
+  await lab.user.keyboard('{Control>}s{/Control}');
+  expect(screen.getByRole('alert').textContent).toContain('Choose the topic');
+  // On the way, the text is the name of another topic.
+  await lab.user.keyboard('hosts-eu{Control>}s{/Control}');
+  await lab.pass(200);
+  expect(created(lab)).toMatchObject({ method: 'POST', path: '/alerts/topics/hosts-eu/handlers' });
+  expect(screen.getByRole('heading', { name: 'hosts-eu' })).toBeTruthy();
+  expect(screen.getByRole('region', { name: 'Handler handler-1' })).toBeTruthy();
 });

@@ -1,12 +1,12 @@
 import { FileCode, Plus, SearchX, Split } from 'lucide-react';
-import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { useEffect, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { hasMod } from '../../shared/app/keys.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useLacks } from '../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { openTask, session, useSession } from '../../shared/app/session.ts';
+import { openNewHandler, session, useSession } from '../../shared/app/session.ts';
 import { stepsInText, topicScene, type Owner } from '../../state/selectors/deliveries.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { age, counted, figure, listed } from '../../state/selectors/words.ts';
@@ -27,15 +27,34 @@ import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { handlerRows, lastEvents } from './who-gets-it.ts';
 import { WhoTable } from './who-table.tsx';
 
+/** What a new handler's topic is called at first, if there is none to choose. */
+const firstTopic = 'alerts';
+
 export default function TopicsScreen(): ReactElement {
-  const data = useTopicData();
+  const asked = useSession((state) => state.wantedHandler);
+  const [own, setOwn] = useState<string | null>(null);
   const [filter, setFilter] = useState('');
+  const keepListed = (name: string): void => {
+    setOwn(name);
+    setFilter('');
+  };
+  if (asked !== null && asked !== own) keepListed(asked);
+  const data = useTopicData(own);
   const host = useHost((state) => state);
   const wanted = useSession((state) => state.topic);
   const rows = filterTopics(data.rows, filter);
   const usual = shownTopic(host, wanted)?.topic;
-  const topic = rows.find((row) => row.topic === usual) ?? rows[0] ?? null;
-  const editing = useEditing(data, topic?.topic ?? null);
+  const topic = rows.find((row) => row.topic === wanted) ?? rows.find((row) => row.topic === usual) ?? rows[0] ?? null;
+  const editing = useEditing(data, topic?.topic ?? null, (name) => {
+    keepListed(name);
+    session.setState({ topic: name });
+  });
+  useEffect(() => {
+    if (asked === null || asked !== topic?.topic) return;
+    session.setState({ wantedHandler: null });
+    editing.create();
+  });
+  const create = topic === null ? () => openNewHandler(own ?? firstTopic) : editing.create;
   const canChange = useCanChange();
   return (
     <>
@@ -46,7 +65,7 @@ export default function TopicsScreen(): ReactElement {
           <>
             <SearchField label="Filter topics" value={filter} onChange={setFilter} className="w-44" />
             {canChange && (
-              <Button needs="change" icon={Plus} isOff={topic === null} onClick={editing.create}>
+              <Button needs="change" icon={Plus} onClick={create}>
                 New handler
               </Button>
             )}
@@ -55,7 +74,10 @@ export default function TopicsScreen(): ReactElement {
       />
       <BacklogList />
       {data.rows.length === 0 ? (
-        <NoTopics publisher={data.publisher} />
+        <EmptyPanel icon={Split} title="No topics yet">
+          A topic appears when a task names it, as with <span className="mono">.topic(&apos;cpu&apos;)</span>, or when
+          you give it a handler.
+        </EmptyPanel>
       ) : topic === null ? (
         <EmptyPanel
           icon={SearchX}
@@ -93,19 +115,6 @@ function TopicFacts({ data }: { readonly data: TopicData }): ReactElement | null
   );
 }
 
-function NoTopics({ publisher }: { readonly publisher: string | null }): ReactElement {
-  return (
-    <EmptyPanel
-      icon={Split}
-      title="No topics yet"
-      action={publisher !== null && <Button onClick={() => openTask(publisher)}>Open {publisher}</Button>}
-    >
-      A topic appears when a task publishes to it. To publish, use <span className="mono">.topic(&apos;cpu&apos;)</span>{' '}
-      in a script.
-    </EmptyPanel>
-  );
-}
-
 interface BodyProps {
   readonly data: TopicData;
   readonly rows: readonly TopicRow[];
@@ -124,9 +133,9 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
   const canChange = useCanChange();
   const { choice, valid } = editing;
   const who = handlerRows(topic.topic, withEdited(data, editing), events);
-  const ownTopic = choice?.topic ?? topic.topic;
+  const ownTopic = editedTopic(editing) ?? topic.topic;
   const own = useMemo(() => lastEvents(alerts, ownTopic, count), [alerts, ownTopic, count]);
-  const others = (data.handlers.get(choice?.topic ?? '') ?? []).filter(({ id }) => id !== choice?.id);
+  const others = (data.handlers.get(ownTopic) ?? []).filter(({ id }) => id !== choice?.id);
   const onKey = (event: KeyboardEvent): void => {
     if (hasMod(event) && event.key.toLowerCase() === 's') {
       event.preventDefault();
@@ -186,7 +195,13 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
             Create a handler to deliver events from {topic.topic}.
           </EmptyPanel>
         ) : (
-          <HandlerPane editing={editing} others={others} all={[...data.handlers.values()].flat()} events={own} />
+          <HandlerPane
+            editing={editing}
+            others={others}
+            all={[...data.handlers.values()].flat()}
+            events={own}
+            topics={data.rows.map((row) => row.topic)}
+          />
         )}
       </div>
     </div>
@@ -197,14 +212,20 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
  * All handlers, including unsaved changes to the one being edited. That way, the table of who receives each event
  * reflects every edit immediately.
  */
-function withEdited({ handlers }: TopicData, { choice, valid }: Editing): ReadonlyMap<string, readonly HandlerSpec[]> {
-  if (choice === null || valid === null) return handlers;
-  const before = handlers.get(choice.topic) ?? [];
-  const shown = { ...valid, topic: choice.topic, id: choice.id ?? valid.id };
+function withEdited({ handlers }: TopicData, editing: Editing): ReadonlyMap<string, readonly HandlerSpec[]> {
+  const [{ choice, valid }, topic] = [editing, editedTopic(editing)];
+  if (choice === null || valid === null || topic === null) return handlers;
+  const before = handlers.get(topic) ?? [];
+  const shown = { ...valid, topic, id: choice.id ?? valid.id };
   // A new handler is listed already if the members have stored it, but have not answered yet.
   const isListed = before.some(({ id }) => id === shown.id);
   const next = isListed ? before.map((handler) => (handler.id === shown.id ? shown : handler)) : [...before, shown];
-  return new Map(handlers).set(choice.topic, next);
+  return new Map(handlers).set(topic, next);
+}
+
+/** Only a new handler's topic can be changed. */
+function editedTopic({ choice, valid }: Editing): string | null {
+  return (choice?.id === null ? valid?.topic : undefined) ?? choice?.topic ?? null;
 }
 
 /**

@@ -72,8 +72,11 @@ function newHandler(topic: string, others: readonly HandlerSpec[]): HandlerSpec 
   return { id: `handler-${number}`, topic, kind: 'slack', options: null, match: '' };
 }
 
-/** `topic` is the topic being shown. Its first handler is selected until the user selects another. */
-export function useEditing(data: TopicData, topic: string | null): Editing {
+/**
+ * `topic` is the topic being shown. Its first handler is selected until the user selects another. `show` is called with
+ * the topic of a new handler, if the user has created it for another one.
+ */
+export function useEditing(data: TopicData, topic: string | null, show: (topic: string) => void): Editing {
   const api = useMemberApi();
   const address = useAddress(data.member);
   const [wanted, setWanted] = useState<Wanted | null>(null);
@@ -100,10 +103,11 @@ export function useEditing(data: TopicData, topic: string | null): Editing {
     if (!done.ok) return refuse(did, done.error.message);
     setRefused(null);
     confirm(read.value);
-    const { id } = read.value;
-    draftSavedAs(cluster, { name: key, text }, { name: draftName(choice.topic, id), text: handlerText(read.value) });
+    const { id, topic: own } = read.value;
+    draftSavedAs(cluster, { name: key, text }, { name: draftName(own, id), text: handlerText(read.value) });
     // The user may have selected another handler meanwhile.
-    setWanted((now) => (now === wanted ? { topic: choice.topic, id, editorKey } : now));
+    setWanted((now) => (now === wanted ? { topic: own, id, editorKey } : now));
+    if (own !== choice.topic) show(own);
     return true;
   };
   return {
@@ -177,7 +181,8 @@ function useValid(key: string, read: Result<HandlerSpec, TextProblem>): HandlerS
 
 /** Finds mistakes that would keep the handler from working, but that the members would not reject. */
 function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData): string | null {
-  if (handler.topic !== choice.topic)
+  if (handler.topic.trim() === '') return 'Choose the topic whose alerts this handler should send.';
+  if (choice.id !== null && handler.topic !== choice.topic)
     return `A handler can't be moved to another topic. Create a new one for ${handler.topic} and delete this one.`;
   const others = (handlers.get(handler.topic) ?? []).filter(({ id }) => id !== choice.id);
   const loop = publishLoop(handler, new Map(handlers).set(handler.topic, others));

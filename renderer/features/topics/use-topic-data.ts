@@ -30,22 +30,20 @@ export interface TopicData {
   readonly handlers: ReadonlyMap<string, readonly HandlerSpec[]>;
   /** The member that the data is read from. Null if no member responds. */
   readonly member: string | null;
-  /**
-   * The ID of one task (it doesn't matter which) that publishes to a topic, or null if there is none. If there are no
-   * topics to list yet, the screen links to this task.
-   */
-  readonly publisher: string | null;
 }
 
-const noHandlers: TopicHandlers = { handlers: null, readAt: null, error: null };
+/** For a topic that only a handler names. If it had handlers, the members would list it. */
+const noHandlers: TopicHandlers = { handlers: [], readAt: null, error: null };
 
-export function useTopicData(): TopicData {
-  const topics = useTopics();
+/**
+ * The members know a topic only once it has had an event or a handler. The rows also have the topics that a task or a
+ * handler names, and the `own` one that the user is adding a handler to.
+ */
+export function useTopicData(own: string | null): TopicData {
+  const listed = useTopics();
   const alerts = useHost((host) => host.alerts);
   const answering = useAnswering();
   const [member = null] = answering;
-  const names = useMemo(() => topics.map(({ topic }) => topic), [topics]);
-  const states = useHandlers(member, names);
   const lists = useEachLive(answering, topicsPath, topicList);
   const tasks = useCatalog(member)?.tasks;
   const publishers = useMemo(
@@ -56,6 +54,9 @@ export function useTopicData(): TopicData {
       ),
     [tasks],
   );
+  const named = useMemo(() => withNames(listed, [...publishers.keys(), own ?? '']), [listed, publishers, own]);
+  const names = useMemo(() => named.map(({ topic }) => topic), [named]);
+  const states = useHandlers(member, names);
   return useMemo(() => {
     const handlers = new Map(names.map((name) => [name, states.get(name)?.handlers ?? []]));
     const collected = new Map<string, number>();
@@ -64,7 +65,7 @@ export function useTopicData(): TopicData {
       for (const { id, collected: count } of value?.topics ?? [])
         collected.set(id, Math.max(count, collected.get(id) ?? 0));
     const isCounted = [...lists.values()].some(({ value }) => value !== null);
-    const rows = topics.map((topic) => {
+    const rows = withNames(named, [...handlers.values()].flat().flatMap(fedTopics)).map((topic) => {
       const sources = sourcesOf(topic.topic, alerts, publishers.get(topic.topic) ?? [], handlers);
       return {
         ...topic,
@@ -73,9 +74,17 @@ export function useTopicData(): TopicData {
         state: states.get(topic.topic) ?? noHandlers,
       };
     });
-    const publisher = tasks?.find(({ script }) => script.includes('.topic('))?.id ?? null;
-    return { rows, handlers, member, publisher };
-  }, [topics, alerts, names, states, lists, tasks, publishers, member]);
+    return { rows, handlers, member };
+  }, [named, alerts, names, states, lists, tasks, publishers, member]);
+}
+
+/** Adds the topics that are missing, and sorts all by name. */
+function withNames(topics: readonly TopicOwners[], names: readonly string[]): readonly TopicOwners[] {
+  const known = new Set(['', ...topics.map(({ topic }) => topic)]);
+  const added = [...new Set(names)]
+    .filter((name) => !known.has(name))
+    .map((topic): TopicOwners => ({ topic, level: 'OK', owners: [], pending: 0, handlers: 0 }));
+  return added.length === 0 ? topics : [...topics, ...added].toSorted((a, b) => (a.topic < b.topic ? -1 : 1));
 }
 
 /**

@@ -80,6 +80,8 @@ export interface Session {
   readonly manualPlace: string | null;
   /** Member whose terminal should take the focus next. */
   readonly wantedTerminal: string | null;
+  /** The topic for which the Topics screen should begin a new handler next. */
+  readonly wantedHandler: string | null;
   /** The member that the log tab is filtered to; null shows all. */
   readonly logMember: string | null;
   /** The member that will be removed from the cluster once the user confirms. */
@@ -131,6 +133,7 @@ export const freshSession: Session = {
   isKeyTableOpen: false,
   manualPlace: null,
   wantedTerminal: null,
+  wantedHandler: null,
   logMember: null,
   removing: null,
   isStopAsked: false,
@@ -207,6 +210,11 @@ export function openTask(task: string): void {
   openScripts();
 }
 
+export function openNewHandler(topic: string): void {
+  session.setState({ topic, wantedHandler: topic });
+  goTo('topics');
+}
+
 export function openScripts(): void {
   session.setState({ isTaskTable: false });
   goTo('tasks', 'scripts');
@@ -233,6 +241,7 @@ const tabKeys = [
   'isInspectorAside',
   'isPresenting',
   'wantedTerminal',
+  'wantedHandler',
   'logMember',
   'removing',
   'isStopAsked',

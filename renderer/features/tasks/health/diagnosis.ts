@@ -24,6 +24,8 @@ export type Problem = keyof typeof problems;
 export interface Diagnosis {
   readonly kind: Problem | 'unknown' | 'well' | 'disabled';
   readonly text: string;
+  /** For `untold`: a topic that needs a handler. */
+  readonly topic?: string;
 }
 
 const order: readonly Diagnosis['kind'][] = [...(Object.keys(problems) as Problem[]), 'unknown', 'well', 'disabled'];
@@ -136,10 +138,12 @@ function* ofDelivery({ failingHandler, deafTopics, facts, members, row }: Eviden
     };
   if (failingHandler !== null)
     yield { kind: 'undelivered', text: `${failingHandler.handler}: ${failingHandler.error}` };
-  if (deafTopics.length > 0)
+  const [topic] = deafTopics;
+  if (topic !== undefined)
     yield {
       kind: 'untold',
-      text: `the ${deafTopics.length === 1 ? `topic ${deafTopics[0]} has` : `topics ${listed(deafTopics)} have`} no handler.`,
+      topic,
+      text: `the ${deafTopics.length === 1 ? `topic ${topic} has` : `topics ${listed(deafTopics)} have`} no handler.`,
     };
 }
 

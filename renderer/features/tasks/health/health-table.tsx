@@ -7,12 +7,14 @@ import {
   CirclePause,
   CircleX,
   FileCode2,
+  Plus,
   ScrollText,
 } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
-import { openLog, openTask } from '../../../shared/app/session.ts';
+import { useCanChange } from '../../../shared/app/lab-context.tsx';
+import { openLog, openNewHandler, openTask } from '../../../shared/app/session.ts';
 import { Cell, RowGrid } from '../../../shared/screen/row-grid.tsx';
 import { ScriptNodes } from '../../../shared/tickscript/script-nodes.ts';
 import { varsOf } from '../../../shared/tickscript/script-vars.ts';
@@ -125,6 +127,16 @@ function Said({ of: diagnosis }: { readonly of: Diagnosis }): ReactElement {
   );
 }
 
+function AddHandler({ diagnoses }: Pick<HealthRow, 'diagnoses'>): ReactElement | null {
+  const topic = diagnoses.find((one) => one.topic !== undefined)?.topic;
+  if (!useCanChange() || topic === undefined) return null;
+  return (
+    <Button needs="change" icon={Plus} onClick={() => openNewHandler(topic)}>
+      Add a handler
+    </Button>
+  );
+}
+
 function HealthCells({ row, members }: { readonly row: HealthRow; readonly members: readonly string[] }): ReactElement {
   const { isNarrow } = useFrame();
   const {
@@ -224,6 +236,7 @@ function Evidence({
         ))}
       </div>
       <div className="grid content-start gap-1.5">
+        <AddHandler diagnoses={diagnoses} />
         <Button icon={FileCode2} onClick={() => openTask(id)}>
           Open the script
         </Button>
@@ -241,16 +254,19 @@ function Evidence({
 export function Problems({ row: { diagnoses } }: { readonly row: HealthRow }): ReactElement | null {
   if (!isProblem(diagnoses[0].kind)) return null;
   return (
-    <ul
-      aria-label="Problems"
-      tabIndex={0}
-      className="max-h-20 shrink-0 overflow-y-auto border-b border-line-1 py-2 pr-3.5 pl-5 text-xs select-text"
-    >
-      {diagnoses.map((one) => (
-        <li key={one.text}>
-          <Said of={one} />
-        </li>
-      ))}
-    </ul>
+    <div className="flex shrink-0 items-center gap-2.5 border-b border-line-1 pr-3.5">
+      <ul
+        aria-label="Problems"
+        tabIndex={0}
+        className="max-h-20 min-w-0 flex-1 overflow-y-auto py-2.5 pl-5 text-xs select-text"
+      >
+        {diagnoses.map((one) => (
+          <li key={one.text}>
+            <Said of={one} />
+          </li>
+        ))}
+      </ul>
+      <AddHandler diagnoses={diagnoses} />
+    </div>
   );
 }
