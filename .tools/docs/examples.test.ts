@@ -33,6 +33,14 @@ test('the stream test and the batch test in script-tests.md pass as printed', as
   expect(printed).toBe(`${lines.join('')}\n2 tests, all passed\n`);
 });
 
+test('the test in series.md passes as printed', async () => {
+  const { folder, printed } = exampleOf('series.md');
+  expect(checked(folder).flatMap(({ findings }) => findings)).toEqual([]);
+  const { result } = (await runTestsIn(folder, expect.unreachable).next()).value;
+  expect(result).toEqual({ ok: true, value: { fired: 2, missing: [], unexpected: [] } });
+  expect(printed).toContain('passed  queue_long, 2 alerts');
+});
+
 test('the project in project-tests.md has no findings, passes, and fails as printed without until-ok', async () => {
   const { folder, printed } = exampleOf('project-tests.md');
   expect(checked(folder).flatMap(({ findings }) => findings)).toEqual([]);

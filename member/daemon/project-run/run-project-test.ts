@@ -92,7 +92,8 @@ export async function playProject(test: ProjectTest, content: ProjectTestContent
   const answers = answersOf(content);
   if (!answers.ok) return answers;
   const startMs = answers.value.reduce((min, { stopMs }) => Math.min(min, stopMs), writes.value[0]?.atMs ?? Infinity);
-  if (startMs === Infinity) return err('the test has no points and no answers. Name a file under data');
+  if (startMs === Infinity)
+    return err('the test has no points and no answers. Name a file under data, or describe series');
   const [sent, fired, recovered] = [[] as Message[], new Set<string>(), new Set<string>()];
   const run = await ProjectRun.start(project, startMs, {
     onSent: (one) => void sent.push(messageOf(one)),

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import type { IgnoredFile, ProjectFile } from '../../api/project.ts';
 import { isLeftOver } from '../../base/project-files.ts';
+import { sampleLines } from '../../base/series/series-points.ts';
 import { readTextFile } from '../../base/text-file.ts';
 import type { WireValue } from '../../base/wire-value.ts';
 import { findProblems } from '../../pipeline/check/check-script.ts';
@@ -11,6 +12,8 @@ import { namesIn, type DataNames } from '../../pipeline/editing/data-names.ts';
 import { jsonVars } from '../../tasks/json-vars.ts';
 import { csvToLines } from '../../tasks/script-tests/csv-data.ts';
 import { missingNames } from '../../tasks/script-tests/missing-columns.ts';
+import { isProjectTest, readProjectTest } from '../../tasks/script-tests/project-test.ts';
+import { readScriptTest } from '../../tasks/script-tests/script-test.ts';
 import { projectOf, type PlaceInProject } from './project-root.ts';
 import { onIgnoreList, projectSources } from './project-sources.ts';
 import { readProject, type ReadOptions } from './read-project.ts';
@@ -100,7 +103,7 @@ function untestedNames(
   tests: readonly ProjectFile[],
 ): readonly FileFinding[] {
   const { script, vars: json } = definition?.body ?? {};
-  const lines = testedLines(dir, path, tests, /\.(lp|csv)$/).join('');
+  const lines = testedLines(dir, path, tests, /\.(lp|series|csv)$/).join('');
   const vars = jsonVars(json as WireValue | undefined);
   if (lines === '' || typeof script !== 'string' || !vars.ok) return [];
   const defined = definePipeline(script, { vars: vars.value });
@@ -112,7 +115,8 @@ function untestedNames(
 
 /** The names and types in the data of a script's tests. CSV has no types. Null stands for all tests. */
 export function testedNames(dir: string, script: string | null, tests: readonly ProjectFile[]): DataNames {
-  return namesIn(testedLines(dir, script, tests, /\.lp$/).map((lines) => ({ db: 'telegraf', rp: 'autogen', lines })));
+  const tested = testedLines(dir, script, tests, /\.(lp|series)$/);
+  return namesIn(tested.map((lines) => ({ db: 'telegraf', rp: 'autogen', lines })));
 }
 
 /** The start of a data file shows its names and types. */
@@ -124,8 +128,9 @@ function testedLines(
   tests: readonly ProjectFile[],
   ending: RegExp,
 ): readonly string[] {
-  const files = tests.flatMap(({ uses }) => (script === null ? uses : uses[0] === script ? uses.slice(1) : []));
-  return files.flatMap((path) => {
+  const own = tests.filter(({ uses }) => script === null || uses[0] === script);
+  const files = own.flatMap(({ uses }) => (script === null ? uses : uses.slice(1)));
+  const filed = files.flatMap((path) => {
     if (!ending.test(path) || fs.statSync(join(dir, path), { throwIfNoEntry: false })?.isFile() !== true) return [];
     const descriptor = fs.openSync(join(dir, path), 'r');
     const start = Buffer.alloc(sampledBytes);
@@ -133,10 +138,18 @@ function testedLines(
       const length = fs.readSync(descriptor, start);
       const read = start.toString('utf8', 0, length);
       const text = length < sampledBytes ? `${read}\n` : read.slice(0, read.lastIndexOf('\n') + 1);
+      if (path.endsWith('.series')) return [sampleLines(text)];
       const lines = path.endsWith('.csv') ? csvToLines(text, 'm') : null;
       return lines === null ? [text] : lines.ok ? [lines.value] : [];
     } finally {
       fs.closeSync(descriptor);
     }
   });
+  return [...filed, ...own.flatMap(describedLines)];
+}
+
+function describedLines({ text }: ProjectFile): readonly string[] {
+  if (!text.includes('series')) return [];
+  const test = isProjectTest(text) ? readProjectTest(text) : readScriptTest(text);
+  return test.ok && test.value.series !== undefined ? [sampleLines(test.value.series)] : [];
 }

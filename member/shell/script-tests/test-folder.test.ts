@@ -52,6 +52,28 @@ test("a changed threshold shows in the test's result", async () => {
   ]);
 });
 
+test('takes a description of series as data, from a file or from the test itself', async () => {
+  const series =
+    'start 2026-03-02T10:00:00Z\nevery 1s\ncpu,cpu=cpu-total,host=web-03 usage_idle: 80 for 15s, 4 for 14s, 80 for 9s';
+  writeFileSync(join(folder, 'hot.series'), series);
+  const head = 'script: cpu_high.tick\ndbrps: [telegraf.autogen]\nalerts: []\n';
+  writeFileSync(join(folder, 'cpu_high.test.yml'), `${head}data: hot.series`);
+  writeFileSync(join(folder, 'inline.test.yml'), `${head}series: |\n${series.replace(/^/gm, '  ')}`);
+  const unexpected = [
+    { level: 'CRITICAL', time: '2026-03-02T10:00:17Z' },
+    { level: 'OK', time: '2026-03-02T10:00:30Z' },
+  ];
+  expect(await run(folder)).toMatchObject([
+    { result: { value: { unexpected } } },
+    { result: { value: { unexpected } } },
+  ]);
+  for (const name of ['hot.series', 'inline.test.yml']) change(name, (text) => text.replace('14s', '14'));
+  expect(await run(folder)).toMatchObject([
+    { result: { error: expect.stringMatching(/^hot.series: line 3, column 61: expected a duration/) } },
+    { result: { error: expect.stringMatching(/^line 7, column 63: expected a duration/) } },
+  ]);
+});
+
 test("takes a member's recording as data", async () => {
   const points = readTestData(readFileSync(join(folder, 'web-03-runs-hot.lp'), 'utf8'))[0]?.lines ?? '';
   const records = points.replaceAll(/^(?=.)/gm, 'telegraf\nautogen\n');

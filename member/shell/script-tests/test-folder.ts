@@ -4,6 +4,8 @@ import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { isSeries } from '../../base/series/read-series.ts';
+import { seriesToLines } from '../../base/series/series-points.ts';
 import { sizeLimits } from '../../base/size-limits.ts';
 import { readTextFile, type TextOptions } from '../../base/text-file.ts';
 import { isProjectTest, readProjectTest, type ProjectTest } from '../../tasks/script-tests/project-test.ts';
@@ -110,7 +112,7 @@ export function hasPassed(result: FinishedTest['result']): boolean {
 
 /** A text that changes whenever a file changes that a test in this folder could use. */
 export async function folderStamp(folder: string): Promise<string> {
-  const files = (await filesIn(folder)).filter((file) => /\.(tick|ya?ml|json|lp|csv|txt|[sb]rpl)$/i.test(file));
+  const files = (await filesIn(folder)).filter((file) => /\.(tick|ya?ml|json|lp|series|csv|txt|[sb]rpl)$/i.test(file));
   // A file that has just been deleted counts as changed.
   const stamps = files.map((file) =>
     stat(file).then(
@@ -166,7 +168,7 @@ export async function readTest(
   const folder = dirname(file);
   const { script, ...settings } =
     tasks.get(test.value.task) ?? files.tested(join(folder, test.value.script), test.value);
-  const content: { writes: TestContent['writes'][number][]; queries: string[] } = { writes: [], queries: [] };
+  const content = { writes: [...describedIn(file, test.value.series)], queries: [] as string[] };
   for (const name of test.value.data) {
     const data = await files.data(join(folder, name), script);
     content.writes.push(...data.writes);
@@ -218,7 +220,8 @@ class TestFiles {
         return err(`the batch task ${task} needs the answers to its queries as .json or .brpl, not points`);
       answers[task] = own.flatMap(({ queries }) => queries);
     }
-    return ok({ project: project.value, writes: data.flatMap(({ writes }) => writes), answers });
+    const writes = [...describedIn(file, test.series), ...data.flatMap((one) => one.writes)];
+    return ok({ project: project.value, writes, answers });
   }
 
   private draftsIn(dir: string): Readonly<Record<string, string>> {
@@ -271,7 +274,7 @@ class TestFiles {
 
   /**
    * `.srpl` and `.brpl` files are a member's recordings, `.json` files contain the batches of one query, and all other
-   * files contain points, as line protocol or CSV.
+   * files contain points, as line protocol, CSV or a description of series.
    */
   async data(file: string, script: string): Promise<Omit<TestContent, 'script'>> {
     const kind = extname(file);
@@ -289,9 +292,18 @@ class TestFiles {
       if (defined.ok) this.mistakes.push(...about(file, missingColumns(defined.value.nodes, lines.value)));
       return { writes: [{ place: null, lines: lines.value }], queries: [] };
     }
+    if (kind.toLowerCase() === '.series' || isSeries(text)) return { writes: describedIn(file, text), queries: [] };
     this.mistakes.push(...about(file, dataMistakes(text)));
     return { writes: readTestData(text), queries: [] };
   }
+}
+
+/** The points of a description of series. Throws if it has a mistake. */
+function describedIn(file: string, text: string | undefined): TestContent['writes'] {
+  if (text === undefined) return [];
+  const lines = seriesToLines(text);
+  if (!lines.ok) throw new Error(`${basename(file)}: ${lines.error}`);
+  return [{ place: null, lines: lines.value }];
 }
 
 /** Without settings that mark its top, a project begins above the test's folder `tests/`, as it does above `tasks/`. */

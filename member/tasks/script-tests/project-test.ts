@@ -7,11 +7,13 @@ import { isObject, list, record, text, type Check } from '../../base/shape.ts';
 import { parseYamlWith } from '../../base/text-checks.ts';
 import { parseDuration } from '../../influx/influxql/duration.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
-import { readPlace, testChecks, withOnly, type TestAlert } from './script-test.ts';
+import { readPlace, seriesIn, testChecks, withOnly, type TestAlert } from './script-test.ts';
 
 export interface ProjectTest {
   /** Files with points. All paths are relative to the test's own folder. */
   readonly data: readonly string[];
+  /** Data that the test describes itself (series.md). */
+  readonly series?: string;
   /** For each batch task, the files with the answers to its queries. */
   readonly answers: Readonly<Record<string, readonly string[]>>;
   /** Where the points go that don't name a database. */
@@ -41,7 +43,7 @@ export interface SentMessage extends TestAlert {
   readonly hasPart: (part: string) => boolean;
 }
 
-const { optional, version, instant, duration, place, object, files, level } = testChecks;
+const { optional, version, instant, duration, place, object, files, series, level } = testChecks;
 const parts: Check = (value, at) =>
   [value].flat().every((one) => typeof one === 'string' && one !== '')
     ? null
@@ -62,6 +64,7 @@ const messages: Check = (value, at) =>
 const check = withOnly({
   version,
   data: optional(files),
+  series,
   answers: optional(record(files)),
   dbrp: optional(place),
   env: optional(text),
@@ -74,6 +77,7 @@ type OneOrMore = string | readonly string[];
 
 interface Written {
   readonly data?: OneOrMore | null;
+  readonly series?: string;
   readonly answers?: Readonly<Record<string, OneOrMore>> | null;
   readonly dbrp?: string | null;
   readonly env?: string | null;
@@ -97,7 +101,9 @@ export function readProjectTest(content: string): Result<ProjectTest, string> {
   const problem = newerFile('scriptTest', read.value) ?? check(read.value, 'test');
   if (problem !== null) return err(problem);
   // The check above guarantees this type.
-  const { data, answers, dbrp, env, rest, silences, handlers } = read.value as Written;
+  const { data, answers, dbrp, env, rest, silences, handlers, ...written } = read.value as Written;
+  const described = seriesIn(content, written.series);
+  if (!described.ok) return described;
   const mapped = <A, B>(all: Readonly<Record<string, A>>, convert: (one: A) => B): Record<string, B> =>
     Object.fromEntries(Object.entries(all).map(([name, one]) => [name, convert(one)]));
   const complete = ({ time = null, id = null, message = null, request = [], ...one }: WrittenMessage) => ({
@@ -109,6 +115,7 @@ export function readProjectTest(content: string): Result<ProjectTest, string> {
   });
   return ok({
     data: [data ?? []].flat(),
+    ...described.value,
     answers: mapped(answers ?? {}, (one) => [one].flat()),
     dbrp: typeof dbrp === 'string' ? readPlace(dbrp) : null,
     environment: env ?? null,

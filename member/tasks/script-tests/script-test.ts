@@ -3,6 +3,8 @@ import { parse, parseDocument, stringify } from 'yaml';
 import { formatVersions, newerFile } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
+import { readBoundedSeries } from '../../base/series/series-points.ts';
+import { problemInFile } from '../../base/series/series-problem.ts';
 import { isObject, list, matching, shape, text, words, type Check } from '../../base/shape.ts';
 import { parseYamlWith } from '../../base/text-checks.ts';
 import { parseDuration } from '../../influx/influxql/duration.ts';
@@ -14,6 +16,8 @@ export interface ScriptTest {
   readonly script: string;
   /** The data files. There is usually one, but recorded batches may have one file per query. */
   readonly data: readonly string[];
+  /** Data that the test describes itself (series.md). */
+  readonly series?: string;
   /** The task's ID, for templates such as `{{ .TaskName }}`. */
   readonly task: string;
   /**
@@ -59,11 +63,23 @@ const object: Check = (value, at) => (isObject(value) ? null : `${at}: expected 
 const files: Check = (value, at) =>
   typeof value === 'string' || list(text)(value, at) === null ? null : `${at}: expected a file name, or a list of them`;
 
+const series: Check = (value, at) =>
+  value === undefined || typeof value === 'string'
+    ? null
+    : `${at}: expected a text. Write "series: |", and the description below it`;
+
 const version = optional((value, at) => (value === formatVersions.scriptTest ? null : `${at}: expected 1`));
 const level = words('OK', 'INFO', 'WARNING', 'CRITICAL');
 
 /** The checks that both kinds of test use. */
-export const testChecks = { optional, version, instant, duration, place, object, files, level };
+export const testChecks = { optional, version, instant, duration, place, object, files, series, level };
+
+/** The test's own series, if it has any. `content` is the test's file, so that an error can name its line. */
+export function seriesIn(content: string, given: string | undefined): Result<{ series?: string }, string> {
+  if (given === undefined) return ok({});
+  const read = readBoundedSeries(given);
+  return read.ok ? ok({ series: given }) : err(problemInFile(read.error, given, content));
+}
 
 /** Like `shape`, but refuses other keys, because a misspelt one would make the test expect less. */
 export function withOnly(checks: Readonly<Record<string, Check>>): Check {
@@ -78,6 +94,7 @@ const keys: Readonly<Record<string, Check>> = {
   version,
   script: text,
   data: files,
+  series,
   task: optional(text),
   dbrps: optional(list(place)),
   vars: optional(object),
@@ -88,7 +105,8 @@ const keys: Readonly<Record<string, Check>> = {
 interface Written {
   readonly version?: number;
   readonly script: string;
-  readonly data: string | readonly string[];
+  readonly data?: string | readonly string[] | null;
+  readonly series?: string;
   readonly task?: string | null;
   readonly dbrps?: readonly string[] | null;
   readonly vars?: Readonly<Record<string, unknown>> | null;
@@ -102,15 +120,19 @@ export function readScriptTest(content: string): Result<ScriptTest, string> {
   const { value } = read;
   const newer = newerFile('scriptTest', value);
   if (newer !== undefined) return err(newer);
-  const problem = shape(keys)(value, 'test');
+  const isDescribed = isObject(value) && 'series' in value;
+  const problem = shape({ ...keys, data: isDescribed ? optional(files) : files })(value, 'test');
   if (problem !== null || !isObject(value)) return err(problem ?? 'test: expected an object');
   const unknown = Object.keys(value).find((key) => !Object.hasOwn(keys, key));
   if (unknown !== undefined) return err(`there is no setting ${unknown}, only ${Object.keys(keys).join(', ')}`);
   // The checks above guarantee this type.
-  const { script, data, task, dbrps, vars, rest, alerts } = value as unknown as Written;
+  const { script, data, task, dbrps, vars, rest, alerts, ...written } = value as unknown as Written;
+  const described = seriesIn(content, written.series);
+  if (!described.ok) return described;
   return ok({
     script,
-    data: typeof data === 'string' ? [data] : data,
+    data: [data ?? []].flat(),
+    ...described.value,
     task: task ?? nameOfScript(script),
     dbrps: (dbrps ?? []).map(readPlace),
     vars: vars ?? {},

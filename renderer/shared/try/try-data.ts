@@ -4,7 +4,9 @@ import { z } from 'zod';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
+import { isSeries } from '../../../member/base/series/read-series.ts';
+import { seriesToLines } from '../../../member/base/series/series-points.ts';
+import { defaultLimits, type PreviewWrite } from '../../../member/pipeline/preview/input.ts';
 import { figure } from '../../state/selectors/words.ts';
 import type { Dbrp } from '../api/tasks.ts';
 import { memberApi } from '../api/member-api.ts';
@@ -19,7 +21,7 @@ export type TrySource =
   | { readonly kind: 'recent'; readonly seconds: number }
   /** The answers that a batch script would have got from InfluxDB in the last `seconds`. */
   | { readonly kind: 'queries'; readonly seconds: number; readonly influx: string; readonly draft: ScriptVersion }
-  /** Points in line protocol or CSV. The task receives them regardless of which database it normally reads. */
+  /** Line protocol, CSV or a description of series. The task gets the points, whichever database it reads. */
   | { readonly kind: 'lines'; readonly text: string; readonly measurement?: string }
   | { readonly kind: 'recording'; readonly member: string; readonly id: string }
   /** The data of a script test of the project. */
@@ -51,7 +53,7 @@ export async function readTryData(
   source: TrySource,
 ): Promise<Result<TryData, HostError>> {
   if (source.kind === 'lines') {
-    const lines = isCsv(source.text) ? csvToLines(source.text, source.measurement ?? '') : ok(source.text);
+    const lines = pastedLines(source.text, source.measurement ?? '');
     return lines.ok
       ? ok({ writes: [{ points: lines.value }] })
       : err({ code: 'invalid-input', message: lines.error, details: null });
@@ -92,6 +94,11 @@ export async function readTryData(
     isCut: points > mostPoints,
     ...(queries.length === 0 ? {} : { recorded: queries }),
   });
+}
+
+function pastedLines(text: string, measurement: string): Result<string, string> {
+  if (isCsv(text)) return csvToLines(text, measurement);
+  return isSeries(text) ? seriesToLines(text, { mostPoints: defaultLimits.inputRows }) : ok(text);
 }
 
 /** Merges writes to the same database and retention policy. A few long strings parse faster than many short ones. */

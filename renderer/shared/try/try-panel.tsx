@@ -295,7 +295,7 @@ function Missing({
     return <StartInflux why="This script queries InfluxDB, and the lab has none." />;
   if (isUnfit) return <Note>This script queries InfluxDB. Record its queries, then try it on the recording.</Note>;
   if (choice.kind === 'lines' && choice.text.trim() === '')
-    return <Note>Paste line protocol or CSV to see what this script does with it.</Note>;
+    return <Note>Paste line protocol or CSV, or describe a series, to see what this script does with it.</Note>;
   if (choice.kind === 'recording' && choice.recording === null)
     return <Note>Choose a recording below, or make one.</Note>;
   if (isEmpty && choice.kind === 'test') return <Note>This test has no data.</Note>;

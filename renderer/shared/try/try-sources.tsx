@@ -8,6 +8,13 @@ import { control } from '../../ui/fields.tsx';
 import { useAnswering, useEachLive } from '../api/use-live.ts';
 import { goTo } from '../app/session.ts';
 
+const example = `cpu,cpu=cpu-total,host=web-03 usage_idle=4.2
+
+or describe a series:
+
+cpu,cpu=cpu-total,host=web-03
+  usage_idle: 80 for 1m, to 4 over 2m, 80`;
+
 export function PastedLines({
   isAbove,
   text,
@@ -25,7 +32,7 @@ export function PastedLines({
         spellCheck={false}
         wrap="off"
         value={text}
-        placeholder="cpu,cpu=cpu-total,host=web-03 usage_idle=4.2"
+        placeholder={example}
         onChange={(event) => onChange(event.target.value)}
         className={classes(control, 'mono absolute inset-0 h-full resize-none p-2 text-xs')}
       />
