@@ -71,6 +71,8 @@ export interface ClientCommand {
   readonly isKept: boolean;
   /** For `inbox wait`. */
   readonly timeout?: string | undefined;
+  /** For `data write`. */
+  readonly dbrp?: string | undefined;
 }
 
 export interface ImportCommand {
@@ -393,6 +395,7 @@ function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Comman
     only: flags.values.get('only') ?? [],
     isKept: flags.values.has('keep'),
     timeout: flags.values.get('timeout')?.at(-1),
+    dbrp: flags.values.get('dbrp')?.at(-1),
   };
   if (kind === 'scenario' && words.length !== 1)
     return err('scenario needs one name or file, as in kapacitor-lab scenario failover');
@@ -424,7 +427,7 @@ function callsOf(command: ClientCommand): Result<unknown, string> {
     case 'fault':
       return faultCalls(command, { links: [], members: [], faults: [] });
     case 'data':
-      return dataCalls(command);
+      return dataCalls(command, () => ok(''));
     case 'inbox':
       return readsInbox(command.words) ? inboxSearch(command.words, command.timeout) : inboxCall(command.words);
     case 'mark':

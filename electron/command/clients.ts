@@ -174,7 +174,8 @@ function printLine({ member, text, level }: Pick<LogLine, 'member' | 'text' | 'l
 }
 
 async function fault(client: ControlClient, command: ClientCommand, output: Output): Promise<number> {
-  const calls = command.kind === 'data' ? dataCalls(command) : faultCalls(command, await snapshot(client.bridge));
+  const calls =
+    command.kind === 'data' ? dataCalls(command, readGivenFile) : faultCalls(command, await snapshot(client.bridge));
   if (!calls.ok) return refuse(calls.error, output);
   if (calls.value.length === 0) output.text(`${command.words[1] ?? ''} has no fault.`);
   for (const call of calls.value) {

@@ -58,6 +58,16 @@ describe('command line', () => {
     expect(calls('data pause')).toMatchObject({ value: [{ name: 'data.pause', input: { paused: true } }] });
   });
 
+  test('data writes the series of a file, and stops it by its name or its file', () => {
+    const calls = (line: string) => dataCalls(client(line), (file) => ({ ok: true, value: `text of ${file}` }));
+    expect(calls('data write a/mail+queue.series --dbrp app.week')).toMatchObject({
+      value: [{ input: { name: 'mail_queue', text: 'text of a/mail+queue.series', db: 'app', rp: 'week' } }],
+    });
+    for (const name of ['queue', 'a/queue.series'])
+      expect(calls(`data stop ${name}`)).toMatchObject({ value: [{ input: { name: 'queue', text: null } }] });
+    expect(parseCommand(['data', 'web-01', 'spike', '--dbrp', 'a.b'])).toMatchObject({ ok: false });
+  });
+
   test('selects a lab by its name', () => {
     const environment = { KAPACITOR_LAB_HOME: '/labs' };
     expect(parseCommand(['up', 'square-mon'], environment)).toMatchObject({ value: { dir: '/labs/square-mon' } });

@@ -120,6 +120,10 @@ export function outcomeText(call: FaultCall, value: unknown): string | null {
       return `faults healed: ${String(answer['healed'])}`;
     case 'data.incident':
       return `${call.input.host} ${incidentWords[call.input.incident ?? 'none']}.`;
+    case 'data.series':
+      return call.input.text === null
+        ? `The lab has stopped writing ${call.input.name}.`
+        : `The lab writes ${call.input.name} until you run kapacitor-lab data stop ${call.input.name}`;
     case 'alerts.test':
       return `${call.input.member} has raised a test alert on ${call.input.topic}.`;
     default:

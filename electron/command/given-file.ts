@@ -6,7 +6,7 @@ import type { Syntax } from '../../member/base/text-checks.ts';
 import { readTextFile } from '../../member/base/text-file.ts';
 import { print } from '../../member/base/terminal-text.ts';
 
-export function readGivenFile(file: string, syntax: Syntax): Result<string, string> {
+export function readGivenFile(file: string, syntax?: Syntax): Result<string, string> {
   try {
     const { text, warnings } = readTextFile(fs, file, { syntax });
     for (const warning of warnings) print(process.stderr, `warning: ${file}: ${warning}\n`);

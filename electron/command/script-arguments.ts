@@ -122,6 +122,12 @@ function projectCommand(
   });
 }
 
+export function dbrpArgument(text: string): Result<BacktestCommand['dbrps'][number], string> {
+  const parts = /^(?:"(.+)"|([^.]+))\.(?:"(.+)"|(.+))$/.exec(text);
+  if (parts === null) return err('--dbrp must be a database and a retention policy, as in telegraf.autogen');
+  return ok({ db: parts[1] ?? parts[2] ?? '', rp: parts[3] ?? parts[4] ?? '' });
+}
+
 function backtestCommand({ values, words: [script] }: Flags, environment: Environment): Result<ScriptCommand, string> {
   const text = (name: string): string | undefined => values.get(name)?.at(-1);
   const address = text('influx');
@@ -136,8 +142,9 @@ function backtestCommand({ values, words: [script] }: Flags, environment: Enviro
   const until = text('until');
   if (until !== undefined && !(/^\d{4}-\d\d-\d\d/.test(until) && Number.isFinite(Date.parse(until))))
     return err(`--until must be a time such as 2026-03-02T10:00:00Z, not ${JSON.stringify(until)}`);
-  const places = (values.get('dbrp') ?? []).map((place) => /^(?:"(.+)"|([^.]+))\.(?:"(.+)"|(.+))$/.exec(place));
-  if (places.includes(null)) return err('--dbrp must be a database and a retention policy, as in telegraf.autogen');
+  const places = (values.get('dbrp') ?? []).map(dbrpArgument);
+  const wrong = places.find((place) => !place.ok);
+  if (wrong?.ok === false) return wrong;
   const influx = new URL(address);
   const password = environment['INFLUX_TOKEN'] ?? environment['INFLUX_PASSWORD'];
   if (influx.password === '' && password !== undefined) {
@@ -152,7 +159,7 @@ function backtestCommand({ values, words: [script] }: Flags, environment: Enviro
     lastMs: last.value,
     untilMs: until === undefined ? null : Date.parse(until),
     against: text('against') ?? null,
-    dbrps: places.map((parts) => ({ db: parts?.[1] ?? parts?.[2] ?? '', rp: parts?.[3] ?? parts?.[4] ?? '' })),
+    dbrps: places.flatMap((place) => (place.ok ? place.value : [])),
     skipVerify: values.has('skipVerify'),
     isJson: values.has('json'),
   });

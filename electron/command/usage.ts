@@ -189,11 +189,13 @@ export const commands = {
     ],
   },
   data: {
-    words: 'HOST SHAPE',
-    text: 'Change the sample data of one host, or of all.',
-    options: ['after', 'lab', 'dir', 'json'],
+    words: 'HOST SHAPE | write FILE',
+    text: 'Change the sample data of one host or of all, or write series of your own.',
+    options: ['after', 'dbrp', 'lab', 'dir', 'json'],
+    meanings: { dbrp: option('DB.RP', 'where write puts the points (telegraf.autogen)') },
     more: [
-      'HOST may be all. The words pause and resume, without a host, stop and continue the sample data.',
+      'write FILE writes the series that the file describes, as in "queue length: 0 to 500 over 5m", until you run stop FILE.',
+      'HOST may be all. The words pause and resume, without a host, stop and continue all data.',
       '',
       'steady    normal CPU use',
       'spike     high CPU use for a minute',

@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ClusterContents, CopyName, CopyResult } from '../contract/connections.ts';
 import type { LabPlan } from '../contract/state.ts';
 import type { TaskDefinition } from '../deploy/server/definitions.ts';
-import { samplePlace } from '../lab/data/generator.ts';
+import { samplePlace } from '../contract/lab-series.ts';
 import { readPlan } from '../lab/storage/lab-files.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import { copyDefinitions, type Target } from '../deploy/write/copy.ts';

@@ -45,6 +45,8 @@ export function applyChange(state: HostState, change: Change): HostState {
       return { ...state, alerts: change.value };
     case 'data':
       return { ...state, data: change.value };
+    case 'series':
+      return { ...state, series: change.value };
     case 'scenario':
       return { ...state, scenario: change.value };
     case 'scenarios':

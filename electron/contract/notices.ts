@@ -21,6 +21,7 @@ import {
   scenarioSummary,
   topicOwners,
 } from './state.ts';
+import { labSeries } from './lab-series.ts';
 import { mark } from './marks.ts';
 import { stirRun } from './stir.ts';
 import { backtestJob, backtestNotice } from '../../member/api/backtest.ts';
@@ -45,6 +46,7 @@ export const change = z.discriminatedUnion('part', [
   /** Replaces the whole list, newest first. Sent when a lab starts, with the alerts from its earlier runs. */
   z.object({ part: z.literal('alerts'), value: z.array(alertRecord) }),
   z.object({ part: z.literal('data'), value: dataSource }),
+  z.object({ part: z.literal('series'), value: z.array(labSeries) }),
   z.object({ part: z.literal('scenario'), value: scenarioRun.nullable() }),
   z.object({ part: z.literal('scenarios'), value: z.array(scenarioSummary) }),
   z.object({ part: z.literal('command'), value: commandLine }),

@@ -29,6 +29,7 @@ import {
 } from './configuration.ts';
 import { inboxPage } from './inbox.ts';
 import { inboxFault } from './inbox-faults.ts';
+import { describedSeries } from './lab-series.ts';
 import { pastChange } from './notices.ts';
 import { incident, shape } from './sample-data.ts';
 import { connectionState } from './state.ts';
@@ -238,6 +239,17 @@ export const requests = {
    */
   'data.shape': call(
     z.object({ host: z.string(), shape, afterSeconds: z.number().int().min(0).max(3_600) }),
+    nothing,
+    true,
+  ),
+  /** Makes the lab write a described series from its first step, instead of one of that name. A null `text` stops it. */
+  'data.series': call(
+    z.object({
+      name: describedSeries.shape.name,
+      text: z.string().max(sizeLimits.documentBytes).nullable(),
+      db: describedSeries.shape.db.unwrap().optional(),
+      rp: describedSeries.shape.rp.unwrap().optional(),
+    }),
     nothing,
     true,
   ),

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { linkSettings } from '../../member/api/link-settings.ts';
 import { connectionSettings, probeReport, rolloutState } from './connections.ts';
 import { inboxFaultKinds } from './inbox-faults.ts';
+import { labSeries } from './lab-series.ts';
 import { linkFaultKinds } from './link-faults.ts';
 import { incidentSpan, span } from './sample-data.ts';
 import { mark } from './marks.ts';
@@ -361,6 +362,8 @@ export const hostState = z.object({
   faults: z.array(activeFault),
   alerts: z.array(alertRecord),
   data: dataSource,
+  /** The series that the user has described, and that the lab is writing. Missing until there has been one. */
+  series: z.array(labSeries).exactOptional(),
   scenarios: z.array(scenarioSummary),
   scenario: scenarioRun.nullable(),
   commands: z.array(commandLine),

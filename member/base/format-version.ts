@@ -22,8 +22,11 @@ export const formatVersions = {
   secrets: 1,
   users: 1,
   setAside: 1,
-  /** Version 2 adds `scenarios`. A profile without any is still written as version 1. */
-  profile: 2,
+  /**
+   * Version 2 adds `scenarios`, and version 3 `series` and the incidents of rules. A profile is written in the lowest
+   * version that can hold it.
+   */
+  profile: 3,
   film: 1,
   scenario: 1,
   scriptTest: 1,

@@ -34,13 +34,13 @@ import { copy } from './copy.ts';
 import { FakeFilm } from './fake-film.ts';
 import { fakeTrouble } from './fake-trouble.ts';
 import { FakeInbox, withSwitch } from './fake-inbox.ts';
+import { dataAnswers } from './fake-data.ts';
 import { faultAnswers } from './fake-faults.ts';
 import { FakeScenario } from './fake-scenario.ts';
 import { FakeShell } from './fake-shell.ts';
 import { fakeTests } from './fake-tests.ts';
 import { connectionAnswers } from './fake-connections.ts';
 import { sampleWrites } from './sample-writes.ts';
-import { incidentAt, withIncident, withShape, type Incident, type Shape } from '../../electron/contract/sample-data.ts';
 import { linkFaultKind } from '../../electron/contract/link-faults.ts';
 import { aHost, aLab, aMember, aPlan, aTopic } from '../../electron/contract/testing/states.ts';
 import { fakeProjectCalls } from './fake-project.ts';
@@ -446,13 +446,10 @@ export class FakeHost {
       for (const fault of faults) this.undoFault(fault);
       return { healed: faults.length };
     },
-    'data.incident': async ({ host, incident }) => this.nothing(() => this.setIncident(host, incident)),
-    'data.shape': async ({ host, shape, afterSeconds }) =>
-      this.nothing(() => {
-        this.audit(`kapacitor-lab data ${host} ${shape}`);
-        for (const each of this.cluster.state.data.hosts)
-          if (host === 'all' || host === each.host) this.setShape(each.host, shape, afterSeconds);
-      }),
+    ...dataAnswers(
+      () => this.cluster,
+      (line) => this.audit(line),
+    ),
     'data.pause': async ({ paused }) =>
       this.nothing(() => {
         const { data: before } = this.cluster.state;
@@ -557,39 +554,6 @@ export class FakeHost {
   private nothing(run: () => unknown): null {
     run();
     return null;
-  }
-
-  private setShape(host: string, shape: Shape, afterSeconds: number): void {
-    const { data } = this.cluster.state;
-    const from = Math.floor(this.cluster.now / 1_000) + afterSeconds;
-    this.cluster.set({
-      part: 'data',
-      value: {
-        ...data,
-        hosts: data.hosts.map((each) => {
-          const spans = withShape(each.spans, shape, from);
-          return each.host === host ? { ...each, spans, incident: incidentAt(spans, from - afterSeconds) } : each;
-        }),
-      },
-    });
-    if (shape === 'spike') this.cluster.in(1_000, () => this.cluster.raise(`cpu_high:${host}`, 'CRITICAL'));
-  }
-
-  private setIncident(host: string, incident: Incident | null): void {
-    const { data } = this.cluster.state;
-    this.cluster.set({
-      part: 'data',
-      value: {
-        ...data,
-        hosts: data.hosts.map((each) =>
-          each.host === host
-            ? { ...each, incident, spans: withIncident(each.spans, incident, Math.floor(this.cluster.now / 1_000)) }
-            : each,
-        ),
-      },
-    });
-    if (incident === 'hot') this.cluster.in(1_000, () => this.cluster.raise(`cpu_high:${host}`, 'CRITICAL'));
-    else this.cluster.in(1_000, () => this.cluster.raise(`cpu_high:${host}`, 'OK'));
   }
 
   private stopAll(): void {

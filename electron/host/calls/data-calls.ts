@@ -25,6 +25,7 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
       valueOf(await lab.act(line, async ({ data }) => data.shape(host, shape, afterSeconds)));
       return null;
     },
+    'data.series': async (input) => valueOf(await lab.faults.series(input)) ?? null,
     'data.pause': async ({ paused }) => {
       const line = `kapacitor-lab data ${paused ? 'pause' : 'resume'}`;
       valueOf(await lab.act(line, async ({ data }) => data.pause(paused)));

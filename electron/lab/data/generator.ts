@@ -1,8 +1,11 @@
 /**
- * Writes the sample data. Every second, all targets get the same bytes. A target that is down misses that data, as it
+ * Writes the sample data and the user's series. Every second, all targets get the same bytes. A target that is down misses that data, as it
  * would with an InfluxDB subscription. When a frozen target is thawed, it gets up to a minute of missed data, in order.
  */
 import { Agent } from 'node:http';
+import { grouped } from '../../../member/base/grouped.ts';
+import { samplePlace } from '../../contract/lab-series.ts';
+import type { RecentWrite } from '../../contract/requests.ts';
 import type { DataSource } from '../../contract/state.ts';
 import {
   countPoints,
@@ -18,6 +21,7 @@ import {
   type Span,
 } from '../../contract/sample-data.ts';
 import { httpCall } from '../../watch/http-call.ts';
+import { SeriesPlayer } from './series-player.ts';
 
 /** A receiver of the sample data: a member or an InfluxDB server. */
 export interface DataTarget {
@@ -30,20 +34,18 @@ export interface GeneratorOptions {
   /** The targets that currently accept `/write`. */
   readonly targets: () => readonly DataTarget[];
   /** Called once a second with the time, the number of points, and the points as line protocol. */
-  readonly onSecond: (at: number, points: number, lines: string) => void;
+  readonly onSecond: (at: number, points: number, writes: readonly RecentWrite[]) => void;
 }
-
-/** The database and retention policy of the sample data. */
-export const samplePlace = { db: 'telegraf', rp: 'autogen' } as const;
 
 export const queueLimit = 60;
 const countedSeconds = 60;
 
-/** The sample data for one second. */
+type Write = RecentWrite & { readonly points: number };
+
+/** The data for one second, with one write for each database. */
 interface Batch {
   readonly second: number;
-  readonly points: number;
-  readonly lines: string;
+  readonly writes: readonly Write[];
 }
 
 interface Sending extends DataTarget {
@@ -55,8 +57,10 @@ interface Sending extends DataTarget {
 }
 
 export class Generator {
+  readonly series = new SeriesPlayer();
   private readonly options: GeneratorOptions;
-  private readonly incidents = new Map<string, readonly IncidentSpan[]>(hosts.map((host) => [host, []]));
+  /** Empty until `addHosts`. */
+  private readonly incidents = new Map<string, readonly IncidentSpan[]>();
   private readonly targets = new Map<string, Sending>();
   private writing: Span[];
   private timer: NodeJS.Timeout | null = null;
@@ -79,6 +83,16 @@ export class Generator {
       })),
       writing: this.writing,
     };
+  }
+
+  get hasHosts(): boolean {
+    return this.incidents.size > 0;
+  }
+
+  /** Turns the sample data on. Without it, only the user's series are written. */
+  addHosts(): void {
+    for (const host of hosts) this.incidents.set(host, []);
+    this.writing = [{ from: this.nextSecond, until: null }];
   }
 
   /** Returns false if there is no such host. */
@@ -145,15 +159,19 @@ export class Generator {
     );
   }
 
-  private write(second: number): void {
-    if (!this.writing.some((span) => isIn(span, second))) return this.options.onSecond(Date.now(), 0, '');
+  private sampleWrite(second: number): Write {
     const incidents = new Map(
       [...this.incidents].flatMap(([host, spans]) => {
         const incident = incidentAt(spans, second);
         return incident === null ? [] : [[host, incident] as const];
       }),
     );
-    const batch = { second, points: countPoints(incidents), lines: cpuLines(second, incidents) };
+    return { ...samplePlace, points: countPoints(incidents), lines: cpuLines(second, incidents) };
+  }
+
+  private write(second: number): void {
+    if (!this.writing.some((span) => isIn(span, second))) return this.options.onSecond(Date.now(), 0, []);
+    const writes = merged([...(this.hasHosts ? [this.sampleWrite(second)] : []), ...this.series.next(second)]);
     const wanted = this.options.targets();
     for (const [url, target] of this.targets) {
       if (wanted.some((one) => one.url === url)) continue;
@@ -169,11 +187,11 @@ export class Generator {
         isSending: false,
       };
       this.targets.set(one.url, target);
-      target.queue.push(batch);
+      target.queue.push({ second, writes });
       if (target.queue.length > queueLimit) target.queue.shift();
       void this.drain(target);
     }
-    this.options.onSecond(Date.now(), batch.points, batch.lines);
+    this.options.onSecond(Date.now(), pointsIn(writes), writes);
   }
 
   /** Sends one request at a time, to keep the points in order. */
@@ -181,18 +199,30 @@ export class Generator {
     if (target.isSending) return;
     target.isSending = true;
     for (let batch = target.queue.shift(); batch !== undefined; batch = target.queue.shift()) {
-      const url = `${target.url}/write?db=${samplePlace.db}&rp=${samplePlace.rp}`;
-      // There is no retry. As with an InfluxDB subscription, the points are lost if the target rejects them or is
-      // unreachable.
-      const answer = await httpCall(url, {
-        method: 'POST',
-        body: batch.lines,
-        agent: target.agent,
-        timeoutMs: 30_000,
-      });
-      if (answer.ok && answer.value.status === 204) target.taken.push({ second: batch.second, points: batch.points });
+      const taken: Write[] = [];
+      for (const write of batch.writes) {
+        const url = `${target.url}/write?${new URLSearchParams({ db: write.db, rp: write.rp }).toString()}`;
+        // There is no retry. As with an InfluxDB subscription, the points are lost if the target rejects them or is
+        // unreachable.
+        const call = { method: 'POST', body: write.lines, agent: target.agent, timeoutMs: 30_000 } as const;
+        const answer = await httpCall(url, call);
+        if (answer.ok && answer.value.status === 204) taken.push(write);
+      }
+      if (taken.length > 0) target.taken.push({ second: batch.second, points: pointsIn(taken) });
       while ((target.taken[0]?.second ?? batch.second) <= batch.second - countedSeconds) target.taken.shift();
     }
     target.isSending = false;
   }
+}
+
+function pointsIn(writes: readonly Write[]): number {
+  return writes.reduce((sum, { points }) => sum + points, 0);
+}
+
+function merged(writes: readonly Write[]): readonly Write[] {
+  return [...grouped(writes, ({ db, rp }) => JSON.stringify([db, rp])).values()].flatMap((all) =>
+    all
+      .slice(0, 1)
+      .map((first) => ({ ...first, points: pointsIn(all), lines: all.map(({ lines }) => lines).join('') })),
+  );
 }

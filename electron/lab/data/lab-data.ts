@@ -1,9 +1,10 @@
 /** Manages the members' data source: the generator, the lab's own influxd, an existing InfluxDB, or none. */
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { samplePlace, type DescribedSeries } from '../../contract/lab-series.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import type { DataSource } from '../../contract/state.ts';
 import { hosts, type Incident, type Shape } from '../../contract/sample-data.ts';
-import { Generator, queueLimit, samplePlace, type DataTarget } from './generator.ts';
+import { Generator, queueLimit, type DataTarget } from './generator.ts';
 import { createDatabase, findInfluxd, influxSpec } from './influx-process.ts';
 import { httpCall } from '../../watch/http-call.ts';
 import { savePlan } from '../storage/lab-files.ts';
@@ -78,19 +79,45 @@ export class LabData {
   /** Call this when the members are running and data may be sent. */
   begin(): void {
     const { data } = this.context.plan;
-    if (data.kind === 'generator' || data.kind === 'spawn') {
-      this.generator = new Generator({
-        targets: () => this.targets(),
-        onSecond: (at, points, lines) => {
-          const { data: before } = this.context.store.state;
-          if (points > 0) this.recent.add(at, { ...samplePlace, lines });
-          const lastPointAt = points > 0 ? at : before.lastPointAt;
-          const value = { ...before, ...this.generator?.shown, pointsPerSecond: points, lastPointAt };
-          this.context.store.changeRoutinely({ part: 'data', value });
-        },
-      });
-    }
+    if (data.kind === 'generator' || data.kind === 'spawn') this.started().addHosts();
     if (data.kind !== 'none') this.show({ ...this.context.store.state.data, state: 'running' });
+  }
+
+  startSeries(described: DescribedSeries): Result<void, LabError> {
+    const { db, rp } = described;
+    if (this.context.plan.data.kind === 'spawn' && (db !== samplePlace.db || rp !== samplePlace.rp))
+      return failure('invalid-input', `this lab's InfluxDB has only telegraf.autogen, not ${db}.${rp}`);
+    const { series } = this.started();
+    const started = series.start(described, Date.now());
+    if (!started.ok) return failure('invalid-input', started.error);
+    this.context.store.change({ part: 'series', value: series.shown });
+    return started;
+  }
+
+  stopSeries(name: string): Result<void, LabError> {
+    const series = this.generator?.series;
+    if (series?.stop(name) !== true) {
+      const names = series?.shown.map((one) => one.name).join(', ') || 'none';
+      return failure('not-found', `the lab writes no series ${name}; it writes ${names}`);
+    }
+    this.context.store.change({ part: 'series', value: series.shown });
+    return ok(undefined);
+  }
+
+  private started(): Generator {
+    this.generator ??= new Generator({
+      targets: () => this.targets(),
+      onSecond: (at, points, writes) => {
+        if (points > 0) for (const write of writes) this.recent.add(at, write);
+        // The state describes the lab's data source, which the user's series alone are not.
+        if (this.generator?.hasHosts !== true) return;
+        const { data: before } = this.context.store.state;
+        const lastPointAt = points > 0 ? at : before.lastPointAt;
+        const value = { ...before, ...this.generator.shown, pointsPerSecond: points, lastPointAt };
+        this.context.store.changeRoutinely({ part: 'data', value });
+      },
+    });
+    return this.generator;
   }
 
   incident(host: string, incident: Incident | null): Result<void, LabError> {
@@ -119,8 +146,9 @@ export class LabData {
   /** Call this when the plan names another source for the sample data. */
   sourceChanged(): void {
     const { kind, title, url, hosts: all } = dataShown(this.context.plan);
-    this.show({ ...this.context.store.state.data, kind, title, url, hosts: this.generator?.shown.hosts ?? all });
-    if (this.generator === null) this.begin();
+    const known = this.generator?.hasHosts === true ? this.generator.shown.hosts : null;
+    this.show({ ...this.context.store.state.data, kind, title, url, hosts: known ?? all });
+    if (known === null) this.begin();
   }
 
   private async turnOn(): Promise<void> {
@@ -161,7 +189,7 @@ export class LabData {
   }
 
   private change(work: (generator: Generator) => Result<void, LabError>): Result<void, LabError> {
-    if (this.generator === null)
+    if (this.generator?.hasHosts !== true)
       return failure('wrong-state', 'this lab generates no sample data, so there is nothing to change');
     const changed = work(this.generator);
     this.show({ ...this.context.store.state.data, ...this.generator.shown });
@@ -172,6 +200,7 @@ export class LabData {
     this.generator?.close();
     this.generator = null;
     this.show(dataShown(this.context.plan));
+    if (this.context.store.state.series !== undefined) this.context.store.change({ part: 'series', value: [] });
   }
 
   /** Updates the data source's state after the state of the influxd process has changed. */
@@ -182,11 +211,12 @@ export class LabData {
   }
 
   /**
-   * Returns the destinations for the sample data. If the lab has an InfluxDB, the data goes there, and InfluxDB
-   * forwards it to the members. Otherwise it goes directly to every running or frozen member.
+   * Returns the destinations for the sample data. If the lab has started an InfluxDB, the data goes there, and InfluxDB
+   * forwards it to the members. Otherwise it goes directly to every running or frozen member, so that made-up data never
+   * ends up in the user's own InfluxDB.
    */
   private targets(): DataTarget[] {
-    const influx = influxUrl(this.context.plan);
+    const influx = this.context.plan.data.kind === 'spawn' ? influxUrl(this.context.plan) : null;
     if (influx !== null) return [{ name: 'influxd', url: influx }];
     const takes = (name: string): boolean => /^(running|frozen)$/.test(memberState(this.context, name)?.process ?? '');
     return this.context.plan.members

@@ -1,7 +1,9 @@
 /** Causes and heals faults in a lab's processes, links, inbox and data. */
 import { ok, type Result } from '../../../member/base/result.ts';
 import { inboxCommand, type InboxFault } from '../../contract/inbox-faults.ts';
-import { shellWord } from '../../contract/shell-word.ts';
+import { samplePlace } from '../../contract/lab-series.ts';
+import type { RequestInput } from '../../contract/requests.ts';
+import { commandLine, shellWord } from '../../contract/shell-word.ts';
 import type { LabMember } from '../../contract/state.ts';
 import type { Incident } from '../../contract/sample-data.ts';
 import type { LinkSettings } from '../../../member/api/link-settings.ts';
@@ -120,6 +122,17 @@ export class LabFaults {
   incident(host: string, incident: Incident | null): Promise<Result<void, LabError>> {
     return this.lab.act(`kapacitor-lab fault incident ${shellWord(host)} ${incident ?? 'none'}`, (running) =>
       Promise.resolve(running.data.incident(host, incident)),
+    );
+  }
+
+  /** Starts a described series, or stops it if `text` is null. */
+  series({ name, text, ...place }: RequestInput<'data.series'>): Promise<Result<void, LabError>> {
+    if (text === null)
+      return this.lab.act(`kapacitor-lab data stop ${name}`, async ({ data }) => data.stopSeries(name));
+    const { db = samplePlace.db, rp = samplePlace.rp } = place;
+    const flags = db === samplePlace.db && rp === samplePlace.rp ? [] : ['--dbrp', `${db}.${rp}`];
+    return this.lab.act(commandLine('kapacitor-lab', 'data', 'write', `${name}.series`, ...flags), async ({ data }) =>
+      data.startSeries({ name, text, db, rp }),
     );
   }
 

@@ -69,6 +69,7 @@ async function define(plan: Plan, { templates, tasks, handlers }: Profile): Prom
 async function restoreState(running: RunningLab, { data, links, members }: Profile): Promise<Result<void, string>> {
   const { context } = running;
   const changes = data.incidents.map(({ host, incident }) => running.data.incident(host, incident));
+  changes.push(...(data.series ?? []).map((one) => running.data.startSeries(one)));
   if (data.paused) changes.push(await running.data.pause(true));
   for (const change of changes) if (!change.ok) return err(change.error.message);
   for (const { from, to, ...settings } of links) context.faults.setLinks([{ from, to }], settings, Date.now());

@@ -3,7 +3,10 @@ import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 import { formatVersions, newerFile } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { readSeries } from '../../../member/base/series/read-series.ts';
+import { problemInFile } from '../../../member/base/series/series-problem.ts';
 import { parseYamlWith } from '../../../member/base/text-checks.ts';
+import { describedSeries, mostLabSeries } from '../../contract/lab-series.ts';
 import { hosts, incident } from '../../contract/sample-data.ts';
 import { linkFault } from '../../contract/state.ts';
 import { handlerSchema, issueOf, taskSchema, templateSchema } from '../../deploy/server/definitions.ts';
@@ -24,7 +27,7 @@ const member = z.strictObject({
 });
 
 const profileSchema = z.strictObject({
-  profile: z.literal([1, formatVersions.profile]),
+  profile: z.literal([1, 2, formatVersions.profile]),
   redundancy,
   delayPerMemberMs,
   members: z.array(member).min(1).max(20),
@@ -33,6 +36,7 @@ const profileSchema = z.strictObject({
     source: z.enum(['generator', 'none', 'spawn']),
     paused: z.boolean().default(false),
     incidents: z.array(z.strictObject({ host: z.enum(hosts), incident })).default([]),
+    series: z.array(describedSeries.strict()).max(mostLabSeries).optional(),
   }),
   templates: z.array(templateSchema.extend(holders)).default([]),
   tasks: z.array(taskSchema.extend(holders)).default([]),
@@ -64,9 +68,13 @@ export function readProfile(text: string): Result<Profile, string> {
   const read = profileSchema.safeParse(value.value);
   if (!read.success)
     return err(`the profile is incomplete or has an invalid value; check ${issueOf(read.error, 'the file')}`);
-  const { source, paused, incidents } = read.data.data;
+  const { source, paused, incidents, series = [] } = read.data.data;
   if (source === 'none' && (paused || incidents.length > 0))
     return err('data: paused and incidents need sample data; set source to generator');
+  for (const one of series) {
+    const described = readSeries(one.text);
+    if (!described.ok) return err(`the series ${one.name}: ${problemInFile(described.error, one.text, text)}`);
+  }
   const broken = read.data.scenarios?.map((one) => readScenario(one.name, one.text)).find((one) => !one.ok);
   if (broken?.ok === false) return broken;
   const problem = nameProblem(read.data);

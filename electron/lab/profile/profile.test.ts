@@ -51,7 +51,11 @@ test('the new lab keeps the profile’s scenarios in its own folder, whatever th
 test.each([
   ['this is not a lab profile', ''],
   ['this is not a lab profile', 'a: [\n'],
-  ['newer version of Kapacitor Lab', aProfile({ profile: 3 })],
+  ['newer version of Kapacitor Lab', aProfile({ profile: 4 })],
+  [
+    'the series queue: line 1',
+    aProfile({ profile: 3, data: { source: 'none', series: [{ name: 'queue', text: 'queue length: many' }] } }),
+  ],
   ['scenario talk', aProfile({ profile: 2, scenarios: [{ name: 'talk', text: 'title: x' }] })],
   ['engine', aProfile({ engine: '/bin/sh' })],
   ['must be a name such as kapacitor-1', aProfile({ members: [{ name: '../elsewhere' }] })],

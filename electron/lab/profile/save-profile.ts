@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { explainConfig } from '../../../member/config/config.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
-import type { DataSource, ProcessState } from '../../contract/state.ts';
+import type { HostState, ProcessState } from '../../contract/state.ts';
 import { memberState } from '../../watch/member-state.ts';
 import { definitionsOf } from '../comparison.ts';
 import { readConfig } from '../configuration.ts';
@@ -34,12 +34,13 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
   const scenarios = own.flatMap(([name, text]) =>
     text.ok && readScenario(name, text.value).ok ? { name, text: text.value } : [],
   );
+  const data = describeData(store.state);
   const profile: Profile = {
-    profile: scenarios.length === 0 ? 1 : 2,
+    profile: data.series !== undefined ? 3 : scenarios.length > 0 ? 2 : 1,
     redundancy: plan.redundancy,
     delayPerMemberMs: plan.delayPerMemberMs,
     links: store.state.links,
-    data: describeData(store.state.data),
+    data,
     ...members.value.part,
     ...definitions.value.part,
     ...(scenarios.length === 0 ? {} : { scenarios }),
@@ -57,13 +58,14 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
  * Describes the sample data. Of the simulated incidents, only open-ended ones are saved. Spikes and gaps end by
  * themselves.
  */
-function describeData({ kind, writing, hosts }: DataSource): Profile['data'] {
+function describeData({ data: { kind, writing, hosts }, series = [] }: HostState): Profile['data'] {
   return {
     source: kind === 'url' ? 'none' : kind,
     paused: hosts.length > 0 && writing.at(-1)?.until !== null,
     incidents: hosts.flatMap(({ host, spans }) =>
       spans.filter(({ until }) => until === null).map(({ incident }) => ({ host, incident })),
     ),
+    ...(series.length > 0 && { series: series.map(({ name, text, db, rp }) => ({ name, text, db, rp })) }),
   };
 }
 

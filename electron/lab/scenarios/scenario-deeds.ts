@@ -13,6 +13,8 @@ const nothing = Promise.resolve(ok(undefined));
 export class ScenarioDeeds {
   private readonly lab: Lab;
   private readonly added = new Set<string>();
+  /** The names of the series that the scenario has started. The user's own go on. */
+  private readonly series = new Set<string>();
   readonly alerts: AlertDeeds;
   private redundancy: number | null = null;
 
@@ -29,6 +31,7 @@ export class ScenarioDeeds {
       const { host, kind } = deed.incident;
       return lab.faults.incident(host, kind === 'none' ? null : kind);
     }
+    if ('series' in deed) return this.write(deed.series.name, deed.series.text);
     if ('crash' in deed) return lab.faults.crash(deed.crash);
     if ('freeze' in deed) return lab.faults.freeze(deed.freeze);
     if ('thaw' in deed) return lab.faults.thaw(deed.thaw);
@@ -89,8 +92,15 @@ export class ScenarioDeeds {
           () =>
             this.lab.faults.incident(host, null),
       ),
+      ...[...this.series].map((name) => () => this.write(name, undefined)),
       () => (isWhole ? nothing : this.lab.faults.heal()),
     ]);
+  }
+
+  private write(name: string, text: string | undefined): Done {
+    if (text !== undefined) this.series.add(name);
+    else if (this.lab.store.state.series?.some((one) => one.name === name) !== true) return nothing;
+    return this.lab.faults.series({ name, text: text ?? null });
   }
 
   private healLinks(): Done {

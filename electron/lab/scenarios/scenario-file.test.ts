@@ -18,7 +18,8 @@ const step = (item: string): string =>
 
 describe('an error names the line and what is allowed', () => {
   test.each([
-    ['explode: all', 'scenario mine, line 11: steps.0.do.1: "explode" is not one of heal, inbox, incident, crash'],
+    ['explode: all', 'scenario mine, line 11: steps.0.do.1: "explode" is not one of heal, inbox, incident, series'],
+    ["series: { name: q, text: 'queue length: many' }", 'scenario mine, line 11, column 49: expected a step'],
     ['{ wait: { is: members-agree }, limit: soon, says: z }', 'line 11: steps.0.do.1.limit: "soon" must be a duration'],
     ['{ wait: { is: quite }, limit: 1s, says: z }', 'line 11: steps.0.do.1.wait.is: '],
     ["freeze: '{forth}'", 'line 11: {forth} is not one of {first}, {second}, {third}, {newest}, {delay}'],

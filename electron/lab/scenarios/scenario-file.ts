@@ -7,10 +7,13 @@ import { z } from 'zod';
 import { parseGoDuration } from '../../../member/base/duration.ts';
 import { formatVersions, newerFile } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { readSeries } from '../../../member/base/series/read-series.ts';
+import { problemInFile } from '../../../member/base/series/series-problem.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import { parseYamlWith } from '../../../member/base/text-checks.ts';
 import { lineAt } from '../../../member/base/text-decoding.ts';
 import { inboxModes } from '../../contract/inbox-faults.ts';
+import { seriesName } from '../../contract/lab-series.ts';
 import type { ScenarioSummary } from '../../contract/state.ts';
 
 const duration = z.string().transform((text, context) => {
@@ -25,7 +28,7 @@ const topic = z.string().regex(/^\w[\w.-]*$/, 'must be the name of a topic');
 
 /**
  * The conditions that a scenario can check. A condition with an `event` refers to the newest alert with that event ID
- * and level. It ignores alerts raised before the last `incident` (a change in the sample data) or `define`. The `level` condition
+ * and level. It ignores alerts raised before the last `incident` (a change in the sample data), `series` or `define`. The `level` condition
  * works differently; see below.
  */
 export const condition = z.discriminatedUnion('is', [
@@ -89,6 +92,8 @@ const items = {
   incident: z.strictObject({
     incident: z.strictObject({ host: text, kind: z.enum(['hot', 'gap', 'flapping', 'none']) }),
   }),
+  /** Makes the lab write a described series. Without `text`, stops it. */
+  series: z.strictObject({ series: z.strictObject({ name: seriesName, text: text.optional() }) }),
   crash: z.strictObject({ crash: text }),
   freeze: z.strictObject({ freeze: text }),
   thaw: z.strictObject({ thaw: text }),
@@ -190,12 +195,24 @@ export function readScenario(name: string, source: string): Result<Scenario, str
     return err(`${at(stranger.index)}: ${stranger[0]} is not one of ${known}`);
   }
   const parsed = scenarioFile.safeParse(value.value);
-  if (parsed.success) return ok({ ...parsed.data, name });
+  if (parsed.success) {
+    const problem = seriesProblem(parsed.data, source);
+    return problem === null ? ok({ ...parsed.data, name }) : err(`scenario ${name}, ${problem}`);
+  }
   const [issue] = parsed.error.issues;
   const path = issue?.path ?? [];
   return err(
     `${at(offsetOf(parseDocument(source), path))}: ${path.join('.')}: ${issue?.message ?? 'is not a scenario'}`,
   );
+}
+
+function seriesProblem({ steps }: z.infer<typeof scenarioFile>, source: string): string | null {
+  for (const one of steps.flatMap((step) => step.do)) {
+    if (!('series' in one) || one.series.text === undefined) continue;
+    const read = readSeries(one.series.text);
+    if (!read.ok) return problemInFile(read.error, one.series.text, source);
+  }
+  return null;
 }
 
 /** The value's start offset in the text. If the value is missing, the offset of the nearest enclosing element. */

@@ -114,7 +114,7 @@ export function beginScenario(scenario: Scenario, moment: Moment): Played {
     mark: moment.now,
     pausedAt: null,
     sleptMs: 0,
-    changes: { tasks: {}, silences: [] },
+    changes: { tasks: {}, silences: [], series: [] },
     explanation: null,
     error: null,
     skipped: null,
@@ -262,6 +262,7 @@ function actionWords(item: Deed): string {
   if ('stop' in item) return `${item.stop} to stop`;
   if ('start' in item) return `${item.start} to start`;
   if ('incident' in item) return `the data of ${item.incident.host} to change`;
+  if ('series' in item) return `the series ${item.series.name} to ${item.series.text === undefined ? 'stop' : 'start'}`;
   if ('cut' in item || 'isolate' in item || 'split' in item || 'links' in item) return 'links to change';
   if ('inbox' in item) return 'the inbox to fail';
   if ('add' in item) return 'a new member to start and join';
@@ -317,16 +318,24 @@ function enter(machine: ScenarioMachine, index: number, moment: Moment): Played 
   }
   if ('wait' in item || 'expect' in item) return look({ ...entered, phase: 'waiting' }, moment);
   // Later conditions ignore the alerts from before the data or the tasks changed.
-  const marked = 'incident' in item || 'define' in item ? { mark: moment.now, sleptMs: 0 } : {};
+  const marked = 'incident' in item || 'series' in item || 'define' in item ? { mark: moment.now, sleptMs: 0 } : {};
   const changes = changesAfter(machine.changes, item);
   return { machine: { ...entered, ...marked, phase: 'acting', changes }, action: withNames(item, machine.names) };
 }
 
-function changesAfter({ tasks, silences }: Changes, deed: Deed): Changes {
-  if ('enable' in deed) return { tasks: { ...tasks, [deed.enable]: true }, silences };
-  if ('disable' in deed) return { tasks: { ...tasks, [deed.disable]: false }, silences };
-  if ('silence' in deed) return { tasks, silences: [...silences, deed] };
-  return { tasks, silences: 'heal' in deed && (deed.heal === 'all' || deed.heal === 'silences') ? [] : silences };
+function changesAfter(changes: Changes, deed: Deed): Changes {
+  const { tasks, silences, series } = changes;
+  if ('enable' in deed) return { ...changes, tasks: { ...tasks, [deed.enable]: true } };
+  if ('disable' in deed) return { ...changes, tasks: { ...tasks, [deed.disable]: false } };
+  if ('silence' in deed) return { ...changes, silences: [...silences, deed] };
+  if ('series' in deed)
+    return { ...changes, series: [...series.filter((one) => one.series.name !== deed.series.name), deed] };
+  if (!('heal' in deed)) return changes;
+  return {
+    tasks,
+    silences: deed.heal === 'all' || deed.heal === 'silences' ? [] : silences,
+    series: deed.heal === 'all' || deed.heal === 'faults' ? [] : series,
+  };
 }
 
 function namesAnOwner(item: Item): boolean {

@@ -23,6 +23,7 @@ export interface Scene {
   /** The tasks that the scenario has enabled or disabled, with each task's status when the scene was recorded. */
   readonly tasks: Changes['tasks'];
   readonly silences: Changes['silences'];
+  readonly series: Changes['series'];
   /** The newest alert for each event ID, including its key and how many times it had been delivered. */
   readonly alerts: readonly EventScene[];
 }
@@ -31,6 +32,7 @@ export interface Scene {
 export interface Changes {
   readonly tasks: Readonly<Record<string, boolean>>;
   readonly silences: readonly Extract<ScenarioItem, { silence: unknown }>[];
+  readonly series: readonly Extract<ScenarioItem, { series: unknown }>[];
 }
 
 interface EventScene {
@@ -51,7 +53,7 @@ export interface SetLinks {
 
 const limit = 60_000;
 
-export function sceneOf(state: HostState, { tasks, silences }: Changes): Scene {
+export function sceneOf(state: HostState, { tasks, silences, series }: Changes): Scene {
   const { members, lab, links, faults, data, alerts } = state;
   const events = new Map<string, EventScene>();
   for (const { event, level, key, deliveries, outcome } of alerts) {
@@ -74,6 +76,7 @@ export function sceneOf(state: HostState, { tasks, silences }: Changes): Scene {
       .map(({ name }) => name),
     tasks,
     silences,
+    series,
     alerts: [...events.values()],
   };
 }
@@ -161,6 +164,7 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
     ...scene.inbox,
     ...scene.splitOff.map((member) => wait({ is: 'split-off', member })),
     ...scene.incidents.map((incident) => ({ incident })),
+    ...scene.series,
     ...scene.alerts
       .filter(({ event, level }) => isHot(event) && level === 'CRITICAL')
       .map(({ event, isPending }) =>

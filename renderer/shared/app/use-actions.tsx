@@ -71,6 +71,8 @@ export interface Actions {
    * effect after `afterSeconds`.
    */
   readonly shape: (host: string, shape: Shape, afterSeconds?: number) => Promise<void>;
+  /** Makes the lab write a described series, or stops it if `text` is null. Returns false if the lab has refused. */
+  readonly writeSeries: (name: string, text: string | null, place?: { db: string; rp: string }) => Promise<boolean>;
   readonly pauseData: (paused: boolean) => Promise<void>;
   readonly testAlert: (topic: string, member: string) => Promise<void>;
   /** Sets whether alerts bound for external targets are redirected to the inbox. */
@@ -218,6 +220,7 @@ type LabActions = Pick<
   | 'confirmRemoval'
   | 'incident'
   | 'shape'
+  | 'writeSeries'
   | 'pauseData'
   | 'testAlert'
   | 'catchAlerts'
@@ -287,6 +290,9 @@ function labActions({ ask }: Tools): LabActions {
         { host: name, shape, afterSeconds },
         `Could not change the sample data for ${name}.`,
       )),
+    writeSeries: async (name, text, place) =>
+      (await ask('data.series', { name, text, ...place }, `Could not ${text === null ? 'stop' : 'write'} ${name}.`)) !==
+      null,
     pauseData: async (paused) =>
       void (await ask('data.pause', { paused }, `Could not ${paused ? 'pause' : 'resume'} the sample data.`)),
     testAlert: async (topic, member) => {

@@ -1,0 +1,53 @@
+/** Plays the user's series, one second at a time. Has no side effects. */
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { readSeries } from '../../../member/base/series/read-series.ts';
+import { problemText } from '../../../member/base/series/series-problem.ts';
+import { linesAt, type Series } from '../../../member/base/series/series.ts';
+import { mostLabSeries, type DescribedSeries, type LabSeries } from '../../contract/lab-series.ts';
+import type { RecentWrite } from '../../contract/requests.ts';
+
+const mostPointsPerSecond = 1_000;
+
+interface Playing {
+  readonly shown: LabSeries;
+  readonly series: readonly Series[];
+  /** The seconds that have been played. A pause doesn't count, so that no step is skipped. */
+  elapsed: number;
+}
+
+export class SeriesPlayer {
+  private readonly playing = new Map<string, Playing>();
+
+  get shown(): LabSeries[] {
+    return Array.from(this.playing.values(), ({ shown }) => shown);
+  }
+
+  /** Replaces the series of the same name, and begins with the first step. */
+  start(described: DescribedSeries, now: number): Result<void, string> {
+    const read = readSeries(described.text);
+    if (!read.ok) return err(problemText(read.error));
+    const others = [...this.playing.values()].filter(({ shown }) => shown.name !== described.name);
+    if (others.length >= mostLabSeries)
+      return err(`a lab writes at most ${mostLabSeries} descriptions; stop one first`);
+    const all = [...others.flatMap(({ series }) => series), ...read.value.series];
+    const rate = Math.round(all.reduce((sum, { every }) => sum + 1 / every, 0));
+    if (rate > mostPointsPerSecond)
+      return err(`the series would make ${rate} points a second, but the limit is ${mostPointsPerSecond}`);
+    this.playing.set(described.name, { shown: { ...described, since: now }, series: read.value.series, elapsed: 0 });
+    return ok(undefined);
+  }
+
+  /** Returns false if there is no such series. */
+  stop(name: string): boolean {
+    return this.playing.delete(name);
+  }
+
+  /** Plays the next second. Its points get the timestamp `second`. */
+  next(second: number): readonly (RecentWrite & { readonly points: number })[] {
+    return [...this.playing.values()].flatMap((one) => {
+      const lines = linesAt(one.series, one.elapsed++, second);
+      const { db, rp } = one.shown;
+      return lines.length === 0 ? [] : { db, rp, lines: lines.join(''), points: lines.length };
+    });
+  }
+}
