@@ -9,6 +9,8 @@ export interface ClusterMemberView {
   readonly rpc: string;
   readonly api: string;
   readonly roles: readonly string[];
+  /** The release that the listed member runs, such as `0.5.0`. Missing if the answering member is older than that. */
+  readonly release?: string | undefined;
   readonly status: MemberStatus;
   readonly incarnation: number;
   /** When the listed member entered its current status, according to the member that answers the request (RFC 3339). */

@@ -44,6 +44,12 @@ export function written(wire: Wire, check: Check): Check {
   return setWire(wire, (value, at) => check(value, at));
 }
 
+/** A field that the rows or messages of earlier versions lack. */
+export function added(check: Check): Check {
+  const wire = present(check.wire, 'the format of an added field');
+  return written(wire, (value, at) => (value === undefined ? null : check(value, at)));
+}
+
 /** Changes `check`, so it must be a new function. Each received field saves a call this way. */
 function setWire(wire: Wire, check: Check): Check {
   return Object.assign(check, { wire });

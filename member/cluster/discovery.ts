@@ -10,6 +10,7 @@ import type { CallResult } from './cluster-io.ts';
 import { founderCount, inFoundingOrder, memberToAdd, type Found } from './founding.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
 import type { HelloRequest } from './messages.ts';
+import { describeVersionMismatch, findVersionMismatch, isOlder, type VersionMismatch } from './versions.ts';
 
 /** One of the listed addresses. */
 interface Place {
@@ -21,6 +22,8 @@ interface Place {
   clusterId: string | undefined;
   /** The founders that the member there has named, if it looks by a DNS name. */
   founders: readonly string[];
+  /** Set if the cluster there is too new for this member. */
+  mismatch?: VersionMismatch | undefined;
   /** `never` while a call is under way. */
   nextAtMs: Millis;
 }
@@ -122,7 +125,7 @@ export class Discovery {
     const place = this.#places.find((one) => one.address === address);
     if (place === undefined) return;
     const nextAtMs = context.nowMs + (context.isSeeking ? seekingIntervalMs : watchingIntervalMs);
-    Object.assign(place, this.#read(result), { nextAtMs });
+    Object.assign(place, { mismatch: undefined }, this.#read(result), { nextAtMs });
     if (!context.isSeeking) return;
     const found = this.#places.map((one) => one.found);
     const other = this.#places[memberToAdd(found, context.upMs >= patienceMs) ?? -1];
@@ -147,6 +150,15 @@ export class Discovery {
     return this.isAboutToJoin ? [] : [`this member has not found its cluster, and sends its alerts alone (${notes})`];
   }
 
+  /** Not empty if the cluster keeps this member out, because it is too old (rule D7). */
+  versionMismatches(): readonly string[] {
+    return this.#places.flatMap(({ address, mismatch }) =>
+      this.#context.isSeeking && mismatch !== undefined && isOlder(mismatch)
+        ? `cannot join the cluster at ${address}: ${describeVersionMismatch(mismatch)}. Upgrade this member`
+        : [],
+    );
+  }
+
   /** Call this when the member has left its cluster, which also ends the calls under way. */
   clear(): void {
     for (const place of this.#places) Object.assign(place, { clusterId: undefined, nextAtMs: 0 });
@@ -163,7 +175,8 @@ export class Discovery {
     if (hello.member === this.#context.self) return { found: 'self', note: '', clusterId: undefined };
     if (hello.state === 'initialized') {
       const note = 'in a cluster, but has not added this member; see its log';
-      return { found: 'clustered', note, clusterId: hello.clusterId };
+      const mismatch = findVersionMismatch(this.#context.options.versions, hello.versions) ?? undefined;
+      return { found: 'clustered', note, clusterId: hello.clusterId, mismatch };
     }
     return hello.isSeeking
       ? { found: 'seeking', note: 'is looking too', clusterId: undefined, founders: hello.founders }

@@ -1,3 +1,4 @@
+import { releaseOf, since } from '../base/cluster-version.ts';
 import type { ClusterId, MemberId } from '../base/ids.ts';
 import type { VersionRanges } from './versions.ts';
 
@@ -9,6 +10,8 @@ export interface MemberProfile {
   readonly api: string;
   readonly roles: readonly string[];
   readonly versions: VersionRanges;
+  /** Members before 0.5.0 name none, and drop it from the records that they pass on. It is not gossiped. */
+  readonly release?: string;
   /** The member's own settings. The effective values are calculated from all members' settings (rule D6). */
   readonly redundancy: number;
   readonly delayPerMemberMs: number;
@@ -56,5 +59,11 @@ export interface MembershipState {
 }
 
 export function isNewerRecord(record: MemberRecord, than: MemberRecord): boolean {
-  return record.epoch === than.epoch ? record.revision > than.revision : record.epoch > than.epoch;
+  if (record.epoch !== than.epoch) return record.epoch > than.epoch;
+  return record.revision === than.revision ? !than.release && !!record.release : record.revision > than.revision;
+}
+
+export function releaseIn({ versions, release }: MemberProfile): string {
+  // A member that has gone back to an earlier release may keep the name in its store.
+  return (versions.rpc.max >= since.releaseNames && release) || releaseOf(versions.rpc.max);
 }

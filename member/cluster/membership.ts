@@ -69,6 +69,13 @@ export class Membership {
     return { members: this.members(), removed: this.removed() };
   }
 
+  /** The cluster's version: the lowest RPC version in the list, dead members included (rule D7). */
+  version(): number {
+    let version = Infinity;
+    for (const { versions } of this.#members.values()) version = Math.min(version, versions.rpc.max);
+    return version;
+  }
+
   /**
    * The version of the member list. Members that agree on the membership compute the same number. It increases with
    * every change, including changes merged from other members (rule D20).

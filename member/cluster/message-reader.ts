@@ -7,6 +7,7 @@ import { present } from '../base/assert.ts';
 import { isUuid } from '../base/ids.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import {
+  added,
   flag,
   integer,
   isObject,
@@ -71,6 +72,7 @@ const memberRecord = message<MemberRecord>({
   delayPerMemberMs: [10, integer(0, 2 ** 42)],
   mayOwn: [11, flag],
   addedBy: [12, uuid],
+  release: [13, added(text(64))],
 });
 const removedRecord = message<RemovedRecord>({
   id: [1, uuid],

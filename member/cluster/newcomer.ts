@@ -9,7 +9,7 @@ import { isSameDefinition } from './handler-table.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
 import type { HelloReply, HelloRequest, InviteRefusal, InviteRequest, SettleRequest } from './messages.ts';
 import { handlerJson, memberWrite, removedWrite } from './stored-state.ts';
-import { findVersionMismatch } from './versions.ts';
+import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 
 /** An invitation is rejected as implausible if its epoch exceeds the member's last epoch by more than this. */
 const epochStep = 1_000;
@@ -59,7 +59,7 @@ export class Newcomer {
       departedProof: departure?.proof ?? '',
       replacedKeys: identity.replacedKeys,
       removal: removal?.clusterId === request.clusterId ? removal : null,
-      versions: options.versions,
+      versions: this.#context.accepted(),
       clusteringRefusal: options.clusteringRefusal,
       isSeeking: this.#context.isSeeking,
       founders,
@@ -95,7 +95,7 @@ export class Newcomer {
     const { options, identity, isInitialized } = this.#context;
     if (options.clusteringRefusal !== null) return { kind: 'refused', reason: options.clusteringRefusal };
     const mismatch = findVersionMismatch(options.versions, request.versions);
-    if (mismatch !== null) return { kind: 'refused', reason: mismatch };
+    if (mismatch !== null) return { kind: 'refused', reason: describeVersionMismatch(mismatch) };
     if (request.adder === identity.memberId)
       return { kind: 'refused', reason: 'it is the member that sent the invitation' };
     if (isInitialized) {
@@ -104,6 +104,9 @@ export class Newcomer {
     }
     const belongings = this.#belongings();
     if (belongings !== null) return { kind: 'refused', reason: `${belongings}. ${secretAdvice}` };
+    const version = Math.min(...request.membership.members.map(({ versions }) => versions.rpc.max));
+    const tooNew = this.#context.handlersBeyond(version);
+    if (tooNew !== null) return { kind: 'refused', reason: tooNew };
     if (request.epoch <= identity.lastEpoch) return { kind: 'stale' };
     if (request.epoch > identity.lastEpoch + epochStep)
       return { kind: 'refused', reason: `epoch ${request.epoch} is out of range` };

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { CoreWorld, type CoreBox, type CoreOverrides } from './testing/core-world.ts';
-import { ownVersionRanges } from './versions.ts';
 
 function pair(overrides: CoreOverrides = {}): { world: CoreWorld; a: CoreBox; b: CoreBox } {
   const world = new CoreWorld();
@@ -92,21 +91,4 @@ test('does not mistake a pause during a clock comparison for a wrong clock', () 
   };
   world.runFor(60_000);
   expect([told(a), told(b)]).toEqual([[], []]);
-});
-
-test('D7: both members report that they have no RPC version in common, until one is upgraded', () => {
-  const { world, a, b } = pair();
-  world.crash(b);
-  Object.assign(b.overrides, { versions: { ...ownVersionRanges, rpc: { min: 8, max: 9 } } });
-  world.start('b');
-  world.runFor(60_000);
-  expect([a.up.versionMismatches(), b.up.versionMismatches()]).toEqual([
-    [expect.stringContaining('at b:9091: no common rpc version: this member speaks 2 to 5, the other one 8 to 9')],
-    [expect.stringContaining('at a:9091: no common rpc version: this member speaks 8 to 9, the other one 2 to 5')],
-  ]);
-  world.crash(b);
-  Object.assign(b.overrides, { versions: ownVersionRanges });
-  world.start('b');
-  world.runFor(60_000);
-  expect([a.up.versionMismatches(), told(a)]).toEqual([[], ['health-warning', 'health-restored']]);
 });

@@ -9,9 +9,9 @@ import type { MemberId } from '../base/ids.ts';
 import type { CallPurpose } from './call-purpose.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
-import { describeVersionMismatch } from './versions.ts';
+import { describeVersionMismatch, isOlder, type VersionMismatch } from './versions.ts';
 
-type Trouble = 'calls' | 'address' | 'clock' | 'versions';
+type Trouble = 'calls' | 'address' | 'clock' | 'older' | 'newer';
 
 const checkTimeoutMs = 2_000;
 /**
@@ -32,7 +32,7 @@ interface Peer {
   silentSinceMs: Millis | null;
   checkedMs: Millis;
   /** The version mismatch that each of the two sources has shown last, or null. */
-  readonly mismatch: Record<'gossip' | 'calls', string | null>;
+  readonly mismatch: Record<'gossip' | 'calls', VersionMismatch | null>;
   readonly warnings: Map<Trouble, string>;
 }
 
@@ -45,12 +45,19 @@ export class PeerHealth {
   }
 
   warnings(): readonly string[] {
-    return this.#warningsAbout(['calls', 'address', 'clock']);
+    return this.#warningsAbout(['calls', 'address', 'clock', 'older']);
   }
 
-  /** One message for each member that has no version in common with this one (rule D7). */
+  /** One message for each member that is too new for this one. Only the older side is unhealthy (rule D7). */
   versionMismatches(): readonly string[] {
-    return this.#warningsAbout(['versions']);
+    return this.#warningsAbout(['newer']);
+  }
+
+  /** The highest RPC version of a member that this one can't work with. */
+  refusedVersion(member: MemberId): number | undefined {
+    const { gossip, calls } = this.#peers.get(member)?.mismatch ?? {};
+    const known = gossip ?? calls;
+    return known?.service === 'rpc' ? known.theirs.max : undefined;
   }
 
   #warningsAbout(troubles: readonly Trouble[]): readonly string[] {
@@ -60,13 +67,14 @@ export class PeerHealth {
   }
 
   /** Records whether a member's versions match ours. A null `mismatch` means that they do. */
-  versionsSeen(member: MemberId, source: keyof Peer['mismatch'], mismatch: string | null): void {
+  versionsSeen(member: MemberId, source: keyof Peer['mismatch'], mismatch: VersionMismatch | null): void {
     const record = this.#context.membership.get(member);
     if (record === undefined) return;
     const peer = this.#peerOf(member);
     peer.mismatch[source] = mismatch;
     const known = peer.mismatch.gossip ?? peer.mismatch.calls;
-    this.#tell(peer, 'versions', known === null ? null : describeVersions(record.rpc, known));
+    this.#tell(peer, 'newer', known !== null && isOlder(known) ? describeNewer(record.rpc, known) : null);
+    this.#tell(peer, 'older', known !== null && !isOlder(known) ? describeOlder(record.rpc, known) : null);
   }
 
   /**
@@ -85,8 +93,7 @@ export class PeerHealth {
     const refusal = failure?.kind === 'refused' ? failure.refusal : null;
     // A member that has stopped may come back with any version.
     if (failure?.kind === 'unreachable' && failure.isRejected !== true) peer.mismatch.gossip = null;
-    if (failure?.kind !== 'timeout')
-      this.versionsSeen(member, 'calls', refusal?.kind === 'versions' ? describeVersionMismatch(refusal) : null);
+    if (failure?.kind !== 'timeout') this.versionsSeen(member, 'calls', refusal?.kind === 'versions' ? refusal : null);
     if (result.ok) {
       peer.silentSinceMs = null;
       this.#tell(peer, 'calls', null);
@@ -182,8 +189,12 @@ function describeSilence(rpc: string): string {
   );
 }
 
-function describeVersions(rpc: string, mismatch: string): string {
-  return `cannot work with the member at ${rpc}: ${mismatch}. Alerts may arrive twice; upgrade the older member`;
+function describeNewer(rpc: string, mismatch: VersionMismatch): string {
+  return `cannot work with the member at ${rpc}: ${describeVersionMismatch(mismatch)}. Alerts may arrive twice; upgrade this member`;
+}
+
+function describeOlder(rpc: string, mismatch: VersionMismatch): string {
+  return `the member at ${rpc} is too old, and is kept out: ${describeVersionMismatch(mismatch)}. Alerts may arrive twice; upgrade or stop it`;
 }
 
 function describeAddress(rpc: string, member: MemberId, who: string): string {

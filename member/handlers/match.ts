@@ -21,15 +21,16 @@ import { intFromBig } from '../tick/lambda/int64.ts';
  * The functions that a `match` expression can call, such as `level()`. Each entry holds the result type and a getter
  * that reads the value from the event.
  */
-const rowFunctions: Readonly<Record<string, readonly [type: ValueType, read: (context: MatchContext) => Cell]>> = {
-  level: ['int', (context) => context.level],
-  changed: ['bool', (context) => context.changed],
-  name: ['string', (context) => context.name],
-  taskName: ['string', (context) => context.taskName],
-  alertDuration: ['duration', (context) => intFromBig(context.durationNs)],
-  // The name in Kapacitor 1.5.4.
-  duration: ['duration', (context) => intFromBig(context.durationNs)],
-};
+export const rowFunctions: Readonly<Record<string, readonly [type: ValueType, read: (context: MatchContext) => Cell]>> =
+  {
+    level: ['int', (context) => context.level],
+    changed: ['bool', (context) => context.changed],
+    name: ['string', (context) => context.name],
+    taskName: ['string', (context) => context.taskName],
+    alertDuration: ['duration', (context) => intFromBig(context.durationNs)],
+    // The name in Kapacitor 1.5.4.
+    duration: ['duration', (context) => intFromBig(context.durationNs)],
+  };
 
 /** The work budgets for parsing an expression and for evaluating it once (see `spend` in base/work.ts). */
 const compileWork = 50_000_000;

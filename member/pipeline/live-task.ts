@@ -17,8 +17,8 @@ export interface LiveTask {
   /** Whether the member shares its topics with others. */
   isClustered(): boolean;
   isRunning(task: string): boolean;
-  /** False while some member orders events by their time. */
-  hasPlaces(): boolean;
+  /** Compare it with an entry of `since` (rule D7). */
+  clusterVersion(): number;
   /** `[alert] delay-per-member`. */
   delayMs(): Millis;
   /** The last event that any member has published for this source. It may be held back. `ownLevel` is the node's. */

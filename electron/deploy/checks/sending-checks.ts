@@ -1,6 +1,8 @@
 /** Asks the members whether their configuration lets a changed handler send. Only GET requests are sent. */
 import { z } from 'zod';
-import { choosingOptions, handlerChecksPath, newerOptionIn } from '../../../member/api/handler-check.ts';
+import { choosingOptions, handlerChecksPath } from '../../../member/api/handler-check.ts';
+import { neededVersion, type Need } from '../../../member/api/handler-versions.ts';
+import { releaseOf } from '../../../member/base/cluster-version.ts';
 import { ownOf } from '../../../member/base/own-members.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { error, warning, type Change } from '../change.ts';
@@ -42,18 +44,24 @@ export async function sendingChecks(
         .filter((_, at) => own[at] !== undefined && isMeant(own[at]))
         .map(({ name }) => name)
         .join(', ');
-    const [newer, old] = [newerOptionIn(kind, options), namesOf(({ isOld }) => isOld)];
+    const [need, old] = [neededVersion({ kind, options }), namesOf(({ isOld }) => isOld)];
     const problems = new Set(own.flatMap(({ problem }) => problem ?? []));
     checks.set(change, [
-      ...(newer === undefined || old === ''
-        ? []
-        : [error(`The option "${newer}" needs members of 0.4.0 or later, unlike ${old}. Upgrade, or leave it out.`)]),
+      ...(need === null || need.version <= oldVersion || old === '' ? [] : [error(tooOld(need, old))]),
       ...[...problems].map((text) =>
         warning(`It can't send on ${namesOf(({ problem }) => problem === text)}, because ${text}.`),
       ),
     ]);
   }
   return checks;
+}
+
+/** The highest cluster version of a member that answers as `isOld`. */
+const oldVersion = 4;
+
+function tooOld({ what, version }: Need, members: string): string {
+  const subject = what.replace(/^the /, 'The ');
+  return `${subject} needs members of ${releaseOf(version)} or later, unlike ${members}. Upgrade, or leave it out.`;
 }
 
 /** `problem` continues the sentence "It can't send, because". */

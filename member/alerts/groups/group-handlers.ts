@@ -3,7 +3,6 @@ import type { GroupHandler } from '../delivery/group-name.ts';
 import type { DeliveryState } from '../delivery/state.ts';
 import type { HandlerEffect, HandlerSpec } from '../model/event.ts';
 import { areAllStale, type Roster } from '../model/roster.ts';
-import { allKnowPlaces } from '../older-members.ts';
 
 export function groupHandlers({ handlers }: DeliveryState): readonly GroupHandler[] {
   return [...handlers.values()].flat().flatMap((queue) => {
@@ -54,22 +53,17 @@ export function groupRefusal(state: DeliveryState, spec: HandlerSpec, replaced: 
   const prepared = state.options.prepareHandler(spec);
   if (!prepared.ok) return null;
   const { effect } = prepared.value;
-  if (effect.kind === 'group' && !allKnowPlaces(state.view))
-    return 'a member runs an earlier version, which has no handlers of kind "group": upgrade all members first';
   if (effect.kind === 'group' && effect.flaw !== null) return effect.flaw;
   const cycle = findCycle(state, spec, effect, replaced);
   return cycle && `a group would get its own alerts back (${cycle.join(' -> ')}): publish to another topic`;
 }
 
-/** Two members can each define half of a cycle at the same time, and an old member can be added later. */
+/** Two members can each define half of a cycle at the same time. */
 export function groupWarnings(state: DeliveryState): readonly string[] {
   return groupHandlers(state).flatMap(({ queue: { spec }, effect }) => {
     const name = `the group handler ${spec.id} of topic ${spec.topic}`;
     const cycle = findCycle(state, spec, effect);
-    if (cycle !== null)
-      return [`${name} is part of a cycle (${cycle.join(' -> ')}), so it leaves out other groups: remove the cycle`];
-    return allKnowPlaces(state.view)
-      ? []
-      : [`${name} may repeat or miss changes, because a member runs an earlier version`];
+    if (cycle === null) return [];
+    return [`${name} is part of a cycle (${cycle.join(' -> ')}), so it leaves out other groups: remove the cycle`];
   });
 }

@@ -1,7 +1,7 @@
 /** The fields of a search in messages between members, and of the history's rows in the store. */
-import { flag, list, message, nullable, shape, text } from '../../base/shape.ts';
+import { added, flag, list, message, nullable, shape, text } from '../../base/shape.ts';
 import type { Change, Note, Position } from '../model/notes.ts';
-import { added, int64, level, match, number } from '../wire/field-checks.ts';
+import { int64, level, match, number } from '../wire/field-checks.ts';
 import { change, count, note, outcome, result } from '../wire/note-fields.ts';
 import type { Copy } from './copying.ts';
 import type { BlockSummary } from './log.ts';

@@ -2,8 +2,8 @@
  * Second opinions (rule D33). A member that has reason to doubt a level asks the others how they judge the same group.
  * A member whose data has stopped asks whether theirs has too.
  */
-import { flag, integer, list, message, messages, nullable, text } from '../../base/shape.ts';
-import { added, int64, level, number } from '../wire/field-checks.ts';
+import { added, flag, integer, list, message, messages, nullable, text } from '../../base/shape.ts';
+import { int64, level, number } from '../wire/field-checks.ts';
 import type { Level } from '../model/publication.ts';
 
 /** One group of one alert node, named in the same way on every member that runs the task. */

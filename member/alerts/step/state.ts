@@ -1,7 +1,7 @@
 /** What every folder of the alerts core reads: the options, the members and the clocks. */
+import { ownVersion } from '../../base/cluster-version.ts';
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { allCurrent } from '../older-members.ts';
 import type { Leap } from '../wire/messages.ts';
 import type { AlertsOptions, MembersView } from './alerts-io.ts';
 import type { Outgoing } from './outgoing.ts';
@@ -44,7 +44,7 @@ export type TimerTask =
 const aloneView: MembersView = {
   isInitialized: false,
   members: [],
-  ...allCurrent,
+  version: ownVersion,
   ownersVersion: 0,
   redundancy: 0,
   delayPerMemberMs: 10_000,

@@ -1,3 +1,4 @@
+import { ownVersion } from '../../base/cluster-version.ts';
 import { memberId, type MemberId } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import type { MemberStatus } from '../../base/observation.ts';
@@ -165,8 +166,7 @@ export function view(
   return {
     isInitialized: true,
     members: [A, B, C].map((id) => ({ id, status: statuses[id] ?? 'alive', mayOwn: true })),
-    hasOldMembers: false,
-    hasPlaces: true,
+    version: ownVersion,
     ownersVersion: 1,
     redundancy: 2,
     delayPerMemberMs: 2000,

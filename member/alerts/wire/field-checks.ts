@@ -1,6 +1,5 @@
 /** The kinds of field that several messages between members have in common. */
-import { present } from '../../base/assert.ts';
-import { matching, message, record, text, written, type Check } from '../../base/shape.ts';
+import { matching, message, record, text, written } from '../../base/shape.ts';
 import type { Reported } from '../model/roster.ts';
 import { isLevel } from '../model/level.ts';
 import type { PackedMatch } from '../matchers/packed-match.ts';
@@ -26,9 +25,3 @@ export const reportedAlert = message<Reported>({
   fromMs: [3, number],
   toMs: [4, number],
 });
-
-/** A field that the rows or messages of earlier versions lack. */
-export function added(check: Check): Check {
-  const wire = present(check.wire, 'the format of an added field');
-  return written(wire, (value, at) => (value === undefined ? null : check(value, at)));
-}

@@ -7,6 +7,7 @@ import { isUuid, type MemberId } from '../../base/ids.ts';
 import { dropReasons } from '../../base/observation.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import {
+  added,
   flag,
   integer,
   list,
@@ -31,7 +32,7 @@ import type { Weekly } from '../model/schedule.ts';
 import type { OwnSend } from '../model/sends.ts';
 import type { Acknowledgement, Silence, SilenceRecord } from '../model/silence.ts';
 import { fromWireValue } from './events.ts';
-import { added, int64, level, match, number, reportedAlert } from './field-checks.ts';
+import { int64, level, match, number, reportedAlert } from './field-checks.ts';
 import type {
   AskedEvent,
   AskedState,

@@ -1,9 +1,9 @@
 /** The fields of the history's notes, in messages between members and in the store. */
 import { historyActs, historyOutcomes } from '../../base/history-words.ts';
-import { flag, integer, list, message, messageOneOf, nullable, text, words } from '../../base/shape.ts';
+import { added, flag, integer, list, message, messageOneOf, nullable, text, words } from '../../base/shape.ts';
 import { record } from '../../base/shape.ts';
 import type { Act, Change, GroupAlert, HandlerResult, Hold, RepeatCount } from '../model/notes.ts';
-import { added, int64, level, match, number, reportedAlert } from './field-checks.ts';
+import { int64, level, match, number, reportedAlert } from './field-checks.ts';
 
 export const count = integer(0, 2 ** 32 - 1);
 export const outcome = words(...historyOutcomes);

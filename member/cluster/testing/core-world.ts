@@ -108,6 +108,8 @@ export class CoreWorld {
       addresses: { gossip: `${name}:9090`, rpc: box.rpc, api: `${name}:9092` },
       roles: ['worker'],
       versions: ownVersionRanges,
+      release: '0.5.0',
+      neededVersion: () => null,
       redundancy: 0,
       delayPerMemberMs: 10_000,
       fullSyncIntervalMs: 300_000,

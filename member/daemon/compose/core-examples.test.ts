@@ -48,6 +48,8 @@ test('the cluster saves its identity before it calls the member that it should a
     addresses: { gossip: '10.0.0.1:9090', rpc: '10.0.0.1:9091', api: '10.0.0.1:9092' },
     roles: ['worker'],
     versions: ownVersionRanges,
+    release: '0.5.0',
+    neededVersion: () => null,
     redundancy: 0,
     delayPerMemberMs: 10_000,
     fullSyncIntervalMs: 300_000,

@@ -1,10 +1,10 @@
 import { topicOwners } from '../../alerts/queries.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { groupRefusal } from '../../alerts/groups/group-handlers.ts';
+import { neededVersion } from '../../api/handler-versions.ts';
+import { releaseOf } from '../../base/cluster-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { ClusterError, HandlerChange } from '../../cluster/cluster-io.ts';
-import { newerOptionsVersion } from '../../cluster/versions.ts';
-import { newerOption } from '../../handlers/newer-options.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import type { ClusterLink } from './cluster-link.ts';
 import type { HandlersApi, OperationError } from './member.ts';
@@ -23,7 +23,7 @@ export function handlersApi(cluster: ClusterLink, alerts: AlertsLink): HandlersA
       const problem =
         wanted.kind === 'delete'
           ? null
-          : (groupRefusal(alerts.state, wanted.definition, replaced) ?? versionRefusal(cluster, wanted.definition));
+          : (versionRefusal(cluster, wanted.definition) ?? groupRefusal(alerts.state, wanted.definition, replaced));
       if (problem !== null) return resolve(err(refusal(wanted.kind, { code: 'failed', message: problem })));
       const owners = topicOwners(alerts.state, topic).map(({ id }) => id);
       cluster.command({ kind: 'change-handler', change: wanted, owners }, (result) => {
@@ -43,10 +43,10 @@ export function handlersApi(cluster: ClusterLink, alerts: AlertsLink): HandlersA
 }
 
 function versionRefusal(cluster: ClusterLink, spec: HandlerSpec): string | null {
-  const newer = newerOption(spec);
-  if (newer === null || cluster.core.members().every(({ record }) => record.versions.rpc.max >= newerOptionsVersion))
-    return null;
-  return `a member runs an earlier version, which doesn't know ${newer}: upgrade all members first`;
+  const need = neededVersion(spec);
+  const version = cluster.core.version();
+  if (need === null || need.version <= version) return null;
+  return `a member runs an earlier version (${releaseOf(version)}), which doesn't know ${need.what}: upgrade all members first`;
 }
 
 function withSpec(spec: HandlerSpec, result: Result<void, OperationError>): Result<HandlerSpec, OperationError> {

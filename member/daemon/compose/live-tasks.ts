@@ -100,7 +100,7 @@ export class LiveTasks implements TasksApi {
       attach: (run) => this.#attach(task, run, act),
       isClustered: () => alerts.state.peers.size > 0,
       isRunning: (other) => this.#runs.has(other),
-      hasPlaces: () => alerts.state.view.hasPlaces,
+      clusterVersion: () => alerts.state.view.version,
       delayMs: () => alerts.state.view.delayPerMemberMs,
       head: (of, ownLevel) => headForNode(alerts.state, of, ownLevel),
       openAlerts: (topic) => (alerts.state.view.isInitialized ? (topicEvents(alerts.state, topic, 'INFO') ?? []) : []),

@@ -22,7 +22,10 @@ import type { SetupWatch } from './setup-watch.ts';
 import type { SilencesApi } from './silences-api.ts';
 
 /** Includes the cluster core's options, except those that come from the ports or from other cores. */
-export interface MemberOptions extends Omit<ClusterOptions, 'versions' | 'mac' | 'backlog' | 'random' | 'rows'> {
+export interface MemberOptions extends Omit<
+  ClusterOptions,
+  'versions' | 'mac' | 'backlog' | 'release' | 'neededVersion' | 'random' | 'rows'
+> {
   readonly handlerRetryForMs: Millis;
   readonly persistTopics: boolean;
   readonly keepRecoveredMs: Millis;

@@ -2,6 +2,7 @@ import { unreachedWarnings } from '../../alerts/publishing/unreached.ts';
 import { assert } from '../../base/assert.ts';
 import { groupWarnings } from '../../alerts/groups/group-handlers.ts';
 import { topicOwners } from '../../alerts/queries.ts';
+import { since } from '../../base/cluster-version.ts';
 import type { ClusterId, MemberId } from '../../base/ids.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { CallResult } from '../../alerts/step/alerts-io.ts';
@@ -15,7 +16,6 @@ import type { ClusterError } from '../../cluster/cluster-io.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Refusal } from '../../cluster/credentials.ts';
 import type { IncomingCall } from '../../cluster/rpc-port.ts';
-import { heldVersion, opinionsVersion } from '../../cluster/versions.ts';
 import { AlertsLink } from './alerts-link.ts';
 import { ClusterLink, type MemberOutput } from './cluster-link.ts';
 import { clusterView, historyMembers, membersView } from './cluster-view.ts';
@@ -325,12 +325,13 @@ export class RunningMember implements Member {
     const living = () =>
       core.members().filter(({ record, seen }) => seen.status === 'alive' && record.id !== this.memberId);
     const list = () =>
-      living().flatMap(({ record }) => (record.versions.rpc.max >= opinionsVersion ? [record.id] : []));
+      living().flatMap(({ record }) => (record.versions.rpc.max >= since.secondOpinions ? [record.id] : []));
     return {
       list,
       canAskAll: () => list().length === core.members().length - 1,
-      hasOld: () => living().some(({ record }) => record.versions.rpc.max < opinionsVersion),
-      sharesHeld: (id) => living().some(({ record }) => record.id === id && record.versions.rpc.max >= heldVersion),
+      hasOld: () => living().some(({ record }) => record.versions.rpc.max < since.secondOpinions),
+      sharesHeld: (id) =>
+        living().some(({ record }) => record.id === id && record.versions.rpc.max >= since.sharedHeldEvents),
       delayMs: () => core.settings().delayPerMemberMs,
       call: (to, message, timeoutMs, done) =>
         this.#call(to, { service: 'tasks', message }, timeoutMs, (result) =>

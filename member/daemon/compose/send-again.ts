@@ -6,6 +6,7 @@ import { eventState, publishedState } from '../../alerts/queries.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import type { SentAgain } from '../../api/history.ts';
 import type { OperationError } from '../../api/operation-error.ts';
+import { since } from '../../base/cluster-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { actOnAlert } from './acts.ts';
 import type { AlertsLink } from './alerts-link.ts';
@@ -85,7 +86,7 @@ function handlerRefusal(state: AlertsState, { topic, handler }: Refusals): Opera
       status: 400,
       message: `the ${theHandler} only passes alerts on; send the alert again in the topic that it feeds`,
     };
-  if (state.view.isInitialized && !state.view.hasPlaces)
+  if (state.view.version < since.sendingAgain)
     return { status: 409, message: 'a member runs an earlier version, which would send the alert to all handlers' };
   return null;
 }

@@ -1,6 +1,7 @@
 /** Watches for members whose tasks or services differ, and for how long they have (rule D41). */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { ClusterComparison } from '../../api/cluster-routes.ts';
+import { since } from '../../base/cluster-version.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Observation } from '../../base/observation.ts';
@@ -14,7 +15,6 @@ import {
   type ServiceUse,
 } from '../../cluster/differences.ts';
 import type { Setup, SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
-import { inlineTasksVersion, setupsVersion } from '../../cluster/versions.ts';
 import type { ClockPort, Timer } from './ports.ts';
 import { SetupExchange, type SetupExchangeOptions } from './setup-exchange.ts';
 
@@ -107,14 +107,14 @@ export class SetupWatch {
     const differences = this.#differences.map(({ text }) => text);
     const result = differences.length > 0 ? 'different' : unknown.length > 0 ? 'unknown' : 'same';
     const areAllKnown =
-      others.every(({ record }) => record.versions.rpc.max >= inlineTasksVersion) &&
+      others.every(({ record }) => record.versions.rpc.max >= since.inlineTasksInSetups) &&
       this.#members.every(({ setup }) => setup !== null);
     const inline = findInlineTasks(this.#members, areAllKnown);
     return { result, differences, unknown, ...(inline.length > 0 && { inline }) };
   }
 
   #whyUnknown({ record, seen }: SeenMember): string | null {
-    if (record.versions.rpc.max < setupsVersion) return 'it runs an older release';
+    if (record.versions.rpc.max < since.setups) return 'it runs an older release';
     if (seen.status !== 'alive') return 'it is not answering';
     const exchange = this.#running?.exchange;
     const isCompared = exchange?.isCurrent(record.id) === true && this.#compared?.includes(exchange.setupOf(record.id));
@@ -135,7 +135,7 @@ export class SetupWatch {
       return this.#sinceMs.clear();
     }
     const peers = others
-      .filter(({ record }) => record.versions.rpc.max >= setupsVersion)
+      .filter(({ record }) => record.versions.rpc.max >= since.setups)
       .map(({ record, seen }) => ({ id: record.id, isAlive: seen.status === 'alive' }));
     const own = exchange.update(source.own(), peers);
     const members = cluster

@@ -1,4 +1,5 @@
 /** Makes, ends and lists silences and acknowledgements. A change needs no other member (rule D36). */
+import { since } from '../../base/cluster-version.ts';
 import { personText } from '../../base/history-words.ts';
 import { randomUuid } from '../../base/ids.ts';
 import type { Random } from '../../base/random.ts';
@@ -51,10 +52,9 @@ export class SilencesApi {
 
   warnings(): readonly string[] {
     const old = 'a member runs an earlier version, which knows no silences and still sends the alerts of its own tasks';
-    const { hasOldMembers, hasPlaces } = this.#alerts.state.view;
-    if (hasOldMembers) return [old];
-    // Lists of tags came with the same version as places.
-    if (hasPlaces) return [];
+    const { version } = this.#alerts.state.view;
+    if (version < since.silences) return [old];
+    if (version >= since.tagLists) return [];
     const wallMs = this.wallMs();
     const ignored = this.#records().filter(
       (one) => overMs(one) > wallMs && one.silence?.match.tags[listsTag] !== undefined,

@@ -3,7 +3,9 @@
  * the simulator calls it with simulated ones, so the simulator exercises the production code. See `ports.ts` for the
  * inputs and `member.ts` for the result.
  */
+import { neededVersion } from '../../api/handler-versions.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { version } from '../../base/version.ts';
 import { createCluster } from '../../cluster/cluster.ts';
 import { ownVersionRanges } from '../../cluster/versions.ts';
 import type { Member, MemberOptions } from './member.ts';
@@ -18,6 +20,8 @@ export function startMember(options: MemberOptions, ports: MemberPorts): Result<
   const cluster = createCluster({
     ...options,
     versions: options.versions ?? ownVersionRanges,
+    release: version.product,
+    neededVersion,
     mac: (key, text) => ports.cipher.mac(key, text),
     // This callback refers to `member`, which does not exist yet. That is safe, because the cluster core uses the
     // callback only once the member is running.

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { GroupEffect, GroupFacts, HandlerSpec } from '../../alerts/model/event.ts';
-import { newerOptionIn } from '../../api/handler-check.ts';
 import { utc } from '../../base/time-zone.ts';
 import { group } from './group.ts';
 
@@ -98,17 +97,6 @@ test('a stored template that fails at the recovery still runs, and has a flaw', 
     'CRITICAL',
     expect.stringContaining("can't evaluate field Nope"),
   ]);
-});
-
-test.for([
-  [{ remind: '1h' }, 'remind'],
-  [{ 'OK-wait': '0s' }, 'ok-wait'],
-  [{ message: '{{ len .Recovered }}' }, 'message: .Recovered'],
-  [{ message: 'see {{.Link}}' }, 'message: .Link'],
-  [{ message: '{{ .Tags.Link }}' }, undefined],
-  [{ message: '{{ .Level }}.Recovered', wait: '1s' }, undefined],
-])('members of 0.3.0 lack this in %j: %s', ([options, name]) => {
-  expect(newerOptionIn('group', options)).toBe(name);
 });
 
 test('the details list the first hundred messages as text', () => {

@@ -3,6 +3,7 @@
  * evaluations of a group in order while the other members are asked.
  */
 import type { Question } from '../../../alerts/publishing/opinions.ts';
+import { since } from '../../../base/cluster-version.ts';
 import { never, type Millis } from '../../../base/deadline.ts';
 import { levelRank } from '../../../alerts/model/level.ts';
 import { decide, standingLevel, type Head, type Situation } from '../../../alerts/publishing/decision.ts';
@@ -105,7 +106,7 @@ export class AlertDoubts {
     if (level === state.level || confirmedNs !== undefined || state.isLagging || state.isFlapping) return false;
     const isBehind =
       placeNs <= state.placeNs || (head !== undefined && placeNs <= head.placeNs && levelRank(head.level) !== level);
-    return isBehind && topics.topic !== '' && live.isClustered() && live.hasPlaces();
+    return isBehind && topics.topic !== '' && live.isClustered() && live.clusterVersion() >= since.places;
   }
 
   /** If every member has had it this late, the data itself is out of order. Otherwise this member lags, or has swapped it. */
@@ -196,7 +197,7 @@ export class AlertDoubts {
     // If two members judge the same evaluation differently, the higher level stands.
     const isBefore = head.placeNs < placeNs || (head.placeNs === placeNs && level <= evaluation.level);
     const isReached = head.placeNs >= state.sentNs && isBefore && !evaluation.isSwapped;
-    const mayOvertake = head.placeNs !== state.passedNs && !state.isFlapping && live.hasPlaces();
+    const mayOvertake = head.placeNs !== state.passedNs && !state.isFlapping && live.clusterVersion() >= since.places;
     const isGap = !isReached && mayOvertake && level !== evaluation.level;
     state.apartSinceMs = isGap ? Math.min(state.apartSinceMs, nowMs) : never;
     const isStuck = nowMs - state.apartSinceMs >= live.delayMs() && !evaluation.isSwapped;

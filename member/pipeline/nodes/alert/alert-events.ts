@@ -2,6 +2,7 @@
 import { levelOfRank, levelRank } from '../../../alerts/model/level.ts';
 import type { InhibitingAlert, Level, NodeKind, Publication } from '../../../alerts/model/publication.ts';
 import { nextPlace } from '../../../alerts/publishing/place.ts';
+import { since } from '../../../base/cluster-version.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
 import type { Group } from '../../engine/groups.ts';
 import type { MachineContext } from '../../engine/machine.ts';
@@ -70,7 +71,7 @@ export class AlertEvents {
     if (confirmedNs !== null) return confirmedNs;
     const { live } = this.options.context.environment;
     const isClustered = live?.isClustered() === true;
-    if (isClustered && !live.hasPlaces()) return eventNs;
+    if (isClustered && live.clusterVersion() < since.places) return eventNs;
     return nextPlace(timeNs, state.placeNs, isClustered && isSwapped && level < state.sent);
   }
 

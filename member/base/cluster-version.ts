@@ -1,0 +1,37 @@
+/**
+ * A cluster has one version: the lowest RPC version among its members (rule D7). Whatever is new names the version that
+ * it needs, either here or, if a handler's definition can use it, in `api/handler-versions.ts`.
+ */
+
+/** The RPC version of this release. */
+export const ownVersion = 6;
+
+/** The version from which members have each ability. */
+export const since = {
+  secondOpinions: 3,
+  stateOnlyEvents: 3,
+  silences: 3,
+  /** Events are ordered by their place, and recovered alerts expire. */
+  places: 4,
+  history: 4,
+  sendingAgain: 4,
+  setups: 4,
+  /** A silence may have `!=`, or several values for one tag. */
+  tagLists: 4,
+  inlineTasksInSetups: 5,
+  sharedHeldEvents: 5,
+  /** A group counts every open source of an ID, not only the last one. */
+  sourcesInGroups: 5,
+  /** A member that can't prepare a handler leaves its events to the other owners. */
+  standIns: 6,
+  /** A call names the versions that its caller accepts. */
+  versionsInCalls: 6,
+  releaseNames: 6,
+} as const;
+
+const firstReleases: Readonly<Record<number, string>> = { 2: '0.1.0', 3: '0.2.0', 4: '0.3.0', 5: '0.4.0', 6: '0.5.0' };
+
+/** The first release with this RPC version. */
+export function releaseOf(version: number): string {
+  return firstReleases[version] ?? (version > ownVersion ? 'a later release' : 'a build before 0.1.0');
+}
