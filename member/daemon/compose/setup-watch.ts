@@ -1,6 +1,7 @@
 /** Watches for members whose tasks or services differ, and for how long they have (rule D41). */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { ClusterComparison } from '../../api/cluster-routes.ts';
+import { neededVersion } from '../../api/handler-versions.ts';
 import { since } from '../../base/cluster-version.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
@@ -14,6 +15,7 @@ import {
   type Difference,
   type ServiceUse,
 } from '../../cluster/differences.ts';
+import { OldOwners } from '../../cluster/old-owners.ts';
 import type { Setup, SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
 import type { ClockPort, Timer } from './ports.ts';
 import { SetupExchange, type SetupExchangeOptions } from './setup-exchange.ts';
@@ -43,6 +45,7 @@ const intervalMs = 2_000;
 export class SetupWatch {
   readonly #options: SetupWatchOptions;
   #running: { readonly source: SetupSource; readonly exchange: SetupExchange } | null = null;
+  readonly #oldOwners = new OldOwners();
   #timer: Timer | undefined;
   /** The setups that were compared last. Null if the members or the handlers have changed since. */
   #compared: readonly (Setup | null)[] | null = null;
@@ -138,19 +141,28 @@ export class SetupWatch {
       .filter(({ record }) => record.versions.rpc.max >= since.setups)
       .map(({ record, seen }) => ({ id: record.id, isAlive: seen.status === 'alive' }));
     const own = exchange.update(source.own(), peers);
-    const members = cluster
-      .members()
-      .map(({ record: { id, api } }) => ({ id, api, setup: id === self ? own : exchange.setupOf(id) }));
+    const members = cluster.members().map(({ record: { id, api, versions } }) => ({
+      id,
+      api,
+      version: versions.rpc.max,
+      run: exchange.runOf(id),
+      setup: id === self ? own : exchange.setupOf(id),
+    }));
     const setups = members.map(({ setup }) => setup);
     const before = this.#compared;
     if (before !== null && setups.every((setup, index) => setup === before[index])) return;
     this.#compared = setups;
     this.#members = members;
-    const uses = cluster.handlers().flatMap((handler) => {
+    const handlers = cluster.handlers().map((handler) => {
       const service = source.serviceOf(handler);
-      return service === null ? [] : [{ ...service, owners: ownersOf(handler.topic) }];
+      const use = service && { ...service, owners: ownersOf(handler.topic) };
+      return { name: `the handler ${handler.id} of topic ${handler.topic}`, need: neededVersion(handler), use };
     });
-    this.#differences = findDifferences({ members, redundancy: cluster.settings().redundancy, uses });
+    const uses = handlers.flatMap(({ use }) => use ?? []);
+    this.#differences = [
+      ...this.#oldOwners.findLosses(members, handlers),
+      ...findDifferences({ members, redundancy: cluster.settings().redundancy, uses }),
+    ];
     const nowMs = this.#options.clock.nowMs();
     const subjects = this.#differences.flatMap((difference) => difference.subjects);
     this.#sinceMs = new Map(subjects.map((subject) => [subject, this.#sinceMs.get(subject) ?? nowMs]));
