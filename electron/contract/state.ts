@@ -51,6 +51,8 @@ export const labMember = z.object({
   clusterState: z.enum(['uninitialized', 'initialized']).nullable(),
   clusterId: z.string().nullable(),
   views: z.array(memberView),
+  /** The release of each member by its name, as this one lists them. Members before 0.5.0 list none. */
+  releases: z.record(z.string(), z.string()).exactOptional(),
   /**
    * When this member last responded, in wall-clock ms. `views` was last updated at that time. Null before the first
    * response.

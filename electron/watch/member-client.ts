@@ -22,6 +22,7 @@ const clusterView = z.object({
       rpc: z.string(),
       api: z.string(),
       roles: z.array(z.string()),
+      release: z.string().optional(),
       status,
       incarnation: z.number(),
       since: z.string(),

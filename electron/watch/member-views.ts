@@ -27,7 +27,11 @@ export function withClusterView(member: LabMember, view: ClusterView, nameOf: Na
       deadAt: other.status === 'suspect' ? (known?.deadAt ?? null) : null,
     };
   });
-  return { ...member, id: view['member-id'], clusterState: view.state, clusterId: view['cluster-id'], views, seenAt };
+  const releases = Object.fromEntries(
+    view.members.flatMap(({ id, release }) => (release ? [[nameOf(id), release]] : [])),
+  );
+  const { 'member-id': id, state: clusterState, 'cluster-id': clusterId } = view;
+  return { ...member, id, clusterState, clusterId, views, releases, seenAt };
 }
 
 /** Applies an observation from this member. Returns the same object if nothing visible changes. */

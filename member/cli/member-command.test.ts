@@ -44,3 +44,12 @@ test('member remove says how many alerts were not sent', () => {
   expect(removedText('m', 1, true)).toContain('\n1 alert was still queued there after 10 s.');
   expect(removedText('m', 12, true)).toContain('\n12 alerts were still queued there after 10 s.');
 });
+
+test('-releases adds a last column', () => {
+  const members = [{ ...member('a', 'k1'), release: '0.5.0' }, member('b', 'k2')];
+  expect(memberList({ members }, true).split('\n').slice(3, -1)).toEqual([
+    expect.stringMatching(/Roles  Status Release$/),
+    expect.stringMatching(/worker alive  0.5.0$/),
+    expect.stringMatching(/worker alive  unknown$/),
+  ]);
+});

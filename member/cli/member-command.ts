@@ -1,8 +1,12 @@
+import { option } from '../base/command-help.ts';
 import type { Command, CommandContext } from './client/context.ts';
 import { badArguments } from './client/failure.ts';
+import { flagsOf, parseFlags } from './client/flags.ts';
 import { fitted, table } from './client/format.ts';
 import { numberOf, objectsOf, textOf, textsOf, type JsonObject } from './client/shape.ts';
 import { warn } from './client/warn.ts';
+
+const options = [option('releases', null, 'member list: adds a column with the release that each member runs')];
 
 export const memberCommand: Command = {
   words: 'list | add RPC-ADDRESS | remove MEMBER-ID',
@@ -13,14 +17,16 @@ export const memberCommand: Command = {
     'member remove MEMBER-ID     Removes it; it becomes uninitialized, with a new cluster ID, and keeps its tasks.',
     '                            Before it goes, it sends the alerts it has queued, for up to 10 s.',
   ],
+  options,
   choices: ['list', 'add', 'remove'],
   async run(context, args) {
-    const [subcommand, operand, ...surplus] = args;
+    const flags = parseFlags(args, flagsOf(options), { interleaved: true });
+    const [subcommand, operand, ...surplus] = flags.words;
     if (surplus.length > 0) throw badArguments(`too many arguments: ${surplus.join(' ')}`);
     switch (subcommand) {
       case 'list':
         if (operand !== undefined) throw badArguments('member list takes no argument');
-        context.out(memberList(await context.connection.json('GET', '/cluster')));
+        context.out(memberList(await context.connection.json('GET', '/cluster'), flags.bool.has('releases')));
         return;
       case 'add':
         if (operand === undefined)
@@ -81,16 +87,18 @@ const columns = {
   Status: 0,
 };
 
-export function memberList(view: JsonObject): string {
+export function memberList(view: JsonObject, hasReleases = false): string {
   const rows = objectsOf(view['members']).map((member) => [
     ...textsOf(member, 'id', 'gossip', 'rpc', 'api'),
     Array.isArray(member['roles']) ? member['roles'].join(',') : '',
     textOf(member, 'status'),
+    // A member before 0.5.0 doesn't say.
+    ...(hasReleases ? [textOf(member, 'release') || 'unknown'] : []),
   ]);
   return [
     `State: ${textOf(view, 'state')}\n`,
     `Cluster ID: ${textOf(view, 'cluster-id')}\n`,
     `Local Member ID: ${textOf(view, 'member-id')}\n`,
-    table(columns, rows),
+    table(hasReleases ? { ...columns, Status: fitted(), Release: 0 } : columns, rows),
   ].join('');
 }

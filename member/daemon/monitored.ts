@@ -37,8 +37,21 @@ export function healthApi(parts: Parts): HealthApi {
     problems: () => healthProblems(parts),
     lacks: () => publicLacks(parts.member.lacks(), parts.live.current()),
     warnings: () => publicWarnings(warningsOf(parts), parts.live.current()),
-    statistics: () => [...allStatistics(parts), ...handlerErrors(parts.member.topics.handlerBacklogs())],
+    statistics: () => [
+      ...allStatistics(parts),
+      ...handlerErrors(parts.member.topics.handlerBacklogs()),
+      ...releases(parts),
+    ],
   };
+}
+
+/** The members before 0.5.0 don't report their own release, so each member reports them all. */
+function releases({ member }: Parts): readonly Statistic[] {
+  return member.clusterView().members.map(({ id, api, release = '' }) => ({
+    name: 'member_info',
+    tags: { member: api, id, release },
+    values: { info: 1 },
+  }));
 }
 
 /** Returns a reader for what `[stats]` writes. It remembers which warnings it has seen. */

@@ -83,7 +83,10 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
   const named = args.find((word) => Object.hasOwn(table.commands, word));
   if (asksForHelp(args, [...clientOptions, ...(table.commands[named ?? '']?.options ?? [])]))
     return named === undefined ? print(process.stderr, `${usage(program)}\n`) : help(program, [named]);
-  const flags = parseFlags(args, flagsOf(clientOptions), { interleaved: program.optionsAnywhere });
+  // If the common options may stand anywhere, the command's own switches are among them, and are handed back to it.
+  const own = program.optionsAnywhere ? (program.commands[named ?? '']?.options ?? []) : [];
+  const flags = parseFlags(args, flagsOf([...clientOptions, ...own]), { interleaved: program.optionsAnywhere });
+  const switches = own.filter((one) => flags.bool.has(one.name)).map((one) => `-${one.name}`);
   const skipVerify = flags.bool.has('skipVerify') || unsafeSsl();
   const [name, ...rest] = flags.words;
   if (name === undefined) throw new Failure(exit.noCommand, usage(program));
@@ -96,7 +99,10 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
   });
   const interrupt = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => interrupt.abort());
-  await command.run({ connection, out: (text) => print(process.stdout, text), interrupted: interrupt.signal }, rest);
+  await command.run({ connection, out: (text) => print(process.stdout, text), interrupted: interrupt.signal }, [
+    ...switches,
+    ...rest,
+  ]);
 }
 
 function commandNamed<T>(program: Program, commands: Readonly<Record<string, T>>, name: string): T {

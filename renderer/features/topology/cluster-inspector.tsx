@@ -10,6 +10,7 @@ import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { stepsInText, type Owner } from '../../state/selectors/deliveries.ts';
 import { eventCounts } from '../../state/selectors/event-counts.ts';
 import { allLinks, linksSummary } from '../../state/selectors/links.ts';
+import { membersByRelease } from '../../state/selectors/releases.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { clusterSides } from '../../state/selectors/sides.ts';
 import { duration, figure, inWords, rankWord } from '../../state/selectors/words.ts';
@@ -52,12 +53,32 @@ function CalmSections(): ReactElement {
   const [lacksMembers, lacksAlerts] = [useLacks('members'), useLacks('alerts')];
   return (
     <>
+      <ReleasesSection />
       {!lacksMembers && <BeliefSection />}
       {!lacksAlerts && <TopicSection />}
       {!lacksAlerts && <CountsSection />}
       {lacksAlerts && <UnknownSection lacksMembers={lacksMembers} />}
       <Details hasGossip={!lacksAlerts} />
     </>
+  );
+}
+
+/** Shown only during an upgrade, or if one was left unfinished. */
+function ReleasesSection(): ReactElement | null {
+  const members = useHost((host) => host.members);
+  const releases = [...membersByRelease(members ?? [])];
+  if (releases.length < 2) return null;
+  return (
+    <Section title="Members run different releases">
+      <dl className="grid grid-cols-[56px_1fr] text-xs leading-[22px]">
+        {releases.map(([release, names]) => (
+          <div key={release} className="contents">
+            <dt className="num text-ink-3">{release}</dt>
+            <dd className="text-ink-2">{names.join(', ')}</dd>
+          </div>
+        ))}
+      </dl>
+    </Section>
   );
 }
 

@@ -11,6 +11,7 @@ import { statusWord } from '../../state/selectors/member-words.ts';
 import { memberFacts, type MemberFacts } from '../../state/selectors/members.ts';
 import { memberOf } from '../../state/selectors/names.ts';
 import { allWaits } from '../../state/selectors/deliveries.ts';
+import { releaseOf } from '../../state/selectors/releases.ts';
 import { ranksOf, shownTopic } from '../../state/selectors/topics.ts';
 import {
   age,
@@ -50,7 +51,7 @@ export function MemberInspector({ name }: { readonly name: string }): ReactEleme
       <WhySection facts={facts} />
       <BeliefSection />
       <OwnerSection name={name} />
-      <AddressSection member={member} />
+      <AddressSection member={member} release={releaseOf(host.members, name)} />
       <Foot facts={facts} />
     </>
   );
@@ -171,7 +172,13 @@ function OwnerSection({ name }: { readonly name: string }): ReactElement | null 
   );
 }
 
-function AddressSection({ member }: { readonly member: LabMember }): ReactElement {
+function AddressSection({
+  member,
+  release,
+}: {
+  readonly member: LabMember;
+  readonly release: string | null;
+}): ReactElement {
   const now = useNow(1000);
   const load = useHost(({ processes }) => processes.find((one) => one.name === member.name));
   const { cpu = null, memoryBytes = null } = load ?? {};
@@ -204,6 +211,8 @@ function AddressSection({ member }: { readonly member: LabMember }): ReactElemen
             </dd>
           </div>
         ))}
+        <dt className="text-ink-3">Release</dt>
+        <dd className="num text-ink-2">{release ?? 'unknown'}</dd>
         <dt className="text-ink-3">CPU</dt>
         <dd className="num text-ink-2">{cpu === null ? '–' : `${finePercent(cpu)} of a core`}</dd>
         <dt className="text-ink-3">Memory</dt>

@@ -1,4 +1,5 @@
 /** Routes for monitoring tools: `/health` for load balancers, `/ready` for rolling updates, `/metrics` for Prometheus. */
+import { version } from '../../../base/version.ts';
 import { json } from '../exchange.ts';
 import type { Route } from '../router.ts';
 import type { Statistic } from '../../statistics/statistics.ts';
@@ -29,6 +30,7 @@ interface Metric {
 /** Maps the member's statistics to Prometheus metrics. */
 const metrics: readonly Metric[] = [
   gauge('members', ['members', 'members'], 'Members of the cluster by status, as this member sees them.'),
+  gauge('member_info', ['member_info', 'info'], 'Always 1. The labels name each member and its release.'),
   gauge('warnings', ['health', 'warnings'], 'Warnings of this member; GET /kapacitor/v1/cluster lists them.'),
   gauge(
     'https_certificate_expiry_timestamp_seconds',
@@ -88,7 +90,7 @@ export function healthRoutes(api: HealthApi): readonly Route[] {
       handle: () => {
         const reasons = api.problems();
         const warnings = api.warnings().filter((warning) => !reasons.includes(warning));
-        const body = { reasons, ...(warnings.length === 0 ? {} : { warnings }) };
+        const body = { release: version.product, reasons, ...(warnings.length === 0 ? {} : { warnings }) };
         return reasons.length === 0 ? json({ status: 'pass', ...body }) : json({ status: 'fail', ...body }, 503);
       },
     },
