@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { subjectOf } from './later-warnings.ts';
 import { OpenProblems } from './open-problems.ts';
+import { byHost, from, TaskBench } from '../sim/testing/task-bench.ts';
 import { problemsOf } from './problems.ts';
 
 const nothing = {
@@ -20,7 +21,7 @@ const backlog = (topic: string, ageMs: number, isFailing = true) => ({
   waiting: 2,
   oldest: { event: 'x', ageMs },
   isFailing,
-  lastError: isFailing ? { message: 'https://h/s3cr3t: status 503: s3cr3t', atWallMs: 0 } : null,
+  waitingError: isFailing ? 'https://h/s3cr3t: status 503: s3cr3t' : null,
   givenUp: { count: 0, agoMs: 0 },
 });
 
@@ -88,4 +89,18 @@ test('subjects that begin together are one alert, and a later one gets its own',
 
 test('an alert from before a restart goes on with its problem, or ends without it', () => {
   expect(openAlerts('- ab ab ab ab ab ab', ['a', 'x'])).toBe('ax ax ax ax ax a a');
+});
+
+test('alerts that were refused have their own status, and not that of one that is waiting', async () => {
+  const bench = await TaskBench.open(1, { t: `${from}|alert().crit(lambda: "v" > 5)${byHost}` });
+  const { faults } = bench.cluster.world.receiver;
+  faults.add({ mode: 'status-403', member: null, handler: null });
+  await bench.write(1, { a: 9, b: 9 }, undefined, 20_000);
+  faults.clear();
+  faults.add({ mode: 'down', member: null, handler: null });
+  await bench.write(2, { c: 9 }, undefined, 45_000);
+  const [{ text }] = problemsOf({ ...nothing, backlogs: bench.cluster.member(0).topics.handlerBacklogs() });
+  expect(text).toMatch(
+    /deliver 1 alert for \d+ s \(connection refused\), and has given up on 2 alerts \(the last with status 403\);/,
+  );
 });

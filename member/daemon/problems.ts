@@ -77,19 +77,26 @@ function failingHandler([subject, own]: readonly [string, readonly HandlerBacklo
   const waiting = sum(own.filter((one) => one.isFailing || hasWaited(one)).map((one) => one.waiting));
   const lost = sum(own.filter(hasLost).map(({ givenUp }) => givenUp.count));
   const longestMs = own.reduce((most, { oldest }) => Math.max(most, oldest?.ageMs ?? 0), 0);
+  const waitCause = causeText(own.find(({ isFailing }) => isFailing)?.waitingError);
+  const [lastLoss] = own.filter(hasLost).sort((a, b) => a.givenUp.agoMs - b.givenUp.agoMs);
+  const lossCause = causeText(lastLoss?.givenUp.error, lost > 1 ? 'the last with ' : '');
   const troubles = [
-    ...(waiting > 0 ? [`has been unable to deliver ${alerts(waiting)} for ${lengthText(longestMs)}`] : []),
-    ...(lost > 0 ? [`has given up on ${alerts(lost)}`] : []),
+    ...(waiting > 0 ? [`has been unable to deliver ${alerts(waiting)} for ${lengthText(longestMs)}${waitCause}`] : []),
+    ...(lost > 0 ? [`has given up on ${alerts(lost)}${lossCause}`] : []),
   ];
-  const [cause] = own.flatMap(({ lastError }) => harmlessCause.exec(lastError?.message ?? '')?.[0] ?? []);
   const name = `${subject} of ${own.length === 1 ? 'topic' : 'topics'} ${listed(own.map(({ topic }) => topic))}`;
   return {
     subjects: [subject],
-    text: `${name} ${troubles.join(', and ')}${cause === undefined ? '' : ` (${cause})`}; kapacitor history lists them, with the error`,
+    text: `${name} ${troubles.join(', and ')}; kapacitor history lists them, with the error`,
     ending: `${name} has no alerts waiting${lost > 0 ? ', and has given up on none for an hour' : ' any more'}`,
     isCritical: true,
     isDue: own.some((one) => hasWaited(one) || hasLost(one)),
   };
+}
+
+function causeText(error: string | null | undefined, lead = ''): string {
+  const cause = harmlessCause.exec(error ?? '')?.[0];
+  return cause === undefined ? '' : ` (${lead}${cause})`;
 }
 
 /** The parts of an error that can't hold a secret. */

@@ -34,8 +34,8 @@ export interface HandlerQueue {
   /** When the interval of an `aggregate` handler ends. */
   summaryAtMs: Millis;
   lastFailure: { readonly message: string; readonly atWallMs: number } | null;
-  /** How many events the handler has given up on since the member started, and when it last did. */
-  readonly givenUp: { count: number; atMs: Millis };
+  /** How many events the handler has given up on since the member started, and when and with what error it last did. */
+  readonly givenUp: { count: number; atMs: Millis; error: string | null };
 }
 
 export interface Line {
@@ -139,7 +139,7 @@ export function newQueue(spec: HandlerSpec, prepared: PreparedHandler, isInline:
     pace: new Pace(),
     summaryAtMs: never,
     lastFailure: null,
-    givenUp: { count: 0, atMs: 0 },
+    givenUp: { count: 0, atMs: 0, error: null },
   };
 }
 

@@ -31,19 +31,22 @@ export function isDropReason(outcome: Outcome): outcome is DropReason {
   return dropReasons.some((reason) => reason === outcome);
 }
 
+/** `ownError` is that of the event's last attempt. The handler's last error may be about another event. */
 export function noteDrop(
   { state, out }: StepContext<StepState>,
   queue: HandlerQueue,
   ref: EventRef,
   reason: DropReason,
+  ownError: string | null = null,
 ): void {
   const { id: handler, kind: handlerKind } = queue.spec;
-  const error = queue.lastFailure?.message ?? null;
+  const error = ownError ?? queue.lastFailure?.message ?? null;
   out.observe({ kind: 'delivery-dropped', ...ref, handler, handlerKind, reason, error });
   // Merging repeats loses no change of level.
   if (reason === 'merged') return;
   queue.givenUp.count++;
   queue.givenUp.atMs = state.nowMs;
+  queue.givenUp.error = ownError;
 }
 
 export function noteAttempt(

@@ -18,9 +18,11 @@ export interface HandlerBacklog {
   readonly oldest: { readonly event: string; readonly ageMs: Millis } | null;
   /** True if events are waiting and this member's last attempt has failed. */
   readonly isFailing: boolean;
+  /** Why an event that is still waiting has failed. */
+  readonly waitingError: string | null;
   readonly lastError: { readonly message: string; readonly atWallMs: number } | null;
-  /** How many events this member has given up on since it started, and how long ago it last did. */
-  readonly givenUp: { readonly count: number; readonly agoMs: Millis };
+  /** How many events this member has given up on since it started, and how long ago and why it last did. */
+  readonly givenUp: { readonly count: number; readonly agoMs: Millis; readonly error: string | null };
 }
 
 /** A backlog is a warning after this time, even if no attempt has failed. */
@@ -48,13 +50,13 @@ function waitingIn(queue: HandlerQueue): number {
 function backlogOf(state: StepState, queue: HandlerQueue): HandlerBacklog {
   const { spec, lines, lastFailure, givenUp } = queue;
   let oldest: HandlerBacklog['oldest'] = null;
-  let isFailing = false;
+  let waitingError: string | null = null;
   for (const { deliveries } of isAggregate(queue) ? [] : lines.values()) {
     const [first] = deliveries;
     if (first === undefined) continue;
     const age = ageMs(state, first.sinceWallMs);
     if (oldest === null || age > oldest.ageMs) oldest = { event: first.publication.event, ageMs: age };
-    isFailing ||= first.failure !== null;
+    waitingError ??= first.failure?.message ?? null;
   }
   return {
     topic: spec.topic,
@@ -62,9 +64,10 @@ function backlogOf(state: StepState, queue: HandlerQueue): HandlerBacklog {
     kind: spec.kind,
     waiting: waitingIn(queue),
     oldest,
-    isFailing,
+    isFailing: waitingError !== null,
+    waitingError,
     lastError: lastFailure,
-    givenUp: { count: givenUp.count, agoMs: state.nowMs - givenUp.atMs },
+    givenUp: { count: givenUp.count, agoMs: state.nowMs - givenUp.atMs, error: givenUp.error },
   };
 }
 
@@ -78,7 +81,8 @@ export function backlogWarnings(backlogs: readonly HandlerBacklog[]): readonly s
     if (givenUp.count > 0 && givenUp.agoMs < givenUpWarningMs)
       problems.push(`has given up on ${events(givenUp.count)}`);
     if (problems.length === 0) return [];
-    const error = lastError === null ? '' : `; last error: ${lastError.message}`;
+    const cause = (isFailing ? lastError?.message : givenUp.error) ?? null;
+    const error = cause === null ? '' : `; last error: ${cause}`;
     return [`handler ${JSON.stringify(handler)} of topic ${JSON.stringify(topic)} ${problems.join(' and ')}${error}`];
   });
   if (warnings.length <= mostWarnings + 1) return warnings;

@@ -38,7 +38,7 @@ export function endDelivery(
 ): void {
   recordDelivery(context, delivery, outcome, matchError);
   unqueue(context.state, delivery, outcome);
-  if (isDropReason(outcome)) noteDrop(context, delivery.line.queue, delivery.ref, outcome);
+  if (isDropReason(outcome)) noteDrop(context, delivery.line.queue, delivery.ref, outcome, delivery.failure?.message);
 }
 
 function recordDelivery(
