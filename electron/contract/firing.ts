@@ -3,7 +3,7 @@
  * one response. Others are asked topic by topic, and again only for the topics that have changed.
  */
 import { z } from 'zod';
-import { firingList, type FiringAlert } from '../../member/api/firing.ts';
+import { firingList, type FiringAlert, type RefusedRecoveries } from '../../member/api/firing.ts';
 import { firingPath, topicPath } from '../../member/api/paths.ts';
 import { parseGoDuration } from '../../member/base/duration.ts';
 import { ok, type Result } from '../../member/base/result.ts';
@@ -13,6 +13,7 @@ import { level } from './state.ts';
 
 export interface MemberFiring {
   readonly alerts: readonly FiringAlert[];
+  readonly recoveries?: readonly RefusedRecoveries[] | undefined;
   /** What was read of each topic. Null if the member lists its alerts itself, and so knows deliveries and silences. */
   readonly topics: ReadonlyMap<string, TopicRead> | null;
 }
@@ -54,7 +55,11 @@ export async function readFiring(
 ): Promise<Result<MemberFiring, HostError>> {
   if (before === null || before.topics === null) {
     const own = await reading.get(firingPath, firingList);
-    if (own.ok) return ok(own.value.alerts === before?.alerts ? before : { alerts: own.value.alerts, topics: null });
+    if (own.ok) {
+      const { alerts, 'refused-recoveries': recoveries } = own.value;
+      const isSame = alerts === before?.alerts && recoveries === before.recoveries;
+      return ok(isSame ? before : { alerts, recoveries, topics: null });
+    }
     if (own.error.code !== 'not-found') return own;
   }
   return readTopics(reading, before);

@@ -46,7 +46,7 @@ import { publish, publishCorrections, publishUnsent } from './flows/publishing.t
 import { answer, recoverFromStall, takeAnswer } from './flows/requests.ts';
 import { sendAgain } from './flows/sending-again.ts';
 import { takeCopied } from './history/copying.ts';
-import { restoreHistory, saveHistory, saveRepeatCounts, tendHistory, writeActs } from './history/keeping.ts';
+import { keepNote, restoreHistory, saveHistory, saveRepeatCounts, tendHistory, writeActs } from './history/keeping.ts';
 import { eventKey, eventRef } from './model/event-key.ts';
 import { pruneDisclaimed } from './ownership/answering.ts';
 import { askAgain } from './ownership/asking.ts';
@@ -199,6 +199,8 @@ function take(context: StepContext<AlertsState>, input: AlertsEvent): void {
       return publishUnsent(context, releaseHeld(context, input.held, input.verdict, input.by));
     case 'acts':
       return writeActs(context, input.acts);
+    case 'missed':
+      return keepNote(context, input.change, shownAlert(context.state, input.change));
     case 'copied':
       return takeCopied(context, input.notes, input.reached);
     case 'send-again':

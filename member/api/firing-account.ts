@@ -1,5 +1,5 @@
 /** Combines what the members say is firing, and puts it in words, for the window and for `kapacitor firing`. */
-import type { FiringAlert } from './firing.ts';
+import type { FiringAlert, RefusedRecoveries } from './firing.ts';
 
 export function firingKey({ topic, id }: Pick<FiringAlert, 'topic' | 'id'>): string {
   return `${topic}\n${id}`;
@@ -98,6 +98,20 @@ export function mergeFiring(
       b.sinceMs - a.sinceMs ||
       (a.key < b.key ? -1 : 1),
   );
+}
+
+/** For each handler, the report of the member that knows of the most. */
+export function mergeRecoveries(
+  lists: ReadonlyMap<string, { readonly recoveries?: readonly RefusedRecoveries[] | undefined }>,
+): readonly (RefusedRecoveries & { readonly member: string })[] {
+  const all = [...lists].flatMap(([member, { recoveries = [] }]) => recoveries.map((one) => ({ ...one, member })));
+  all.sort((a, b) => a.count - b.count);
+  return [...new Map(all.map((one) => [`${one.handler} ${one.topic}`, one])).values()];
+}
+
+export function recoveriesText({ topic, handler, count, ids }: RefusedRecoveries): string {
+  const [alerts, them] = count === 1 ? [ids.join(), 'it'] : [`${count} alerts`, 'them'];
+  return `The handler ${handler} of ${topic} has failed to send the recovery of ${alerts}. Its receiver may still show ${them} as open.`;
 }
 
 /** How a time in RFC 3339 is written: to the minute, or as how long ago it was. */

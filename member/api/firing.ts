@@ -39,6 +39,20 @@ const firingAlert = z.object({
     .optional(),
 });
 
-export const firingList = z.object({ alerts: z.array(firingAlert) });
+/** One handler has refused, or given up on, the OK of `count` alerts that are still OK. The rest is about the newest. */
+const refusedRecoveries = z.object({
+  topic: z.string(),
+  handler: z.string(),
+  count: z.number(),
+  ids: z.array(z.string()),
+  error: z.string(),
+  time: z.string(),
+});
+
+export const firingList = z.object({
+  alerts: z.array(firingAlert),
+  'refused-recoveries': z.array(refusedRecoveries).optional(),
+});
 
 export type FiringAlert = z.infer<typeof firingAlert>;
+export type RefusedRecoveries = z.infer<typeof refusedRecoveries>;

@@ -508,7 +508,7 @@ function routesOf(parts: Parts): readonly Route[] {
     ...topicRoutes({ topics: member.topics, handlers: changes.handlers, prepareHandler: handlers.prepare }),
     ...historyRoutes(member.history),
     loginRoute,
-    ...silenceRoutes(member.silences, () => member.topics.firing()),
+    ...silenceRoutes(member.silences, member.topics),
     ...handlerTestRoutes({
       ...handlers,
       handlers: member.handlers,

@@ -173,7 +173,7 @@ describe.for([1, 3])('with %i members', (count) => {
     expect(await story(count - 1, { match: { ...anyAlert, tags: { h: 'a' } } })).toEqual([
       'silenced by ada',
       'a=CRITICAL | post held back by the silence ID of ada: new disks',
-      'a=OK | post not sent, because the handler was never told of the alert',
+      'a=OK | post not sent, because the handler was not told of this incident',
       'a=CRITICAL | post held back by the silence ID of ada: new disks',
       'silence-ended by bob',
       'a=CRITICAL | post accepted',

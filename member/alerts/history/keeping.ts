@@ -1,6 +1,6 @@
 /** Takes in the notes of this member and of the others, passes them on, and forgets the old ones (rule D42). */
 import type { ReadRow } from '../../base/store.ts';
-import { identityOf, worstOutcome, type Change, type NewAct, type Note } from '../model/notes.ts';
+import { identityOf, type Change, type NewAct, type Note } from '../model/notes.ts';
 import type { PlacedState } from '../model/register.ts';
 import { queueNote } from '../peers/queues.ts';
 import type { PeersState } from '../peers/state.ts';
@@ -10,7 +10,7 @@ import type { StepContext } from '../step/state.ts';
 import { copyKey, isFromBeforeJoining } from './copying.ts';
 import { historyLastsMs, readBlock } from './log.ts';
 import { isCopy } from './note-reader.ts';
-import { withCounts, type Open } from './open-changes.ts';
+import { hasFailure, withCounts, type Open } from './open-changes.ts';
 import type { HistoryState } from './state.ts';
 
 /** The state that people are shown of the alert in question, if there is one. */
@@ -49,7 +49,7 @@ export function keepNote(context: StepContext<HistoryState>, given: Note, shown:
   const { state, out } = context;
   const note = given.kind === 'change' ? filed(state, given) : given;
   state.history.log.append(out, note);
-  if (concernsSelf(state, note) && !isOutdated(note, shown)) closeAll(context, state.history.open.take(out, note));
+  if (concernsSelf(state, note)) closeAll(context, state.history.open.take(out, note, isOutdated(note, shown)));
 }
 
 /** An alert that another member keeps for itself has the same name as this member's, but its own outcomes. */
@@ -92,11 +92,11 @@ function isOutdated({ level, placeNs }: Change, shown: Shown): boolean {
 export function tendHistory(context: StepContext<HistoryState>, shownOf: (change: Change) => Shown): void {
   const { state, out } = context;
   const { log, open } = state.history;
-  const isOver = (change: Change): boolean => {
+  const isOver = (one: Open): boolean => {
+    const { change } = one;
     const { topic, event, level, ms } = change;
-    // Somebody may want to send such a recovery again.
-    if (level === 'OK' && ['refused', 'given-up'].includes(worstOutcome(change)))
-      return ageMs(state, ms) > historyLastsMs;
+    // Somebody may want to send again what has failed.
+    if (level === 'OK' && hasFailure(one)) return ageMs(state, ms) > historyLastsMs;
     const shown = state.topics.has(topic) ? shownOf(change) : state.closedInline.get(topic)?.outline(event);
     // A member that doesn't own the topic may hear of an alert only when all handlers have got it.
     return (

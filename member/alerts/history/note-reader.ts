@@ -37,6 +37,7 @@ const open = shape({
   passed: count,
   held: count,
   countedNs: int64,
+  before: added(list(change)),
   earlier: added(message<Pick<Change, 'previous' | 'results'>>({ previous: [1, level], results: [2, list(result)] })),
 });
 

@@ -8,10 +8,16 @@ import { identityOf, lastResults, mergeChanges, type Change, type HandlerResult 
 import type { Publication } from '../model/publication.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { isStoredOpen } from './note-reader.ts';
+import { hasFailed, oldestFirst, standingResults, withStandingAttempts } from './standing.ts';
 
 export interface Open {
   change: Change;
-  /** If the change is a group's update: the level before the group's present one, and what became of the events since. */
+  /** The earlier changes that have attempts which still stand, with only those. Oldest first, and usually empty. */
+  before: readonly Change[];
+  /**
+   * If the change is a group's update: the level before the group's present one. Only rows of 0.4.0, which lack
+   * `before`, have results here.
+   */
   earlier?: Pick<Change, 'previous' | 'results'> | undefined;
   /** This member's own counts of repeats. */
   passed: number;
@@ -24,6 +30,7 @@ export interface Open {
 
 export type StoredOpen = Pick<Open, 'change' | 'passed' | 'held'> & {
   readonly countedNs: string;
+  readonly before?: readonly Change[];
   readonly earlier?: Pick<Change, 'previous' | 'results'>;
 };
 
@@ -32,6 +39,7 @@ type Alert = Pick<Publication, 'topic' | 'event'>;
 /** A round that saves the changes looks at this many in one step. */
 const roundSlice = 2_000;
 const markKey = 'next-block';
+const none: readonly Change[] = [];
 
 export class OpenChanges {
   readonly #open = new Map<string, Open>();
@@ -48,7 +56,8 @@ export class OpenChanges {
     for (const [key, row] of rows) {
       if (key === markKey && typeof row === 'number') this.#savedBlock = row;
       if (!isStoredOpen(row)) continue;
-      this.#open.set(alertKey(row.change), { ...row, countedNs: BigInt(row.countedNs), isSaved: true, hasRow: true });
+      const [before, countedNs] = [row.before ?? none, BigInt(row.countedNs)];
+      this.#open.set(alertKey(row.change), { ...row, before, countedNs, isSaved: true, hasRow: true });
     }
     return this.#savedBlock;
   }
@@ -57,28 +66,40 @@ export class OpenChanges {
     return this.#open.get(alertKey(alert));
   }
 
-  changes(): readonly Change[] {
-    return Array.from(this.#open.values(), ({ change }) => change);
+  all(): Iterable<Open> {
+    return this.#open.values();
   }
 
-  /** Takes in a note. Returns the changes that are no longer open because of it. */
-  take(out: Outgoing | null, change: Change): readonly Open[] {
+  /** Each alert's are in their order. */
+  changes(): readonly Change[] {
+    return [...this.#open.values()].flatMap(changesOf);
+  }
+
+  /**
+   * Takes in a note. `isOutdated` says that the alert has left its level since. Returns the changes that are no longer
+   * open because of it.
+   */
+  take(out: Outgoing | null, change: Change, isOutdated = false): readonly Open[] {
     const known = this.get(change);
     if (known !== undefined && identityOf(known.change) === identityOf(change)) {
       known.change = mergeChanges(known.change, change);
+      known.before = stillStanding(known.before, known.change);
       known.isSaved = false;
       return [];
     }
-    if (known !== undefined && !isNewer(change, known.change)) return [];
+    if (isOutdated || (known !== undefined && oldestFirst(change, known.change) < 0)) {
+      if (known !== undefined) takeLate(known, change);
+      return [];
+    }
     const ended = known === undefined ? [] : [this.#remove(out, known)];
+    const isAcceptedOk = change.level === 'OK' && change.previous !== 'OK' && change.results[0]?.outcome === 'accepted';
     // Most changes are such recoveries, and nothing more happens to them.
-    if (change.level === 'OK' && change.previous !== 'OK' && change.results[0]?.outcome === 'accepted') return ended;
-    const countedNs = BigInt(change.placeNs);
+    if (isAcceptedOk && (known === undefined || !hasFailure(known))) return ended;
+    const before = known === undefined ? none : stillStanding(changesOf(known), change);
     const isUpdate = known?.change.level === change.level && change.previous === change.level;
-    const earlier = isUpdate
-      ? { previous: (known.earlier ?? known.change).previous, results: standingResults(known) }
-      : undefined;
-    this.#open.set(alertKey(change), { change, earlier, passed: 0, held: 0, countedNs, isSaved: false, hasRow: false });
+    const earlier = isUpdate ? (known.earlier ?? { previous: known.change.previous, results: [] }) : undefined;
+    const counts = { passed: 0, held: 0, countedNs: BigInt(change.placeNs) };
+    this.#open.set(alertKey(change), { change, before, earlier, ...counts, isSaved: false, hasRow: false });
     if (this.#open.size <= this.#limit) return ended;
     for (const oldest of this.#open.values())
       if (this.#open.size > 0.9 * this.#limit) ended.push(this.#remove(out, oldest));
@@ -89,7 +110,7 @@ export class OpenChanges {
    * Goes on with saving. A change that has stood still for a round, and whose alert is over, is removed and returned.
    * `nextBlock` is the block that the newest notes will go into.
    */
-  saveSome(out: Outgoing, nextBlock: number, isOver: (change: Change) => boolean): readonly Open[] {
+  saveSome(out: Outgoing, nextBlock: number, isOver: (open: Open) => boolean): readonly Open[] {
     const round = (this.#round ??= { rest: this.#open.values(), nextBlock });
     const ended: Open[] = [];
     for (let count = 0; count < roundSlice; count++) {
@@ -101,7 +122,7 @@ export class OpenChanges {
         break;
       }
       if (!open.isSaved) save(out, open);
-      else if (isOver(open.change)) ended.push(this.#remove(out, open));
+      else if (isOver(open)) ended.push(this.#remove(out, open));
     }
     return ended;
   }
@@ -126,19 +147,39 @@ export class OpenChanges {
   }
 }
 
-/** One result for each handler. If its `match` has left out a group's update, its result for the level still stands. */
-export function standingResults({ change, earlier }: Pick<Open, 'change' | 'earlier'>): readonly HandlerResult[] {
-  return lastResults(change).map((result) =>
-    result.outcome === 'not-matched'
-      ? (earlier?.results.find(({ handler }) => handler === result.handler) ?? result)
-      : result,
-  );
+export function changesOf({ before, change }: Open): readonly Change[] {
+  return [...before, change];
 }
 
-/** Places order the changes of one task, even if the members' clocks differ. */
-function isNewer(a: Change, b: Change): boolean {
-  const isPlaced = a.member === '' && a.task === b.task && a.placeNs !== b.placeNs;
-  return isPlaced ? BigInt(a.placeNs) > BigInt(b.placeNs) : a.ms >= b.ms;
+/** See `standingResults`. */
+export function resultsOf(open: Open): readonly HandlerResult[] {
+  const { level } = open.change;
+  return standingResults([{ level, results: open.earlier?.results ?? [] }, ...changesOf(open)]);
+}
+
+/** Whether a handler is behind, or would be if the alert returned to an earlier level. */
+export function hasFailure({ before, change }: Open): boolean {
+  const isFailed = (one: Change): boolean => one.results.some(hasFailed) && lastResults(one).some(hasFailed);
+  return isFailed(change) || before.some(isFailed);
+}
+
+function stillStanding(before: readonly Change[], last: Change): readonly Change[] {
+  if (before.length === 0) return before;
+  const kept = withStandingAttempts([...before, last]).slice(0, -1);
+  return kept.some(({ results }) => results.length > 0) ? kept.filter(({ results }) => results.length > 0) : none;
+}
+
+/** The changes since then are no longer known, so a late acceptance only ends an earlier failure. */
+function takeLate(open: Open, late: Change): void {
+  if (open.before.length === 0 && !late.results.some(hasFailed)) return;
+  const identity = identityOf(late);
+  const same = open.before.find((one) => identityOf(one) === identity);
+  const all = [...open.before.filter((one) => one !== same), same ? mergeChanges(same, late) : late];
+  const isKept = (result: HandlerResult): boolean => hasFailed(result) || same?.results.includes(result) === true;
+  open.before = stillStanding(all.sort(oldestFirst), open.change)
+    .map((one) => (identityOf(one) === identity ? { ...one, results: one.results.filter(isKept) } : one))
+    .filter(({ results }) => results.length > 0);
+  open.isSaved = false;
 }
 
 function rowKey({ topic, event }: Alert): string {
@@ -146,8 +187,9 @@ function rowKey({ topic, event }: Alert): string {
 }
 
 function save(out: Outgoing, open: Open): void {
-  const { change, earlier, passed, held, countedNs } = open;
-  const row: StoredOpen = { change, passed, held, countedNs: countedNs.toString(), ...(earlier && { earlier }) };
+  const { change, before, earlier, passed, held, countedNs } = open;
+  const past = { ...(before.length > 0 && { before }), ...(earlier && { earlier }) };
+  const row: StoredOpen = { change, passed, held, countedNs: countedNs.toString(), ...past };
   out.write('history-open', rowKey(change), row);
   open.isSaved = open.hasRow = true;
 }

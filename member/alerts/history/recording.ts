@@ -73,7 +73,7 @@ export function recordOutcome(
 
 function whyUntold({ isStateOnly, recoverable }: Publication): string | null {
   if (!isStateOnly) return null;
-  return recoverable ? 'the handler was never told of the alert' : 'the task sends no recoveries';
+  return recoverable ? 'the handler was not told of this incident' : 'the task sends no recoveries';
 }
 
 /** For an event that is not published. `hold` is null if its level is the one that the handlers already have. */
@@ -98,7 +98,7 @@ export function recordHeld(
     hold === null
       ? {
           ...resultOf(state, queue, 'not-matched'),
-          reason: whyUntold(publication) ?? 'the handler already had this level',
+          reason: whyUntold(publication) ?? 'the level has returned to the last one published',
         }
       : { ...resultOf(state, queue, 'held'), hold },
   );

@@ -12,7 +12,7 @@ import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../../base/st
 import type { Held } from '../model/copy.ts';
 import type { AlertEvent, HandlerSpec, PrepareHandler } from '../model/event.ts';
 import type { AttemptResult } from '../model/handler-port.ts';
-import type { NewAct, Note, Position } from '../model/notes.ts';
+import type { Change, NewAct, Note, Position } from '../model/notes.ts';
 import type { InhibitingAlert, Publication } from '../model/publication.ts';
 import type { EventOrigin, EventState } from '../model/register.ts';
 import type { SilenceRecord } from '../model/silence.ts';
@@ -157,6 +157,8 @@ export type AlertsEvent =
   | { readonly kind: 'silences'; readonly token: number; readonly records: readonly SilenceRecord[] }
   /** Records what a person has done, with this member's ID and time. */
   | { readonly kind: 'acts'; readonly acts: readonly NewAct[] }
+  /** A search has found that this member has missed a part of this change. */
+  | { readonly kind: 'missed'; readonly change: Change }
   /** A new member has fetched the notes of the history back to `reached`, or all of them. */
   | { readonly kind: 'copied'; readonly notes: readonly Note[]; readonly reached: Position | null }
   | { readonly kind: 'send-again'; readonly topic: string; readonly event: string; readonly handler: string }

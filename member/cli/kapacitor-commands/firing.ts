@@ -2,12 +2,14 @@
 import {
   filterFiring,
   mergeFiring,
+  mergeRecoveries,
+  recoveriesText,
   searchTexts,
   stateFilters,
   stateText,
   type Firing,
 } from '../../api/firing-account.ts';
-import type { FiringAlert } from '../../api/firing.ts';
+import type { FiringAlert, RefusedRecoveries } from '../../api/firing.ts';
 import { basePath, firingPath } from '../../api/paths.ts';
 import { option } from '../../base/command-help.ts';
 import { lengthText } from '../../base/duration.ts';
@@ -51,11 +53,14 @@ export const firing: Command = {
       searchTexts(all, (task) => task),
       filter,
     );
-    if (flags.bool.has('json'))
-      out(`${JSON.stringify({ alerts: alerts.map(jsonOf), 'not-asked': unread }, null, 2)}\n`);
+    const recoveries = mergeRecoveries(lists);
+    const json = { 'not-asked': unread, ...(recoveries.length > 0 && { 'refused-recoveries': recoveries }) };
+    if (flags.bool.has('json')) out(`${JSON.stringify({ alerts: alerts.map(jsonOf), ...json }, null, 2)}\n`);
     else if (alerts.length > 0) out(tableOf(alerts, Date.now()));
     else if (all.length > 0) out(`Nothing matches. Other alerts that are firing: ${all.length}.\n`);
     else out(unread.length === 0 ? 'Nothing is firing.\n' : 'It is unknown whether anything is firing.\n');
+    for (const one of flags.bool.has('json') ? [] : recoveries)
+      out(`\n${onOneLine(recoveriesText(one))} To repair that, use send-again -refused.\n`);
     for (const { member, reason } of unread) warn(`what only the member ${member} knows is missing: ${reason}`);
   },
 };
@@ -89,12 +94,16 @@ async function readMembers(connection: Connection) {
 async function listOf(
   connection: Connection,
   timeoutMs?: number,
-): Promise<{ readonly alerts: readonly FiringAlert[] }> {
+): Promise<{ readonly alerts: readonly FiringAlert[]; readonly recoveries: readonly RefusedRecoveries[] }> {
   const reply = await connection.call({ method: 'GET', path: basePath + firingPath, timeoutMs });
   if (reply.status === 404)
     throw failed('this server is too old to list what is firing; use list topics and show-topic');
+  const answer = connection.objectIn(reply, `GET ${firingPath}`);
   // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
-  return { alerts: objectsOf(connection.objectIn(reply, `GET ${firingPath}`)['alerts']) as unknown as FiringAlert[] };
+  return {
+    alerts: objectsOf(answer['alerts']) as unknown as FiringAlert[],
+    recoveries: objectsOf(answer['refused-recoveries']) as unknown as RefusedRecoveries[],
+  };
 }
 
 function jsonOf({ key: _key, sinceMs: _sinceMs, ...alert }: Firing): object {

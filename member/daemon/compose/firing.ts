@@ -1,11 +1,14 @@
 /** Lists the alerts that are not OK, and says what has become of their messages. Nothing is guessed. */
 import { isAbove } from '../../alerts/model/roster.ts';
 import { unreachedEvents } from '../../alerts/publishing/unreached.ts';
+import { eventState, isOpen } from '../../alerts/queries.ts';
+import { grouped } from '../../base/grouped.ts';
 import { personText } from '../../base/history-words.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
-import type { Change } from '../../alerts/model/notes.ts';
-import { standingResults } from '../../alerts/history/open-changes.ts';
+import type { Change, HandlerResult } from '../../alerts/model/notes.ts';
+import { changesOf, resultsOf } from '../../alerts/history/open-changes.ts';
+import { hasFailed } from '../../alerts/history/standing.ts';
 import { acknowledgementsOf, silenceOf } from '../../alerts/silences/book.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import type { Topic } from '../../alerts/topics/state.ts';
@@ -17,7 +20,7 @@ import {
   stateOfPublication,
   type SeenState,
 } from '../../alerts/ownership/seen.ts';
-import type { FiringAlert } from '../../api/firing.ts';
+import type { FiringAlert, RefusedRecoveries } from '../../api/firing.ts';
 import type { Outlook } from './alert-outlooks.ts';
 
 type OutlookOf = (topic: string, event: string, seen: SeenState) => Outlook;
@@ -88,12 +91,13 @@ function deliveryOf(state: AlertsState, topic: Topic, id: string, seen: SeenStat
   if (queues.length === 0) return { delivery: 'no-handler' };
   const open = state.history.open.get({ topic: topic.id, event: id });
   const change = open !== undefined && isCurrentChange(state, open.change, seen) ? open.change : undefined;
-  const results = open === undefined || change === undefined ? [] : standingResults(open);
+  const results = open === undefined || change === undefined ? [] : resultsOf(open);
   const resultOf = ({ spec }: HandlerQueue) => results.find(({ handler }) => handler === spec.id);
   for (const queue of queues) {
     const result = resultOf(queue);
-    if (queue.lines.has(id) || (result?.outcome !== 'refused' && result?.outcome !== 'given-up')) continue;
-    const attempts = change?.results.filter(({ handler }) => handler === result.handler).length ?? 1;
+    if (open === undefined || result === undefined || !hasFailed(result) || queue.lines.has(id)) continue;
+    const tried = changesOf(open).flatMap((one) => (one.level === seen.level ? one.results : []));
+    const attempts = tried.filter((one) => one.handler === result.handler && hasFailed(one)).length || 1;
     const error = result.error ?? result.reason ?? '';
     const failure = { handler: result.handler, error, since: wallTime(result.ms), attempts, 'given-up': true };
     return { delivery: 'failing', failure };
@@ -111,10 +115,34 @@ function deliveryOf(state: AlertsState, topic: Topic, id: string, seen: SeenStat
   const accepting = queues.filter((queue) => resultOf(queue)?.outcome === 'accepted');
   if (accepting.some(({ prepared }) => prepared.effect.kind === 'send')) return { delivery: 'delivered' };
   if (accepting.length > 0) return { delivery: 'unknown', forwarded: true };
-  return {
-    delivery:
-      results.length > 0 && results.every(({ outcome }) => outcome === 'not-matched') ? 'no-handler' : 'unknown',
-  };
+  const isUnmatched = results.length > 0 && results.every(({ outcome }) => outcome === 'not-matched');
+  return { delivery: isUnmatched && !change.isHeld ? 'no-handler' : 'unknown' };
+}
+
+const mostNamed = 10;
+
+/** The handlers that are behind with alerts that are OK. Their receivers may still show these as open. */
+export function refusedRecoveries(state: AlertsState): readonly RefusedRecoveries[] {
+  const failures = [...state.history.open.all()].flatMap((open) => {
+    const { topic, event: id, level } = open.change;
+    const failed = level === 'OK' ? resultsOf(open).filter(hasFailed) : [];
+    const seen = failed.length > 0 ? eventState(state, topic, id) : undefined;
+    if (seen === undefined || !isCurrentChange(state, open.change, seen) || isOpen(state, topic, id)) return [];
+    const isIdle = ({ handler }: HandlerResult): boolean =>
+      state.handlers.get(topic)?.some(({ spec, lines }) => spec.id === handler && !lines.has(id)) === true;
+    return failed.filter(isIdle).map((result) => ({ topic, id, ...result }));
+  });
+  failures.sort((a, b) => b.ms - a.ms);
+  return [...grouped(failures, ({ topic, handler }) => `${handler} ${topic}`).values()].flatMap((all) =>
+    all.slice(0, 1).map(({ topic, handler, error, reason, ms }) => ({
+      topic,
+      handler,
+      count: all.length,
+      ids: all.slice(0, mostNamed).map(({ id }) => id),
+      error: error ?? reason ?? '',
+      time: wallTime(ms),
+    })),
+  );
 }
 
 /** False if this member has missed the change to the current level, or a group's last update. It may know an earlier one. */

@@ -70,11 +70,11 @@ export async function searchPage(given: Search, askAll: AskAll, hasLeft: () => b
 export async function searchChanges(
   given: Search,
   askAll: AskAll,
-  { mostPages = Infinity, hasLeft = (): boolean => false } = {},
+  { mostPages = Infinity, hasLeft = (): boolean => false, isEnough = (_: readonly Change[]): boolean => false } = {},
 ): Promise<{ readonly changes: readonly Change[]; readonly isWhole: boolean }> {
   const changes: Change[] = [];
   let before: Position | null = given.before;
-  for (let pages = 0; before !== null && pages < mostPages; pages++) {
+  for (let pages = 0; before !== null && pages < mostPages && !isEnough(changes); pages++) {
     const found: Stretch | null = await searchPage({ ...given, before }, askAll, hasLeft);
     if (found === null) break;
     changes.push(...found.notes.filter((note) => note.kind === 'change'));

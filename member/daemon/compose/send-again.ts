@@ -1,17 +1,20 @@
 /** Checks a person's request to send an alert's current level, or all that it has refused, to one handler again. */
-import { identityOf, mergeChanges, type Change, type Person } from '../../alerts/model/notes.ts';
-import { standingResults } from '../../alerts/history/open-changes.ts';
+import { mergeInto, type Change, type Note, type Person } from '../../alerts/model/notes.ts';
+import { changesOf } from '../../alerts/history/open-changes.ts';
 import { startOf } from '../../alerts/history/position.ts';
+import type { Search } from '../../alerts/history/search.ts';
+import { hasFailed, lastAttempt, oldestFirst } from '../../alerts/history/standing.ts';
 import { eventState, publishedState } from '../../alerts/queries.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import type { SentAgain } from '../../api/history.ts';
 import type { OperationError } from '../../api/operation-error.ts';
 import { since } from '../../base/cluster-version.ts';
+import { grouped } from '../../base/grouped.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { actOnAlert } from './acts.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { isCurrentChange } from './firing.ts';
-import { searchChanges, type AskAll } from './history-search.ts';
+import { mostApartMs, searchChanges, type AskAll } from './history-search.ts';
 
 export interface Resend {
   readonly topic: string;
@@ -22,7 +25,8 @@ export interface Resend {
 /** Without `event`, all alerts of the topic. */
 export type Refusals = Omit<Resend, 'event'> & { readonly event?: string | undefined };
 
-const failures = ['refused', 'given-up'] as const;
+/** So many alerts are looked up at a time. */
+const mostSearches = 20;
 
 export function sendAgain(alerts: AlertsLink, resend: Resend, person: Person): Result<void, OperationError> {
   const refusal = refusalOf(alerts.state, resend);
@@ -33,48 +37,85 @@ export function sendAgain(alerts: AlertsLink, resend: Resend, person: Person): R
 }
 
 /**
- * Sends again each alert whose current level the handler has refused or given up on. The whole cluster's history is
- * searched, because this member may have joined since.
+ * Sends again each alert with which the handler is behind: it has refused or given up on the alert's current level, and
+ * has not accepted that level since. The whole cluster's history is searched, because this member may have joined since.
  */
 export async function sendRefused(
   alerts: AlertsLink,
   { askAll, problems }: { readonly askAll: AskAll; readonly problems: ReadonlyMap<string, string> },
-  { topic, handler, event: id }: Refusals,
+  asked: Refusals,
   person: Person,
 ): Promise<Result<SentAgain, OperationError>> {
-  const refusal = handlerRefusal(alerts.state, { topic, handler });
+  const { state } = alerts;
+  const refusal = handlerRefusal(state, asked);
   if (refusal !== null) return err(refusal);
-  const newest = new Map<string, Change>();
-  for (const outcome of failures) {
-    const [match, before] = [{ topic, id: id ?? '', task: '', tags: {} }, startOf(Number.MAX_SAFE_INTEGER)];
-    const { changes } = await searchChanges({ kind: 'history', match, outcome, fromMs: 0, before }, askAll);
-    for (const change of changes) {
-      const isOwn = change.member === '' || change.member === alerts.state.options.self;
-      const isAsked =
-        (id === undefined || change.event === id) && change.results.some((one) => one.handler === handler);
-      if (isOwn && isAsked && change.ms > (newest.get(change.event)?.ms ?? -1)) newest.set(change.event, change);
-    }
-  }
+  const failures = [...grouped(await failedChanges(state, askAll, asked), ({ event }) => event)];
   const [queued, skipped]: [SentAgain['queued'][number][], SentAgain['skipped'][number][]] = [[], []];
-  for (const change of [...newest.values()].sort((a, b) => a.ms - b.ms)) {
-    if (!stillHolds(alerts.state, change, handler)) continue;
-    const sent = sendAgain(alerts, { topic, event: change.event, handler }, person);
-    if (sent.ok) queued.push({ id: change.event, level: change.level });
-    else skipped.push({ id: change.event, reason: sent.error.message });
+  while (failures.length > 0) {
+    const some = failures.splice(0, mostSearches).map(async ([event, failed]) => {
+      const resend = { ...asked, event };
+      return { resend, found: [...failed, ...(await acceptedSince(state, askAll, resend, failed))] };
+    });
+    for (const { resend, found } of await Promise.all(some)) {
+      const attempt = standingAttempt(state, resend, found);
+      if (attempt === undefined) continue;
+      if (!hasFailed(attempt.result)) {
+        // Otherwise this member would go on saying that the handler is behind.
+        if (isBehind(state, resend)) alerts.step({ kind: 'missed', change: attempt.change });
+        continue;
+      }
+      const sent = sendAgain(alerts, resend, person);
+      if (sent.ok) queued.push({ id: resend.event, level: attempt.change.level });
+      else skipped.push({ id: resend.event, reason: sent.error.message });
+    }
   }
   return ok({ queued, skipped, 'not-asked': Array.from(problems, ([member, reason]) => ({ member, reason })) });
 }
 
-/** Whether the alert still has this level, and the handler has not taken it since. */
-function stillHolds(state: AlertsState, found: Change, handler: string): boolean {
-  const seen = eventState(state, found.topic, found.event);
-  const open = state.history.open.get(found);
-  const isFound = open === undefined || identityOf(open.change) === identityOf(found);
-  const last = isFound ? { ...open, change: mergeChanges(found, open?.change ?? found) } : open;
-  const outcome = standingResults(last).find((one) => one.handler === handler)?.outcome;
-  return (
-    seen?.level === found.level && isCurrentChange(state, last.change, seen) && failures.some((one) => one === outcome)
-  );
+function searchFor({ topic, event = '' }: Refusals, outcome: Search['outcome'], fromMs = 0): Search {
+  const match = { topic, id: event, task: '', tags: {} };
+  return { kind: 'history', match, outcome, fromMs, before: startOf(Number.MAX_SAFE_INTEGER) };
+}
+
+/** A search takes a star for any text, and also finds the alerts that other members keep for themselves. */
+function isMeant({ options }: AlertsState, { topic, event }: Refusals, change: Change): boolean {
+  const isOwn = change.member === '' || change.member === options.self;
+  return isOwn && change.topic === topic && (event === undefined || change.event === event);
+}
+
+/** Oldest first. */
+async function failedChanges(state: AlertsState, askAll: AskAll, asked: Refusals): Promise<readonly Change[]> {
+  const refused = await searchChanges(searchFor(asked, 'refused'), askAll);
+  const givenUp = await searchChanges(searchFor(asked, 'given-up'), askAll);
+  const isFailed = ({ results }: Change): boolean =>
+    results.some((result) => result.handler === asked.handler && hasFailed(result));
+  return [...refused.changes, ...givenUp.changes, ...state.history.open.changes()]
+    .filter((change) => isMeant(state, asked, change) && isFailed(change))
+    .sort((a, b) => a.ms - b.ms);
+}
+
+/** The later changes, as far as they are needed to tell whether the handler has caught up. */
+async function acceptedSince(state: AlertsState, askAll: AskAll, resend: Resend, failed: readonly Change[]) {
+  const seen = eventState(state, resend.topic, resend.event);
+  const last = failed.findLast(({ level }) => level === seen?.level);
+  if (seen === undefined || last === undefined || isCurrentChange(state, last, seen)) return [];
+  const own = (all: readonly Change[]): Change[] => all.filter((change) => isMeant(state, resend, change));
+  const isEnough = (all: readonly Change[]): boolean => lastAttempt(own(all), last.level, resend.handler) !== undefined;
+  const search = searchFor(resend, 'accepted', Math.max(0, last.ms - mostApartMs));
+  return own((await searchChanges(search, askAll, { isEnough })).changes);
+}
+
+/** The handler's last attempt at the level that the alert has now, by what was found and what this member remembers. */
+function standingAttempt(state: AlertsState, { topic, event, handler }: Resend, found: readonly Change[]) {
+  const [open, merged] = [state.history.open.get({ topic, event }), new Map<string, Note>()];
+  for (const change of [...found, ...(open ? changesOf(open) : [])]) mergeInto(merged, change);
+  const changes = [...merged.values()].filter((note) => note.kind === 'change').sort(oldestFirst);
+  return lastAttempt(changes, eventState(state, topic, event)?.level ?? '', handler);
+}
+
+function isBehind(state: AlertsState, resend: Resend): boolean {
+  const attempt = standingAttempt(state, resend, []);
+  return attempt !== undefined && hasFailed(attempt.result);
 }
 
 function handlerRefusal(state: AlertsState, { topic, handler }: Refusals): OperationError | null {

@@ -16,7 +16,7 @@ import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { nobody } from '../../alerts/model/notes.ts';
 import { actOnAlert } from './acts.ts';
-import { firingAlerts } from './firing.ts';
+import { firingAlerts, refusedRecoveries } from './firing.ts';
 import type { LiveTasks } from './live-tasks.ts';
 import type { TopicsApi } from './member.ts';
 import type { ClockPort } from './ports.ts';
@@ -24,6 +24,7 @@ import type { ClockPort } from './ports.ts';
 export function topicsApi(alerts: AlertsLink, tasks: LiveTasks, clock: ClockPort): TopicsApi {
   return {
     firing: () => firingAlerts(alerts.state, clock.wallMs(), (id, event, seen) => tasks.outlookOf(id, event, seen)),
+    refusedRecoveries: () => refusedRecoveries(alerts.state),
     list: (filter) => topics(alerts.state, filter),
     get: (id) => topic(alerts.state, id),
     events: (id, minLevel) =>

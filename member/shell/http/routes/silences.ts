@@ -2,7 +2,7 @@
 import type { Person } from '../../../alerts/model/notes.ts';
 import type { Matched } from '../../../alerts/matchers/matching.ts';
 import type { Silence } from '../../../alerts/model/silence.ts';
-import type { FiringAlert } from '../../../api/firing.ts';
+import type { FiringAlert, RefusedRecoveries } from '../../../api/firing.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import { acknowledgementsPath, basePath, firingPath, silencesPath } from '../../../api/paths.ts';
 import type { SilenceView } from '../../../api/silences.ts';
@@ -26,7 +26,12 @@ export interface SilenceRoutesApi {
   end(id: string, kind: 'silence' | 'acknowledgement', person: Person): Promise<Result<void, OperationError>>;
 }
 
-export function silenceRoutes(api: SilenceRoutesApi, firing: () => readonly FiringAlert[]): readonly Route[] {
+export interface FiringRoutesApi {
+  firing(): readonly FiringAlert[];
+  refusedRecoveries(): readonly RefusedRecoveries[];
+}
+
+export function silenceRoutes(api: SilenceRoutesApi, topics: FiringRoutesApi): readonly Route[] {
   const ending = (path: string, kind: 'silence' | 'acknowledgement'): Route => ({
     method: 'DELETE',
     pattern: `${basePath}${path}/`,
@@ -37,29 +42,30 @@ export function silenceRoutes(api: SilenceRoutesApi, firing: () => readonly Firi
     {
       method: 'GET',
       pattern: basePath + firingPath,
-      handle: ({ hidesSecrets }) => quickJson({ alerts: hidesSecrets === true ? withoutSecrets(firing()) : firing() }),
+      handle({ hidesSecrets }) {
+        const recoveries = topics.refusedRecoveries();
+        const list = { alerts: topics.firing(), ...(recoveries.length > 0 && { 'refused-recoveries': recoveries }) };
+        return quickJson(hidesSecrets === true ? withoutSecrets(list) : list);
+      },
     },
     {
       method: 'GET',
       pattern: basePath + silencesPath,
       handle: () => quickJson({ silences: api.list(), warnings: api.warnings() }),
     },
-    { method: 'POST', pattern: basePath + silencesPath, handle: (exchange) => add(exchange, api, firing) },
+    { method: 'POST', pattern: basePath + silencesPath, handle: (exchange) => add(exchange, api, topics) },
     ending(silencesPath, 'silence'),
     { method: 'POST', pattern: basePath + acknowledgementsPath, handle: (exchange) => acknowledge(exchange, api) },
     ending(acknowledgementsPath, 'acknowledgement'),
   ];
 }
 
-async function add(
-  exchange: Exchange,
-  api: SilenceRoutesApi,
-  firing: () => readonly FiringAlert[],
-): Promise<PlainReply> {
+async function add(exchange: Exchange, api: SilenceRoutesApi, topics: FiringRoutesApi): Promise<PlainReply> {
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `invalid JSON: ${body.error}`);
   let alerts: readonly Matched[] | undefined;
-  const matched = () => (alerts ??= firing().map(({ topic, id, task = '', tags = {} }) => ({ topic, id, task, tags })));
+  const matched = () =>
+    (alerts ??= topics.firing().map(({ topic, id, task = '', tags = {} }) => ({ topic, id, task, tags })));
   const read = readSilence(plainJson(body.value), api.wallMs(), matched);
   if (!read.ok) return failure(400, read.error);
   return replyOf(

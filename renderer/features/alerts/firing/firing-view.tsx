@@ -41,6 +41,7 @@ import { SearchField } from '../../../ui/search-field.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { FiringInspector } from './firing-inspector.tsx';
 import { FiringList, type Selection } from './firing-list.tsx';
+import { RefusedRecoveries } from './refused-recoveries.tsx';
 import { useAlertActions } from './use-alert-actions.tsx';
 
 const none: readonly Firing[] = [];
@@ -81,6 +82,7 @@ export default function FiringView(): ReactElement {
         }
       />
       <Trouble firing={firing} onShowFailing={() => setFilter({ ...noFilter, state: 'failing' })} />
+      <RefusedRecoveries lists={firing.lists} />
       {firing.alerts === null ? (
         <Unread members={firing.members} />
       ) : alerts.length > 0 ? (

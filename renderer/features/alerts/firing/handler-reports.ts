@@ -1,7 +1,7 @@
 /** What each handler has done with a firing alert's current level. This module has no side effects. */
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
-import { lastResults } from '../../../../member/alerts/model/notes.ts';
+import { standingResults } from '../../../../member/alerts/history/standing.ts';
 import type { HandlerResult } from '../../../../member/api/history.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import type { HistoryOutcome } from '../../../../member/base/history-words.ts';
@@ -33,16 +33,12 @@ function currentResults(changes: readonly Change[], alert: Firing): readonly Han
     const run = own.slice(Math.max(0, start));
     if (!run.every((change) => isCurrent(change, listed))) return [];
     const isGroup = alert.task === undefined && alert.tags !== undefined;
-    return isGroup ? latestResults(run) : lastResults({ results: run.flatMap(({ handlers }) => handlers) });
+    const told = own.map(({ level, handlers }) => ({ level, results: handlers }));
+    // Each update of a group says something new, so it doesn't help that a handler has accepted an earlier one.
+    if (isGroup) return standingResults(told);
+    const repeats = { level: listed.level, results: run.flatMap(({ handlers }) => handlers) };
+    return standingResults([...told.slice(0, -run.length), repeats]);
   });
-}
-
-/** Each update of a group says something new, so it doesn't help that a handler has accepted an earlier one. */
-function latestResults(updates: readonly Change[]): readonly HandlerResult[] {
-  const latest = new Map<string, HandlerResult>();
-  for (const result of updates.flatMap(({ handlers }) => lastResults({ results: handlers })))
-    if (result.outcome !== 'not-matched' || !latest.has(result.handler)) latest.set(result.handler, result);
-  return [...latest.values()];
 }
 
 /** Failing handlers come first. A failure that the members list wins over `changes`, which may be seconds older. */
