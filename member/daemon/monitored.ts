@@ -6,6 +6,7 @@ import { handlerErrors } from '../shell/statistics/cluster-statistics.ts';
 import { memberStatistics, type MemberFigures, type Statistic } from '../shell/statistics/statistics.ts';
 import { LaterWarnings } from './later-warnings.ts';
 import { OpenProblems } from './open-problems.ts';
+import type { Evidence } from './problem-evidence.ts';
 import { problemsOf, type Findings } from './problems.ts';
 import type { Parts } from './services.ts';
 import {
@@ -61,7 +62,7 @@ export function writtenStatistics(parts: Parts): () => readonly Statistic[] {
   return () => [
     ...allStatistics(parts),
     ...later.statistics(lastingWarnings(parts)),
-    ...open.statistics(problemsOf(findingsOf(parts))),
+    ...open.statistics(problemsOf(findingsOf(parts)), evidenceOf(parts)),
   ];
 }
 
@@ -71,6 +72,14 @@ function raisedProblems({ member }: Parts): ConstructorParameters<typeof OpenPro
     const name = tags['server_id'] === member.memberId ? tags['problem'] : undefined;
     return name === undefined ? [] : { name, text: message, isCritical: level === 'CRITICAL' };
   });
+}
+
+function evidenceOf({ member, tasks }: Parts): Evidence {
+  return {
+    upMs: process.uptime() * 1_000,
+    isCompared: (member.setups.comparison()?.unknown.length ?? 0) === 0,
+    working: (task) => tasks.view.runner.working(task),
+  };
 }
 
 function findingsOf(parts: Parts): Findings {

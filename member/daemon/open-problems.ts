@@ -3,6 +3,7 @@
  * had itself, so that it never ends one that only another member can see.
  */
 import type { Statistic } from '../shell/statistics/statistics.ts';
+import { lacksEvidence, type Evidence } from './problem-evidence.ts';
 import type { Problem } from './problems.ts';
 
 /** A problem is over once it has been missing from this many writes, so that one that comes and goes is one alert. */
@@ -15,6 +16,8 @@ interface Open {
   subjects: readonly string[] | null;
   problem: Pick<Problem, 'text' | 'ending' | 'isCritical'>;
   missing: number;
+  /** When the problem was last seen, in the member's running time. */
+  seenMs: number;
 }
 
 export class OpenProblems {
@@ -29,32 +32,40 @@ export class OpenProblems {
         subjects: null,
         problem: { text, ending: `this is over: ${name}`, isCritical },
         missing: 0,
+        seenMs: 0,
       });
   }
 
   /** Call this once for each write of the statistics. */
-  statistics(problems: readonly Problem[]): readonly Statistic[] {
+  statistics(problems: readonly Problem[], evidence: Evidence): readonly Statistic[] {
     const bySubject = new Map(problems.flatMap((problem) => problem.subjects.map((one) => [one, problem] as const)));
-    for (const [name, open] of this.#open) this.#follow(name, open, bySubject);
+    for (const [name, open] of this.#open) this.#follow(name, open, bySubject, evidence);
     const told = new Set([...this.#open].flatMap(([name, { subjects }]) => subjects ?? [name]));
     for (const problem of problems.filter(({ isDue }) => isDue)) {
       const fresh = problem.subjects.filter((subject) => !told.has(subject)).sort();
       // Waiting one write lets a passing problem go by, and lets the subjects of one cause gather.
       if (fresh[0] === undefined || !fresh.every((subject) => this.#lastSeen.has(subject))) continue;
       const earlier = this.#open.get(fresh[0])?.subjects ?? [];
-      this.#open.set(fresh[0], { subjects: [...earlier, ...fresh], problem, missing: 0 });
+      this.#open.set(fresh[0], { subjects: [...earlier, ...fresh], problem, missing: 0, seenMs: evidence.upMs });
     }
     this.#lastSeen = new Set(problems.flatMap(({ subjects, isDue }) => (isDue ? subjects : [])));
     return [nothingWrong, ...Array.from(this.#open, ([name, open]) => pointOf(name, open))];
   }
 
-  #follow(name: string, open: Open, bySubject: ReadonlyMap<string, Problem>): void {
-    const known = open.subjects ?? bySubject.get(name)?.subjects ?? [];
-    const lasting = known.filter((subject) => bySubject.has(subject));
-    const problem = bySubject.get(lasting[0] ?? '');
+  #follow(name: string, open: Open, bySubject: ReadonlyMap<string, Problem>, evidence: Evidence): void {
+    const facts = {
+      text: open.problem.text,
+      isInherited: open.subjects === null,
+      missingMs: evidence.upMs - open.seenMs,
+    };
+    const mayLast = (subject: string): boolean =>
+      bySubject.has(subject) || lacksEvidence({ ...facts, subject }, evidence);
+    const lasting = (open.subjects ?? bySubject.get(name)?.subjects ?? [name]).filter(mayLast);
+    const [problem] = lasting.flatMap((subject) => bySubject.get(subject) ?? []);
     const hasEnded = open.missing >= quietWrites;
     if (problem !== undefined && (problem.isDue || !hasEnded))
-      Object.assign(open, { subjects: lasting, problem, missing: 0 });
+      Object.assign(open, { subjects: lasting, problem, missing: 0, seenMs: evidence.upMs });
+    else if (lasting.length > 0 && !hasEnded) open.missing = 0;
     else if (++open.missing >= quietWrites + endingWrites) this.#open.delete(name);
   }
 }

@@ -68,12 +68,17 @@ test.for([
   expect(JSON.stringify(all)).not.toContain('s3cr3t');
 });
 
+const settled = { upMs: 86_400_000, isCompared: true, working: () => 'all' };
+
 /** Each word is one write, and each letter in it a subject of one problem. Returns the alerts that are open after each. */
 function openAlerts(writes: string, inherited: string[] = []): string {
   const open = new OpenProblems(inherited.map((name) => ({ name, text: '', isCritical: false })));
   const openAfter = (word: string): string =>
     open
-      .statistics([{ subjects: word.replace('-', '').split(''), text: '', ending: '', isCritical: false, isDue: true }])
+      .statistics(
+        [{ subjects: word.replace('-', '').split(''), text: '', ending: '', isCritical: false, isDue: true }],
+        settled,
+      )
       .flatMap(({ tags, values }) => (values.severity > 0 ? [tags.problem] : []))
       .join('') || '-';
   return writes.split(' ').map(openAfter).join(' ');
@@ -103,4 +108,36 @@ test('alerts that were refused have their own status, and not that of one that i
   expect(text).toMatch(
     /deliver 1 alert for \d+ s \(connection refused\), and has given up on 2 alerts \(the last with status 403\);/,
   );
+});
+
+/** Whether the alert is still open after ten writes without its problem. */
+function lasts(open: OpenProblems, evidence): boolean {
+  const writes = Array.from({ length: 10 }, () => open.statistics([], { ...settled, ...evidence }));
+  return writes.flat().every(({ tags, values }) => tags.problem === 'none' || values.severity > 0);
+}
+
+const failing = 'failing on every point: cpu';
+
+test.for([
+  [failing, '', { working: () => 'unknown' }],
+  [failing, '', { working: () => 'some', upMs: 60_000 }],
+  ['x', 'the post handler pager of topic t has given up on 2 alerts', { upMs: 600_000 }],
+  ['x', 'on a:9092, points are dated in the future, which stops windows until that time', { upMs: 600_000 }],
+  ['x', 'on a:9092, no task reads the points written to "d"."rp"', { upMs: 60_000 }],
+  ['x', 'on a:9092, the clock of this member is 9s ahead', { upMs: 10_000 }],
+  ['x', '1 task differs between members: cpu', { isCompared: false }],
+])('after a restart, the alert "%s %s" ends only on evidence', ([name, text, lacking]) => {
+  const open = new OpenProblems([{ name, text, isCritical: false }]);
+  expect([lasts(open, lacking), lasts(open, {})]).toEqual([true, false]);
+});
+
+test.for([
+  ['unknown', true],
+  ['all', false],
+  [undefined, false],
+])('after a reload, the alert of a failing task whose working nodes are %s lasts: %s', ([nodes, isOpen]) => {
+  const open = new OpenProblems([]);
+  const problem = { subjects: [failing], text: '', ending: '', isCritical: false, isDue: true };
+  for (let write = 0; write < 2; write++) open.statistics([problem], settled);
+  expect(lasts(open, { working: () => nodes })).toBe(isOpen);
 });

@@ -64,6 +64,17 @@ test.for([
 });
 
 test.for([
+  [[], 'unknown'],
+  [['a=9'], 'unknown'],
+  [['a=1'], 'some'],
+  [['a=9,x=1'], 'all'],
+] as const)('after the points %j, the nodes that are known to work are: %s', ([points, working]) => {
+  const script = new RunningScript(`stream|from()|where(lambda: "a" > 5)|alert().crit(lambda: "x" > 5)`);
+  for (const fields of points) script.write(`m ${fields} 1`);
+  expect(script.run.working()).toBe(working);
+});
+
+test.for([
   [`stream|from()|window().period(1m).every(1m)${alert}`, ['window2']],
   [`batch|query('SELECT c FROM d.r.m').period(1m).every(1m)${alert}`, ['query1']],
   [`stream|from()|window().period(1m).every(1m).align()${alert}`, []],

@@ -48,6 +48,8 @@ export interface PipelineRun {
   stats(): RunStats;
   /** The first node that fails on every point that it gets, unless the script says `.quiet()` there. */
   failingNode(): { readonly name: string; readonly error: string } | undefined;
+  /** Which nodes have shown that they work: all, only those that have had points so far, or not even those. */
+  working(): 'all' | 'some' | 'unknown';
   /** Graphviz text for a running task. */
   dot(view: DotView): string;
   httpOutputNames(): readonly string[];

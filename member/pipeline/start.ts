@@ -223,6 +223,14 @@ class Run implements PipelineRun {
     return undefined;
   }
 
+  working(): ReturnType<PipelineRun['working']> {
+    const counts = this.machines.map((machine) => machine.pointCounts());
+    const tried = counts.filter(({ received, emitted }) => received + emitted > 0);
+    if (tried.length === 0 || tried.some(({ received, emitted, failed }) => emitted === 0 && failed >= received))
+      return 'unknown';
+    return tried.length === counts.length ? 'all' : 'some';
+  }
+
   dot(view: DotView): string {
     return runText(this.environment.taskId, this.type, this.stats(), view);
   }

@@ -199,6 +199,11 @@ export class TaskRunner {
     return this.running.get(id)?.run.failingNode();
   }
 
+  /** Undefined if the task doesn't run. */
+  working(id: string): ReturnType<PipelineRun['working']> | undefined {
+    return this.running.get(id)?.run.working();
+  }
+
   dot(id: string, view: DotView): string | undefined {
     return this.ask(id, (run) => run.dot(view));
   }
