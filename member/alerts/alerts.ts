@@ -73,7 +73,7 @@ import {
   pruneRecords,
   recheckHeld,
 } from './silences/book.ts';
-import { checkHeld, disownHeld, holdInhibited, releaseHeld } from './silences/gate.ts';
+import { checkHeld, disownHeld, holdInhibited, reclaimHeld, releaseHeld } from './silences/gate.ts';
 import { emptyState, type AlertsState } from './state.ts';
 import { pruneLeaps, setClocks } from './step/age.ts';
 import type { AlertsEvent, AlertsOptions, AlertsOutput, RestoredTables } from './step/alerts-io.ts';
@@ -209,6 +209,8 @@ function take(context: StepContext<AlertsState>, input: AlertsEvent): void {
       return recheckHeld(state);
     case 'task-ended':
       return disownHeld(context, input.task);
+    case 'found-again':
+      return reclaimHeld(context, input.alert);
     case 'name-inline':
       return nameInline(state, input.topic, input.named);
     case 'stall':

@@ -36,6 +36,8 @@ export interface LiveTask {
   confirm(change: LateChange, done: (isConfirmed: boolean) => void): void;
   /** Calls `work` after this time, unless the run has ended. */
   later(ms: Millis, work: () => void): void;
+  /** The node has taken this open alert's level from a topic, and its own data has now shown the same. */
+  foundAgain(alert: Pick<Publication, 'event' | 'task' | 'name' | 'group'>): void;
   /** Ends the alert in this topic, if it is open. */
   clear(topic: string, event: string): void;
   /** Moves the state of the task's own topics to their new names. */

@@ -35,6 +35,27 @@ describe('behind a publish handler', () => {
     expect(bench.told()).toEqual(['a=CRITICAL', 'a=CRITICAL']);
     expect(new Set(bench.cluster.deliveries.map(({ handler }) => handler)).size).toBe(2);
   });
+
+  describe.for([1, 3])('with %i members, a task is deleted during the silence', (count) => {
+    test.for([
+      ['stays deleted', null, null, []],
+      ['is defined again, and gets no data', 0, null, []],
+      ['is defined again, and finds the host well', 0, 1, []],
+      ['is defined again, and finds the fault', 0, 9, ['a=CRITICAL', 'a=CRITICAL']],
+      ['is defined again after the silence, and finds the fault', 40_000, 9, ['a=CRITICAL', 'a=CRITICAL']],
+    ])('it %s', async ([, pauseMs, value, told]) => {
+      const bench = await chained(count);
+      await silence(bench, 30);
+      await bench.write(0, { a: 9 }, undefined, 2_000);
+      bench.cluster.delete('t');
+      await bench.wait(500 + (pauseMs ?? 0));
+      if (pauseMs !== null) bench.cluster.define('t', alert + byHost.replace("'alerts'", "'raw'"));
+      if (value !== null) await bench.write(5, { a: value }, undefined, pauseMs === 0 ? 10_000 : 0);
+      expect(bench.told()).toEqual([]);
+      await bench.wait(40_000);
+      expect(bench.told()).toEqual(told);
+    });
+  });
 });
 
 test('a silenced alert outlives all the machines, and is sent once', async () => {

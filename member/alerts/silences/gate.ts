@@ -156,6 +156,24 @@ export function disownHeld(context: StepContext<TopicsState>, task: string): voi
     if (one.isSilenced && one.publication.task === task) storeHeld(context, { ...one, isSilenced: false });
 }
 
+/**
+ * A task that is defined again takes its levels from its own topic, so it publishes no change for a fault that lasts. What
+ * was held back behind a `publish` handler must then go on waiting for the end of its silence.
+ */
+export function reclaimHeld(
+  context: StepContext<SilencesState>,
+  alert: Pick<Publication, 'event' | 'task' | 'name' | 'group'>,
+): void {
+  const { state } = context;
+  for (const topic of state.held.keys()) {
+    const held = findHeld(state, { ...alert, topic });
+    if (held === undefined || held.isSilenced || held.origin === null) continue;
+    const reclaimed = { ...held, isSilenced: true };
+    storeHeld(context, reclaimed);
+    checkSoon(state, reclaimed);
+  }
+}
+
 /** Hands the events whose silence is over back to their alert nodes, which answer through `releaseHeld`. */
 export function checkHeld({ state, out }: StepContext<SilencesState>): void {
   const { silences } = state;

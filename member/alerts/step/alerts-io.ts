@@ -153,6 +153,8 @@ export type AlertsEvent =
   | { readonly kind: 'task-started' }
   /** A task was deleted, so this member never sends what was held back of its alerts. */
   | { readonly kind: 'task-ended'; readonly task: string }
+  /** A task without a past has found the fault of an alert that is open already. */
+  | { readonly kind: 'found-again'; readonly alert: Pick<Publication, 'event' | 'task' | 'name' | 'group'> }
   /** A person makes or ends silences or acknowledgements. An `acknowledge` output says when they are on disk. */
   | { readonly kind: 'silences'; readonly token: number; readonly records: readonly SilenceRecord[] }
   /** Records what a person has done, with this member's ID and time. */

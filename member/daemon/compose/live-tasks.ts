@@ -119,6 +119,7 @@ export class LiveTasks implements TasksApi {
         const running = this.#runs.get(task);
         this.#options.clock.startTimer(ms, () => this.#runs.get(task) === running && act(work));
       },
+      foundAgain: (alert) => alerts.step({ kind: 'found-again', alert }),
       clear: (topic, event) => alerts.step({ kind: 'clear-event', topic, event, evaluatedNs: 0n }),
       renameInlineTopics: (names) => alerts.step({ kind: 'rename-inline', names }),
     };

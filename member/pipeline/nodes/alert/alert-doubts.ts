@@ -92,6 +92,9 @@ export class AlertDoubts {
     if (state.isAdopted && (!situation.isCold || evaluation.level === 0)) {
       state.isAdopted = false;
       context.memory?.touch(state.group.number);
+      const { id: event, name, group, level } = state;
+      if (level !== 0 && evaluation.level === level)
+        this.options.live.foundAgain({ event, task: context.environment.taskId, name, group: group.id });
     }
     const isDisputed = situation.head?.position !== 'apart' && situation.head?.level !== evaluation.level;
     if (head === undefined || !isDisputed) return events.take(state, evaluation, placeNs, state.isUntold && isDisputed);
