@@ -8,6 +8,7 @@ import type { Batch } from './engine/batch.ts';
 import type { MachineContext } from './engine/machine.ts';
 import type { LastError } from './engine/node-errors.ts';
 import type { Rows } from './engine/rows.ts';
+import type { Bookmark } from './engine/slices.ts';
 import type { PipelineEnvironment } from './environment.ts';
 
 export interface PipelineRun {
@@ -15,7 +16,8 @@ export interface PipelineRun {
    * Runs the points of one write request through the pipeline before returning, unless a node must wait for a response.
    * The points may be for any database: the pipeline keeps only those that match the task's dbrps and `from` nodes.
    */
-  write(body: WriteBody): void;
+  /** With a bookmark, the task may take only a slice. Call again while the bookmark has rows left. */
+  write(body: WriteBody, bookmark?: Bookmark): void;
   /**
    * Feeds a query result into a batch task. `query` says which `query` node receives it, as an index into the result of
    * `planQueries`.

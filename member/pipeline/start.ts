@@ -13,6 +13,7 @@ import type { Block, WriteBody } from '../influx/block.ts';
 import type { QueriedBatch } from '../influx/queried-batch.ts';
 import type { QueryResult } from '../influx/result.ts';
 import type { Dbrp, StartOptions, TaskType } from './definition.ts';
+import { nextSlice, sliceRows, type Bookmark, type RowRange } from './engine/slices.ts';
 import type { PipelineEnvironment } from './environment.ts';
 import { runText } from './engine/dot.ts';
 import { ExecutionTimer } from './engine/execution-timer.ts';
@@ -25,6 +26,7 @@ import { Throughput } from './engine/throughput.ts';
 import type { PipelineNode } from './graph/node.ts';
 import { ancestorsOf } from './graph/walk.ts';
 import { LiveRun } from './memory/live-run.ts';
+import { AlertNode } from './nodes/alert/alert.ts';
 import { measurementsOf } from './nodes/from.ts';
 import { JoinNode } from './nodes/join/join.ts';
 import { QueryMachine } from './nodes/query/query-machine.ts';
@@ -62,6 +64,7 @@ class Run implements PipelineRun {
   private readonly edges: Edge[] = [];
   private readonly throughput: Throughput;
   private readonly wanted: WantedPoints;
+  private readonly hasAlerts: boolean;
   private readonly place: Place = { machine: undefined };
   private readonly ofNode = new Map<PipelineNode, Machine>();
   private live: LiveRun | undefined;
@@ -86,6 +89,7 @@ class Run implements PipelineRun {
     this.timer = new ExecutionTimer(() => environment.clock.monotonicMs(), environment.timingInterval);
     this.throughput = new Throughput(environment.clock.monotonicMs());
     this.wanted = new WantedPoints(measurementsOf(nodes), dbrps);
+    this.hasAlerts = nodes.some((node) => node instanceof AlertNode);
   }
 
   start(nodes: readonly PipelineNode[], snapshot: JsonValue | null): Result<void, string> {
@@ -136,15 +140,13 @@ class Run implements PipelineRun {
     }
   }
 
-  write(body: WriteBody): void {
+  write(body: WriteBody, bookmark?: Bookmark): void {
     const source = this.machines[0];
-    if (source === undefined || this.isOver()) return;
+    if (source === undefined || this.isOver()) return void bookmark?.rest.splice(0);
     const before = this.sourceCollected;
     const nowMs = this.environment.clock.monotonicMs();
     this.live?.warmUp.tick(nowMs);
-    if (this.wanted.needsOrder && body.blocks.length > 1)
-      for (const [block, start, end] of runsOf(body)) this.writeRows(source, block, start, end);
-    else for (const block of body.blocks) this.writeRows(source, block, 0, block.length);
+    for (const [block, start, end] of this.nextRows(body, bookmark)) this.writeRows(source, block, start, end);
     this.settle();
     this.throughput.count(this.sourceCollected - before, nowMs);
   }
@@ -434,6 +436,18 @@ class Run implements PipelineRun {
         if (!machine.context.isStopped) machine.flush();
       }
     }
+  }
+
+  private nextRows(body: WriteBody, bookmark: Bookmark | undefined): Iterable<RowRange> {
+    if (bookmark !== undefined && bookmark.rest.length > 0) return nextSlice(bookmark);
+    const { wanted } = this;
+    const { blocks, rowCount } = body;
+    const all =
+      wanted.needsOrder && blocks.length > 1 ? runsOf(body) : blocks.map((one) => [one, 0, one.length] as const);
+    if (bookmark === undefined || !this.hasAlerts || rowCount <= sliceRows) return all;
+    for (const range of all) if (wanted.deliveriesOf(range[0]) > 0) bookmark.rest.push(range);
+    bookmark.rest.reverse();
+    return nextSlice(bookmark);
   }
 
   private writeRows(source: Machine, block: Block, start: number, end: number): void {

@@ -10,6 +10,7 @@ import type { WriteBody } from '../influx/block.ts';
 import type { QueriedBatch } from '../influx/queried-batch.ts';
 import type { QueryResult } from '../influx/result.ts';
 import type { Dbrp, PipelineDefinition } from '../pipeline/definition.ts';
+import type { Bookmark } from '../pipeline/engine/slices.ts';
 import type { PipelineEnvironment } from '../pipeline/environment.ts';
 import type { DotView, PipelineRun, RunStats } from '../pipeline/run.ts';
 import { contain, startContained, type ContainedRun } from './contained-run.ts';
@@ -102,8 +103,9 @@ export class TaskRunner {
   }
 
   /** Passes the points from a write request to one task. Does nothing if the task is no longer running. */
-  deliver(id: string, body: WriteBody): void {
-    this.ask(id, (run) => run.write(body), body.rowCount);
+  deliver(id: string, body: WriteBody, bookmark?: Bookmark): void {
+    this.ask(id, (run) => run.write(body, bookmark), body.rowCount);
+    if (!this.running.has(id)) bookmark?.rest.splice(0);
   }
 
   /** Passes a batch to one of a batch task's queries. */

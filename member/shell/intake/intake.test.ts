@@ -39,7 +39,9 @@ function scene(
       dot: () => '',
       start: () =>
         ok({
-          write(taken) {
+          write(taken, bookmark) {
+            // A task called `sliced` needs three calls for a body.
+            if (id === 'sliced' && bookmark.rest.pop() === undefined) bookmark.rest.push([], []);
             made.deliveries.push(`${id}:${taken.rowCount}`);
             made.clock += costMs;
             also(id, taken, intake);
@@ -100,6 +102,14 @@ test('points are counted by their source; points written back by tasks count as 
   void intake.accept(body(2), 'd', 'r', 'stats');
   intake.loopBack({ blocks: [blockOf('other', 3)], runs: [0, 3], rowCount: 3 });
   expect([intake.arrived('write_points'), intake.arrived('stats')]).toEqual([10, 2]);
+});
+
+test('the event loop runs between the slices of one task, and the next task waits for the last one', async () => {
+  const { intake, deliveries } = scene(['sliced', 'b'], 6);
+  const done = intake.accept(body(1), 'd', 'r');
+  expect(deliveries).toEqual(['sliced:1']);
+  await done;
+  expect(deliveries).toEqual(['sliced:1', 'sliced:1', 'sliced:1', 'b:1']);
 });
 
 test('work is split into slices, and bodies reach every task in order', async () => {

@@ -1,6 +1,6 @@
 /**
  * All points pass through here on their way to the tasks, whatever their source. Write bodies are processed in arrival
- * order, one task at a time. The intake yields to the event loop every few milliseconds, so that alerts, pings and
+ * order, one task at a time, and in slices if the task has alerts. The intake yields to the event loop every few milliseconds, so that alerts, pings and
  * gossip are not delayed. A writer gets its response once every task has accepted the body and no task's backlog is too
  * large.
  *
@@ -11,6 +11,7 @@
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
+import type { Bookmark } from '../../pipeline/engine/slices.ts';
 import { backlogLimit, type TaskRunner } from '../../tasks/task-runner.ts';
 import type { Statistic } from '../statistics/statistics.ts';
 import { FuturePoints } from './future-points.ts';
@@ -54,7 +55,9 @@ interface Waiting {
    * task B read those points and produced this body.
    */
   readonly hops: number;
+  /** The index of the target that is next, and where it has stopped. */
   next: number;
+  readonly bookmark: Bookmark;
   readonly done: () => void;
 }
 
@@ -101,6 +104,7 @@ export class Intake {
       targets: this.options.runner.targets(db, rp),
       hops: 0,
       next: 0,
+      bookmark: { rest: [] },
       done: () => undefined,
     };
     const now = this.options.now();
@@ -129,7 +133,7 @@ export class Intake {
     this.note(body, database, retentionPolicy, 'write_points');
     const targets = this.options.runner.targets(database, retentionPolicy);
     if (targets.length === 0) return ok(undefined);
-    this.returning.push({ body, targets, hops, next: 0, done: () => undefined });
+    this.returning.push({ body, targets, hops, next: 0, bookmark: { rest: [] }, done: () => undefined });
     this.returningRows += body.rowCount;
     this.schedule();
     return ok(undefined);
@@ -169,8 +173,9 @@ export class Intake {
     const { runner, now } = this.options;
     this.hops = entry.hops;
     while (entry.next < entry.targets.length) {
-      const target = entry.targets[entry.next++];
-      if (target !== undefined) runner.deliver(target, entry.body);
+      const target = entry.targets[entry.next];
+      if (target !== undefined) runner.deliver(target, entry.body, entry.bookmark);
+      if (entry.bookmark.rest.length === 0) entry.next++;
       if (entry.next < entry.targets.length && now() >= until) break;
     }
     this.hops = 0;
