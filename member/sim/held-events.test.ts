@@ -110,3 +110,14 @@ test('the repeats of a silenced alert cause no writes on the other members', asy
   expect(before.map(({ length }) => length)).toEqual([1, 1, 1]);
   expect(rows()).toEqual(before);
 });
+
+test('the end of a silence releases its alerts in slices, each of them once', async () => {
+  const bench = await TaskBench.open(1, { t: alert + byHost });
+  await silence(bench, 10);
+  await bench.write(0, Object.fromEntries(Array.from({ length: 350 }, (_, host) => [`h${host}`, 9])));
+  const handled = () => bench.cluster.member(0).topics.get('alerts').collected;
+  await bench.cluster.world.run(20_000, () => handled() > 0);
+  expect(handled()).toBe(100);
+  await bench.wait(30_000);
+  expect([bench.told().length, new Set(bench.told()).size]).toEqual([350, 350]);
+});

@@ -19,9 +19,12 @@ export interface ReleasesOptions {
   readonly withNode: (of: Question, work: (node: AttachedAlert | undefined) => void) => boolean;
 }
 
+/** So many events are released in one turn of the event loop, so that the member goes on answering the other owners. */
+const sliceSize = 100;
+
 export class Releases {
   readonly #options: ReleasesOptions;
-  readonly #unsilenced: Held[] = [];
+  readonly #unsilenced = new Set<Held>();
 
   constructor(options: ReleasesOptions) {
     this.#options = options;
@@ -29,13 +32,18 @@ export class Releases {
 
   /** The tasks hear of it later, because one of them may be calling the alerts core right now. */
   noteUnsilenced(held: Held): void {
-    if (this.#unsilenced.push(held) === 1) this.#options.clock.afterPendingIo(() => this.#judgeAll());
+    if (this.#unsilenced.size === 0) this.#options.clock.afterPendingIo(() => this.#judgeSlice());
+    this.#unsilenced.add(held);
   }
 
-  #judgeAll(): void {
-    const { alerts, withNode } = this.#options;
+  #judgeSlice(): void {
+    const { alerts, withNode, clock } = this.#options;
+    const slice: Held[] = [];
+    for (const held of this.#unsilenced) if (slice.push(held) === sliceSize) break;
+    for (const held of slice) this.#unsilenced.delete(held);
+    if (this.#unsilenced.size > 0) clock.afterPendingIo(() => this.#judgeSlice());
     const elsewhere = new Map<string, Held[]>();
-    for (const held of this.#unsilenced.splice(0)) {
+    for (const held of slice) {
       const { publication, origin } = held;
       // A group's next review sends what is true by then.
       if (publication.roster && origin === null) this.#release(held, 'gone');
