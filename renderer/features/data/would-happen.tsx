@@ -1,18 +1,16 @@
 import { useEffect, useState, type ReactElement } from 'react';
-import type { Level } from '../../../member/alerts/model/publication.ts';
+import type { LabBridge } from '../../../electron/contract/bridge.ts';
+import { useFiring } from '../../shared/alerts/use-firing.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
-import { startTry } from '../../shared/try/try-script.ts';
+import { useLab } from '../../shared/app/lab-context.tsx';
+import { tryScript } from '../../shared/try/try-script.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import { timedLines, type CheckedLine } from './check-lines.ts';
+import { useStable } from '../../ui/use-stable.ts';
+import type { CheckedLine } from './check-lines.ts';
+import { foresee, type Foreseen, type Question, type Task } from './foresee.ts';
 import type { Pace } from './own-lines.ts';
 import { SideSection } from './side-section.tsx';
-
-interface Expected {
-  readonly id: string;
-  readonly level: Level;
-  readonly afterMs: number;
-}
 
 interface WouldHappenProps {
   readonly lines: readonly CheckedLine[];
@@ -23,6 +21,9 @@ interface WouldHappenProps {
 }
 
 const pauseMs = 400;
+/** Windows close and data arrives while the user looks, so the answer is renewed. */
+const renewMs = 2_000;
+const pastSeconds = 300;
 
 /**
  * Previews what the enabled tasks would do with the entered lines. The tasks run in a web worker, and nothing is sent.
@@ -32,102 +33,105 @@ export function WouldHappen({ lines, place, pace, tasks }: WouldHappenProps): Re
     ({ type, status, dbrps }) =>
       type === 'stream' && status === 'enabled' && dbrps.some(({ db, rp }) => `${db}.${rp}` === place),
   );
-  const expected = useExpected(lines, place, pace, readers);
-  const isWrong = lines.some(({ problem }) => problem !== null);
-  const empty =
+  const obstacle =
     lines.length === 0
       ? 'Enter a line to see which alerts it would raise.'
       : readers.length === 0
         ? `No enabled task reads ${place}.`
-        : isWrong
+        : lines.some(({ problem }) => problem !== null)
           ? 'Correct the marked line first.'
-          : expected === null
-            ? 'Checking against the enabled tasks'
-            : 'No alert.';
+          : null;
+  const dot = place.lastIndexOf('.');
+  const firing = useFiring().alerts ?? [];
+  const foreseen = useForeseen(
+    obstacle === null
+      ? {
+          tasks: readers,
+          place: { db: place.slice(0, dot), rp: place.slice(dot + 1) },
+          pace,
+          lines: lines.map(({ text, hasTime }) => ({ text, hasTime })),
+          firing: firing.map(({ task = '', id, level }) => ({ task, id, level })),
+        }
+      : null,
+  );
   return (
     <SideSection title="What would happen">
-      {isWrong || expected === null || expected.length === 0 ? (
-        <p className="text-xs text-ink-2">{empty}</p>
+      {foreseen === null ? (
+        <p className="text-xs text-ink-2">{obstacle ?? 'Checking against the enabled tasks'}</p>
       ) : (
-        <ul className="flex flex-col gap-1.5">
-          {expected.map(({ id, level, afterMs }, index) => (
-            <li key={`${index} ${id}`} className="flex items-center gap-2 text-xs">
+        <Answer {...foreseen} />
+      )}
+    </SideSection>
+  );
+}
+
+function Answer({ events, doubts }: Foreseen): ReactElement {
+  return (
+    <div className="grid gap-2 text-xs text-ink-2 [overflow-wrap:anywhere]">
+      {events.length === 0 ? (
+        <p>{doubts.length === 0 ? 'No alert.' : 'There may be an alert, but the lines alone don’t decide it.'}</p>
+      ) : (
+        <ul className="flex min-w-0 flex-col gap-1.5">
+          {events.map(({ id, level, afterMs }, index) => (
+            <li key={`${index} ${id}`} className="flex items-center gap-2">
               <SeverityGlyph of={level} size={13} />
-              <span className="min-w-0 truncate">
+              <span className="min-w-0 truncate text-ink-1">
                 {level} {id}
               </span>
-              <span className="num ml-auto whitespace-nowrap text-ink-2">
+              <span className="num ml-auto whitespace-nowrap">
                 {afterMs < 500 ? 'at once' : `in ${Math.round(afterMs / 1_000)} s`}
               </span>
             </li>
           ))}
         </ul>
       )}
-    </SideSection>
+      {doubts.map((doubt) => (
+        <p key={doubt}>{doubt}</p>
+      ))}
+      <p className="text-ink-3">
+        This counts what the lab has written in the last {pastSeconds / 60} min, but no data from other programs.
+      </p>
+    </div>
   );
 }
 
-/** Returns null until every task has finished its trial run. */
-function useExpected(
-  lines: readonly CheckedLine[],
-  place: string,
-  pace: Pace,
-  readers: readonly ListedTask[],
-): readonly Expected[] | null {
-  const [expected, setExpected] = useState<{ readonly key: string; readonly alerts: readonly Expected[] } | null>(null);
-  const isGood = lines.length > 0 && lines.every(({ problem }) => problem === null);
-  const scripts = readers.map(({ id, script, vars }) => ({ id, script, vars: vars ?? {} }));
-  const key = isGood
-    ? JSON.stringify({ place, pace, scripts, lines: lines.map(({ text, hasTime }) => ({ text, hasTime })) })
-    : '';
+interface Wanted extends Omit<Question, 'past' | 'nowMs'> {
+  readonly tasks: readonly Task[];
+}
+
+/** Null until every task has been tried. */
+function useForeseen(given: Wanted | null): Foreseen | null {
+  const { bridge } = useLab();
+  const wanted = useStable(given);
+  const [answer, setAnswer] = useState<{ readonly to: Wanted; readonly foreseen: Foreseen } | null>(null);
   useEffect(() => {
-    if (key === '') return undefined;
-    const of = JSON.parse(key) as Wanted;
-    let cancels: readonly (() => void)[] = [];
-    const timer = setTimeout(() => {
-      cancels = tryAll(of, (alerts) => setExpected({ key, alerts }));
-    }, pauseMs);
-    return () => {
-      clearTimeout(timer);
-      for (const cancel of cancels) cancel();
+    if (wanted === null) return undefined;
+    const over = new AbortController();
+    const renew = async (): Promise<void> => {
+      const foreseen = await foreseeAll(bridge, wanted, over.signal);
+      if (over.signal.aborted) return;
+      setAnswer({ to: wanted, foreseen });
+      timer = setTimeout(() => void renew(), renewMs);
     };
-  }, [key]);
-  return expected?.key === key ? expected.alerts : null;
+    let timer = setTimeout(() => void renew(), pauseMs);
+    return () => {
+      over.abort();
+      clearTimeout(timer);
+    };
+  }, [bridge, wanted]);
+  return answer?.to === wanted ? answer.foreseen : null;
 }
 
-interface Wanted {
-  readonly place: string;
-  readonly pace: Pace;
-  readonly scripts: readonly {
-    readonly id: string;
-    readonly script: string;
-    readonly vars: Readonly<Record<string, unknown>>;
-  }[];
-  readonly lines: readonly Pick<CheckedLine, 'text' | 'hasTime'>[];
-}
-
-function tryAll(
-  { place, pace, scripts, lines }: Wanted,
-  done: (alerts: readonly Expected[]) => void,
-): readonly (() => void)[] {
-  const now = wallNow();
-  const dot = place.lastIndexOf('.');
-  const dbrp = { db: place.slice(0, dot), rp: place.slice(dot + 1) };
-  const batches = pace === 'all' ? [lines] : lines.map((line) => [line]);
-  const writes = batches.map((batch, index) => ({ place: dbrp, points: timedLines(batch, now + index * 1_000) }));
-  const found: Expected[] = [];
-  let left = scripts.length;
-  if (left === 0) done([]);
-  return scripts.map(({ id: taskId, script, vars }) =>
-    startTry(
-      { taskId, script, vars, type: 'stream', dbrps: [dbrp], writes, ending: 'open', nowMs: now },
-      ({ outcome }) => {
-        if (outcome.kind === 'shown')
-          for (const { id, level, timeNs } of outcome.alerts)
-            found.push({ id, level, afterMs: Number(timeNs / 1_000_000n) - now });
-        left -= 1;
-        if (left === 0) done(found.toSorted((a, b) => a.afterMs - b.afterMs));
-      },
-    ),
-  );
+async function foreseeAll(bridge: LabBridge, { tasks, ...wanted }: Wanted, signal: AbortSignal): Promise<Foreseen> {
+  const recent = await bridge.request('data.recent', { seconds: pastSeconds });
+  if (!recent.ok) return { events: [], doubts: [`The recent data could not be read: ${recent.error.message}`] };
+  const own = recent.value.writes.filter(({ db, rp }) => db === wanted.place.db && rp === wanted.place.rp);
+  const question = { ...wanted, past: own.map(({ lines }) => lines.trimEnd()).join('\n'), nowMs: wallNow() };
+  const all: Foreseen[] = [];
+  for (const task of tasks)
+    if (!signal.aborted) all.push(await foresee(task, question, async (input) => (await tryScript(input)).outcome));
+  return {
+    events: all.flatMap(({ events }) => events).toSorted((a, b) => a.afterMs - b.afterMs),
+    doubts: all.flatMap(({ doubts }) => doubts),
+  };
 }
