@@ -2,6 +2,7 @@
 import { hasValue, type Block } from '../../../member/influx/block.ts';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
 import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
+import type { Rule } from '../../shared/rules/rule.ts';
 
 export interface KnownMeasurement {
   readonly db: string;
@@ -36,6 +37,11 @@ export function measurementsIn(writes: readonly PreviewWrite[]): readonly KnownM
     }
   }
   return [...found.values()].toSorted((a, b) => b.points - a.points).map(shown);
+}
+
+/** Undefined if the rule's measurement has not arrived. */
+export function measurementOf(rule: Rule, known: readonly KnownMeasurement[]): KnownMeasurement | undefined {
+  return known.find(({ name, db, rp }) => name === rule.measurement && db === rule.db && rp === rule.rp);
 }
 
 interface Found extends Pick<KnownMeasurement, 'db' | 'rp' | 'name'> {

@@ -175,3 +175,22 @@ test('Rename selects the suggested name, so that typing replaces it', async () =
   await lab.user.keyboard('idle');
   expect(screen.getByLabelText<HTMLInputElement>('Task name').value).toBe('idle');
 });
+
+test('takes a measurement, a field and tags that have not arrived yet', async () => {
+  const lab = await newTask();
+  await lab.user.selectOptions(screen.getByRole('combobox', { name: 'Measurement' }), 'Another name…');
+  // On the way, the text is the name of the sample data.
+  await lab.user.keyboard('cpu_queue{Tab}length');
+  type('textbox', 'One alert for each', 'host, name,');
+  type('spinbutton', 'critical threshold', '100');
+  expect(words()).toBe('Critical when the mean length of a host and name over 10 s is above 100.');
+  expect(script()).toContain(".measurement('cpu_queue')");
+  expect(script()).not.toContain('cpu-total');
+});
+
+test('warns of a level that can never be reached', async () => {
+  await newTask();
+  type('spinbutton', 'warning threshold', '10');
+  type('spinbutton', 'critical threshold', '20');
+  expect(screen.getByRole('status', { name: 'Unreachable level' }).textContent).toMatch(/^WARNING can never be/);
+});

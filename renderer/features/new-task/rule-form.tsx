@@ -5,6 +5,7 @@ import {
   calculations,
   comparisons,
   withAmount,
+  withField,
   withKind,
   type Rule,
   type RuleLevel,
@@ -12,13 +13,14 @@ import {
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { counted, listed } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
-import { CheckField, Field, SelectField, TextField } from '../../ui/fields.tsx';
+import { CheckField, Field, NameField, SelectField } from '../../ui/fields.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import type { KnownMeasurement } from './measurements.ts';
+import { measurementOf, type KnownMeasurement } from './measurements.ts';
 import { MessageField } from './message-field.tsx';
 import { RuleKinds } from './rule-kinds.tsx';
 import { comparisonWords, directionWords, takeName, unitOf } from './rule-words.ts';
-import { DurationField, halfOf, NumberInput } from './typed-field.tsx';
+import { DurationField, halfOf, NamesField, NumberInput } from './typed-field.tsx';
+import { unreachableLevel } from './unreachable-level.ts';
 
 interface RuleFormProps {
   readonly rule: Rule;
@@ -91,26 +93,41 @@ function Section({ title, children }: { readonly title: string; readonly childre
 const everything = '';
 
 function WatchFields({ rule, set, known }: PartProps & { readonly known: readonly KnownMeasurement[] }): ReactElement {
-  const at = known.find(({ name, db, rp }) => name === rule.measurement && db === rule.db && rp === rule.rp);
+  const at = measurementOf(rule, known);
   const tags = [...(at?.tags ?? [])];
   const filters = tags.flatMap(([tag, values]) =>
     values.length < 2 && rule.only?.tag !== tag ? [] : values.map((value) => ({ tag, value })),
   );
   const groups = tags.map(([tag]) => [tag]);
+  // A host has several disks or interfaces, so each of those tags is also offered together with the host.
+  const pairs =
+    at?.tags.has('host') === true
+      ? groups.filter(([tag]) => tag !== 'host').map((tag) => ['host', ...tag])
+      : groups.length === 2
+        ? [groups.flat()]
+        : [];
+  const setMeasurement = (name: string): void => {
+    const next = known.find((one) => one.name === name);
+    // What was chosen for a known measurement says nothing about one that has not arrived yet.
+    const reset = at === undefined ? {} : { field: '', only: null, each: rule.each.filter((tag) => tag === 'host') };
+    set(next === undefined ? { measurement: name, ...reset } : withMeasurement(rule, next));
+  };
   return (
     <>
       <h2 className="text-xs font-medium text-ink-3">Watch</h2>
       <div className="grid grid-cols-2 gap-3">
-        <Choice
+        <NameField
           label="Measurement"
           value={rule.measurement}
-          options={known.map(({ name }) => name)}
-          onChange={(name) => {
-            const next = known.find((one) => one.name === name);
-            set({ measurement: name, ...(next === undefined ? {} : placeOf(next)) });
-          }}
+          known={[...new Set(known.map(({ name }) => name))]}
+          onChange={setMeasurement}
         />
-        <Choice label="Field" value={rule.field} options={at?.fields ?? []} onChange={(field) => set({ field })} />
+        <NameField
+          label="Field"
+          value={rule.field}
+          known={at?.fields ?? []}
+          onChange={(field) => set(withField(rule, field))}
+        />
         <SelectField
           label="Only where"
           value={rule.only === null ? everything : JSON.stringify(rule.only)}
@@ -124,38 +141,42 @@ function WatchFields({ rule, set, known }: PartProps & { readonly known: readonl
           )}
           onChange={(text) => set({ only: text === everything ? null : (JSON.parse(text) as Rule['only']) })}
         />
-        <SelectField
-          label="One alert for each"
-          value={JSON.stringify(rule.each)}
-          options={withValue(
-            [[], ...groups, ...(groups.length === 2 ? [groups.flat()] : [])].map((each) => ({
-              value: JSON.stringify(each),
-              name: each.length === 0 ? 'measurement' : listed(each),
-            })),
-            JSON.stringify(rule.each),
-            listed(rule.each),
-          )}
-          onChange={(text) => set({ each: JSON.parse(text) as readonly string[] })}
-        />
+        {at === undefined ? (
+          <NamesField label="One alert for each" value={rule.each} onChange={(each) => set({ each })} />
+        ) : (
+          <SelectField
+            label="One alert for each"
+            value={JSON.stringify(rule.each)}
+            options={withValue(
+              [[], ...groups, ...pairs].map((each) => ({
+                value: JSON.stringify(each),
+                name: each.length === 0 ? 'measurement' : listed(each),
+              })),
+              JSON.stringify(rule.each),
+              listed(rule.each),
+            )}
+            onChange={(text) => set({ each: JSON.parse(text) as readonly string[] })}
+          />
+        )}
       </div>
     </>
   );
 }
 
 /**
- * The parts of a rule that change when the user picks another measurement. The old filter and grouping are replaced,
- * because they may use tags that the new measurement doesn't have.
+ * The rule for another measurement. The old filter and grouping are replaced, because they may use tags that the new
+ * measurement doesn't have.
  */
-export function placeOf(known: KnownMeasurement): Pick<Rule, 'db' | 'rp' | 'measurement' | 'field' | 'only' | 'each'> {
+export function withMeasurement(rule: Rule, known: KnownMeasurement): Rule {
   const tags = [...known.tags];
   // Telegraf reports each CPU core separately, plus a total for all cores, which it tags `cpu-total`.
   const total = tags.find(([, values]) => values.length > 1 && values.includes('cpu-total'));
   const group = tags.find(([tag]) => tag === 'host') ?? tags.find(([tag]) => tag !== total?.[0]);
   return {
+    ...withField(rule, known.fields[0] ?? ''),
     db: known.db,
     rp: known.rp,
     measurement: known.name,
-    field: known.fields[0] ?? '',
     only: total === undefined ? null : { tag: total[0], value: 'cpu-total' },
     each: group === undefined ? [] : [group[0]],
   };
@@ -169,27 +190,6 @@ interface Option {
 /** Adds the current value to the options if the data does not contain it, so that it can always be selected. */
 function withValue(options: readonly Option[], value: string, name: string): readonly Option[] {
   return options.some((option) => option.value === value) ? options : [...options, { value, name }];
-}
-
-/** Offers the values found in the data. Falls back to a text field if there is no data. */
-function Choice({
-  label,
-  value,
-  options,
-  onChange,
-}: {
-  readonly label: string;
-  readonly value: string;
-  readonly options: readonly string[];
-  readonly onChange: (value: string) => void;
-}): ReactElement {
-  if (options.length === 0) return <TextField label={label} value={value} isMono onChange={onChange} />;
-  const shown = withValue(
-    options.map((name) => ({ value: name, name })),
-    value,
-    value === '' ? 'choose' : value,
-  );
-  return <SelectField label={label} value={value} options={shown} onChange={onChange} />;
 }
 
 function ChangeFields({ rule, set }: PartProps): ReactElement {
@@ -226,6 +226,7 @@ function Levels({
   readonly onChange: (rule: Rule) => void;
   readonly step: number;
 }): ReactElement {
+  const unreachable = unreachableLevel(rule);
   return (
     <div className="grid grid-cols-[minmax(0,1fr)] gap-2">
       {(['warn', 'crit'] as const).map((level: RuleLevel) => (
@@ -262,6 +263,9 @@ function Levels({
           />
         </div>
       ))}
+      <p role="status" aria-label="Unreachable level" className="text-xs text-suspect empty:hidden">
+        {unreachable}
+      </p>
     </div>
   );
 }

@@ -23,8 +23,10 @@ export const directionWords: Readonly<Record<Rule['direction'], string>> = {
 /** Returns the unit `%` for fields that are usually percentages. */
 export function unitOf(rule: Rule): string {
   if (rule.kind === 'relative' && rule.isPercent) return ' %';
-  return rule.take !== 'count' && /^usage_|percent|pct/i.test(rule.field) ? ' %' : '';
+  return rule.take !== 'count' && isPercentage(rule.field) ? ' %' : '';
 }
+
+export const isPercentage = (field: string): boolean => /^usage_|percent|pct/i.test(field);
 
 export function ruleSentence(rule: Rule): readonly StoryPart[] {
   const subject = rule.each.length === 0 ? 'the data' : `a ${listed(rule.each)}`;

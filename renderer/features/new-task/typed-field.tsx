@@ -1,4 +1,4 @@
-/** A field for a number or a duration. While the text is invalid, the last valid value stays in use. */
+/** A field for a number, a duration or names. While the text is invalid, the last valid value stays in use. */
 import { useState, type InputHTMLAttributes, type KeyboardEvent, type ReactElement } from 'react';
 import { formatDuration, parseDuration } from '../../../member/tick/text/duration.ts';
 import { classes } from '../../ui/class-names.ts';
@@ -50,6 +50,24 @@ interface FieldProps<T> {
 export function DurationField({ label, value, onChange, className }: FieldProps<string>): ReactElement {
   const { text, error, type } = useTyped(value, spaced, readDuration, onChange);
   return <TextField label={label} value={text} error={error} onChange={type} {...(className && { className })} />;
+}
+
+/** Names that are separated by commas. */
+export function NamesField({ label, value, onChange }: FieldProps<readonly string[]>): ReactElement {
+  const { text, type } = useTyped(
+    value.join(', '),
+    (names) => names,
+    (typed) => ({ value: namesIn(typed).join(', ') }),
+    (names) => onChange(namesIn(names)),
+  );
+  return <TextField label={label} value={text} placeholder="tags, such as host" onChange={type} />;
+}
+
+function namesIn(text: string): readonly string[] {
+  return text
+    .split(',')
+    .map((name) => name.trim())
+    .filter((name) => name !== '');
 }
 
 function readDuration(text: string): { readonly value: string } | { readonly error: string } {

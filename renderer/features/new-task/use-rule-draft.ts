@@ -12,7 +12,7 @@ import { ruleOf, scriptOf } from '../../shared/rules/rule-script.ts';
 import { useTryData } from '../../shared/try/try-data.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
 import { measurementsIn, type KnownMeasurement } from './measurements.ts';
-import { placeOf } from './rule-form.tsx';
+import { withMeasurement } from './rule-form.tsx';
 
 /**
  * The last 15 minutes, which is all the data that the lab retains. The script always runs on all of it, because a rule
@@ -57,7 +57,7 @@ export function useRuleDraft(task: NewTask): RuleDraft {
   const [most] = known;
   useEffect(() => {
     if (!isUntouched || most === undefined) return;
-    const first = { ...rule, ...placeOf(most), topic };
+    const first = { ...withMeasurement(rule, most), topic };
     changeNewTask({ rule: first, script: scriptOf(first) });
   }, [isUntouched, most, rule, topic]);
   const setRule = (next: Rule): void => {

@@ -109,6 +109,14 @@ export function withKind(rule: Rule, kind: RuleKind): Rule {
   return { ...rule, kind, message: isUsual ? usualMessages[kind] : rule.message };
 }
 
+/** Until a threshold is entered, the comparisons follow the field: little is bad for what is free, and much for the rest. */
+export function withField(rule: Rule, field: string): Rule {
+  const { warn, crit } = rule.limits;
+  if (warn.value !== null || crit.value !== null) return { ...rule, field };
+  const limit: Limit = { is: /idle|free|avail|remain|expiry/i.test(field) ? '<' : '>', value: null };
+  return { ...rule, field, limits: { warn: limit, crit: limit } };
+}
+
 /** What a rule still needs before it can run. */
 export function missingIn(rule: Rule): readonly string[] {
   const hasAmount = rule.kind === 'deadman' || amountOf(rule, 'warn') !== null || amountOf(rule, 'crit') !== null;

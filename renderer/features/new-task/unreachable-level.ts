@@ -1,0 +1,50 @@
+/** Finds a level that a rule can never reach. This module has no side effects. */
+import { amountOf, type Comparison, type Rule, type RuleLevel } from '../../shared/rules/rule.ts';
+import { isPercentage } from './rule-words.ts';
+
+const comparers: Readonly<Record<Comparison, (value: number, limit: number) => boolean>> = {
+  '<': (value, limit) => value < limit,
+  '<=': (value, limit) => value <= limit,
+  '>': (value, limit) => value > limit,
+  '>=': (value, limit) => value >= limit,
+  '==': (value, limit) => value === limit,
+  '!=': (value, limit) => value !== limit,
+};
+
+const levelNames = { warn: 'WARNING', crit: 'CRITICAL' } as const;
+
+/** A sentence that says which level is out of reach, and why. Null if the rule can reach all of its levels. */
+export function unreachableLevel(rule: Rule): string | null {
+  const levels = (['warn', 'crit'] as const).filter((level) => amountOf(rule, level) !== null);
+  const reaches = (level: RuleLevel, value: number): boolean => {
+    const limit = amountOf(rule, level);
+    return limit !== null && comparers[rule.kind === 'relative' ? '>' : rule.limits[level].is](value, limit);
+  };
+  const { isPossible, because } = rangeOf(rule);
+  const values = around([0, 100, ...levels.flatMap((level) => amountOf(rule, level) ?? [])]).filter(isPossible);
+  const outside = levels.find((level) => !values.some((value) => reaches(level, value)));
+  if (outside !== undefined) return `${levelNames[outside]} can never be reached${because}.`;
+  if (levels.length < 2 || values.some((value) => reaches('warn', value) && !reaches('crit', value))) return null;
+  return 'WARNING can never be reached, because every such value is already CRITICAL. Check the comparisons, or swap the numbers.';
+}
+
+function rangeOf(rule: Rule): { readonly isPossible: (value: number) => boolean; readonly because: string } {
+  if (rule.kind === 'threshold' && rule.take === 'count')
+    return {
+      isPossible: (value) => Number.isInteger(value) && value >= 0,
+      because: ', because a number of points is a whole number from 0 up',
+    };
+  // The name only suggests a percentage, and some go higher, such as a container's CPU.
+  if (rule.kind === 'threshold' && rule.take !== 'sum' && isPercentage(rule.field))
+    return { isPossible: (value) => value >= 0 && value <= 100, because: ` if ${rule.field} stays within 0 to 100 %` };
+  return { isPossible: () => true, because: '' };
+}
+
+/** A comparison changes its result only at its limit, so the values at, beside and between the limits stand for all. */
+function around(limits: readonly number[]): readonly number[] {
+  return limits.flatMap((limit) => [
+    Math.ceil(limit) - 1,
+    Math.floor(limit) + 1,
+    ...limits.map((other) => (limit + other) / 2),
+  ]);
+}
