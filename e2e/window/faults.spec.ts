@@ -1,7 +1,8 @@
 /** Tests undoing a crash, and healing all member and link faults at once. */
 import { expect, test } from '../fixtures/window-test.ts';
 import { clusterView } from '../fixtures/member-api.ts';
-import { runningMembers } from '../fixtures/running-lab.ts';
+import { labFetch } from '../fixtures/lab-fetch.ts';
+import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 
 test('a crash is undone from its note: the member restarts with the same identity', async ({ lab }) => {
   const before = (await runningMembers(lab.home))[2];
@@ -96,4 +97,29 @@ test("a member's menu does not move while the pointer is on its items", async ({
     expect(await last.boundingBox()).toEqual(before);
   }
   await lab.page.keyboard.press('Escape');
+});
+
+test('a wrong clock and missing data reach the member, outlast its restart, and leave the window’s times true', async ({
+  lab,
+}) => {
+  const [{ api }] = await runningMembers(lab.home);
+  const member = lab.topology.member('kapacitor-1');
+  const write = () => labFetch(`${api}/write?db=nobody`, { method: 'POST', body: 'm v=1' });
+  const minutesAhead = async (): Promise<number> => {
+    const { members, 'member-id': own } = await clusterView(api);
+    return Math.round((Date.parse(members.find(({ id }) => id === own).since) - Date.now()) / 60_000);
+  };
+  for (const name of ['No data', 'Clock 5 min ahead'])
+    await (await lab.topology.openMenu('kapacitor-1')).getByRole('menuitem', { name }).click();
+  await expect.poll(async () => (await write()).status).toBe(503);
+  await labCommand(lab.home, 'fault', 'crash', 'kapacitor-1');
+  await labCommand(lab.home, 'fault', 'start', 'kapacitor-1');
+  await expect(member).toHaveAccessibleName('kapacitor-1, alive, no data, clock 5 min ahead');
+  expect([(await write()).status, await minutesAhead()]).toEqual([503, 5]);
+  // Only kapacitor-1 is left to tell when the others died.
+  for (const name of ['kapacitor-2', 'kapacitor-3']) await labCommand(lab.home, 'fault', 'crash', name);
+  await expect(lab.topology.map).toContainText(/dead for [1-9] s/);
+  await labCommand(lab.home, 'fault', 'heal');
+  await expect(member).toHaveAccessibleName('kapacitor-1, alive');
+  await expect.poll(async () => (await write()).status).toBe(204);
 });

@@ -288,6 +288,11 @@ describe('a fault command says what it did', () => {
     ['delay a b 200 --jitter 50', 'The link between a and b is delayed by 200 to 250 ms.'],
     ['loss a b 20', 'The link between a and b drops 20% of packets.'],
     ['heal a b', 'The link between a and b is restored.'],
+    ['clock a ahead 5m', 'The clock of a is 5 min ahead.'],
+    ['clock a behind 90s', 'The clock of a is 1 min 30 s behind.'],
+    ['clock a ok', 'The clock of a is right again.'],
+    ['data a none', 'a gets no data.'],
+    ['data a ok', 'a gets data again.'],
     ['inbox down', 'The inbox is down.'],
     ['inbox 429 --for b', 'The inbox answers 429 for b.'],
     ['inbox slow 2500', 'The inbox takes 2.5 s to answer.'],
@@ -296,6 +301,9 @@ describe('a fault command says what it did', () => {
   ])('%s', (line, sentence) => expect(told(line)).toEqual([sentence]));
 
   test.each([
+    ['fault clock a 5m', 'A clock can be ahead or behind by a duration, as in "ahead 5m", or ok.'],
+    ['fault clock a ahead 48h', `the clock's error must be a duration from 1s to 24h, such as 5m, not "48h"`],
+    ['fault data a off', `A member's data can be none or ok, not "off".`],
     ['fault inbox 404', 'The inbox can be down, 503, 429, slow or ok, not "404".'],
     ['fault inbox down b', 'Only a slow inbox takes a delay. To choose a member, write --for b.'],
     ['fault crash a --for b', '--for applies only to kapacitor-lab fault inbox'],

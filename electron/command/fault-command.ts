@@ -4,6 +4,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { isObject } from '../../member/base/shape.ts';
 import { changeSentence } from '../contract/fault-changes.ts';
 import { inboxFaultOf, inboxModes, isInboxFault } from '../contract/inbox-faults.ts';
+import { healingOf, memberFaultsOf, type MemberChange } from '../contract/member-faults.ts';
 import type { RequestInput, RequestName } from '../contract/requests.ts';
 import type { HostState } from '../contract/state.ts';
 import type { ClientCommand } from './arguments.ts';
@@ -38,6 +39,12 @@ export function faultCalls(command: ClientCommand, state: Faulty): Result<FaultC
       if (!(percent <= 100)) return err(`The loss must be 0 to 100 %, not ${JSON.stringify(third)}.`);
       return link({ ...healthyLink, loss: percent / 100 });
     }
+    case 'clock':
+      return clockCalls(words);
+    case 'data':
+      if (second !== 'none' && second !== 'ok')
+        return err(`A member's data can be none or ok, not ${JSON.stringify(second)}.`);
+      return ok([memberCall(first, { isDataCut: second === 'none' })]);
     case 'inbox':
       return inboxCalls(words, command.member);
     case 'heal':
@@ -70,6 +77,18 @@ export function faultDelayMs(name: string, text: string): Result<number, string>
   return durationMs(name, text, { example: '200ms', most: '1m', bareUnit: 'ms' });
 }
 
+function clockCalls([member = '', word, amount]: readonly string[]): Result<FaultCall[], string> {
+  if (word === 'ok' && amount === undefined) return ok([memberCall(member, { clockAheadMs: 0 })]);
+  if ((word !== 'ahead' && word !== 'behind') || amount === undefined)
+    return err('A clock can be ahead or behind by a duration, as in "ahead 5m", or ok.');
+  const ms = durationMs("the clock's error", amount, { example: '5m', least: '1s', most: '24h' });
+  return ms.ok ? ok([memberCall(member, { clockAheadMs: word === 'ahead' ? ms.value : -ms.value })]) : ms;
+}
+
+function memberCall(member: string, change: MemberChange): FaultCall {
+  return { name: 'faults.member', input: { member, change } };
+}
+
 function inboxCalls([word, amount]: readonly string[], member: string | null): Result<FaultCall[], string> {
   const mode = inboxModes.find((one) => one === word);
   if (mode === undefined && word !== 'ok')
@@ -88,7 +107,7 @@ function linkCalls(from: string, to: string, fault: LinkSettings | null, isOneWa
   return [{ name: 'link.fault', input: { links, fault } }];
 }
 
-/** Heals the member's links and the inbox's fault for it, and restarts or thaws its process if necessary. */
+/** Ends the member's faults, its links' and the inbox's for it, and restarts or thaws its process if necessary. */
 function healMember(name: string, state: Faulty): FaultCall[] {
   const links = state.links
     .filter(({ from, to }) => from === name || to === name)
@@ -96,6 +115,7 @@ function healMember(name: string, state: Faulty): FaultCall[] {
   const calls: FaultCall[] = links.length === 0 ? [] : [{ name: 'link.fault', input: { links, fault: null } }];
   if (state.faults.some(({ kind, members }) => isInboxFault(kind) && members.includes(name)))
     calls.push({ name: 'faults.inbox', input: { member: name, fault: null } });
+  calls.push(...healingOf(memberFaultsOf(state.faults, name)).map((change) => memberCall(name, change)));
   const process = state.members.find((member) => member.name === name)?.process;
   if (process === 'frozen') calls.push({ name: 'member.thaw', input: { name } });
   else if (process !== 'running') calls.push({ name: 'member.start', input: { name } });
@@ -113,6 +133,7 @@ export function outcomeText(call: FaultCall, value: unknown): string | null {
     case 'member.start':
     case 'link.fault':
     case 'faults.inbox':
+    case 'faults.member':
       return changeSentence(call);
     case 'faults.undo':
       return typeof answer['undone'] === 'string' ? answer['undone'] : 'there is no fault to undo';

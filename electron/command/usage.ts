@@ -114,6 +114,8 @@ export const faultForms: Readonly<
   cut: { words: 'A B [--one-way]', counts: [2], text: 'drop everything between two members' },
   delay: { words: 'A B DURATION [--one-way]', counts: [3], text: 'delay everything between them' },
   loss: { words: 'A B PERCENT [--one-way]', counts: [3], text: 'drop some packets between them' },
+  clock: { words: 'MEMBER ahead|behind DURATION|ok', counts: [2, 3], text: 'make its clock wrong, or right again' },
+  data: { words: 'MEMBER none|ok', counts: [2], text: 'let no data reach it, or all again' },
   inbox: {
     words: 'down|503|429|slow [DURATION]|ok',
     counts: [1, 2],

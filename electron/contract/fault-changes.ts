@@ -1,9 +1,14 @@
 /** The calls that begin or end one fault, and a sentence that says what each has done. */
 import { inboxSentence } from './inbox-faults.ts';
 import { linkFaultKind } from './link-faults.ts';
+import { memberSentence } from './member-faults.ts';
 import type { RequestInput } from './requests.ts';
 
-type Name = `member.${'crash' | 'freeze' | 'thaw' | 'stop' | 'start'}` | 'link.fault' | 'faults.inbox';
+type Name =
+  | `member.${'crash' | 'freeze' | 'thaw' | 'stop' | 'start'}`
+  | 'link.fault'
+  | 'faults.inbox'
+  | 'faults.member';
 
 export type FaultChange = { readonly [R in Name]: { readonly name: R; readonly input: RequestInput<R> } }[Name];
 
@@ -17,6 +22,7 @@ const processWords = {
 
 export function changeSentence(change: FaultChange): string {
   if (change.name === 'faults.inbox') return inboxSentence(change.input.fault, change.input.member);
+  if (change.name === 'faults.member') return memberSentence(change.input.member, change.input.change);
   if (change.name === 'link.fault') return linkSentence(change.input);
   return `${change.input.name} ${processWords[change.name]}.`;
 }

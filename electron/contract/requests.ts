@@ -30,6 +30,7 @@ import {
 import { inboxPage } from './inbox.ts';
 import { inboxFault } from './inbox-faults.ts';
 import { describedSeries } from './lab-series.ts';
+import { memberChange } from './member-faults.ts';
 import { pastChange } from './notices.ts';
 import { incident, shape } from './sample-data.ts';
 import { connectionState } from './state.ts';
@@ -222,6 +223,8 @@ export const requests = {
   ),
   /** Makes the inbox fail for one member, or for all if `member` is null. A null `fault` heals it. */
   'faults.inbox': call(z.object({ member: memberName.nullable(), fault: inboxFault.nullable() }), nothing, true),
+  /** Makes a member's clock wrong or cuts off its data, or ends that. Both faults outlast a restart of the member. */
+  'faults.member': call(z.object({ member: memberName, change: memberChange }), nothing, true),
   /** Stirs the lab, and answers when that is over. Progress is part of the state. */
   'stir.run': call(z.object({ seed: stirSeed }), stirRun, true),
   /** Cuts a running stir short and heals the lab. If the stir is over, removes it from the state. */

@@ -8,6 +8,7 @@ import { connectionSettings, probeReport, rolloutState } from './connections.ts'
 import { inboxFaultKinds } from './inbox-faults.ts';
 import { labSeries } from './lab-series.ts';
 import { linkFaultKinds } from './link-faults.ts';
+import { memberFaultKinds } from './member-faults.ts';
 import { incidentSpan, span } from './sample-data.ts';
 import { mark } from './marks.ts';
 import { stirRun } from './stir.ts';
@@ -238,15 +239,17 @@ export const labProcess = z.object({
 
 export const activeFault = z.object({
   id: z.string(),
-  kind: z.enum(['crash', 'freeze', 'stop', ...linkFaultKinds, ...inboxFaultKinds]),
+  kind: z.enum(['crash', 'freeze', 'stop', ...memberFaultKinds, ...linkFaultKinds, ...inboxFaultKinds]),
   /**
-   * Member names: one for a process fault, two (source and destination) for a link fault. A fault of the inbox names the
+   * Member names: one for a fault of a member, two (source and destination) for a link fault. A fault of the inbox names the
    * member that it affects, or none if it affects all.
    */
   members: z.array(z.string()),
   since: z.number(),
   /** How long a slow inbox takes to answer. */
   delayMs: z.number().exactOptional(),
+  /** How far a wrong clock is ahead. Negative if it is behind. */
+  aheadMs: z.number().exactOptional(),
 });
 
 export const commandLine = z.object({

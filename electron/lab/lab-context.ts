@@ -2,8 +2,9 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { loadConfig } from '../../member/config/config.ts';
 import { isInboxFault } from '../contract/inbox-faults.ts';
+import { isMemberFault } from '../contract/member-faults.ts';
 import type { Change } from '../contract/notices.ts';
-import type { Lab as LabState, LabMember, LabPlan, PlanStep } from '../contract/state.ts';
+import type { ActiveFault, Lab as LabState, LabMember, LabPlan, PlanStep } from '../contract/state.ts';
 import type { FaultBook } from './faults/fault-book.ts';
 import type { WatchdogLink } from './processes/watchdog-link.ts';
 import type { Journal } from './storage/journal.ts';
@@ -154,9 +155,10 @@ export function showFaults(context: LabContext): void {
   const faults = context.faults.active();
   const changes: Change[] = [{ part: 'faults', value: faults }];
   context.faults.record(Date.now());
-  const inbox = faults.filter(({ kind }) => isInboxFault(kind));
-  if (JSON.stringify(inbox) !== JSON.stringify(context.store.state.faults.filter(({ kind }) => isInboxFault(kind))))
-    context.journal.write({ kind: 'inbox', faults: inbox });
+  const isListed = ({ kind }: ActiveFault): boolean => isInboxFault(kind) || isMemberFault(kind);
+  const listed = faults.filter(isListed);
+  if (JSON.stringify(listed) !== JSON.stringify(context.store.state.faults.filter(isListed)))
+    context.journal.write({ kind: 'inbox', faults: listed });
   if (JSON.stringify(links) !== JSON.stringify(context.store.state.links)) {
     changes.push({ part: 'links', value: links });
     context.journal.write({ kind: 'links', links });

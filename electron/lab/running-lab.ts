@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { linksVariable } from '../../member/api/private-channel.ts';
+import { faultsVariable, linksVariable } from '../../member/api/private-channel.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { InboxPage } from '../contract/inbox.ts';
 import type { LeftSubscription } from '../contract/requests.ts';
@@ -121,6 +121,7 @@ export class RunningLab {
       store,
       delayPerMemberMs: () => store.state.lab.plan.delayPerMemberMs,
       canAnswer: (name) => memberState(this.context, name)?.process === 'running',
+      trueTime: (name, at) => this.context.faults.trueTime(name, at, Date.now()),
       causeOf: (record) => causeOf(record, this.context.faults.spans, store.state.members),
       onObservations: (noticed) => {
         journal.writeNoticed(noticed);
@@ -263,7 +264,7 @@ export class RunningLab {
     this.reservePorts();
     store.change({ part: 'member-gone', name });
     showPlan(this.context);
-    this.linksChanged();
+    this.faultsChanged();
     await this.watch.readNow();
     const gone = plan.members.find((one) => one.name === name);
     if (gone === undefined || influxUrl(plan) === null) return ok({ left: null });
@@ -292,9 +293,9 @@ export class RunningLab {
     return ok(undefined);
   }
 
-  /** Sends the current link faults to the page and to every member that can receive them. */
-  linksChanged(): void {
-    for (const member of this.context.plan.members) this.sendLinkFaults(member);
+  /** Sends the current faults to the page, and to every member those that it applies itself. */
+  faultsChanged(): void {
+    for (const member of this.context.plan.members) this.sendFaults(member);
     showFaults(this.context);
   }
 
@@ -456,8 +457,11 @@ export class RunningLab {
   private async start(member: PlannedMember): Promise<Result<void, string>> {
     const { plan, programs } = this.context;
     const environment = readEnvironment(plan, member).variables;
-    const links = { [linksVariable]: JSON.stringify(linksOf(this.context, member.name)) };
-    const spec = memberSpec(plan, member, programs, { ...environment, ...links });
+    const faults = {
+      [linksVariable]: JSON.stringify(linksOf(this.context, member.name)),
+      [faultsVariable]: JSON.stringify(this.context.faults.memberFaults(member.name)),
+    };
+    const spec = memberSpec(plan, member, programs, { ...environment, ...faults });
     if (!spec.ok) return spec;
     const { cwd } = spec.value;
     if (!existsSync(cwd)) return err(`its folder ${cwd} was deleted. Stop the lab and start it again.`);
@@ -514,7 +518,7 @@ export class RunningLab {
       faults.processHealed(info.name);
       if (before === 'frozen') void this.watch.readNow();
       else {
-        this.sendLinkFaults(member);
+        this.sendFaults(member);
         this.watch.open({ name: member.name, url: ownerUrl(plan, member.api) });
       }
     }
@@ -522,8 +526,9 @@ export class RunningLab {
     showFaults(this.context);
   }
 
-  private sendLinkFaults({ name }: PlannedMember): void {
+  private sendFaults({ name }: PlannedMember): void {
     this.context.supervisor.send(name, { kind: 'link-faults', ...linksOf(this.context, name) });
+    this.context.supervisor.send(name, { kind: 'member-faults', ...this.context.faults.memberFaults(name) });
   }
 }
 

@@ -65,6 +65,8 @@ export interface ClusterWatchOptions {
    * fault that the lab injected.
    */
   readonly causeOf: (record: AlertRecord) => string | null;
+  /** Corrects a time that this member has reported, if its clock is known to be wrong. */
+  readonly trueTime?: (name: string, at: number) => number;
   /** Called with each batch of observations. */
   readonly onObservations: (noticed: readonly Noticed[]) => void;
   /** Called with the alerts in the state that have changed, oldest first, at most every two seconds. */
@@ -121,7 +123,11 @@ export class ClusterWatch {
     const client = new MemberClient(url, access);
     const stream = new ObservationStream({
       ask: (after, answer) => client.observations(after, answer, this.oneIn),
-      onObservations: (read) => this.noticed(name, read),
+      onObservations: (read) =>
+        this.noticed(
+          name,
+          read.map((one) => this.inTrueTime(name, one)),
+        ),
       onConnected: (isConnected) => {
         watched.isConnected = isConnected;
         if (isConnected) this.readSoon(watched);
@@ -163,6 +169,13 @@ export class ClusterWatch {
   async readNow(): Promise<void> {
     await Promise.all(Array.from(this.watched.values(), (watched) => this.read(watched)));
     await this.readTopics();
+  }
+
+  private inTrueTime(name: string, read: ReadObservation): ReadObservation {
+    const at = this.options.trueTime?.(name, read.observation.at) ?? read.observation.at;
+    if (at === read.observation.at) return read;
+    const observation = { ...read.observation, at };
+    return { observation, text: JSON.stringify(observation) };
   }
 
   private noticed(name: string, read: readonly ReadObservation[]): void {
@@ -236,7 +249,8 @@ export class ClusterWatch {
     if (this.watched.get(watched.name) !== watched) return;
     const shown = memberState(this.options, watched.name);
     if (view.ok && shown !== undefined) {
-      const value = withClusterView(shown, view.value, nameOf(this.options), Date.now());
+      const trueTime = (at: number): number => this.options.trueTime?.(watched.name, at) ?? at;
+      const value = withClusterView(shown, view.value, nameOf(this.options), Date.now(), trueTime);
       this.options.store.changeRoutinely({ part: 'member', value });
     }
     this.options.onView?.(watched.name, view);

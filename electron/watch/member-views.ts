@@ -14,16 +14,23 @@ type Names = (memberId: string) => string;
  * Updates `member` with its response to `GET /cluster`. If it still suspects another member, the time at which it will
  * declare that member dead (`deadAt`) is kept from an earlier observation.
  */
-export function withClusterView(member: LabMember, view: ClusterView, nameOf: Names, seenAt: number): LabMember {
+export function withClusterView(
+  member: LabMember,
+  view: ClusterView,
+  nameOf: Names,
+  seenAt: number,
+  trueTime = (at: number): number => at,
+): LabMember {
   const views = view.members.map((other): MemberView => {
     const name = nameOf(other.id);
     const known = member.views.find((known) => known.member === name);
     const isSame = known !== undefined && known.status === other.status && known.incarnation === other.incarnation;
+    const since = instantMs(other.since);
     return {
       member: name,
       status: other.status,
       incarnation: other.incarnation,
-      since: isSame ? known.since : (instantMs(other.since) ?? seenAt),
+      since: isSame ? known.since : since === undefined ? seenAt : trueTime(since),
       deadAt: other.status === 'suspect' ? (known?.deadAt ?? null) : null,
     };
   });

@@ -3,6 +3,7 @@
  * Members started manually have no such channel. If the channel closes, the member exits immediately.
  */
 import type { LinkSettings } from './link-settings.ts';
+import type { MemberFaults } from './member-faults.ts';
 
 /**
  * A fault on one direction of one of this member's links. The member applies it in its own socket adapters, to UDP and
@@ -22,6 +23,9 @@ export interface MemberLinks {
 /** Holds `MemberLinks` as JSON when the lab starts a member, so that nothing passes a cut link during startup. */
 export const linksVariable = 'LAB_MEMBER_LINKS';
 
+/** Holds `MemberFaults` as JSON when the lab starts a member. */
+export const faultsVariable = 'LAB_MEMBER_FAULTS';
+
 export type ToMember =
   | { readonly kind: 'stop' }
   | { readonly kind: 'reload' }
@@ -30,6 +34,7 @@ export type ToMember =
   | { readonly kind: 'thaw' }
   /** Replaces all active faults. */
   | ({ readonly kind: 'link-faults' } & MemberLinks)
+  | ({ readonly kind: 'member-faults' } & MemberFaults)
   /** Changes where alerts are redirected to. The lab has already written the new values to the configuration file. */
   | ({ readonly kind: 'redirect-alerts' } & AlertRedirect);
 

@@ -2,12 +2,20 @@
  * The member's end of the private channel to its lab. If the channel closes, the lab is no longer running, so the
  * member exits immediately. A member started manually has no channel, in which case this module does nothing.
  */
-import { linksVariable, type FromMember, type MemberLinks, type ToMember } from '../api/private-channel.ts';
+import type { MemberFaults } from '../api/member-faults.ts';
+import {
+  faultsVariable,
+  linksVariable,
+  type FromMember,
+  type MemberLinks,
+  type ToMember,
+} from '../api/private-channel.ts';
 import { isObject } from '../base/shape.ts';
 
 export interface LabChannel {
   readonly isOpen: boolean;
   readonly linksAtStart?: MemberLinks | undefined;
+  readonly faultsAtStart?: MemberFaults | undefined;
   tell(message: FromMember): void;
   /** Starts handling commands from the lab. */
   obey(perform: (order: ToMember) => void): void;
@@ -21,10 +29,11 @@ export function openLabChannel(): LabChannel {
   }
   // If the lab dies, its members must exit too. Otherwise they would hold on to their ports.
   process.on('disconnect', () => process.exit(1));
-  const links = process.env[linksVariable];
+  const { [linksVariable]: links, [faultsVariable]: faults } = process.env;
   return {
     isOpen: true,
     linksAtStart: links === undefined ? undefined : (JSON.parse(links) as MemberLinks),
+    faultsAtStart: faults === undefined ? undefined : (JSON.parse(faults) as MemberFaults),
     tell(message) {
       if (process.connected) process.send?.(message, undefined, {}, () => undefined);
     },

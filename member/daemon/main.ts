@@ -68,6 +68,7 @@ async function start(options: Invocation, channel: LabChannel): Promise<Result<v
     isLabMember: channel.isOpen,
     hasHostname,
     links: channel.linksAtStart,
+    faults: channel.faultsAtStart,
     commandLine: process.argv,
     onFatal: (reason) => life.fail(reason),
     onStayOut: (reason) => life.fail(reason, stayOutStatus),
@@ -153,6 +154,8 @@ class Life {
         return freeze();
       case 'link-faults':
         return daemon.setLinkFaults(order);
+      case 'member-faults':
+        return daemon.setFaults(order);
       case 'redirect-alerts':
         return daemon.redirectAlerts(order);
       case 'thaw':

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { timerMs } from '../base/duration.ts';
 import { errorText } from '../base/error-text.ts';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';
+import { healthyMember, type MemberFaults } from '../api/member-faults.ts';
 import type { MemberLinks } from '../api/private-channel.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { version } from '../base/version.ts';
@@ -18,13 +19,14 @@ import { openSslCipher, unusableCiphers } from '../shell/http/ciphers.ts';
 import { HttpsCertificate, type CertificateSource } from '../shell/http/https-certificate.ts';
 import { OwnerGate } from '../shell/http/owner-gate.ts';
 import type { Router } from '../shell/http/router.ts';
+import { refusingWrites } from '../shell/http/routes/write.ts';
 import type { Log } from '../shell/log/log.ts';
 import { tableBytesLimit } from '../shell/memory/heap.ts';
 import { openStore, type DurableStore } from '../shell/store/lmdb-store.ts';
 import { advertised, isLocalOnly, listening, memberAddresses, type MemberAddresses } from './member-addresses.ts';
 import { readOwnCertificates } from './own-certificates.ts';
 import { createSystemRandom } from '../shell/crypto/system-random.ts';
-import { systemClock } from '../shell/time/system-clock.ts';
+import { setClockAhead, systemClock } from '../shell/time/system-clock.ts';
 import { openRpc, type RpcService } from '../shell/rpc/rpc-service.ts';
 import type { Restrictions } from './restrictions.ts';
 import { startServices, type Services } from './services.ts';
@@ -38,6 +40,7 @@ export interface RunOptions {
   readonly hasHostname: boolean;
   /** The faults that a lab has set on this member's links before it started. */
   readonly links?: MemberLinks | undefined;
+  readonly faults?: MemberFaults | undefined;
   readonly commandLine: readonly string[];
   /** Called if the store fails or an invariant is violated. The process must then exit. */
   readonly onFatal: (reason: string) => void;
@@ -49,6 +52,7 @@ export interface RunningDaemon extends Pick<Services, 'memberId' | 'redirectAler
   readonly clusterId: string;
   readonly addresses: { readonly api: string; readonly rpc: string; readonly gossip: string };
   setLinkFaults(links: MemberLinks): void;
+  setFaults(faults: MemberFaults): void;
 }
 
 /** The ports and the store, which are opened before the services start and closed after they stop. */
@@ -68,10 +72,17 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
   const ready = new Promise<void>((resolve) => {
     isReady = resolve;
   });
+  let isDataCut = false;
+  const setFaults = (faults: MemberFaults): void => {
+    isDataCut = faults.isDataCut;
+    setClockAhead(faults.clockAheadMs);
+  };
+  setFaults(options.faults ?? healthyMember);
+  const router = (): Router => begun.services?.router ?? noRoutes;
   const opened = await openAll(options, addresses.value, {
-    router: () => begun.services?.router ?? noRoutes,
+    router: () => (isDataCut ? refusingWrites(router()) : router()),
     page: () => begun.services?.page,
-    fastWrite: () => begun.services?.fastWrite,
+    fastWrite: () => (isDataCut ? undefined : begun.services?.fastWrite),
     ...(config.http['auth-enabled'] ? { admit: (entry) => begun.services?.admit?.(entry) ?? notReady } : {}),
     isInCluster: () => begun.services?.isInCluster() === true,
     ready,
@@ -114,6 +125,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
     clusterId: services.value.clusterId(),
     addresses: told,
     setLinkFaults,
+    setFaults,
     redirectAlerts: (redirect) => services.value.redirectAlerts(redirect),
     reload: () => services.value.reload(),
     stop: () => stop(opened.value, services.value, config),

@@ -14,6 +14,10 @@ export function faultCalls(
       valueOf(await lab.faults.inboxFault(member, fault));
       return null;
     },
+    'faults.member': async ({ member, change }) => {
+      valueOf(await lab.faults.memberFault(member, change));
+      return null;
+    },
     'stir.run': async ({ seed }) => valueOf(await lab.stir.run(seed)),
     'stir.stop': async () => {
       await lab.stir.stop();

@@ -2,6 +2,7 @@
 import { publishedAt } from '../../contract/alert-times.ts';
 import type { FaultSpan } from '../../contract/fault-spans.ts';
 import { isInboxFault } from '../../contract/inbox-faults.ts';
+import { isMemberFault } from '../../contract/member-faults.ts';
 import type { AlertRecord, LabMember } from '../../contract/state.ts';
 
 /** Members need this long to find each other again after a fault has been healed. */
@@ -20,7 +21,7 @@ export function causeOf(
   const owners = record.owners.length > 0 ? record.owners : members.map(({ name }) => name);
   const since = publishedAt(record) - aftermathMs;
   const fault = spans
-    .filter(({ kind, to }) => !isInboxFault(kind) && (to ?? Infinity) >= since)
+    .filter(({ kind, to }) => !isInboxFault(kind) && !isMemberFault(kind) && (to ?? Infinity) >= since)
     .filter((span) => span.members.some((name) => owners.includes(name)))
     // A fault of the link between two owners explains more than one between an owner and another member.
     .toSorted((a, b) => strangersIn(a, owners) - strangersIn(b, owners))[0];

@@ -97,8 +97,21 @@ test("a member's own inbox fault wins over that for all, and undo goes back one 
   expect(kinds()).toEqual(['inbox-503', 'inbox-down']);
   book.restoreInbox(book.takeLast().previous, 3);
   expect([kinds(), book.active()]).toMatchObject([['inbox-503', 'inbox-503'], [{ members: [], since: 1 }]]);
-  book.clearLinksAndInbox();
+  book.clear(9_000);
   expect([kinds(), book.takeLast()]).toEqual([[undefined, undefined], null]);
+});
+
+test('a clock and the data are separate faults of a member, which outlast its restart and are undone in turn', () => {
+  const book = new FaultBook();
+  book.setMember('a', { clockAheadMs: 5_000 }, 1);
+  book.setMember('a', { isDataCut: true }, 2);
+  book.setMember('a', { isDataCut: true }, 3);
+  book.processHealed('a');
+  expect(book.memberFaults('a')).toEqual({ clockAheadMs: 5_000, isDataCut: true });
+  book.restoreMember('a', book.takeLast().previous, 4);
+  expect(book.active()).toEqual([{ id: 'clock:a', kind: 'clock', members: ['a'], since: 1, aheadMs: 5_000 }]);
+  book.memberGone('a');
+  expect([book.active(), book.takeLast()]).toEqual([[], null]);
 });
 
 describe('the cause of a second delivery', () => {

@@ -1,9 +1,12 @@
 /** The faults that the lab has injected, in undo order. Bookkeeping only: the callers inject and undo the faults. */
 import { linkSettings, type LinkSettings } from '../../../member/api/link-settings.ts';
+import { healthyMember, type MemberFaults } from '../../../member/api/member-faults.ts';
 import { recordFaults, type FaultSpan } from '../../contract/fault-spans.ts';
 import type { InboxFault } from '../../contract/inbox-faults.ts';
 import { linkCommand, linkFaultKind } from '../../contract/link-faults.ts';
+import { memberFaultsOf, type MemberChange } from '../../contract/member-faults.ts';
 import type { ActiveFault, LinkFaultState } from '../../contract/state.ts';
+import { trueTime, type ClockSetting } from './true-time.ts';
 
 /** One direction of a link. `from` and `to` are member names. */
 export type Direction = Pick<LinkFaultState, 'from' | 'to'>;
@@ -15,12 +18,16 @@ type InboxFaults = ReadonlyMap<string | null, InboxFault & { readonly since: num
 /** What must be done to undo a fault. */
 export type Undo =
   | { readonly kind: 'process'; readonly name: string; readonly fault: ProcessFault }
+  | { readonly kind: 'member'; readonly name: string; readonly previous: MemberChange }
   | { readonly kind: 'inbox'; readonly previous: InboxFaults }
   | { readonly kind: 'links'; readonly links: readonly { from: string; to: string; previous: LinkSettings | null }[] };
 
 export class FaultBook {
   private readonly links = new Map<string, { settings: LinkSettings; since: number }>();
   private readonly processes = new Map<string, { fault: ProcessFault; since: number }>();
+  /** Wrong clocks and missing data, by their ID. */
+  private readonly members = new Map<string, ActiveFault>();
+  private readonly clocks = new Map<string, readonly ClockSetting[]>();
   private inbox: InboxFaults = new Map();
   private done: Undo[] = [];
   private recorded: readonly FaultSpan[] = [];
@@ -32,6 +39,36 @@ export class FaultBook {
 
   record(at: number): void {
     this.recorded = recordFaults(this.recorded, this.active(), at);
+  }
+
+  memberFaults(name: string): MemberFaults {
+    return memberFaultsOf([...this.members.values()], name);
+  }
+
+  /** Does nothing if the member is already in that state. */
+  setMember(name: string, change: MemberChange, at: number): void {
+    const { clockAheadMs, isDataCut } = this.memberFaults(name);
+    const previous = 'isDataCut' in change ? { isDataCut } : { clockAheadMs };
+    if (JSON.stringify(previous) === JSON.stringify(change)) return;
+    this.done.push({ kind: 'member', name, previous });
+    this.restoreMember(name, change, at);
+  }
+
+  /** Like `setMember`, but adds nothing to the undo history. */
+  restoreMember(name: string, change: MemberChange, at: number): void {
+    const { clockAheadMs: aheadMs, isDataCut } = { ...healthyMember, ...change };
+    const kind = 'isDataCut' in change ? 'no-data' : 'clock';
+    const id = `${kind}:${name}`;
+    if (isDataCut) this.members.set(id, { id, kind, members: [name], since: at });
+    else if (aheadMs === 0) this.members.delete(id);
+    else this.members.set(id, { id, kind, members: [name], since: at, aheadMs });
+    if (kind === 'clock') this.clocks.set(name, [...(this.clocks.get(name) ?? []), { from: at, aheadMs }]);
+  }
+
+  /** The true time at which this member's clock showed `at`. */
+  trueTime(name: string, at: number, now: number): number {
+    const settings = this.clocks.get(name);
+    return settings === undefined ? at : trueTime(settings, at, now);
   }
 
   /** A change for all members (`member` is null) replaces the faults for single ones. */
@@ -93,6 +130,9 @@ export class FaultBook {
 
   memberGone(name: string): void {
     this.processHealed(name);
+    for (const [id, { members }] of this.members) if (members.includes(name)) this.members.delete(id);
+    this.clocks.delete(name);
+    this.done = this.done.filter((undo) => undo.kind !== 'member' || undo.name !== name);
     this.inbox = new Map([...this.inbox].filter(([member]) => member !== name));
     for (const key of this.links.keys()) if (key.split(' ').includes(name)) this.links.delete(key);
   }
@@ -101,6 +141,7 @@ export class FaultBook {
   takeLast(): Undo | null {
     for (let undo = this.done.pop(); undo !== undefined; undo = this.done.pop()) {
       if (undo.kind === 'process' && this.processes.has(undo.name)) return undo;
+      if (undo.kind === 'member') return undo;
       if (undo.kind === 'inbox' && (this.inbox.size > 0 || undo.previous.size > 0)) return undo;
       if (
         undo.kind === 'links' &&
@@ -111,7 +152,10 @@ export class FaultBook {
     return null;
   }
 
-  clearLinksAndInbox(): void {
+  /** Ends all faults but those of processes, which end when the process runs again. */
+  clear(at: number): void {
+    for (const name of this.clocks.keys()) this.restoreMember(name, { clockAheadMs: 0 }, at);
+    this.members.clear();
     this.links.clear();
     this.inbox = new Map();
     this.done = this.done.filter((undo) => undo.kind === 'process');
@@ -130,7 +174,7 @@ export class FaultBook {
 
   /** The active faults, oldest first. A fault in both directions of a link counts once. */
   active(): ActiveFault[] {
-    const faults: ActiveFault[] = [];
+    const faults = [...this.members.values()];
     for (const [name, { fault, since }] of this.processes)
       faults.push({ id: `${fault}:${name}`, kind: fault, members: [name], since });
     for (const [key, { settings, since }] of this.links) {

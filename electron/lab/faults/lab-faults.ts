@@ -1,7 +1,8 @@
-/** Causes and heals faults in a lab's processes, links, inbox and data. */
+/** Causes and heals faults in a lab's processes, links, clocks, inbox and data. */
 import { ok, type Result } from '../../../member/base/result.ts';
 import { inboxCommand, type InboxFault } from '../../contract/inbox-faults.ts';
 import { samplePlace } from '../../contract/lab-series.ts';
+import { memberCommand, memberSentence, type MemberChange } from '../../contract/member-faults.ts';
 import type { RequestInput } from '../../contract/requests.ts';
 import { commandLine, shellWord } from '../../contract/shell-word.ts';
 import type { LabMember } from '../../contract/state.ts';
@@ -59,8 +60,19 @@ export class LabFaults {
       if (this.lab.plan.engine.kind === 'path')
         return Promise.resolve(failure('refused', 'link faults work only with the bundled member'));
       running.context.faults.setLinks(links, settings, Date.now());
-      running.linksChanged();
+      running.faultsChanged();
       return Promise.resolve(ok(undefined));
+    });
+  }
+
+  memberFault(name: string, change: MemberChange): Promise<Result<void, LabError>> {
+    return this.lab.act(memberCommand(name, change), async (running) => {
+      if (memberState(this.lab, name) === undefined) return failure('not-found', `there is no ${name} in this lab`);
+      if (this.lab.plan.engine.kind === 'path')
+        return failure('refused', 'faults of the clock and of the data work only with the bundled member');
+      running.context.faults.setMember(name, change, Date.now());
+      running.faultsChanged();
+      return ok(undefined);
     });
   }
 
@@ -90,8 +102,13 @@ export class LabFaults {
     if (undo === null) return ok(null);
     if (undo.kind === 'links') {
       running.context.faults.restoreLinks(undo.links, Date.now());
-      running.linksChanged();
+      running.faultsChanged();
       return ok(restoredText(undo.links));
+    }
+    if (undo.kind === 'member') {
+      running.context.faults.restoreMember(undo.name, undo.previous, Date.now());
+      running.faultsChanged();
+      return ok(memberSentence(undo.name, undo.previous));
     }
     if (undo.kind === 'inbox') {
       running.context.faults.restoreInbox(undo.previous, Date.now());
@@ -104,12 +121,12 @@ export class LabFaults {
       : healed;
   }
 
-  /** Heals the links and the inbox, and thaws or starts members that are down. Returns the number of faults healed. */
+  /** Ends all faults, and thaws or starts members that are down. Returns the number of faults healed. */
   async heal(): Promise<Result<number, LabError>> {
     return this.lab.act('kapacitor-lab fault heal', async (running) => {
       const healed = this.lab.store.state.faults.length;
-      running.context.faults.clearLinksAndInbox();
-      running.linksChanged();
+      running.context.faults.clear(Date.now());
+      running.faultsChanged();
       const { supervisor } = running.context;
       const names = [...this.lab.store.state.members.map(({ name }) => name), 'influxd'];
       const down = names.filter((name) => /^(frozen|crashed|stopped|failed)$/.test(supervisor.info(name)?.state ?? ''));

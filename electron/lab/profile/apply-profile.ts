@@ -73,7 +73,7 @@ async function restoreState(running: RunningLab, { data, links, members }: Profi
   if (data.paused) changes.push(await running.data.pause(true));
   for (const change of changes) if (!change.ok) return err(change.error.message);
   for (const { from, to, ...settings } of links) context.faults.setLinks([{ from, to }], settings, Date.now());
-  running.linksChanged();
+  running.faultsChanged();
   for (const { name, fault } of members) {
     const caused = fault === null ? ok(undefined) : await causeFault(context, name, fault);
     if (!caused.ok) return caused;

@@ -96,9 +96,13 @@ export class AlertDeeds {
     return defined.ok ? this.switchTask(task, true) : defined;
   }
 
+  async notify(topic: string): Done {
+    if (this.hasHandlers(topic)) return ok(undefined);
+    return this.addHandler(topic, 'post', { url: `${inboxUrl(this.lab.plan)}/t/${topic}` });
+  }
+
   /** Groups one topic's alerts into another. That one sends to the inbox, unless it has handlers of its own. */
   group({ from, by, to, wait, interval, 'ok-wait': okWait }: Group): Done<void> {
-    const url = `${inboxUrl(this.lab.plan)}/t/${to}`;
     const options = {
       by,
       topic: to,
@@ -106,10 +110,7 @@ export class AlertDeeds {
       interval: `${interval}ms`,
       ...(okWait !== undefined && { 'ok-wait': `${okWait}ms` }),
     };
-    return inOrder([
-      async () => (this.hasHandlers(to) ? ok(undefined) : this.addHandler(to, 'post', { url })),
-      () => this.addHandler(from, 'group', options),
-    ]);
+    return inOrder([() => this.notify(to), () => this.addHandler(from, 'group', options)]);
   }
 
   async silence({ id, reason }: Silence): Done<void> {

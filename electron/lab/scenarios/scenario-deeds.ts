@@ -2,6 +2,8 @@
 import { healthyLink } from '../../../member/api/link-settings.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
+import type { MemberChange } from '../../contract/member-faults.ts';
+import type { ActiveFault } from '../../contract/state.ts';
 import type { Direction } from '../faults/fault-book.ts';
 import type { Lab } from '../lab.ts';
 import type { LabError } from '../lab-error.ts';
@@ -37,6 +39,11 @@ export class ScenarioDeeds {
     if ('thaw' in deed) return lab.faults.thaw(deed.thaw);
     if ('stop' in deed) return lab.faults.stopMember(deed.stop);
     if ('start' in deed) return lab.faults.startMember(deed.start);
+    if ('no-data' in deed) return lab.faults.memberFault(deed['no-data'], { isDataCut: true });
+    if ('clock' in deed) {
+      const { member, ahead = 0, behind = 0 } = deed.clock;
+      return lab.faults.memberFault(member, { clockAheadMs: ahead - behind });
+    }
     if ('cut' in deed) return this.cut([deed.cut]);
     if ('isolate' in deed) return this.split([deed.isolate]);
     if ('split' in deed) return this.split(deed.split);
@@ -50,6 +57,7 @@ export class ScenarioDeeds {
     const { alerts } = this;
     if ('define' in deed) return alerts.define(deed.define);
     if ('silence' in deed) return alerts.silence(deed.silence);
+    if ('notify' in deed) return alerts.notify(deed.notify);
     if ('group' in deed) return alerts.group(deed.group);
     if ('explain' in deed) return alerts.explain(deed.explain);
     return 'enable' in deed ? alerts.switchTask(deed.enable, true) : alerts.switchTask(deed.disable, false);
@@ -77,6 +85,10 @@ export class ScenarioDeeds {
         return this.healLinks();
       case 'inbox':
         return this.lab.faults.inboxFault(null, null);
+      case 'clocks':
+        return this.healMembers('clock', { clockAheadMs: 0 });
+      case 'data':
+        return this.healMembers('no-data', { isDataCut: false });
       case 'silences':
         return this.alerts.endSilences();
     }
@@ -101,6 +113,11 @@ export class ScenarioDeeds {
     if (text !== undefined) this.series.add(name);
     else if (this.lab.store.state.series?.some((one) => one.name === name) !== true) return nothing;
     return this.lab.faults.series({ name, text: text ?? null });
+  }
+
+  private healMembers(kind: ActiveFault['kind'], change: MemberChange): Done {
+    const names = this.lab.store.state.faults.flatMap((fault) => (fault.kind === kind ? fault.members : []));
+    return inOrder(names.map((name) => () => this.lab.faults.memberFault(name, change)));
   }
 
   private healLinks(): Done {

@@ -14,6 +14,7 @@ import { parseYamlWith } from '../../../member/base/text-checks.ts';
 import { lineAt } from '../../../member/base/text-decoding.ts';
 import { inboxModes } from '../../contract/inbox-faults.ts';
 import { seriesName } from '../../contract/lab-series.ts';
+import { mostClockErrorMs } from '../../contract/member-faults.ts';
 import type { ScenarioSummary } from '../../contract/state.ts';
 
 const duration = z.string().transform((text, context) => {
@@ -22,6 +23,7 @@ const duration = z.string().transform((text, context) => {
   context.addIssue(`${JSON.stringify(text)} must be a duration such as 4s or 200ms`);
   return z.NEVER;
 });
+const clockError = duration.pipe(z.number().max(mostClockErrorMs, 'must be at most 24h'));
 const level = z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']);
 const text = z.string().min(1);
 const topic = z.string().regex(/^\w[\w.-]*$/, 'must be the name of a topic');
@@ -82,7 +84,7 @@ export const condition = z.discriminatedUnion('is', [
 
 const items = {
   /** `faults` ends every fault and incident, and `all` also every silence. The others end only their own kind. */
-  heal: z.strictObject({ heal: z.enum(['all', 'faults', 'links', 'inbox', 'silences']) }),
+  heal: z.strictObject({ heal: z.enum(['all', 'faults', 'links', 'inbox', 'clocks', 'data', 'silences']) }),
   /** Makes the inbox fail, for all members or `for` one. A slow inbox answers after `delay`. */
   inbox: z.strictObject({
     inbox: z.preprocess(String, z.enum(inboxModes)),
@@ -99,6 +101,13 @@ const items = {
   thaw: z.strictObject({ thaw: text }),
   stop: z.strictObject({ stop: text }),
   start: z.strictObject({ start: text }),
+  /** Lets no data reach a member. */
+  'no-data': z.strictObject({ 'no-data': text }),
+  clock: z.strictObject({
+    clock: z
+      .strictObject({ member: text, ahead: clockError.optional(), behind: clockError.optional() })
+      .refine(({ ahead, behind }) => (ahead === undefined) !== (behind === undefined), 'needs either ahead or behind'),
+  }),
   /** Cuts the link between two members in both directions. */
   cut: z.strictObject({ cut: z.tuple([text, text]) }),
   /** Cuts all of a member's links. */
@@ -116,6 +125,8 @@ const items = {
   define: z.strictObject({ define: z.string().regex(/^\w+$/, 'must be the name of a sample, such as host_down') }),
   /** Silences the alerts whose ID matches. */
   silence: z.strictObject({ silence: z.strictObject({ id: text, reason: text }) }),
+  /** Gives a topic a handler that sends to the inbox, unless it has handlers. */
+  notify: z.strictObject({ notify: topic }),
   /** Adds a `group` handler to the topic `from`. */
   group: z.strictObject({
     group: z.strictObject({

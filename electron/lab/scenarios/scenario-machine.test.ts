@@ -5,6 +5,7 @@ import { aStep, anAlert } from '../../contract/testing/states.ts';
 import { hostState, labMemberState } from '../../testing/states.ts';
 import { readScenario, type Scenario } from './scenario-file.ts';
 import { unmet } from './scenario-condition.ts';
+import { isTouched, sceneOf, wayBack } from './scenario-scene.ts';
 import { namesOf } from './scenario-names.ts';
 import {
   beginScenario,
@@ -486,4 +487,15 @@ describe('an alert that members raised at different times', () => {
     ];
     expect(deliveredBy(['{second}'], ...alerts)).toBeNull();
   });
+});
+
+test('a step that is repeated gives the members their wrong clock and missing data again', () => {
+  const faults: HostState['faults'] = [
+    { id: 'clock:a', kind: 'clock', members: ['a'], since: 1, aheadMs: -5_000 },
+    { id: 'no-data:b', kind: 'no-data', members: ['b'], since: 2 },
+  ];
+  const changes = { tasks: {}, silences: [], series: [] };
+  const [before, now] = [sceneOf(hostState({ faults }), changes), sceneOf(hostState(), changes)];
+  expect(isTouched(before, now)).toBe(true);
+  expect(wayBack(before, now).slice(-2)).toEqual([{ clock: { member: 'a', behind: 5_000 } }, { 'no-data': 'b' }]);
 });

@@ -264,6 +264,9 @@ function actionWords(item: Deed): string {
   if ('incident' in item) return `the data of ${item.incident.host} to change`;
   if ('series' in item) return `the series ${item.series.name} to ${item.series.text === undefined ? 'stop' : 'start'}`;
   if ('cut' in item || 'isolate' in item || 'split' in item || 'links' in item) return 'links to change';
+  if ('no-data' in item) return `the data of ${item['no-data']} to stop`;
+  if ('clock' in item) return `the clock of ${item.clock.member} to change`;
+  if ('notify' in item) return `a handler for ${item.notify}`;
   if ('inbox' in item) return 'the inbox to fail';
   if ('add' in item) return 'a new member to start and join';
   if ('remove' in item) return `${item.remove} to leave the cluster`;
@@ -318,7 +321,9 @@ function enter(machine: ScenarioMachine, index: number, moment: Moment): Played 
   }
   if ('wait' in item || 'expect' in item) return look({ ...entered, phase: 'waiting' }, moment);
   // Later conditions ignore the alerts from before the data or the tasks changed.
-  const marked = 'incident' in item || 'series' in item || 'define' in item ? { mark: moment.now, sleptMs: 0 } : {};
+  const marked = ['incident', 'series', 'define', 'no-data'].some((kind) => kind in item)
+    ? { mark: moment.now, sleptMs: 0 }
+    : {};
   const changes = changesAfter(machine.changes, item);
   return { machine: { ...entered, ...marked, phase: 'acting', changes }, action: withNames(item, machine.names) };
 }

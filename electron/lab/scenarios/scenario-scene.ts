@@ -17,6 +17,8 @@ export interface Scene {
   readonly links: readonly LinkFaultState[];
   /** The items that give the inbox the faults that it had. */
   readonly inbox: readonly Extract<ScenarioItem, { inbox: unknown }>[];
+  /** The items that give members the wrong clocks that they had, and cut off their data. */
+  readonly memberFaults: readonly Extract<ScenarioItem, { clock: unknown } | { 'no-data': unknown }>[];
   readonly incidents: readonly { readonly host: string; readonly kind: Incident }[];
   /** Running members that were isolated: each considered all other members dead, and they all considered it dead. */
   readonly splitOff: readonly string[];
@@ -70,6 +72,12 @@ export function sceneOf(state: HostState, { tasks, silences, series }: Changes):
     inbox: faults.flatMap(({ kind, members: [member], delayMs }) =>
       inboxModes.filter((mode) => kind === `inbox-${mode}`).map((inbox) => ({ inbox, for: member, delay: delayMs })),
     ),
+    memberFaults: faults.flatMap(({ kind, members: [member = ''], aheadMs = 0 }): Scene['memberFaults'] => {
+      if (kind === 'no-data') return [{ 'no-data': member }];
+      return kind === 'clock'
+        ? [{ clock: aheadMs > 0 ? { member, ahead: aheadMs } : { member, behind: -aheadMs } }]
+        : [];
+    }),
     incidents: data.hosts.flatMap(({ host, incident }) => (isIncident(incident) ? [{ host, kind: incident }] : [])),
     splitOff: members
       .filter(({ name, process }) => process === 'running' && links.length > 0 && lossOf(name, state) === null)
@@ -90,8 +98,8 @@ function isIncident(incident: string | null): incident is Incident {
  * the members' views of each other, because both also change on their own.
  */
 export function isTouched(before: Scene, now: Scene): boolean {
-  const touchable = ({ members, redundancy, down, links, inbox, incidents }: Scene): string =>
-    JSON.stringify([members, redundancy, down, links, inbox, incidents]);
+  const touchable = ({ members, redundancy, down, links, inbox, memberFaults, incidents }: Scene): string =>
+    JSON.stringify([members, redundancy, down, links, inbox, memberFaults, incidents]);
   return touchable(before) !== touchable(now);
 }
 
@@ -162,6 +170,7 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
     ),
     ...(scene.links.length === 0 ? [] : [{ links: scene.links }]),
     ...scene.inbox,
+    ...scene.memberFaults,
     ...scene.splitOff.map((member) => wait({ is: 'split-off', member })),
     ...scene.incidents.map((incident) => ({ incident })),
     ...scene.series,

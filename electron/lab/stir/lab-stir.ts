@@ -150,6 +150,8 @@ class Stirring {
         return faults.linkFault(change.input.links, change.input.fault);
       case 'faults.inbox':
         return faults.inboxFault(change.input.member, change.input.fault);
+      case 'faults.member':
+        return faults.memberFault(change.input.member, change.input.change);
       case 'member.crash':
         return faults.crash(change.input.name);
       case 'member.freeze':

@@ -18,6 +18,7 @@ export type JournalEntry =
   | { readonly kind: 'lab'; readonly status: string }
   | { readonly kind: 'process'; readonly process: ProcessInfo }
   | { readonly kind: 'links'; readonly links: readonly LinkFaultState[] }
+  /** The faults of the inbox, and also wrong clocks and missing data. */
   | { readonly kind: 'inbox'; readonly faults: readonly ActiveFault[] }
   | { readonly kind: 'observation'; readonly member: string; readonly observation: StampedObservation }
   | { readonly kind: 'alert'; readonly alert: AlertRecord }

@@ -14,6 +14,7 @@ import type { WriteBody } from '../../influx/block.ts';
 import type { Bookmark } from '../../pipeline/engine/slices.ts';
 import { backlogLimit, type TaskRunner } from '../../tasks/task-runner.ts';
 import type { Statistic } from '../statistics/statistics.ts';
+import { systemClock } from '../time/system-clock.ts';
 import { FuturePoints } from './future-points.ts';
 import { UnreadPoints } from './unread-points.ts';
 
@@ -63,7 +64,7 @@ interface Waiting {
 
 export class Intake {
   readonly unread: UnreadPoints;
-  readonly future = new FuturePoints(Date.now);
+  readonly future = new FuturePoints(systemClock.wallMs);
   private readonly options: IntakeOptions;
   private readonly outside: Waiting[] = [];
   private readonly returning: Waiting[] = [];

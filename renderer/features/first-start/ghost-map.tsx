@@ -1,4 +1,5 @@
 import { useLayoutEffect, useMemo, useRef, type ReactElement } from 'react';
+import { healthyMember } from '../../../member/api/member-faults.ts';
 import { leavePlaces } from '../../shared/map/glide.ts';
 import { LinkLanes } from '../../shared/map/link-lanes.tsx';
 import { MapLabel } from '../../shared/map/map-labels.tsx';
@@ -133,6 +134,7 @@ function ghost(name: string): MemberFacts {
     process: 'stopped',
     badge: null,
     byFault: false,
+    faults: healthyMember,
     believedBy: [],
     since: 0,
     deadAt: null,

@@ -20,6 +20,8 @@ import type { ReactElement } from 'react';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { cutFault, useActions, type Actions } from '../../shared/app/use-actions.tsx';
 import { linkCommand } from '../../../electron/contract/link-faults.ts';
+import { clockError, memberCommand, type MemberChange } from '../../../electron/contract/member-faults.ts';
+import { faultIcons } from '../../shared/icons/fault-icons.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
 import { isolateCommand, processCommand, removeCommand } from '../../state/selectors/commands.ts';
 import type { LinkFacts } from '../../state/selectors/links.ts';
@@ -33,6 +35,7 @@ import type { LabMember } from '../../../electron/contract/state.ts';
 
 /** The defaults for Slow and Lossy, used if the user has not chosen values. */
 export const faultDefaults = { delayMs: 200, loss: 0.2 } as const;
+const clockErrorMs = 300_000;
 
 interface MemberMenuProps {
   readonly facts: MemberFacts;
@@ -124,6 +127,7 @@ function memberItems(
         run: () => void actions.isolate(name),
       },
     ],
+    clockAndDataItems(facts, actions),
     inboxItems(name, actions),
     [
       {
@@ -160,6 +164,30 @@ function memberItems(
         run: () => actions.removeMember(name),
       },
     ],
+  ];
+}
+
+function clockAndDataItems({ name, faults }: MemberFacts, actions: Actions): readonly MenuItem[] {
+  const causing = (change: MemberChange): Pick<MenuItem, 'isFault' | 'command' | 'run'> => ({
+    isFault: true,
+    command: memberCommand(name, change),
+    run: () => void actions.faultMember(name, change),
+  });
+  return [
+    {
+      name: 'No data',
+      icon: faultIcons['no-data'],
+      key: 'd',
+      isOff: faults.isDataCut,
+      ...causing({ isDataCut: true }),
+    },
+    ...[clockErrorMs, -clockErrorMs].map((clockAheadMs) => ({
+      name: `Clock ${clockError(clockAheadMs)}`,
+      icon: faultIcons.clock,
+      key: clockAheadMs > 0 ? 'a' : 'b',
+      isOff: faults.clockAheadMs === clockAheadMs,
+      ...causing({ clockAheadMs }),
+    })),
   ];
 }
 

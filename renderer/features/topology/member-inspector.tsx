@@ -7,7 +7,7 @@ import { openAlert, openLog, openTerminal, useSession } from '../../shared/app/s
 import { Time } from '../../shared/text/time.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { withoutSecret } from '../../state/selectors/commands.ts';
-import { statusWord } from '../../state/selectors/member-words.ts';
+import { faultWords, statusWord } from '../../state/selectors/member-words.ts';
 import { memberFacts, type MemberFacts } from '../../state/selectors/members.ts';
 import { memberOf } from '../../state/selectors/names.ts';
 import { allWaits } from '../../state/selectors/deliveries.ts';
@@ -67,6 +67,11 @@ function Chips({ facts }: { readonly facts: MemberFacts }): ReactElement {
           {facts.badge}
         </Chip>
       )}
+      {faultWords(facts).map((word) => (
+        <Chip key={word} tone="fault">
+          {word}
+        </Chip>
+      ))}
     </>
   );
 }

@@ -21,6 +21,12 @@ import type { HostError, RequestInput, RequestName, RequestOutput } from '../../
 import type { Shape } from '../../../electron/contract/sample-data.ts';
 import { inboxSentence, isInboxFault, type InboxFault } from '../../../electron/contract/inbox-faults.ts';
 import { linkFaultKind, type LinkFaultKind } from '../../../electron/contract/link-faults.ts';
+import {
+  healingOf,
+  memberFaultsOf,
+  memberSentence,
+  type MemberChange,
+} from '../../../electron/contract/member-faults.ts';
 import { healthyLink, type LinkSettings } from '../../../member/api/link-settings.ts';
 import { linkFaultWords } from '../../state/selectors/link-faults.ts';
 import { faultIcons } from '../icons/fault-icons.ts';
@@ -59,6 +65,8 @@ export interface Actions {
   readonly healCuts: () => Promise<void>;
   /** Makes the inbox fail for one member, or for all if `member` is null. A null `fault` heals it. */
   readonly faultInbox: (member: string | null, fault: InboxFault | null) => Promise<void>;
+  /** Makes a member's clock wrong, or cuts off its data. */
+  readonly faultMember: (member: string, change: MemberChange) => Promise<void>;
   /** Resolves when the stir is over. Without a seed, a random one is used. */
   readonly stir: (seed?: number) => Promise<void>;
   readonly stopStir: () => Promise<void>;
@@ -143,6 +151,7 @@ function makeActions(lab: LabHandle): Actions {
     ...scenarioActions(tools),
     ...stirActions(tools),
     faultInbox: (member, fault) => faultInbox(tools, member, fault),
+    faultMember: (member, change) => faultMember(tools, member, change),
     healMember: (name) => healMember(tools, name),
     saveProfile: () => saveProfile(tools),
     undo: tools.undo,
@@ -401,6 +410,11 @@ async function faultInbox({ ask, faultNote }: Tools, member: string | null, faul
   else faultNote(title, faultIcons[fault.kind]);
 }
 
+async function faultMember({ ask, faultNote }: Tools, member: string, change: MemberChange): Promise<void> {
+  if ((await ask('faults.member', { member, change }, `Could not change ${member}.`)) !== null)
+    faultNote(memberSentence(member, change), faultIcons['isDataCut' in change ? 'no-data' : 'clock']);
+}
+
 function stirActions({ ask }: Tools): Pick<Actions, 'stir' | 'stopStir'> {
   return {
     stir: async (seed = 1 + Math.floor(Math.random() * 99_999)) => {
@@ -411,7 +425,7 @@ function stirActions({ ask }: Tools): Pick<Actions, 'stir' | 'stopStir'> {
   };
 }
 
-/** Heals a member's links and the inbox's fault for it, then thaws or starts its process. */
+/** Ends a member's faults, its links' and the inbox's for it, then thaws or starts its process. */
 async function healMember({ host, ask }: Tools, name: string): Promise<void> {
   const links = host().links.filter(({ from, to }) => from === name || to === name);
   const failure = `Could not heal ${name}.`;
@@ -421,6 +435,8 @@ async function healMember({ host, ask }: Tools, name: string): Promise<void> {
   }
   if (host().faults.some(({ kind, members }) => isInboxFault(kind) && members.includes(name)))
     await ask('faults.inbox', { member: name, fault: null }, failure);
+  for (const change of healingOf(memberFaultsOf(host().faults, name)))
+    await ask('faults.member', { member: name, change }, failure);
   const process = host().members.find((member) => member.name === name)?.process;
   if (process === 'frozen') await ask('member.thaw', { name }, `Could not thaw ${name}.`);
   else if (process === 'crashed' || process === 'stopped' || process === 'failed') {

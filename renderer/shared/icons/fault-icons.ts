@@ -1,5 +1,7 @@
 import {
   CircleDotDashed,
+  ClockAlert,
+  DatabaseZap,
   Hand,
   Hourglass,
   MailWarning,
@@ -17,6 +19,8 @@ export const faultIcons: Readonly<Record<ActiveFault['kind'], LucideIcon>> = {
   crash: Zap,
   freeze: Snowflake,
   stop: Square,
+  clock: ClockAlert,
+  'no-data': DatabaseZap,
   cut: Unlink,
   delay: Timer,
   loss: CircleDotDashed,

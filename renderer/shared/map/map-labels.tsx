@@ -6,7 +6,7 @@ import { Check } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Owner } from '../../state/selectors/deliveries.ts';
 import type { LabelLook, Spot } from '../../state/layout/map-geometry.ts';
-import { memberWord, statusWord } from '../../state/selectors/member-words.ts';
+import { faultWords, memberWord, statusWord } from '../../state/selectors/member-words.ts';
 import { isOutOfReach, type MemberFacts } from '../../state/selectors/members.ts';
 import type { Waiting } from '../../../electron/contract/alert-turns.ts';
 import { shortEvent } from '../../state/selectors/topics.ts';
@@ -81,7 +81,8 @@ export function MapLabel(props: MapLabelProps): ReactElement | null {
   const { facts, spot, radius, look, owner, isLit = false, hasArc = false, scale = 'map' } = props;
   if (spot === undefined || (look.lines === 0 && !isLit)) return null;
   const { x, y } = spot.text;
-  const hasNews = facts.status !== 'alive' || facts.badge !== null || owner?.role === 'waits' || isTaker(owner);
+  const isFaulty = facts.badge !== null || faultWords(facts).length > 0;
+  const hasNews = facts.status !== 'alive' || isFaulty || owner?.role === 'waits' || isTaker(owner);
   const gap = radius + (facts.status === 'suspect' || hasArc ? 16 : 8) + (scale === 'map' ? 0 : 4);
   const side = `translate(${50 * grow(x) - 50}%, ${50 * grow(y) - 50}%)`;
   return (
@@ -133,6 +134,9 @@ function State(props: MapLabelProps): ReactElement | null {
   // from them, so it is current even though this member's own data is old.
   const hasVerdict = facts.status === 'suspect' || facts.status === 'dead';
   if (staleMs !== null && !hasVerdict) return <span className="text-xs text-ink-3">as of {age(staleMs)} ago</span>;
+  const faults = facts.status === 'alive' && facts.badge === null ? faultWords(facts) : [];
+  if (faults.length > 0)
+    return <span className={classes(type.state, 'font-[550] text-fault')}>{faults.join(', ')}</span>;
   return <Word facts={facts} type={type} isLoud={scale !== 'map'} />;
 }
 

@@ -1,5 +1,6 @@
 /** The UI's wording for each kind of link fault. */
 import type { LinkFaultKind } from '../../../electron/contract/link-faults.ts';
+import { isMemberFault } from '../../../electron/contract/member-faults.ts';
 import type { ActiveFault } from '../../../electron/contract/state.ts';
 import type { LinkSettings } from '../../../member/api/link-settings.ts';
 import { duration, percent } from './words.ts';
@@ -29,6 +30,7 @@ export const linkFaultWords: Readonly<Record<LinkFaultKind, LinkFaultWords>> = {
 
 /** A short word for a fault, as in `crash kapacitor-2`, `slow 1–3` or `inbox down`. */
 export function faultWord(kind: ActiveFault['kind']): string {
+  if (isMemberFault(kind)) return kind === 'clock' ? 'wrong clock on' : 'no data for';
   return isLinkFault(kind) ? linkFaultWords[kind].adjective : kind.replace('-', ' ');
 }
 

@@ -1,4 +1,5 @@
 /** Builds a member's caption on the map and its label for screen readers. The caller passes in the current time. */
+import { clockError } from '../../../electron/contract/member-faults.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import type { Owner } from './deliveries.ts';
 import type { MemberFacts } from './members.ts';
@@ -38,9 +39,15 @@ export function memberWord(facts: MemberFacts, now: number): string {
   }
 }
 
+/** What is wrong with a member that is running all the same: `no data`, `clock 5 min ahead`. */
+export function faultWords({ faults: { isDataCut, clockAheadMs } }: MemberFacts): readonly string[] {
+  return [...(isDataCut ? ['no data'] : []), ...(clockAheadMs === 0 ? [] : [`clock ${clockError(clockAheadMs)}`])];
+}
+
 /** Name and status, with the countdown if there is one: `kapacitor-2, suspect, dead in 2.2 s`. */
 export function memberLabel(facts: MemberFacts, now: number): string {
-  return `${facts.name}, ${facts.status === 'suspect' ? memberWord(facts, now) : statusWord(facts)}`;
+  const status = facts.status === 'suspect' ? memberWord(facts, now) : statusWord(facts);
+  return [facts.name, status, ...faultWords(facts)].join(', ');
 }
 
 /**

@@ -3,6 +3,8 @@
  * (sides.ts). The badge shows what actually happened to its process. The two can differ, which is exactly what the lab
  * is meant to demonstrate.
  */
+import { memberFaultsOf } from '../../../electron/contract/member-faults.ts';
+import type { MemberFaults } from '../../../member/api/member-faults.ts';
 import type {
   HostState,
   LabMember,
@@ -39,6 +41,7 @@ export interface MemberFacts {
   readonly process: ProcessState;
   readonly badge: Badge | null;
   readonly byFault: boolean;
+  readonly faults: MemberFaults;
   /**
    * The members that report this status. During a network split, only members on this member's own side count. If it
    * belongs to no side (for example, because it has crashed), the largest side counts (see `witnessesOf`).
@@ -91,6 +94,7 @@ export function memberFacts(host: HostState, member: LabMember): MemberFacts {
     process: member.process,
     badge: badgeOf(member.process),
     byFault: member.byFault,
+    faults: memberFaultsOf(host.faults, member.name),
     believedBy: believers.map(({ observer }) => observer.name),
     since: sinceOf(member, status, believers),
     deadAt: first?.view.deadAt ?? null,

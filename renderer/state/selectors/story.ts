@@ -8,6 +8,7 @@ import { linkFaultKind } from '../../../electron/contract/link-faults.ts';
 import { linkFaultWords } from './link-faults.ts';
 import { accountOf } from '../../../electron/contract/alert-account.ts';
 import { inboxSentence } from '../../../electron/contract/inbox-faults.ts';
+import { memberSentence } from '../../../electron/contract/member-faults.ts';
 import { alertFlow, type Flow } from './alert-flow.ts';
 import { accountStory, flowStory } from './alert-story.ts';
 import { justMs, sidesWithOwner } from './deliveries.ts';
@@ -80,7 +81,7 @@ export function storyLine(
   const alerts = shownAlert(host, alertKey, now) ?? flowStory(host, flow, now);
   // A countdown has already named the owners that are silent.
   if (flow.kind === 'turn' && clusterSides(host).sides.length < 2) return alerts;
-  const members = membersStory(scene);
+  const members = withMemberFaults(membersStory(scene), scene);
   const isMembersFirst = alerts.tone === 'calm' && alerts.glyph !== 'took-over' && members.glyph !== 'alive';
   return { ...(isMembersFirst ? members : alerts), parts: [...alerts.parts, ' ', ...members.parts] };
 }
@@ -91,6 +92,20 @@ function membersStory(scene: Scene): Story {
     if (story !== null) return namesOnlySome.has(rule) ? withOthersGone(story, scene) : story;
   }
   return allWell(scene);
+}
+
+/** Adds the members that have a wrong clock or no data. Gossip knows nothing of either, so the members still agree. */
+function withMemberFaults(story: Story, { members }: Scene): Story {
+  const starved = members.filter(({ faults }) => faults.isDataCut).map(({ name }) => name);
+  const sentences = [
+    ...(starved.length === 0 ? [] : [`${listed(starved)} ${starved.length === 1 ? 'gets' : 'get'} no data.`]),
+    ...members.flatMap(({ name, faults: { clockAheadMs } }) =>
+      clockAheadMs === 0 ? [] : memberSentence(name, { clockAheadMs }),
+    ),
+  ];
+  if (sentences.length === 0) return story;
+  const look = story.tone === 'calm' ? ({ tone: 'wrong', glyph: 'suspect' } as const) : story;
+  return { ...look, parts: [...story.parts, ' ', strong(sentences.join(' '))] };
 }
 
 /** The status sentence for when the host is not responding. The map then shows the last known state. */

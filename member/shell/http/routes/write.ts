@@ -6,7 +6,7 @@ import { precisionOf } from '../../../influx/line-protocol/scan-time.ts';
 import { writePaths } from '../../network/write-target.ts';
 import { noContent, type Exchange, type PlainReply } from '../exchange.ts';
 import { BodyError } from '../read-body.ts';
-import type { Route } from '../router.ts';
+import type { Route, Router } from '../router.ts';
 import type { FastWrite } from '../write-lane.ts';
 import { laterWrite } from './later-writes.ts';
 import { allowedPoints, type WriteApi } from './write-api.ts';
@@ -21,6 +21,18 @@ export function writeRoutes(api: WriteApi): readonly Route[] {
     },
     { method: 'OPTIONS', pattern, handle: () => noContent },
   ]);
+}
+
+/** The same routes, but every write is refused. A lab uses this to leave a member without data. */
+export function refusingWrites(router: Router): Router {
+  const handle = (): PlainReply => refused('the lab has cut this member off from its data', 503);
+  return {
+    ...router,
+    find(method, path) {
+      const route = router.find(method, path);
+      return route?.method === 'POST' && writePaths.has(route.pattern) ? { ...route, handle } : route;
+    },
+  };
 }
 
 async function write(exchange: Exchange, api: WriteApi): Promise<PlainReply> {
