@@ -52,6 +52,7 @@ import { pruneDisclaimed } from './ownership/answering.ts';
 import { askAgain } from './ownership/asking.ts';
 import { completedKeptMs, pruneCompleted } from './ownership/completed-events.ts';
 import { pruneHeadways } from './ownership/headway.ts';
+import { reportMissedChanges } from './ownership/missed-changes.ts';
 import { pendingDue, receiveOwn } from './ownership/owning.ts';
 import { persistPending } from './ownership/pending.ts';
 import { isUnderWay, pruneAnnounced, shownAlert } from './ownership/seen.ts';
@@ -217,6 +218,7 @@ function take(context: StepContext<AlertsState>, input: AlertsEvent): void {
       return input.stalledMs > stallLimitMs(state) && state.view.isInitialized ? recoverFromStall(context) : undefined;
     case 'stopping':
       saveRepeatCounts(context);
+      reportMissedChanges(context);
       return beginStopping(state);
     case 'wake':
       return undefined;
@@ -256,6 +258,8 @@ function runTimer(context: StepContext<AlertsState>, task: TimerTask | QueueTime
       return checkHeld(context);
     case 'acknowledged':
       return expireAcknowledgements(context);
+    case 'late':
+      return reportMissedChanges(context);
     case 'history':
       return tendHistory(context, (change) => shownAlert(state, change));
     case 'prune':

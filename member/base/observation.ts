@@ -168,6 +168,8 @@ export type AlertObservation =
         readonly from: string;
         readonly reason: 'same-event' | 'already-complete' | 'no-change' | 'late';
       })
+  /** A change of level was dropped as late, and no receiver has heard it. */
+  | ({ readonly kind: 'change-missed' } & EventRef)
   | ({ readonly kind: 'inline-handled' } & EventRef & { readonly task: string })
   | ({ readonly kind: 'inhibited' } & EventRef & { readonly task: string })
   /** A silence or an acknowledgement holds this event back. Repeats of a held level are not reported. */

@@ -1,5 +1,6 @@
 /** Points that come after newer ones, from hosts that report seldom or not again. */
 import { describe, expect, test } from 'vitest';
+import { historyPages } from './read-history.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
 const threshold = `${from}|alert().crit(lambda: "v" > 5)${byHost}`;
@@ -67,5 +68,53 @@ describe('while a member is down, the last point of a host', () => {
     bench.cluster.crash(0);
     await bench.write(6, { a: 1 }, [1], 30_000);
     expect(bench.toldAt()).toEqual(['a=CRITICAL@5', 'a=OK@6', 'a=CRITICAL@7']);
+  });
+});
+
+describe('a change that is dropped as late', () => {
+  async function traces(bench: TaskBench) {
+    await bench.wait(15_000);
+    const observed = [0, 1, 2].flatMap((index) => bench.cluster.member(index).observations.after(0));
+    const entries = (await historyPages(bench.cluster, 1)).flatMap((page) => page.entries);
+    return {
+      counted: observed.filter(({ kind }) => kind === 'change-missed').map(({ level }) => level),
+      givenUp: entries.flatMap(({ level, handlers }) =>
+        handlers.flatMap(({ outcome, reason }) => (outcome === 'given-up' ? `${level}: ${reason}` : [])),
+      ),
+    };
+  }
+
+  test.for([0, 1, 2])(
+    'is counted and in the history if nobody has heard it, because member %i skips it',
+    async (quick) => {
+      const bench = await TaskBench.open(3, { t: threshold });
+      const slow = [0, 1, 2].filter((index) => index !== quick);
+      await bench.write(1, { a: 9 });
+      await bench.write(3, { a: 9 }, [quick]);
+      await bench.write(4, { a: 1 }, [quick], 1_000);
+      for (const [second, a] of [
+        [2, 1],
+        [3, 9],
+        [4, 1],
+      ])
+        await bench.write(second, { a }, slow);
+      expect(await traces(bench)).toEqual({
+        counted: ['OK'],
+        givenUp: ['OK: a newer level reached the handler first'],
+      });
+      expect(bench.toldAt()).toEqual(['a=CRITICAL@1', 'a=OK@4']);
+    },
+  );
+
+  test("leaves no trace if it is only a slow member's copy, with a time of its own", async () => {
+    const bench = await TaskBench.open(3, { t: threshold });
+    for (const [offset, to] of [
+      [1, [0]],
+      [0, [1]],
+      [2, [2]],
+    ])
+      for (const [at, a] of [9, 1, 9, 1].entries()) await bench.write(10 * at + offset, { a }, to);
+    expect(await traces(bench)).toEqual({ counted: [], givenUp: [] });
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'a=CRITICAL', 'a=OK']);
   });
 });

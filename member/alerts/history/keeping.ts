@@ -1,6 +1,6 @@
 /** Takes in the notes of this member and of the others, passes them on, and forgets the old ones (rule D42). */
 import type { ReadRow } from '../../base/store.ts';
-import { identityOf, type Change, type NewAct, type Note } from '../model/notes.ts';
+import { identityOf, overtaken, type Change, type NewAct, type Note } from '../model/notes.ts';
 import type { PlacedState } from '../model/register.ts';
 import { queueNote } from '../peers/queues.ts';
 import type { PeersState } from '../peers/state.ts';
@@ -54,7 +54,8 @@ export function keepNote(context: StepContext<HistoryState>, given: Note, shown:
 
 /** An alert that another member keeps for itself has the same name as this member's, but its own outcomes. */
 function concernsSelf(state: HistoryState, note: Note): note is Change {
-  if (note.kind !== 'change') return false;
+  // An overtaken change is not the alert's last one, even if it has the same level.
+  if (note.kind !== 'change' || note.results.some(({ reason }) => reason === overtaken)) return false;
   return note.member === '' || (note.member === state.options.self && !isFromBeforeJoining(state, note));
 }
 

@@ -29,10 +29,9 @@ export interface Occasion {
 
 const mostCharacters = 1_000;
 
-const givenUpReasons: Readonly<Record<Exclude<DropReason, 'refused' | 'merged'> | 'late', string>> = {
+const givenUpReasons: Readonly<Record<Exclude<DropReason, 'refused' | 'merged'>, string>> = {
   expired: 'the attempts failed for as long as handler-retry-for allows',
   superseded: 'it waited so long that a newer level was sent instead',
-  late: 'a newer level reached the handler first',
   'queue-full': "the handler's queue was full",
   'handler-deleted': 'the handler was deleted',
 };
@@ -52,7 +51,7 @@ export function recordOutcome(
   context: StepContext<HistoryState>,
   occasion: Occasion,
   queue: HandlerQueue,
-  outcome: Exclude<Outcome, 'no-change' | 'merged'>,
+  outcome: Exclude<Outcome, 'no-change' | 'late' | 'merged'>,
   error: string | null,
 ): void {
   const { state } = context;

@@ -49,6 +49,9 @@ export type HandlerResult = {
   readonly group?: GroupAlert | null;
 };
 
+/** The `reason` of a result whose change was dropped as late. */
+export const overtaken = 'a newer level reached the handler first';
+
 export type GroupAlert = { readonly topic: string; readonly id: string };
 
 /** For an inhibitor, `id` is that of the inhibiting alert, and `by` is its task. Otherwise `by` is a person. */

@@ -23,6 +23,7 @@ import { rememberCompletion } from './completed-events.ts';
 import { checkOwnSend, mergeComplete, ownSendOf, passOnSends, renewCorrection } from './corrections.ts';
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
+import { noteLate, noteLateForSome } from './missed-changes.ts';
 import { happenedMs, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
@@ -49,6 +50,8 @@ export function complete(context: StepContext<OwnershipState>, pending: Pending)
   }
   const own = ownSendOf(state, pending);
   const register = becomesState(pending, outcome) ? registerFor(state, pending, own) : null;
+  if (outcome === 'late') noteLate(state, pending);
+  else if (pending.deliveries.some((delivery) => delivery.outcome === 'late')) noteLateForSome(context, pending);
   countEvent(state);
   noteHeadway(state, self, topic, key, isSteady(state, topic));
   passOnSends(state, pending);

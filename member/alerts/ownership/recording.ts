@@ -49,9 +49,8 @@ function recordDelivery(
 ): void {
   const { line, failure } = delivery;
   const pending = pendingOrNull(delivery);
-  if (outcome === 'no-change') return;
-  // An event that is late for all handlers is no change.
-  if (outcome === 'late' && pending?.deliveries.some((other) => other.outcome === 'accepted') !== true) return;
+  // Most late events are copies of a change that was sent. `missed-changes.ts` notes the others.
+  if (outcome === 'no-change' || outcome === 'late') return;
   const occasion = occasionOf(context.state, delivery);
   if (outcome === 'merged' && !delivery.publication.roster) return record(context, occasion, []);
   if (pending?.trail.only !== undefined && !delivery.isResent) return;

@@ -5,9 +5,16 @@ import type { EventRef, HandlingCause } from '../../base/observation.ts';
 import type { Delivery, SharedEvent } from '../delivery/delivery.ts';
 import type { HistoryState } from '../history/state.ts';
 import type { Unsent } from '../model/copy.ts';
+import type { Level } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import type { Completion, HandlerProgress } from '../wire/messages.ts';
 import type { Headway } from './headway.ts';
+
+export interface LateChange {
+  readonly pending: Pending;
+  /** The level before the event that has made it late. It stands in for complete events that are forgotten. */
+  readonly earlierLevel: Level;
+}
 
 export interface OwnershipState extends HistoryState {
   readonly pending: Map<string, Pending>;
@@ -25,6 +32,8 @@ export interface OwnershipState extends HistoryState {
   readonly disclaimed: Map<string, Millis>;
   /** The corrections that this step has yet to publish (see `corrections.ts`). */
   readonly corrections: Unsent[];
+  /** The events that were dropped as late, until it is known whether a receiver has heard their level. */
+  readonly lateChanges: LateChange[];
   /** By topic. */
   readonly headways: Map<string, Headway>;
   readonly completed: Map<string, Completion>;
@@ -116,6 +125,7 @@ export function noSharedEvents(): Omit<OwnershipState, keyof HistoryState> {
     announced: new Map(),
     disclaimed: new Map(),
     corrections: [],
+    lateChanges: [],
     headways: new Map(),
     completed: new Map(),
     twins: new Map(),

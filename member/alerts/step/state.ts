@@ -39,6 +39,7 @@ export type TimerTask =
   | { readonly kind: 'silenced' }
   | { readonly kind: 'acknowledged' }
   | { readonly kind: 'history' }
+  | { readonly kind: 'late' }
   | { readonly kind: 'prune' };
 
 const aloneView: MembersView = {

@@ -90,6 +90,8 @@ export class ClusterLog {
         return this.#tookOver(observation);
       case 'delivered-twice':
         return this.#burst(`twice ${observation.cause}`, () => this.#twice(observation));
+      case 'change-missed':
+        return this.#burst(`missed ${observation.topic}`, () => missed(observation));
       case 'publications-dropped': {
         const { reason, count } = observation;
         return this.#burst(`dropped ${reason}`, () => error('alerts were dropped', ['reason', reason]), count);
@@ -274,6 +276,11 @@ export class ClusterLog {
  */
 function withCount(line: Line, count: number): Line {
   return { ...line, fields: [...line.fields.slice(0, 1), ['count', count]] };
+}
+
+function missed({ topic, event, level, eventTime }: Of<'change-missed'>): Line {
+  const what = 'a change of level was dropped, because a newer one had been sent';
+  return error(what, ['topic', topic], ['event', event], ['level', level], ['time', eventTime]);
 }
 
 function conflict({ member, ours, theirs }: Of<'address-conflict'>): Line {

@@ -26,7 +26,7 @@ export function handlerErrors(backlogs: readonly HandlerBacklog[]): readonly Sta
 
 export class ClusterStatistics {
   readonly #member: WatchedMember;
-  readonly #alerts = { handled: 0, delay_ms: 0, taken_over: 0, sent_twice: 0, dropped: 0 };
+  readonly #alerts = { handled: 0, delay_ms: 0, taken_over: 0, sent_twice: 0, dropped: 0, missed: 0 };
   readonly #handlers = new Map<string, { attempts: number; failures: number }>();
 
   constructor(member: WatchedMember) {
@@ -83,6 +83,9 @@ export class ClusterStatistics {
         break;
       case 'delivered-twice':
         alerts.sent_twice++;
+        break;
+      case 'change-missed':
+        alerts.missed++;
         break;
       case 'publications-dropped':
         alerts.dropped += observation.count;

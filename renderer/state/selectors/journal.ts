@@ -112,6 +112,7 @@ const tellers: Readonly<Record<string, Teller>> = {
     isRoutine: true,
   }),
   'duplicate-dropped': ({ event }) => ({ text: `Drops a duplicate of ${event}`, isRoutine: true }),
+  'change-missed': ({ event }) => ({ text: `Has dropped a change of ${event}, because a newer one was sent first` }),
   'inline-handled': ({ event }) => ({ text: `Handles ${event} inline` }),
   held: ({ event, text }) => ({
     text: `Holds ${event} back for ${text('by') === 'silence' ? 'a' : 'an'} ${text('by')}`,

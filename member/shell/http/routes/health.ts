@@ -46,6 +46,11 @@ const metrics: readonly Metric[] = [
   counter('alerts_taken_over', ['alerts', 'taken_over'], 'Events taken over from earlier owners.'),
   counter('alerts_sent_twice', ['alerts', 'sent_twice'], 'Events that two owners have handled.'),
   counter('alerts_dropped', ['alerts', 'dropped'], 'Events that were dropped without delivery.'),
+  counter(
+    'alerts_missed',
+    ['alerts', 'missed'],
+    'Changes of level that came after a newer one, and that nobody heard.',
+  ),
   gauge('alerts_owned', ['alerts', 'owned'], 'Events that this owner holds until they are complete.'),
   gauge('alerts_unsent', ['alerts', 'unsent'], 'Events that not all owners have received.'),
   gauge('alerts_queued', ['alerts', 'queued'], 'Events waiting for handlers.'),
