@@ -108,7 +108,8 @@ export function weighLate(
   change: LateChange,
   opinions: readonly (Opinion | undefined)[],
 ): 'confirmed' | 'early' | 'refused' {
-  const running = opinions.filter((opinion) => opinion?.isRunning !== false);
+  // A member whose data has stopped since may still be the one that has had the head's.
+  const running = opinions.filter((opinion) => opinion?.isRunning !== false || opinion.time > change.time);
   if (running.includes(undefined) || (running.length === 0 && !change.hasHadHead)) return 'refused';
   return running.every((opinion) => opinion?.lateLevel === change.level) ? 'confirmed' : 'early';
 }
