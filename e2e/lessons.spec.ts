@@ -29,4 +29,7 @@ for (const lesson of lessons) {
   });
 }
 
-test('a lesson that has been played works again', () => play('failover'));
+test('a lesson that has been played works again, even after the data was paused', async () => {
+  expect((await run('lab/kapacitor-lab.js', ['data', 'pause', '--dir', lab.dir])).code).toBe(0);
+  await play('failover');
+});

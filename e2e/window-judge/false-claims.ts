@@ -3,7 +3,7 @@ import type { AlertAccount } from '../../electron/contract/alert-account.ts';
 import type { Delivery } from '../../member/sim/sim-receiver.ts';
 import type { Flow } from '../../renderer/state/selectors/alert-flow.ts';
 import type { TopicScene } from '../../renderer/state/selectors/deliveries.ts';
-import { inboxFaults } from './watched-state.ts';
+import { inboxFaults, tickMs } from './watched-state.ts';
 import { hosts, topic, type SimulatedCluster } from './simulated-cluster.ts';
 
 export interface Truth {
@@ -12,6 +12,8 @@ export interface Truth {
   readonly isRemote: boolean;
   /** The topic's owners, in the order of their ranks. */
   readonly owners: readonly string[];
+  /** When the task was last enabled or disabled, or the last member stopped or the first one ran again. */
+  readonly switchedAtMs: number;
 }
 
 /** An alert that is this late must be in the headline. */
@@ -96,8 +98,19 @@ export function falseHeadline(flow: Flow, truth: Truth): readonly string[] {
   if (!truth.cluster.members.some(({ name }) => runs(truth, name))) return [];
   const isBlocked = owners.every((name) => !runs(truth, name) || isRefused(truth, name));
   const owed = owedHosts(truth);
-  const arrivals = 'account' in flow ? arrivalsOf(truth, flow.account.twins) : [];
+  const arrivals = 'account' in flow && flow.account !== null ? arrivalsOf(truth, flow.account.twins) : [];
+  const { isPaused, isDisabled } = truth.cluster.stopped;
+  // The window pauses the data itself, but it has to ask the members about the task.
+  const isAsked = truth.cluster.world.nowMs - truth.switchedAtMs > tickMs;
+  const isCalm = flow.kind === 'through' || flow.kind === 'idle';
+  const cause = flow.kind === 'stopped' ? flow.stoppage.cause : null;
   return failing({
+    'is calm, although the data is paused': isCalm && isPaused && !truth.isRemote,
+    'is calm, although the task is disabled': isCalm && isDisabled && isAsked && !truth.isRemote,
+    'blames the data, but it flows': cause !== null && cause !== 'task' && cause !== 'no-task' && !isPaused,
+    'blames the task, but it runs': (cause === 'task' || cause === 'no-task') && !isDisabled && isAsked,
+    'says that an alert was delivered, but it was not':
+      flow.kind === 'stopped' && flow.account !== null && arrivals.length === 0,
     [`does not warn, although the receiver is owed ${owed.join(', ')}`]: owed.length > 0 && !warnings.has(flow.kind),
     'says that nothing can get through, but it can': flow.kind === 'blocked' && flow.topic === topic && !isBlocked,
     'does not say that nothing can get through': isBlocked && !truth.isRemote && flow.kind !== 'blocked',

@@ -24,10 +24,13 @@ export async function judge(seed: number, headline: typeof alertFlow = alertFlow
   const untrue = new Map<string, number>();
   const kinds = new Set<string>();
   await cluster.found();
-  const truth = { cluster, isRemote: watched.isRemote, owners: cluster.owners() };
+  const truth = { cluster, isRemote: watched.isRemote, owners: cluster.owners(), switchedAtMs: 0 };
+  let switches = '';
   const look = (host: HostState): void => {
     const [accounts, now] = [eventAccounts(host), cluster.wallMs];
     const flow = headline(host, topic, now);
+    const switched = `${cluster.stopped.isDisabled} ${host.members.some(({ process }) => process === 'running')}`;
+    if (switched !== switches) [switches, truth.switchedAtMs] = [switched, cluster.world.nowMs];
     const found = [
       ...accounts.flatMap((account) => falseAccount(account, accounts, truth)),
       ...falseHeadline(flow, truth),
@@ -55,7 +58,7 @@ export async function judge(seed: number, headline: typeof alertFlow = alertFlow
 
 function kindsOf(flow: Flow, accounts: readonly AlertAccount[]): readonly string[] {
   return [
-    `headline ${flow.kind}`,
+    `headline ${flow.kind}${flow.kind === 'stopped' ? ` by ${flow.stoppage.cause}` : ''}`,
     ...accounts.map(({ fate, wait }) => (wait === null ? fate : `waits for ${wait.for}`)),
     ...accounts.flatMap(({ times, takenOverBy }) => (times > 1 ? 'doubled' : takenOverBy === null ? [] : 'taken over')),
   ];

@@ -1,10 +1,11 @@
 /**
- * Simulated members that run one task, under the simulator's random faults and under silences. It records the truth:
+ * Simulated members that run one task, under the simulator's random faults, silences, paused data and a disabled task. It records the truth:
  * what the task computed, and what the receiver got.
  */
+import type { TaskStates } from '../../electron/watch/member-client.ts';
 import type { Publication } from '../../member/alerts/model/publication.ts';
 import type { StampedObservation } from '../../member/base/observation.ts';
-import { seededRandom } from '../../member/base/random.ts';
+import { seededRandom, type Random } from '../../member/base/random.ts';
 import type { Member } from '../../member/daemon/compose/member.ts';
 import { drawOptions, type DrawnOptions, type FaultKind } from '../../member/sim/drawn-options.ts';
 import { FaultInjector } from '../../member/sim/fault-injector.ts';
@@ -16,6 +17,7 @@ import { SimWorld, type SimMember } from '../../member/sim/sim-world.ts';
 
 /** `foundCluster` gives this topic one handler. */
 export const topic = 'stable-1';
+export const task = 't';
 export const hosts = ['a', 'b', 'c'] as const;
 
 const script =
@@ -36,12 +38,16 @@ export class SimulatedCluster {
   readonly deliveries: Delivery[] = [];
   /** `isSilenced`: the member that computed the event knew of an active silence for it. */
   readonly computed: { readonly event: Publication; readonly atMs: number; readonly isSilenced: boolean }[] = [];
+  /** What the user has done before the task: paused the data, or disabled the task on every member. */
+  readonly stopped = { isPaused: false, isDisabled: false };
   readonly #ledger = new Ledger();
   readonly #injector: FaultInjector;
   /** A member's tasks run once it has settled. */
   readonly #tasks = new Map<Member, SimTasks | null>();
   readonly #values = new Map<string, number>(hosts.map((host) => [host, 0]));
   readonly #hasSilences: boolean;
+  /** Has its own numbers, so that the other draws of a seed don't depend on it. Null in half of the seeds. */
+  readonly #stopper: Random | null;
 
   constructor(seed: number, listener: Listener) {
     const draw = seededRandom(seed);
@@ -59,6 +65,7 @@ export class SimulatedCluster {
     this.#ledger.watch(this.world);
     this.#injector = new FaultInjector(this.world, this.#ledger);
     this.#hasSilences = this.world.chance(0.5);
+    this.#stopper = seed % 2 === 0 ? seededRandom(draw.nextUint32()) : null;
   }
 
   get members(): readonly SimMember[] {
@@ -94,12 +101,18 @@ export class SimulatedCluster {
 
   endFaults(): void {
     this.#injector.heal();
+    Object.assign(this.stopped, { isPaused: false, isDisabled: false });
   }
 
-  /** Call this once a second. The levels change, and people make and end silences. */
+  /** Call this once a second. The levels change, and people pause the data, disable the task, and make and end silences. */
   improvise(): void {
     const { world } = this;
     for (const host of hosts) if (world.chance(0.1)) this.#values.set(host, world.pick([0, 1, 2]) ?? 0);
+    for (const part of ['isPaused', 'isDisabled'] as const) {
+      const percent = this.stopped[part] ? 15 : 3;
+      if (this.#stopper !== null && this.#stopper.nextUint32() % 100 < percent)
+        this.stopped[part] = !this.stopped[part];
+    }
     const member = world.pick(this.members.filter(({ process }) => process.state === 'running'))?.member;
     if (!this.#hasSilences || member === undefined) return;
     const active = world.pick(member.silences.list().filter(({ status }) => status === 'active'));
@@ -119,8 +132,17 @@ export class SimulatedCluster {
       const { member, process } = target;
       if (member === undefined || process.state !== 'running') continue;
       if (!this.#tasks.has(member)) this.#startTasks(target, member);
-      this.#tasks.get(member)?.write(lines);
+      const tasks = this.#tasks.get(member) ?? null;
+      if (this.stopped.isDisabled) tasks?.runner.stop(task);
+      else if (tasks?.runner.isExecuting(task) === false) tasks.start(task, script);
+      if (!this.stopped.isPaused) tasks?.write(lines);
     }
+  }
+
+  /** The task as this member's API would list it. */
+  taskStates({ member }: SimMember): TaskStates {
+    const executing = member !== undefined && this.#tasks.get(member)?.runner.isExecuting(task) === true;
+    return [{ id: task, status: this.stopped.isDisabled ? 'disabled' : 'enabled', executing, error: '' }];
   }
 
   #startTasks(target: SimMember, member: Member): void {
@@ -137,7 +159,7 @@ export class SimulatedCluster {
           this.computed.push({ event, atMs: this.world.nowMs, isSilenced });
         },
       );
-      tasks.start('t', script);
+      if (!this.stopped.isDisabled) tasks.start(task, script);
       this.#tasks.set(member, tasks);
     });
   }

@@ -1,6 +1,6 @@
 /** Builds the window's state from a simulated cluster, with the code that `ClusterWatch` uses for a real one. */
 import { AlertLog, levelOf } from '../../electron/watch/alert-log.ts';
-import { topicsOf, withClusterView, withObservation } from '../../electron/watch/member-views.ts';
+import { tasksOf, topicsOf, withClusterView, withObservation } from '../../electron/watch/member-views.ts';
 import { applyChanges } from '../../electron/contract/apply-change.ts';
 import type { ActiveFault, HostState, LabMember } from '../../electron/contract/state.ts';
 import { aConnection, aHost, aLab, aMember, aPlan } from '../../electron/contract/testing/states.ts';
@@ -16,6 +16,9 @@ export const inboxFaults: Partial<Record<string, ActiveFault['kind']>> = {
   'status-503': 'inbox-503',
   'status-429': 'inbox-429',
 };
+
+/** How often the window asks for the topics and the tasks. */
+export const tickMs = 2_000;
 
 export class WatchedState implements Listener {
   readonly cluster: SimulatedCluster;
@@ -73,7 +76,12 @@ export class WatchedState implements Listener {
     const answering = all.flatMap(({ member, process }) => (process.state === 'running' ? (member ?? []) : []));
     const members = all.map((member) => this.#ask(member, now));
     this.#state = { ...this.#state, members, faults: this.isRemote ? [] : this.#faults(now) };
-    if (now - this.#tickedAt >= 2_000) {
+    const until = !this.isRemote && this.cluster.stopped.isPaused ? 1 : null;
+    this.#state = { ...this.#state, data: { ...this.#state.data, writing: [{ from: 0, until }] } };
+    if (now - this.#tickedAt >= tickMs) {
+      const running = all.filter(({ process }) => process.state === 'running');
+      const lists = new Map(running.map((member) => [member.name, this.cluster.taskStates(member)]));
+      if (!this.isRemote) this.#state = { ...this.#state, tasks: lists.size === 0 ? null : tasksOf(lists) };
       const [first, ...others] = answering.map(({ topics }) => topics.owners());
       if (first !== undefined) this.#state = { ...this.#state, topics: topicsOf(first, others) };
       this.#log.tick(now, answering.length === all.length);

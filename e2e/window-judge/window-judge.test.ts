@@ -15,6 +15,8 @@ test(`the window says nothing false in ${seeds.length} seeds`, { timeout: seeds.
       'headline through',
       'headline blocked',
       'headline waiting',
+      'headline stopped by paused',
+      'headline stopped by task',
       'held',
       'doubled',
       'taken over',
@@ -37,4 +39,20 @@ test('the judge notices a headline that is calm while alerts are waiting', async
     if (found.some((text) => text.includes('the receiver is owed'))) break;
   }
   expect(found).toContainEqual(expect.stringContaining('does not warn, although the receiver is owed'));
+});
+
+test.each([
+  ['paused', 'is calm, although the data is paused'],
+  ['task', 'is calm, although the task is disabled'],
+])('the judge notices a headline that knows nothing of the cause %s', async (cause, finding) => {
+  const found: string[] = [];
+  for (const seed of seeds) {
+    const { untrue } = await judge(seed, (...question) => {
+      const flow = alertFlow(...question);
+      return flow.kind === 'stopped' && flow.stoppage.cause === cause ? { kind: 'idle', hasAlerts: true } : flow;
+    });
+    found.push(...untrue);
+    if (found.some((text) => text.includes(finding))) break;
+  }
+  expect(found).toContainEqual(expect.stringContaining(finding));
 });

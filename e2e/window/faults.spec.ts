@@ -99,6 +99,23 @@ test("a member's menu does not move while the pointer is on its items", async ({
   await lab.page.keyboard.press('Escape');
 });
 
+test('the headline names paused data and a disabled task, and one click on each gets the alert through', async ({
+  lab,
+}) => {
+  const headline = lab.page.getByRole('status', { name: 'What is happening' });
+  await labCommand(lab.home, 'data', 'pause');
+  for (const { api } of await runningMembers(lab.home))
+    await labFetch(`${api}/kapacitor/v1/tasks/cpu_high`, { method: 'PATCH', body: '{"status":"disabled"}' });
+  await lab.page.getByRole('button', { name: 'Raise an alert' }).click();
+  await expect(headline).toContainText('The sample data is paused');
+  await headline.getByRole('button', { name: 'Resume the data' }).click();
+  await expect(headline).toContainText('The task cpu_high is disabled');
+  await headline.getByRole('button', { name: 'Enable cpu_high' }).click();
+  await expect(headline).toContainText('Alerts are getting through: CRITICAL cpu_high:web-03');
+  await lab.page.getByRole('button', { name: 'End the alert' }).click();
+  await expect(headline).toContainText('OK cpu_high:web-03');
+});
+
 test('a wrong clock and missing data reach the member, outlast its restart, and leave the window’s times true', async ({
   lab,
 }) => {

@@ -47,6 +47,8 @@ export function applyChange(state: HostState, change: Change): HostState {
       return { ...state, data: change.value };
     case 'series':
       return { ...state, series: change.value };
+    case 'tasks':
+      return { ...state, tasks: change.value };
     case 'scenario':
       return { ...state, scenario: change.value };
     case 'scenarios':

@@ -178,6 +178,16 @@ export const alertRecord = z.object({
   cause: z.string().nullable(),
 });
 
+/** A task of a lab, as the members that respond list it. */
+export const labTask = z.object({
+  id: z.string(),
+  /** True if at least one of them runs it. */
+  isRunning: z.boolean(),
+  disabledOn: z.array(z.string()),
+  /** The error that has stopped it on one of them. Empty if there is none. */
+  error: z.string(),
+});
+
 export const planStep = z.object({
   id: z.string(),
   title: z.string(),
@@ -367,6 +377,8 @@ export const hostState = z.object({
   faults: z.array(activeFault),
   alerts: z.array(alertRecord),
   data: dataSource,
+  /** Missing or null while they are unknown, which they always are for a remote cluster. */
+  tasks: z.array(labTask).nullable().exactOptional(),
   /** The series that the user has described, and that the lab is writing. Missing until there has been one. */
   series: z.array(labSeries).exactOptional(),
   scenarios: z.array(scenarioSummary),
@@ -411,6 +423,7 @@ export type LinkFaultState = z.infer<typeof linkFault>;
 export type TopicOwners = z.infer<typeof topicOwners>;
 export type AlertStep = z.infer<typeof alertStep>;
 export type AlertRecord = z.infer<typeof alertRecord>;
+export type LabTask = z.infer<typeof labTask>;
 export type PlanStep = z.infer<typeof planStep>;
 export type LabPlan = z.infer<typeof labPlan>;
 export type DataSource = z.infer<typeof dataSource>;

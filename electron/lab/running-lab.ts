@@ -194,6 +194,7 @@ export class RunningLab {
       { part: 'links', value: [] },
       { part: 'faults', value: [] },
       { part: 'topics', value: [] },
+      { part: 'tasks', value: null },
       { part: 'processes', value: [] },
     );
     updateLab(this.context, { inbox: null });

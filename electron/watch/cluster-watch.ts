@@ -11,7 +11,7 @@ import { nextOneIn } from './event-sampling.ts';
 import type { Access } from './http-call.ts';
 import { MemberClient } from './member-client.ts';
 import { memberState, nameOf, updateMember } from './member-state.ts';
-import { asksForTopics, asksForView, topicsOf, withClusterView, withObservation } from './member-views.ts';
+import { asksForTopics, asksForView, tasksOf, topicsOf, withClusterView, withObservation } from './member-views.ts';
 import { ObservationStream, type ReadObservation } from './observation-stream.ts';
 import type { StateStore } from './state-store.ts';
 import { publishedAt } from '../contract/alert-times.ts';
@@ -98,6 +98,7 @@ export class ClusterWatch {
   private alertsTimer: NodeJS.Timeout | null = null;
   private topicsTimer: NodeJS.Timeout | null = null;
   private topicsAt = 0;
+  private isReadingTasks = false;
   private toldAt = 0;
   private isFlooded = false;
   private oneIn = 1;
@@ -212,6 +213,7 @@ export class ClusterWatch {
     this.sample();
     for (const watched of this.watched.values()) void this.read(watched);
     this.topicsSoon();
+    void this.readTasks();
     const isWhole = this.options.store.state.members.every(
       ({ name }) => this.options.canAnswer(name) && this.watched.get(name)?.isConnected === true,
     );
@@ -285,6 +287,23 @@ export class ClusterWatch {
       answers.flatMap((other) => (other.ok ? other.value : [])),
     );
     if (JSON.stringify(value) !== JSON.stringify(store.state.topics)) store.changeRoutinely({ part: 'topics', value });
+  }
+
+  /** Only in a lab that has started. A remote cluster may have thousands of tasks, and it is asked as little as possible. */
+  private async readTasks(): Promise<void> {
+    const { store, canAnswer } = this.options;
+    if (this.isRemote || this.isReadingTasks || store.state.lab.status !== 'running') return;
+    this.isReadingTasks = true;
+    const asked = [...this.watched.values()].filter(({ name }) => canAnswer(name));
+    const answers = await Promise.all(
+      asked.map(async ({ name, client }) => [name, await client.taskStates()] as const),
+    );
+    this.isReadingTasks = false;
+    const lists = new Map(answers.flatMap(([name, answer]) => (answer.ok ? [[name, answer.value] as const] : [])));
+    // A member that has not answered may be the one that runs a task.
+    if (lists.size < asked.length || store.state.lab.status !== 'running') return;
+    const value = asked.length === 0 ? null : tasksOf(lists);
+    if (JSON.stringify(value) !== JSON.stringify(store.state.tasks)) store.changeRoutinely({ part: 'tasks', value });
   }
 
   private alertsSoon(): void {

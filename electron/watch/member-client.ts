@@ -41,6 +41,12 @@ const clusterTopics = z.object({
   ),
 });
 
+const taskStates = z.object({
+  tasks: z.array(z.object({ id: z.string(), status: z.string(), executing: z.boolean(), error: z.string() })),
+});
+
+export type TaskStates = z.infer<typeof taskStates>['tasks'];
+
 export interface TaskDefinition {
   readonly id: string;
   readonly type: 'stream';
@@ -77,6 +83,11 @@ export class MemberClient {
 
   topics(): Promise<Result<ClusterTopics, string>> {
     return this.read('/cluster/topics', clusterTopics);
+  }
+
+  async taskStates(): Promise<Result<TaskStates, string>> {
+    const read = await this.read('/tasks?limit=1000000&fields=status&fields=executing&fields=error', taskStates);
+    return read.ok ? ok(read.value.tasks) : read;
   }
 
   /** Adding a member can take up to 10 s to fail, so this call has a longer timeout. */

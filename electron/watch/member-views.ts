@@ -4,9 +4,10 @@
  */
 import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
 import type { StampedObservation } from '../../member/base/observation.ts';
-import type { LabMember, MemberView, TopicOwners } from '../contract/state.ts';
+import type { LabMember, LabTask, MemberView, TopicOwners } from '../contract/state.ts';
 import { levelOf } from './alert-log.ts';
 import { instantMs } from './instant.ts';
+import type { TaskStates } from './member-client.ts';
 
 type Names = (memberId: string) => string;
 
@@ -90,6 +91,20 @@ export function topicsOf({ topics }: ClusterTopics, others: readonly ClusterTopi
     pending: Math.max(pending, ...held.filter((other) => other.topic === topic).map((other) => other.pending)),
     handlers,
   }));
+}
+
+/** Merges the members' lists of tasks, which are given by the member's name. An enabled task that is about to start counts as running. */
+export function tasksOf(lists: ReadonlyMap<string, TaskStates>): LabTask[] {
+  const tasks = new Map<string, LabTask>();
+  for (const [member, list] of lists)
+    for (const { id, status, executing, error } of list) {
+      const task = tasks.get(id) ?? { id, isRunning: false, disabledOn: [], error: '' };
+      if (status === 'disabled') task.disabledOn.push(member);
+      else if (executing || error === '') task.isRunning = true;
+      else task.error = error;
+      tasks.set(id, task);
+    }
+  return [...tasks.values()];
 }
 
 /** Whether this observation means that the full member list should be fetched again from the member that sent it. */

@@ -13,6 +13,7 @@ steps:
       Ask the room what happens if the clock of {second} is ahead. Will it think that its time has come, and send a copy?
     do:
       - heal: all
+      - enable: cpu_high
       - redundancy: 2
       - wait: { is: members-agree }
         limit: 60s

@@ -15,6 +15,7 @@ steps:
       is the member's. 1st and 2nd mark the owners of cpu-alerts. The solid line leads from the owner that delivers.
     do:
       - heal: all
+      - enable: cpu_high
       - redundancy: 2
       - wait: { is: members-agree }
         limit: 60s

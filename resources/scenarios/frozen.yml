@@ -15,6 +15,7 @@ steps:
       get wrong, because the process is still in the list.
     do:
       - heal: all
+      - enable: cpu_high
       - redundancy: 2
       - wait: { is: members-agree }
         limit: 60s

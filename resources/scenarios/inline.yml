@@ -16,6 +16,7 @@ steps:
       member.
     do:
       - heal: all
+      - enable: cpu_high
       - redundancy: 2
       - wait: { is: members-agree }
         limit: 60s

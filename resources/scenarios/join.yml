@@ -16,6 +16,7 @@ steps:
       Here, nobody holds it.
     do:
       - heal: all
+      - enable: cpu_high
       - redundancy: 2
       - wait: { is: members-agree }
         limit: 60s

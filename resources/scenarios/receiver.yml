@@ -15,6 +15,7 @@ steps:
       and forgets the alert.
     do:
       - heal: all
+      - enable: cpu_high
       - redundancy: 2
       - wait: { is: members-agree }
         limit: 60s

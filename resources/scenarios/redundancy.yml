@@ -15,6 +15,7 @@ steps:
       lab restarts the members one by one, so the cluster keeps working meanwhile.
     do:
       - heal: all
+      - enable: cpu_high
       - redundancy: 1
       - wait: { is: members-agree }
         limit: 60s

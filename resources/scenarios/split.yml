@@ -15,6 +15,7 @@ steps:
       alerts? For a bank account the answer is silence. For alerts it is not.
     do:
       - heal: all
+      - enable: cpu_high
       - redundancy: 2
       - wait: { is: members-agree }
         limit: 60s

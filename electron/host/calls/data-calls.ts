@@ -27,8 +27,7 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
     },
     'data.series': async (input) => valueOf(await lab.faults.series(input)) ?? null,
     'data.pause': async ({ paused }) => {
-      const line = `kapacitor-lab data ${paused ? 'pause' : 'resume'}`;
-      valueOf(await lab.act(line, async ({ data }) => data.pause(paused)));
+      valueOf(await lab.faults.pauseData(paused));
       return null;
     },
     'data.influxHint': async () => {

@@ -153,6 +153,10 @@ export class LabFaults {
     );
   }
 
+  pauseData(isPaused: boolean): Promise<Result<void, LabError>> {
+    return this.lab.act(`kapacitor-lab data ${isPaused ? 'pause' : 'resume'}`, ({ data }) => data.pause(isPaused));
+  }
+
   testAlert(topic: string, name: string): Promise<Result<void, LabError>> {
     return this.lab.act(`kapacitor-lab fault alert ${shellWord(topic)} ${name}`, async (running) => {
       const member = running.context.plan.members.find((one) => one.name === name);

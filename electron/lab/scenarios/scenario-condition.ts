@@ -1,6 +1,7 @@
 /** Checks whether the lab's state meets a scenario's condition, and if not, explains why. Has no side effects. */
 import { accountOf, eventAccounts, isCorrection, obstacleOf, type AlertAccount } from '../../contract/alert-account.ts';
 import type { AlertRecord, HostState, LabMember } from '../../contract/state.ts';
+import { stoppageOf, stoppageText } from '../../contract/stoppage.ts';
 import { spanText } from '../../watch/instant.ts';
 import type { Condition } from './scenario-file.ts';
 import { fillNames, type Names } from './scenario-names.ts';
@@ -50,7 +51,7 @@ export function unmet(condition: Condition, world: World): string | null {
     case 'step':
     case 'delivered':
     case 'settled':
-      return alertUnmet(condition, world);
+      return withStoppage(alertUnmet(condition, world), condition, state);
     case 'quiet': {
       const last = Math.max(world.mark, ...state.alerts.flatMap(({ deliveries }) => deliveries.map(({ at }) => at)));
       return world.now - last >= condition.for ? null : `the last delivery was ${spanText(world.now - last)} ago`;
@@ -59,6 +60,12 @@ export function unmet(condition: Condition, world: World): string | null {
 }
 
 type AlertCondition = Extract<Condition, { event: string }>;
+
+/** Adds what keeps the alert from being raised. An alert's ID usually begins with its task's name. */
+function withStoppage(reason: string | null, { event }: AlertCondition, state: HostState): string | null {
+  const stoppage = reason === null ? null : stoppageOf(state, event.split(':').slice(0, 1));
+  return stoppage === null ? reason : `${reason}, and ${stoppageText(stoppage)}`;
+}
 
 function alertUnmet(condition: AlertCondition, world: World): string | null {
   if (condition.is === 'level') return otherLevel(condition, world.state);

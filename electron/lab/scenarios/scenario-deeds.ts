@@ -4,6 +4,7 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
 import type { MemberChange } from '../../contract/member-faults.ts';
 import type { ActiveFault } from '../../contract/state.ts';
+import { isPaused } from '../../contract/stoppage.ts';
 import type { Direction } from '../faults/fault-book.ts';
 import type { Lab } from '../lab.ts';
 import type { LabError } from '../lab-error.ts';
@@ -31,7 +32,7 @@ export class ScenarioDeeds {
     if ('inbox' in deed) return lab.faults.inboxFault(deed.for ?? null, inboxFaultOf(deed.inbox, deed.delay));
     if ('incident' in deed) {
       const { host, kind } = deed.incident;
-      return lab.faults.incident(host, kind === 'none' ? null : kind);
+      return inOrder([() => this.resumeData(), () => lab.faults.incident(host, kind === 'none' ? null : kind)]);
     }
     if ('series' in deed) return this.write(deed.series.name, deed.series.text);
     if ('crash' in deed) return lab.faults.crash(deed.crash);
@@ -99,6 +100,7 @@ export class ScenarioDeeds {
     const hot = data.hosts.filter(({ incident }) => incident !== null);
     const isWhole = faults.length === 0 && members.every(({ process }) => process === 'running');
     return inOrder([
+      () => this.resumeData(),
       ...hot.map(
         ({ host }) =>
           () =>
@@ -113,6 +115,10 @@ export class ScenarioDeeds {
     if (text !== undefined) this.series.add(name);
     else if (this.lab.store.state.series?.some((one) => one.name === name) !== true) return nothing;
     return this.lab.faults.series({ name, text: text ?? null });
+  }
+
+  private resumeData(): Done {
+    return isPaused(this.lab.store.state.data) ? this.lab.faults.pauseData(false) : nothing;
   }
 
   private healMembers(kind: ActiveFault['kind'], change: MemberChange): Done {

@@ -499,3 +499,15 @@ test('a step that is repeated gives the members their wrong clock and missing da
   expect(isTouched(before, now)).toBe(true);
   expect(wayBack(before, now).slice(-2)).toEqual([{ clock: { member: 'a', behind: 5_000 } }, { 'no-data': 'b' }]);
 });
+
+test('a step that waits for an alert names paused data or the disabled task as the cause', () => {
+  const why = (extra: Partial<HostState>) =>
+    unmet(
+      { is: 'published', event: 'disk:db-1', level: 'CRITICAL' },
+      { state: hostState(extra), now: 0, mark: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', hostState()) },
+    );
+  const data = { ...hostState().data, writing: [{ from: 0, until: 5 }] };
+  const tasks = [{ id: 'disk', isRunning: false, disabledOn: ['kapacitor-1'], error: '' }];
+  expect(why({ data })).toBe('no alert disk:db-1 CRITICAL so far, and the sample data is paused');
+  expect(why({ tasks })).toBe('no alert disk:db-1 CRITICAL so far, and the task disk is disabled');
+});

@@ -6,6 +6,7 @@
 import type { HostState, LinkFaultState } from '../../contract/state.ts';
 import { inboxModes } from '../../contract/inbox-faults.ts';
 import type { Incident } from '../../contract/sample-data.ts';
+import { isPaused } from '../../contract/stoppage.ts';
 import { lossOf } from './scenario-condition.ts';
 import type { ScenarioItem } from './scenario-file.ts';
 
@@ -19,6 +20,8 @@ export interface Scene {
   readonly inbox: readonly Extract<ScenarioItem, { inbox: unknown }>[];
   /** The items that give members the wrong clocks that they had, and cut off their data. */
   readonly memberFaults: readonly Extract<ScenarioItem, { clock: unknown } | { 'no-data': unknown }>[];
+  /** A scenario never pauses the data, so a restored scene has it running. */
+  readonly isDataPaused: boolean;
   readonly incidents: readonly { readonly host: string; readonly kind: Incident }[];
   /** Running members that were isolated: each considered all other members dead, and they all considered it dead. */
   readonly splitOff: readonly string[];
@@ -78,6 +81,7 @@ export function sceneOf(state: HostState, { tasks, silences, series }: Changes):
         ? [{ clock: aheadMs > 0 ? { member, ahead: aheadMs } : { member, behind: -aheadMs } }]
         : [];
     }),
+    isDataPaused: isPaused(data),
     incidents: data.hosts.flatMap(({ host, incident }) => (isIncident(incident) ? [{ host, kind: incident }] : [])),
     splitOff: members
       .filter(({ name, process }) => process === 'running' && links.length > 0 && lossOf(name, state) === null)
@@ -98,8 +102,16 @@ function isIncident(incident: string | null): incident is Incident {
  * the members' views of each other, because both also change on their own.
  */
 export function isTouched(before: Scene, now: Scene): boolean {
-  const touchable = ({ members, redundancy, down, links, inbox, memberFaults, incidents }: Scene): string =>
-    JSON.stringify([members, redundancy, down, links, inbox, memberFaults, incidents]);
+  const touchable = ({
+    members,
+    redundancy,
+    down,
+    links,
+    inbox,
+    memberFaults,
+    isDataPaused,
+    incidents,
+  }: Scene): string => JSON.stringify([members, redundancy, down, links, inbox, memberFaults, isDataPaused, incidents]);
   return touchable(before) !== touchable(now);
 }
 

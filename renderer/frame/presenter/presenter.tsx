@@ -5,6 +5,7 @@
 import { Check, Pause, Play, Presentation, RotateCcw, StepBack, X } from 'lucide-react';
 import { useEffect, useRef, type CSSProperties, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
+import { stoppageOf } from '../../../electron/contract/stoppage.ts';
 import { smallStageBelow } from '../../state/layout/map-places.ts';
 import { StirCard, useStir } from '../../features/topology/stir-card.tsx';
 import { WhatIfs } from '../../features/topology/what-ifs.tsx';
@@ -15,6 +16,7 @@ import { Mark } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { useSize } from '../../ui/use-size.ts';
+import { RemedyButton } from '../../shared/alerts/remedy.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { LostBanner } from '../../shared/screen/lost-banner.tsx';
 import { session } from '../../shared/app/session.ts';
@@ -204,6 +206,7 @@ function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): Rea
       </div>
       <div className="flex min-h-[70px] items-center gap-3 rounded-[14px] bg-raised py-3.5 pr-4 pl-[22px] shadow-line">
         <WaitLine run={run} isLarge />
+        <LiveRemedy />
         <span className="ml-auto" />
         <Button
           large
@@ -242,6 +245,11 @@ function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): Rea
 
 function LiveSentence(): ReactElement {
   return <Sentence parts={useStory(false).parts} />;
+}
+
+function LiveRemedy(): ReactElement {
+  const stoppage = stoppageOf(useHost((host) => host));
+  return <RemedyButton of={stoppage} isLarge />;
 }
 
 /** Keeps a name such as kapacitor-1, or a time such as 2 s, on one line. */
@@ -369,6 +377,7 @@ function StoryStage({ isSmall, isTall }: StageProps): ReactElement {
           Presenter mode. Press Ctrl K to inject a fault or switch screens, Esc to leave.
         </span>
         <span className="ml-auto flex gap-2">
+          <LiveRemedy />
           <WhatIfs isLarge />
           <RunScenario isLarge />
           <Button large look="ghost" bare icon={X} iconSize={19} aria-label="Leave presenter mode" onClick={leave} />

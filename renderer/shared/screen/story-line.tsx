@@ -12,6 +12,7 @@ import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph, TakeoverGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
+import { RemedyButton } from '../alerts/remedy.tsx';
 import { useFrame } from '../app/frame-context.tsx';
 import { useIsPast, useMoment, useWorld } from '../app/lab-context.tsx';
 import { FolderBanner, StartAgain } from './lost-banner.tsx';
@@ -50,6 +51,7 @@ export function StoryLine(): ReactElement {
           {isPast && <PastMoment />}
           <Sentence parts={story.parts} />
         </span>
+        <RemedyButton of={story.remedy} className="ml-auto" />
         <StartAgain />
       </div>
     </>

@@ -5,7 +5,8 @@ import type { Waiting } from '../../../electron/contract/alert-turns.ts';
 import type { InboxFault } from '../../../electron/contract/inbox-faults.ts';
 import { isDown, ownersOf } from '../../../electron/contract/member-names.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
-import { notableWaits } from './deliveries.ts';
+import { stoppageOf, type Stoppage } from '../../../electron/contract/stoppage.ts';
+import { justMs, notableWaits } from './deliveries.ts';
 import { overdueAlerts, refusalOf } from './inbox.ts';
 
 /** `waiting` are the alerts that are overdue, oldest first. */
@@ -24,6 +25,8 @@ export type Flow =
   | { readonly kind: 'through' | 'held' | 'unmatched' | 'undelivered' | 'unknown'; readonly account: AlertAccount }
   /** An alert has only just been raised, and no earlier one shows that alerts get through. */
   | { readonly kind: 'under-way'; readonly account: AlertAccount }
+  /** Nothing is overdue, but new alerts can't be raised. `account` is an alert that has just been delivered all the same. */
+  | { readonly kind: 'stopped'; readonly stoppage: Stoppage; readonly account: AlertAccount | null }
   /** Owners hold events that the app has not seen. */
   | { readonly kind: 'unseen'; readonly topic: string; readonly count: number }
   /** Nothing is overdue, but nothing has been delivered since the members or the faults last changed. */
@@ -33,6 +36,15 @@ const recentMs = 60_000;
 
 /** `shown` is the topic on the map, which is mentioned first. */
 export function alertFlow(host: HostState, shown: string | null, now: number): Flow {
+  const flow = deliveryFlow(host, shown, now);
+  const stoppage = stoppageOf(host);
+  if (stoppage === null || (flow.kind !== 'through' && flow.kind !== 'idle')) return flow;
+  const isJust = flow.kind === 'through' && now - (flow.account.sentAt ?? 0) < justMs;
+  return { kind: 'stopped', stoppage, account: isJust ? flow.account : null };
+}
+
+/** The way from the task to the receiver. */
+function deliveryFlow(host: HostState, shown: string | null, now: number): Flow {
   const waiting = overdueAlerts(host, now);
   const accounts = eventAccounts(host);
   const block = blockOf(host, shown);

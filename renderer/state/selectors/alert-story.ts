@@ -3,17 +3,51 @@ import { holdText, isCorrection, obstacleOf, type AlertAccount } from '../../../
 import type { Waiting } from '../../../electron/contract/alert-turns.ts';
 import { inboxState } from '../../../electron/contract/inbox-faults.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
+import { stoppageOf, stoppageText, type Stoppage } from '../../../electron/contract/stoppage.ts';
 import type { Flow } from './alert-flow.ts';
 import { allMembers } from './members.ts';
 import { lateHandler } from './retries.ts';
 import { strong, wrong, type Story, type StoryPart } from './story-parts.ts';
-import { countdown, counted, listed, measured, timesWord } from './words.ts';
+import { capital, countdown, counted, listed, measured, timesWord } from './words.ts';
 
 const calm = (parts: readonly StoryPart[], glyph: Story['glyph'] = 'alive'): Story => ({ tone: 'calm', glyph, parts });
 const named = ({ alert }: AlertAccount): string => `${alert.level} ${alert.event}`;
 
 export function flowStory(host: HostState, flow: Flow, now: number): Story {
+  const story = flowSentence(host, flow, now);
+  // Alerts that are overdue matter more, but the user also needs to know that no new ones will come.
+  const stoppage = flow.kind === 'stopped' ? null : stoppageOf(host);
+  if (stoppage === null) return story;
+  const stopped = stoppageStory(stoppage);
+  return {
+    ...(story.tone === 'calm' ? stopped : story),
+    parts: [...story.parts, ' ', ...stopped.parts],
+    remedy: stoppage,
+  };
+}
+
+/** A deadman raises its alerts precisely when the data stops, so none of these says that there will be no alerts. */
+const consequences: Readonly<Record<Stoppage['cause'], string>> = {
+  paused: 'the tasks get no new points from it',
+  influxdb: 'the tasks get no new points from it',
+  'no-data': 'the tasks get no new points',
+  'no-task': 'nothing raises alerts',
+  task: 'it raises no alerts',
+};
+
+export function stoppageStory(stoppage: Stoppage): Story {
+  const parts = [strong(`${capital(stoppageText(stoppage))},`), ` so ${consequences[stoppage.cause]}.`];
+  return { ...wrong('stopped', parts), remedy: stoppage };
+}
+
+function flowSentence(host: HostState, flow: Flow, now: number): Story {
   switch (flow.kind) {
+    case 'stopped': {
+      const story = stoppageStory(flow.stoppage);
+      return flow.account === null
+        ? story
+        : { ...story, parts: [...story.parts, ' ', ...accountParts(host, flow.account)] };
+    }
     case 'blocked': {
       const { topic, fault, waiting } = flow;
       const why = fault === null ? `no owner of ${topic} is running` : `the inbox ${inboxState(fault)}`;
@@ -82,7 +116,11 @@ function turnStory(host: HostState, account: AlertAccount, turn: Waiting, now: n
 export function accountStory(host: HostState, account: AlertAccount): Story {
   const parts = accountParts(host, account);
   if (account.fate === 'held' || account.fate === 'unknown') return calm(parts, 'unknown');
-  return account.fate === 'delivered' || account.fate === 'unneeded' ? calm(parts) : wrong('undelivered', parts);
+  if (account.fate === 'delivered' || account.fate === 'unneeded') return calm(parts);
+  const { topic, inline } = account.alert;
+  const isDeaf =
+    account.fate === 'unmatched' && !inline && !host.topics.some((one) => one.topic === topic && one.handlers > 0);
+  return { ...wrong('undelivered', parts), remedy: isDeaf ? { cause: 'no-handler', topic } : undefined };
 }
 
 function accountParts(host: HostState, account: AlertAccount): readonly StoryPart[] {

@@ -1,4 +1,5 @@
 /** The parts of a status sentence, shared by the rules in story.ts and alert-story.ts. */
+import type { Stoppage } from '../../../electron/contract/stoppage.ts';
 import type { MapStatus } from './members.ts';
 
 /** Plain text, or a bold part. */
@@ -8,7 +9,11 @@ export interface Story {
   readonly tone: 'calm' | 'wrong';
   readonly glyph: MapStatus | 'frozen' | 'stopped' | 'split' | 'took-over' | 'slow' | 'cut' | 'undelivered';
   readonly parts: readonly StoryPart[];
+  /** What the user can do about it with one click. */
+  readonly remedy?: Remedy | undefined;
 }
+
+export type Remedy = Stoppage | { readonly cause: 'no-handler'; readonly topic: string };
 
 export const strong = (text: string): StoryPart => ({ strong: text });
 

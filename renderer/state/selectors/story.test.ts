@@ -359,3 +359,56 @@ describe('rule 8: all is well', () => {
     expect(headline({ members: agreeingMembers(2) })).toBe('No alerts yet. Both members agree.');
   });
 });
+
+describe('the way from the data to the task', () => {
+  const paused = { ...aHost().data, writing: [{ from: 0, until: 900 }] };
+  const task = (id: string, part = {}) => ({ id, isRunning: true, disabledOn: [], error: '', ...part });
+  const disabled = { isRunning: false, disabledOn: [one] };
+  const alerts = [aHandledAlert(now - 30_000)];
+  const agree = 'All three members agree.';
+
+  test('paused data takes the place of "Alerts are getting through"', () => {
+    expect(headline({ alerts })).toMatch(/^Alerts are getting through/);
+    expect(headline({ alerts, data: paused })).toBe(
+      `The sample data is paused, so the tasks get no new points from it. ${agree}`,
+    );
+  });
+
+  test('an alert that arrives all the same, or that is overdue, is still told', () => {
+    expect(headline({ alerts: [aHandledAlert(now - 1_000)], data: paused })).toMatch(
+      /from it\. CRITICAL \S+ was delivered once/,
+    );
+    const overdue = anAlert({ at: now - 9_000, steps: [aStep('published', one, now - 9_000)] });
+    expect(headline({ alerts: [overdue], data: paused })).toMatch(/has not got through: .* The sample data is paused/);
+  });
+
+  test('a stopped task is named only if its alerts are awaited', () => {
+    expect(headline({ alerts, tasks: [task('cpu_high', disabled), task('other')] })).toBe(
+      `The task cpu_high is disabled, so it raises no alerts. ${agree}`,
+    );
+    expect(headline({ tasks: [task('cpu_high', { isRunning: false, error: 'boom' })] })).toMatch(
+      /^The task cpu_high has stopped with an error/,
+    );
+    expect(headline({ alerts, tasks: [task('cpu_high'), task('other', disabled)] })).toMatch(
+      /^Alerts are getting through/,
+    );
+    expect(headline({ alerts, tasks: [task('other', disabled)] })).toMatch(/^No task is running/);
+  });
+
+  test('the sample task is awaited while a host is busy, whichever task has alerted last', () => {
+    const part = {
+      alerts: [aHandledAlert(now - 30_000, { task: 'other' })],
+      tasks: [task('cpu_high', disabled), task('other')],
+    };
+    expect(headline(part)).toMatch(/^Alerts are getting through/);
+    const data = { ...aHost().data, hosts: [{ host: 'web-03', incident: 'hot', spans: [] }] };
+    expect(headline({ ...part, data })).toMatch(/^The task cpu_high is disabled/);
+  });
+
+  test('a member without data is named, and stops the alerts only if all are', () => {
+    const starved = (...names: string[]) =>
+      names.map((name) => ({ id: name, kind: 'no-data', members: [name], since: 0 }));
+    expect(told({ faults: starved(two) })).toBe(`${agree} kapacitor-2 gets no data.`);
+    expect(headline({ faults: starved(one, two, three) })).toMatch(/^No running member gets data/);
+  });
+});

@@ -83,7 +83,11 @@ export function storyLine(
   if (flow.kind === 'turn' && clusterSides(host).sides.length < 2) return alerts;
   const members = withMemberFaults(membersStory(scene), scene);
   const isMembersFirst = alerts.tone === 'calm' && alerts.glyph !== 'took-over' && members.glyph !== 'alive';
-  return { ...(isMembersFirst ? members : alerts), parts: [...alerts.parts, ' ', ...members.parts] };
+  return {
+    ...(isMembersFirst ? members : alerts),
+    parts: [...alerts.parts, ' ', ...members.parts],
+    remedy: alerts.remedy,
+  };
 }
 
 function membersStory(scene: Scene): Story {

@@ -1,0 +1,69 @@
+/** The one click that gets alerts raised or delivered again. */
+import type { ReactElement } from 'react';
+import type { LabTask } from '../../../electron/contract/state.ts';
+import type { Remedy } from '../../state/selectors/story-parts.ts';
+import { Button } from '../../ui/button.tsx';
+import { showNote } from '../../ui/toasts.tsx';
+import { useCanChange, useIsPast } from '../app/lab-context.tsx';
+import { openNewHandler, openTask, session } from '../app/session.ts';
+import { useActions } from '../app/use-actions.tsx';
+import { openNewTask } from '../rules/new-task.ts';
+import { useTaskChanges } from '../tasks/task-changes.ts';
+
+interface Offer {
+  readonly label: string;
+  readonly run: () => void | Promise<void>;
+}
+
+function useOffer(remedy: Remedy | null | undefined): Offer | null {
+  const [actions, changes] = [useActions(), useTaskChanges()];
+  const [canChange, isPast] = [useCanChange(), useIsPast()];
+  const enable = async ({ id, disabledOn }: LabTask): Promise<void> => {
+    for (const member of disabledOn) {
+      const done = await changes.setStatus(member, id, 'enabled');
+      if (!done.ok)
+        showNote({ title: `Could not enable ${id} on ${member}.`, original: done.error.message, tone: 'bad' });
+    }
+  };
+  const leading = (label: string, open: () => void): Offer => ({
+    label,
+    run: () => {
+      session.setState({ isPresenting: false });
+      open();
+    },
+  });
+  if (remedy === null || remedy === undefined || !canChange || isPast) return null;
+  switch (remedy.cause) {
+    case 'paused':
+      return { label: 'Resume the data', run: () => actions.pauseData(false) };
+    case 'influxdb':
+    case 'no-data':
+      return { label: 'Heal all', run: actions.healAll };
+    case 'no-task':
+      return leading('New task', () => openNewTask());
+    case 'no-handler':
+      return leading('Add a handler', () => openNewHandler(remedy.topic));
+    case 'task':
+      return remedy.task.error === ''
+        ? { label: `Enable ${remedy.task.id}`, run: () => enable(remedy.task) }
+        : leading(`Open ${remedy.task.id}`, () => openTask(remedy.task.id));
+  }
+}
+
+export function RemedyButton({
+  of: remedy,
+  isLarge = false,
+  className,
+}: {
+  readonly of: Remedy | null | undefined;
+  readonly isLarge?: boolean;
+  readonly className?: string;
+}): ReactElement | null {
+  const offer = useOffer(remedy);
+  if (offer === null) return null;
+  return (
+    <Button look="primary" large={isLarge} className={className} onClick={offer.run}>
+      {offer.label}
+    </Button>
+  );
+}
