@@ -10,7 +10,7 @@ export class FirstStart {
 
   constructor(page: Page) {
     this.page = page;
-    this.plan = page.getByRole('table', { name: 'What will run' });
+    this.plan = page.getByRole('region', { name: 'What will run' });
     this.start = page.getByRole('button', { name: 'Start lab', exact: true });
     this.steps = page.getByRole('list', { name: 'Startup steps' });
     this.topology = page.getByRole('main', { name: 'Topology' });

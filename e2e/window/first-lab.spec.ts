@@ -18,7 +18,7 @@ test('one button starts three members, each initialized and listing three alive;
 }) => {
   const app = await fresh();
   const first = new FirstStart(app.page);
-  await expect(first.plan.getByRole('row')).toHaveCount(4);
+  await expect(first.plan.getByRole('listitem')).toHaveCount(3);
   await expect(first.page.getByRole('dialog')).toHaveCount(0);
 
   const clickedMs = performance.now();

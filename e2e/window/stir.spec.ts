@@ -36,7 +36,7 @@ async function stir({ page, home }: AppHost, seed: number, members: number): Pro
   await page.getByRole('textbox', { name: 'Name' }).fill(`seed-${seed}`);
   await page.getByRole('combobox', { name: 'Members' }).selectOption(String(members));
   await page.getByRole('button', { name: 'Apply' }).click();
-  await expect(page.getByRole('table', { name: 'What will run' }).getByRole('row')).toHaveCount(members + 1);
+  await expect(page.getByRole('region', { name: 'What will run' }).getByRole('listitem')).toHaveCount(members);
   await page.getByRole('button', { name: 'Start lab' }).click();
   const lab = new LabWindow(page, home);
   await expect(lab.story).toContainText('members agree', { timeout: 90_000 });

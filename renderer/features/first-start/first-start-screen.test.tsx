@@ -3,9 +3,12 @@ import { expect, test, vi } from 'vitest';
 import { present } from '../../../member/base/assert.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
-test('shows what will run, and mentions ports that are in use', async () => {
-  await renderLab('first-start');
-  const rows = within(screen.getByRole('table', { name: 'What will run' })).getAllByRole('row');
+test('shows what will run, its ports on request, and mentions ports that are in use', async () => {
+  const { user } = await renderLab('first-start');
+  const members = within(screen.getByRole('region', { name: 'What will run' })).getAllByRole('listitem');
+  expect(members.map((member) => member.textContent)).toEqual(['kapacitor-1', 'kapacitor-2', 'kapacitor-3']);
+  await user.click(screen.getByRole('button', { name: 'Show ports' }));
+  const rows = within(screen.getByRole('table', { name: 'Ports' })).getAllByRole('row');
   expect(rows.map((row) => row.textContent)).toEqual([
     'MemberGossipRPCAPI',
     'kapacitor-1190901909919092',

@@ -124,11 +124,7 @@ function Plan(): ReactElement {
         {!isReturning && <span>No account, no network, nothing to install.</span>}
       </div>
       <div className={isReturning ? 'mt-5' : 'mt-11'}>
-        <div className="mb-1.5 flex items-center">
-          <h2 className="text-xs font-medium text-ink-3">What will run</h2>
-          <LabOptions plan={lab.plan} />
-        </div>
-        <PlanTable plan={lab.plan} />
+        <WhatWillRun plan={lab.plan} />
         {lab.plan.keepsAlerts && (
           <p className="mt-2.5 text-xs text-ink-2">This lab runs imported tasks, so all alerts go to its inbox.</p>
         )}
@@ -138,10 +134,34 @@ function Plan(): ReactElement {
   );
 }
 
-function PlanTable({ plan }: { readonly plan: LabPlan }): ReactElement {
+function WhatWillRun({ plan }: { readonly plan: LabPlan }): ReactElement {
+  const [hasPorts, showPorts] = useState(false);
+  return (
+    <section aria-label="What will run">
+      <div className="mb-1.5 flex items-center">
+        <h2 className="mr-auto text-xs font-medium text-ink-3">What will run</h2>
+        <Button look="ghost" aria-expanded={hasPorts} onClick={() => showPorts(!hasPorts)}>
+          {hasPorts ? 'Hide ports' : 'Show ports'}
+        </Button>
+        <LabOptions plan={plan} />
+      </div>
+      {hasPorts ? (
+        <PortTable plan={plan} />
+      ) : (
+        <ul className="flex flex-wrap gap-x-5 gap-y-1.5 rounded-md bg-raised px-5 py-3 text-xs shadow-line">
+          {plan.members.map(({ name }) => (
+            <li key={name}>{name}</li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+function PortTable({ plan }: { readonly plan: LabPlan }): ReactElement {
   return (
     <div className="max-h-[320px] overflow-y-auto rounded-md bg-raised shadow-line">
-      <table aria-label="What will run" className="w-full border-collapse text-xs [&_tr:last-child_td]:border-b-0">
+      <table aria-label="Ports" className="w-full border-collapse text-xs [&_tr:last-child_td]:border-b-0">
         <thead>
           <tr className="text-2xs text-ink-3 [&_th]:h-7 [&_th]:border-b [&_th]:border-line-1 [&_th]:px-3 [&_th:first-child]:pl-5">
             <th scope="col">Member</th>

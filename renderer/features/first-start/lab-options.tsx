@@ -25,7 +25,7 @@ export function LabOptions({ plan }: { readonly plan: LabPlan }): ReactElement |
   if (hasRun === true) return null;
   return (
     <>
-      <Button look="ghost" icon={SlidersHorizontal} className="ml-auto" onClick={() => setOpen(true)}>
+      <Button look="ghost" icon={SlidersHorizontal} onClick={() => setOpen(true)}>
         Change name, size or data
       </Button>
       {isOpen && <OptionsDialog plan={plan} onClose={() => setOpen(false)} />}

@@ -1,5 +1,5 @@
-import { Minus, Plus, Scan } from 'lucide-react';
-import type { ReactElement } from 'react';
+import { Info, Minus, Plus, Scan } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
 import { useWorld } from '../../shared/app/lab-context.tsx';
 import { answers } from '../../state/selectors/sides.ts';
 import { Button } from '../../ui/button.tsx';
@@ -8,23 +8,40 @@ import { classes } from '../../ui/class-names.ts';
 
 const shapes: readonly StatusShape[] = ['alive', 'suspect', 'dead', 'left', 'frozen', 'stopped'];
 
+interface MapLegendProps {
+  readonly isMany: boolean;
+  readonly hasLinks: boolean;
+}
+
+export function MapLegend(props: MapLegendProps): ReactElement {
+  const [isShown, setShown] = useState(false);
+  return (
+    <div className="pointer-events-none absolute right-28 bottom-2.5 left-3 flex items-end gap-1.5">
+      <Button
+        look="ghost"
+        bare
+        icon={Info}
+        aria-label="Legend"
+        title="Legend"
+        aria-expanded={isShown}
+        className="pointer-events-auto"
+        onClick={() => setShown(!isShown)}
+      />
+      {isShown && <Entries {...props} />}
+    </div>
+  );
+}
+
 /**
  * Explains the map's symbols. Hidden from screen readers, because each member's accessible name already includes its
  * status.
  */
-export function MapLegend({
-  isMany,
-  hasLinks,
-}: {
-  readonly isMany: boolean;
-  readonly hasLinks: boolean;
-}): ReactElement {
+function Entries({ isMany, hasLinks }: MapLegendProps): ReactElement {
   return (
     <div
       aria-hidden="true"
       className={classes(
-        // Entries that don't fit before the zoom buttons wrap into a second line, which is hidden.
-        'pointer-events-none absolute right-28 bottom-3 left-5 flex h-4 flex-wrap items-center gap-x-3.5 overflow-hidden',
+        'flex flex-wrap items-center gap-x-3.5 gap-y-1 pb-1.5',
         'text-2xs leading-4 text-ink-3',
         '[&>span]:flex [&>span]:items-center [&>span]:gap-1.5 [&>span]:whitespace-nowrap',
       )}

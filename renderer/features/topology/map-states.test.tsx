@@ -144,7 +144,9 @@ test('the map says for how long an unreachable member has not responded, and doe
 });
 
 test.each(['down', 'remote-down'])('the legend does not call the dotted lines lossy in the scene %s', async (scene) => {
-  await renderLab(scene);
+  const { user } = await renderLab(scene);
+  expect(map().textContent).not.toContain('no traffic seen');
+  await user.click(screen.getByRole('button', { name: 'Legend' }));
   expect(map().textContent).toContain('no traffic seen');
   expect(map().textContent).not.toContain('lossy');
 });
