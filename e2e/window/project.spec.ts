@@ -227,3 +227,28 @@ test('one click starts InfluxDB for a batch script, whose incident becomes a tes
     .poll(() => readdirSync(join(checkout, 'tasks')))
     .toEqual(['always.query1.json', 'always.test.yml', 'room.tick', 'warm.lp', 'warm.test.yml']);
 });
+
+test('at 1280 by 720, the editor shows 20 lines, with Try or the tests beside it', async ({ fresh }) => {
+  const { page, home: own } = await fresh();
+  const folder = mkdtempSync(join(scratch, 'low-'));
+  writeFileSync(join(folder, 'room.tick'), script('50.0'));
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await new FirstStart(page).startLab();
+  await labCommand(own, 'project', folder);
+  await new LabWindow(page, own).goTo('Tasks');
+  const lines = () =>
+    page
+      .locator('.cm-scroller')
+      .first()
+      .evaluate((box) => box.clientHeight / (box.querySelector('.cm-line')?.clientHeight ?? Infinity));
+  const beside = [
+    page.getByRole('region', { name: 'Try before define' }),
+    page.getByRole('complementary', { name: 'Tests' }),
+  ];
+  await expect(page.getByRole('textbox', { name: 'Text of room.tick' })).toBeVisible();
+  for (const pane of (await beside[0].isVisible()) ? beside : beside.toReversed()) {
+    await expect(pane).toBeVisible();
+    expect(await lines()).toBeGreaterThanOrEqual(20);
+    await page.keyboard.press('ControlOrMeta+i');
+  }
+});

@@ -61,6 +61,9 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
   );
   const marked = useMemo(() => (node === null ? [] : nodes.linesOf(node)), [nodes, node]);
   const isInspectorOpen = useInspectorOpen();
+  const { isLow, isNarrow } = useFrame();
+  // A low window has no room for *Try* below the script. It takes turns with the inspector beside it.
+  const isBeside = isLow && !isNarrow;
   const onKeyDown = (event: KeyboardEvent): void => {
     const key = hasMod(event) ? event.key.toLowerCase() : '';
     if (key !== 's' && !(key === 'f' && event.shiftKey && isScript)) return;
@@ -79,20 +82,22 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
       ]}
     />
   );
-  const editor = { label: `Text of ${path}`, value: text, onChange: edit, className: 'flex-1 bg-sunken' };
+  const editor = { label: `Text of ${path}`, value: text, onChange: edit, className: 'min-w-0 flex-1 bg-sunken' };
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 overflow-hidden" onKeyDown={onKeyDown}>
       <section aria-label={path} className="@container flex min-h-0 min-w-0 flex-1 flex-col">
         <FileHead file={file} onSave={save} onEdit={edit} text={text} />
         <FileTrouble project={project} file={file} />
-        {isScript ? (
-          <TickEditor {...editor} vars={vars} isTemplate={kind === 'template'} notes={notes} marked={marked} />
-        ) : (
-          <CodeEditor {...editor} extensions={yamlLanguage} />
-        )}
-        {kind === 'task' && script !== '' && (
-          <TryPanel script={script} type={null} task={id} dbrps={dbrps} vars={vars} node={node} />
-        )}
+        <div className={classes('flex min-h-0 flex-1', !isBeside && 'flex-col')}>
+          {isScript ? (
+            <TickEditor {...editor} vars={vars} isTemplate={kind === 'template'} notes={notes} marked={marked} />
+          ) : (
+            <CodeEditor {...editor} extensions={yamlLanguage} />
+          )}
+          {kind === 'task' && script !== '' && !(isBeside && isInspectorOpen) && (
+            <TryPanel script={script} type={null} task={id} dbrps={dbrps} vars={vars} node={node} isBeside={isBeside} />
+          )}
+        </div>{' '}
       </section>
       {isInspectorOpen &&
         (shown.tab === 'pipeline' && row !== undefined ? (

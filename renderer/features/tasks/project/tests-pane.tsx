@@ -114,14 +114,14 @@ export function TestsPane({ head, project, files, file }: TestsPaneProps): React
 
 /** Opens the tested task, and runs it on the test's data. Only tasks have *Try*. */
 function ShowInTry({ test, files }: Pick<TestsPaneProps, 'files'> & { readonly test: ShownFile }): ReactElement | null {
-  const { isNarrow } = useFrame();
+  const { isNarrow, isLow } = useFrame();
   const tested = files.find(({ kind, path }) => kind === 'task' && path === test.uses[0]);
   if (tested === undefined) return null;
   const show = (): void => {
     useTryChoice.setState({ kind: 'test', test: { task: idOfFile(tested.path), path: test.path } });
     session.setState({ task: tested.path });
-    // In a narrow window, this pane covers Try.
-    if (isNarrow) setInspector(false, isNarrow);
+    // In a narrow or low window, this pane covers Try.
+    if (isNarrow || isLow) setInspector(false, isNarrow);
   };
   return <Button onClick={show}>Show in Try</Button>;
 }
