@@ -3,7 +3,8 @@
  * condition is met.
  */
 import { kapacitor } from '../fixtures/lab-process.ts';
-import { runningMembers } from '../fixtures/running-lab.ts';
+import { labFetch } from '../fixtures/lab-fetch.ts';
+import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 
 const id = 'e2e_idle';
@@ -119,4 +120,28 @@ stream
     await kapacitor(api, 'delete', 'tasks', id);
     await kapacitor(api, 'delete', 'templates', template.id);
   }
+});
+
+test('a rule for data that the lab lacks gets made-up data and a Slack handler, and pages', async ({ lab }) => {
+  const { page } = lab;
+  await lab.goTo('Tasks');
+  await page.getByRole('button', { name: 'New task' }).click();
+  await page.getByRole('radio', { name: 'Rule', exact: true }).click();
+  await page.getByRole('combobox', { name: 'Measurement' }).selectOption('Another name…');
+  await page.keyboard.type('queue');
+  await page.getByLabel('Field', { exact: true }).fill('length');
+  await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('100');
+  await page.getByRole('button', { name: 'Make up data' }).click();
+  await page.getByRole('combobox', { name: 'Topic' }).fill('queues');
+  await page.getByRole('button', { name: 'Define on 3 members' }).click();
+  await page.getByRole('button', { name: 'Add a handler' }).click();
+  await page.getByRole('textbox', { name: 'Channel' }).fill('#queues');
+  await page.getByRole('button', { name: 'Create handler' }).click();
+  await lab.openDock('Inbox');
+  const paged = page.getByRole('row', { name: /CRITICAL queue_length_high:made-up .*Slack, #queues/ });
+  await expect(paged.first()).toBeVisible({ timeout: 90_000 });
+  await labCommand(lab.home, 'data', 'stop', 'form-queue-length');
+  for (const { api } of await runningMembers(lab.home))
+    for (const path of ['tasks/queue_length_high', 'alerts/topics/queues/handlers/handler-1', 'alerts/topics/queues'])
+      await labFetch(`${api}/kapacitor/v1/${path}`, { method: 'DELETE' });
 });

@@ -15,6 +15,7 @@ import { counted, listed } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, Field, NameField, SelectField } from '../../ui/fields.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
+import { MadeUpData } from './made-up-data.tsx';
 import { measurementOf, type KnownMeasurement } from './measurements.ts';
 import { MessageField } from './message-field.tsx';
 import { RuleKinds } from './rule-kinds.tsx';
@@ -66,6 +67,7 @@ export function RuleForm({ rule, onChange, known, step, example }: RuleFormProps
           isOn={rule.onlyChanges}
           onChange={(onlyChanges) => set({ onlyChanges })}
         />
+        <MadeUpData rule={rule} known={known} />
       </Section>
       <Section title="Send">
         <TopicField value={rule.topic} onChange={(topic) => set({ topic })} />

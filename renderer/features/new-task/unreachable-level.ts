@@ -16,16 +16,19 @@ const levelNames = { warn: 'WARNING', crit: 'CRITICAL' } as const;
 /** A sentence that says which level is out of reach, and why. Null if the rule can reach all of its levels. */
 export function unreachableLevel(rule: Rule): string | null {
   const levels = (['warn', 'crit'] as const).filter((level) => amountOf(rule, level) !== null);
-  const reaches = (level: RuleLevel, value: number): boolean => {
-    const limit = amountOf(rule, level);
-    return limit !== null && comparers[rule.kind === 'relative' ? '>' : rule.limits[level].is](value, limit);
-  };
+  const reaches = (level: RuleLevel, value: number): boolean => isReached(rule, level, value);
   const { isPossible, because } = rangeOf(rule);
   const values = around([0, 100, ...levels.flatMap((level) => amountOf(rule, level) ?? [])]).filter(isPossible);
   const outside = levels.find((level) => !values.some((value) => reaches(level, value)));
   if (outside !== undefined) return `${levelNames[outside]} can never be reached${because}.`;
   if (levels.length < 2 || values.some((value) => reaches('warn', value) && !reaches('crit', value))) return null;
   return 'WARNING can never be reached, because every such value is already CRITICAL. Check the comparisons, or swap the numbers.';
+}
+
+/** `value` is what the rule compares, such as the mean, or for a relative rule its change. */
+export function isReached(rule: Rule, level: RuleLevel, value: number): boolean {
+  const limit = amountOf(rule, level);
+  return limit !== null && comparers[rule.kind === 'relative' ? '>' : rule.limits[level].is](value, limit);
 }
 
 function rangeOf(rule: Rule): { readonly isPossible: (value: number) => boolean; readonly because: string } {
