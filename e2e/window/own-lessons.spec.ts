@@ -58,3 +58,30 @@ test('an own lesson is kept in the lab’s folder, travels in a profile, and let
   await player.expectFulfilled('Crash kapacitor-1', 30_000);
   await expect(player.card).not.toContainText('You changed the lab');
 });
+
+test('New copies a lesson, whose file is saved only if it is valid, and whose removal can be undone', async ({
+  lab,
+}) => {
+  const { page } = lab;
+  const saved = () => readFileSync(join(labFolder(lab.home), 'scenarios', 'my-failover.yml'), 'utf8');
+  const editor = page.getByRole('textbox', { name: 'Text of my-failover.yml' });
+  const save = async (text: string): Promise<void> => {
+    await editor.press('ControlOrMeta+a');
+    await page.keyboard.insertText(text);
+    await page.getByRole('button', { name: 'Save scenario' }).click();
+  };
+  await lab.goTo('Scenarios');
+  await page.getByRole('button', { name: 'New', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Failover' }).click();
+  await expect(editor).toContainText('title: "Failover (copy)"');
+  await save(lesson.replace('heal: links', 'heal: everything'));
+  await expect(page.getByRole('alert')).toContainText('Not saved. scenario my-failover, line 12');
+  expect(saved()).toContain('Failover (copy)');
+  await save(lesson);
+  await expect.poll(saved).toBe(lesson);
+  await page.getByRole('button', { name: 'Back to Scenarios' }).click();
+  await page.getByRole('button', { name: 'Remove Hands on' }).click();
+  await lab.note('Removed Hands on').getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('button', { name: 'Edit Hands on' }).click();
+  await expect(editor).toContainText('title: Hands on');
+});

@@ -466,12 +466,13 @@ export const requests = {
     true,
   ),
   'terminal.close': call(z.object({ id: z.string() }), nothing, true),
-  /** Adds a scenario file to the lab's list, until the app is closed. Returns its name there. */
+  /** Adds a scenario file to the lab's list, and keeps a copy in the lab's folder. Returns its name there. */
   'scenario.open': call(
     z.object({ name: z.string().max(255), text: z.string().max(sizeLimits.documentBytes) }),
     z.object({ name: z.string() }),
     false,
   ),
+  'scenario.read': call(z.object({ name: z.string() }), z.object({ text: z.string() }), false),
   'scenario.forget': call(z.object({ name: z.string() }), nothing, true),
   'scenario.start': call(z.object({ name: z.string() }), nothing, true),
   'scenario.next': call(nothing, nothing, true),

@@ -528,6 +528,7 @@ export class FakeHost {
     'scenario.next': async () => this.nothing(() => this.scenario.next()),
     'scenario.back': async () => this.nothing(() => this.scenario.back()),
     'scenario.open': async ({ name }) => ({ name }),
+    'scenario.read': async ({ name }) => ({ text: `title: ${name}\n` }),
     'scenario.forget': async () => null,
     'scenario.repeat': async () => this.nothing(() => this.scenario.repeat()),
     'scenario.pause': async ({ paused }) => this.nothing(() => this.scenario.pause(paused)),

@@ -5,6 +5,7 @@ import { valueOf } from '../host-failure.ts';
 export function scenarioCalls(player: ScenarioPlayer): CallGroup<'scenario'> {
   return {
     'scenario.open': async ({ name, text }) => ({ name: valueOf(await player.open(name, text)) }),
+    'scenario.read': async ({ name }) => ({ text: valueOf(player.textOf(name)) }),
     'scenario.forget': async ({ name }) => {
       valueOf(await player.forget(name));
       return null;

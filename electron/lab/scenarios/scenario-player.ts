@@ -80,6 +80,15 @@ export class ScenarioPlayer {
     return found.ok ? found : failure('invalid-input', found.error);
   }
 
+  /** The scenario's file, even if it has an error. */
+  textOf(name: string): Result<string, LabError> {
+    const own = readOwnScenarios(this.ownDir).get(name);
+    if (own !== undefined) return own.ok ? own : failure('refused', own.error);
+    if (!this.scenarios.some((bundled) => bundled.name === name))
+      return failure('not-found', `there is no scenario ${name}`);
+    return ok(readTextFile(fs, join(this.lab.programs.resources, 'scenarios', `${name}.yml`)).text);
+  }
+
   /** Adds a scenario to the lab, in place of one that was opened from a file with the same name. Returns its name. */
   async open(file: string, text: string): Promise<Result<string, LabError>> {
     const stem = file.replace(/\.ya?ml$/i, '');

@@ -1,7 +1,19 @@
-import { Check, Clapperboard, FolderOpen, LogOut, Play, Presentation, Save, Trash2, X } from 'lucide-react';
-import type { ReactElement } from 'react';
+import {
+  Check,
+  Clapperboard,
+  FolderOpen,
+  LogOut,
+  Pencil,
+  Play,
+  Plus,
+  Presentation,
+  Save,
+  Trash2,
+  X,
+} from 'lucide-react';
+import { lazy, Suspense, useState, type ReactElement } from 'react';
 import type { ScenarioResult, ScenarioSummary } from '../../../electron/contract/state.ts';
-import { useHost, useLab } from '../../shared/app/lab-context.tsx';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { openScenarioFile } from '../../shared/files/open-file.ts';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
@@ -14,10 +26,13 @@ import { Chip } from '../../ui/chip.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { FileButton } from '../../ui/file-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { EmptyPanel } from '../../ui/panels.tsx';
-import { showNote } from '../../ui/toasts.tsx';
+import { ButtonMenu } from '../../ui/menu.tsx';
+import { EmptyPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { StirForm } from './stir-form.tsx';
+import { useOwnScenarios, type ScenarioFile } from './use-own-scenarios.ts';
+
+const ScenarioEditor = lazy(() => import('./scenario-editor.tsx'));
 
 /**
  * Lessons that use the running lab. Each step performs an action, waits for its effect, then pauses until the trainer
@@ -26,20 +41,42 @@ import { StirForm } from './stir-form.tsx';
 export function ScenariosScreen(): ReactElement {
   const scenarios = useHost((host) => host.scenarios);
   const tabs = useTabs();
+  const own = useOwnScenarios();
+  const [edited, setEdited] = useState<ScenarioFile | null>(null);
+  if (edited !== null)
+    return (
+      <Suspense fallback={<LoadingPanel what="Opening the editor" />}>
+        <ScenarioEditor file={edited} onSaved={setEdited} onClose={() => setEdited(null)} />
+      </Suspense>
+    );
+  const copies = scenarios.map((one) => ({
+    name: one.title,
+    isOff: one.steps === 0,
+    run: () => void own.copy(one).then(setEdited),
+  }));
   return (
     <>
       <ScreenHeader
         title="Scenarios"
         facts={<Fact>{counted(scenarios.length, 'scenario')} using real processes</Fact>}
         actions={
-          <FileButton
-            icon={FolderOpen}
-            label="Scenario file to open"
-            accept=".yml,.yaml"
-            onFile={(file) => openScenarioFile(tabs, file)}
-          >
-            Open scenario file
-          </FileButton>
+          <>
+            <ButtonMenu
+              label="Start from a copy of"
+              width={280}
+              head={<div className="text-xs text-ink-3">Start from a copy of</div>}
+              groups={[copies]}
+              trigger={<Button icon={Plus}>New</Button>}
+            />
+            <FileButton
+              icon={FolderOpen}
+              label="Scenario file to open"
+              accept=".yml,.yaml"
+              onFile={(file) => openScenarioFile(tabs, file)}
+            >
+              Open scenario file
+            </FileButton>
+          </>
         }
       />
       <div data-region="canvas" className="min-h-0 flex-1 overflow-y-auto p-5">
@@ -50,7 +87,7 @@ export function ScenariosScreen(): ReactElement {
         ) : (
           <ul className="flex max-w-[860px] flex-col gap-3">
             {scenarios.map((scenario) => (
-              <ScenarioCard key={scenario.name} scenario={scenario} />
+              <ScenarioCard key={scenario.name} scenario={scenario} onEdit={() => own.read(scenario).then(setEdited)} />
             ))}
           </ul>
         )}
@@ -60,7 +97,12 @@ export function ScenariosScreen(): ReactElement {
   );
 }
 
-function ScenarioCard({ scenario }: { readonly scenario: ScenarioSummary }): ReactElement {
+interface CardProps {
+  readonly scenario: ScenarioSummary;
+  readonly onEdit: () => Promise<void>;
+}
+
+function ScenarioCard({ scenario, onEdit }: CardProps): ReactElement {
   const running = useHost((host) => host.scenario);
   const actions = useActions();
   const isThis = running?.name === scenario.name;
@@ -83,7 +125,7 @@ function ScenarioCard({ scenario }: { readonly scenario: ScenarioSummary }): Rea
       </div>
       <p className="mt-1.5 text-ink-2">{scenario.description}</p>
       {scenario.last !== null && <LastResult last={scenario.last} steps={scenario.steps} />}
-      <div className="mt-3 flex items-center gap-2">
+      <div className="mt-3 flex flex-wrap items-center gap-2">
         <Button
           look="primary"
           icon={Play}
@@ -101,7 +143,7 @@ function ScenarioCard({ scenario }: { readonly scenario: ScenarioSummary }): Rea
         >
           Present
         </Button>
-        {scenario.isOwn === true && <OwnButtons scenario={scenario} />}
+        {scenario.isOwn === true && <OwnButtons scenario={scenario} onEdit={onEdit} />}
         <CopyButton
           label={`Copy command for ${scenario.title}`}
           text={scenarioCommand(scenario.name)}
@@ -112,21 +154,18 @@ function ScenarioCard({ scenario }: { readonly scenario: ScenarioSummary }): Rea
   );
 }
 
-function OwnButtons({ scenario: { name, title } }: { readonly scenario: ScenarioSummary }): ReactElement {
+function OwnButtons({ scenario, onEdit }: CardProps): ReactElement {
   const { saveProfile } = useActions();
-  const { bridge } = useLab();
-  const forget = async (): Promise<void> => {
-    const done = await bridge.request('scenario.forget', { name });
-    if (done.ok)
-      showNote({ title: `Removed ${title} from this lab.`, text: 'Open its file to add it again.', icon: Trash2 });
-    else showNote({ title: `Could not remove ${title}.`, original: done.error.message, icon: X, tone: 'bad' });
-  };
+  const own = useOwnScenarios();
   return (
     <>
+      <Button icon={Pencil} spokenName={`Edit ${scenario.title}`} onClick={onEdit}>
+        Edit
+      </Button>
       <Button icon={Save} title="One file for a student, with this lab and your own scenarios" onClick={saveProfile}>
         Save with this lab
       </Button>
-      <Button look="ghost" icon={Trash2} spokenName={`Remove ${title}`} onClick={forget}>
+      <Button look="ghost" icon={Trash2} spokenName={`Remove ${scenario.title}`} onClick={() => own.remove(scenario)}>
         Remove
       </Button>
     </>
