@@ -518,6 +518,7 @@ function stepOf(observation: EventObservation, nameOf: (id: string) => string): 
       const { handler, handlerKind, error, reason } = observation;
       return { ...step('gave-up', handlerNote(handler, handlerKind, error ?? '')), reason };
     }
+    case 'change-missed':
     case 'delivered-twice':
       return null;
     case 'completion-received':
