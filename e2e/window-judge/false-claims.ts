@@ -42,8 +42,7 @@ function isRefused({ cluster }: Truth, name: string): boolean {
 /** `all` are the accounts of all events. */
 export function falseAccount(account: AlertAccount, all: readonly AlertAccount[], truth: Truth): readonly string[] {
   const { alert, fate, senders, times, takenOverBy, wait } = account;
-  // A correction repeats an event, and the receiver can't tell them apart.
-  const alike = all.filter((other) => other.twins.some((twin) => account.twins.some((own) => isAlike(own, twin))));
+  const alike = alikeTo(account, all);
   const got = arrivalsOf(
     truth,
     alike.flatMap(({ twins }) => twins),
@@ -70,6 +69,17 @@ export function falseAccount(account: AlertAccount, all: readonly AlertAccount[]
     'waits for the turn of a member that is down':
       wait?.for === 'turn' && wait.turns.some(({ member }) => !runs(truth, member)),
   }).map((text) => `${alert.level} ${alert.event} of ${alert.at} ${text}`);
+}
+
+/**
+ * A correction repeats an event, and the receiver can't tell them apart. An event with several records can link several
+ * corrections, so all that are linked are counted together.
+ */
+function alikeTo(account: AlertAccount, all: readonly AlertAccount[]): readonly AlertAccount[] {
+  const found = new Set([account]);
+  for (const { twins } of found)
+    for (const other of all) if (other.twins.some((twin) => twins.some((own) => isAlike(own, twin)))) found.add(other);
+  return [...found];
 }
 
 function isAlike(a: AlertAccount['alert'], b: AlertAccount['alert']): boolean {

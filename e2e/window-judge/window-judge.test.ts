@@ -28,6 +28,10 @@ test('a request is counted twice if its sender has restarted with no other owner
   expect((await judge(29)).untrue).toEqual([]);
 });
 
+test('two corrections of one recovery are each counted once', async () => {
+  expect((await judge(115)).untrue).toEqual([]);
+});
+
 test('the judge notices a headline that is calm while alerts are waiting', async () => {
   const found: string[] = [];
   for (const seed of seeds) {
