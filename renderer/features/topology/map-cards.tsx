@@ -1,5 +1,6 @@
 import { Activity, Plus, Send, type LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { isPaused } from '../../../electron/contract/stoppage.ts';
 import { useCanBreak, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { goTo } from '../../shared/app/session.ts';
@@ -83,7 +84,10 @@ function useDataLine({ members, places }: MapModel): string {
   const data = useHost((host) => host.data);
   if (data.state === 'failed' || data.state === 'starting') return data.state;
   if (data.kind === 'none') return 'no data';
-  if (members.every((member) => member.process !== 'running')) return 'unread';
+  if (isPaused(data)) return 'paused';
+  const readers = members.filter(({ process, faults }) => process === 'running' && !faults.isDataCut);
+  if (readers.length === 0) return 'unread';
+  if (members.some(({ faults }) => faults.isDataCut)) return `to ${readers.length} of ${members.length}`;
   const sides = places.areas.filter(({ side }) => side.length > 0).length;
   if (sides > 1) return sides === 2 ? 'to both sides' : `to all ${inWords(sides)} sides`;
   if (places.kind === 'circle' && members.length > 12) return `to all ${members.length}`;

@@ -198,3 +198,15 @@ test('during a flood, the counts do not claim to cover 15 minutes', async () => 
   act(() => feed.live.setState({ ...world, host: { ...state, alerts } }));
   expect(within(inspector()).getByRole('heading', { name: /^Last 1\s000 events$/ })).toBeTruthy();
 });
+
+test('a member’s menu cuts off its data, and the map says who still gets some', async () => {
+  const { user, pass } = await renderLab('topology');
+  await user.pointer({
+    keys: '[MouseRight]',
+    target: within(map()).getByRole('button', { name: 'kapacitor-2, alive' }),
+  });
+  await user.click(screen.getByRole('menuitem', { name: /^No data/ }));
+  await pass(200);
+  expect(within(map()).getByRole('button', { name: 'kapacitor-2, alive, no data' })).toBeTruthy();
+  expect(screen.getByRole('group', { name: 'Data source' }).textContent).toContain('to 2 of 3');
+});
