@@ -17,7 +17,7 @@ export interface Question {
   /** What has been written to this place lately, as line protocol. */
   readonly past: string;
   /** The alerts that are open now. */
-  readonly firing: readonly { readonly task: string; readonly id: string; readonly level: string }[];
+  readonly firing: readonly { readonly task?: string | undefined; readonly id: string; readonly level: string }[];
   readonly nowMs: number;
 }
 

@@ -1,4 +1,4 @@
-import { useEffect, useState, type ReactElement } from 'react';
+import { useEffect, useRef, useState, type ReactElement } from 'react';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import { useFiring } from '../../shared/alerts/use-firing.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
@@ -42,7 +42,6 @@ export function WouldHappen({ lines, place, pace, tasks }: WouldHappenProps): Re
           ? 'Correct the marked line first.'
           : null;
   const dot = place.lastIndexOf('.');
-  const firing = useFiring().alerts ?? [];
   const foreseen = useForeseen(
     obstacle === null
       ? {
@@ -50,7 +49,6 @@ export function WouldHappen({ lines, place, pace, tasks }: WouldHappenProps): Re
           place: { db: place.slice(0, dot), rp: place.slice(dot + 1) },
           pace,
           lines: lines.map(({ text, hasTime }) => ({ text, hasTime })),
-          firing: firing.map(({ task = '', id, level }) => ({ task, id, level })),
         }
       : null,
   );
@@ -95,7 +93,7 @@ function Answer({ events, doubts }: Foreseen): ReactElement {
   );
 }
 
-interface Wanted extends Omit<Question, 'past' | 'nowMs'> {
+interface Wanted extends Omit<Question, 'past' | 'firing' | 'nowMs'> {
   readonly tasks: readonly Task[];
 }
 
@@ -103,12 +101,18 @@ interface Wanted extends Omit<Question, 'past' | 'nowMs'> {
 function useForeseen(given: Wanted | null): Foreseen | null {
   const { bridge } = useLab();
   const wanted = useStable(given);
+  // Other alerts come and go all the time. That must not start the question anew, or it might never be answered.
+  const { alerts } = useFiring();
+  const firing = useRef(alerts);
+  useEffect(() => {
+    firing.current = alerts;
+  });
   const [answer, setAnswer] = useState<{ readonly to: Wanted; readonly foreseen: Foreseen } | null>(null);
   useEffect(() => {
     if (wanted === null) return undefined;
     const over = new AbortController();
     const renew = async (): Promise<void> => {
-      const foreseen = await foreseeAll(bridge, wanted, over.signal);
+      const foreseen = await foreseeAll(bridge, { ...wanted, firing: firing.current ?? [] }, over.signal);
       if (over.signal.aborted) return;
       setAnswer({ to: wanted, foreseen });
       timer = setTimeout(() => void renew(), renewMs);
@@ -122,7 +126,11 @@ function useForeseen(given: Wanted | null): Foreseen | null {
   return answer?.to === wanted ? answer.foreseen : null;
 }
 
-async function foreseeAll(bridge: LabBridge, { tasks, ...wanted }: Wanted, signal: AbortSignal): Promise<Foreseen> {
+async function foreseeAll(
+  bridge: LabBridge,
+  { tasks, ...wanted }: Wanted & Pick<Question, 'firing'>,
+  signal: AbortSignal,
+): Promise<Foreseen> {
   const recent = await bridge.request('data.recent', { seconds: pastSeconds });
   if (!recent.ok) return { events: [], doubts: [`The recent data could not be read: ${recent.error.message}`] };
   const own = recent.value.writes.filter(({ db, rp }) => db === wanted.place.db && rp === wanted.place.rp);
