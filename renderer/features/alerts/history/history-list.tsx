@@ -121,6 +121,8 @@ function Happened({ row: { entry, trace } }: { readonly row: HistoryRow }): Reac
     if (by.member !== null) return `${by.member} ${by.text}`;
     return entry === null && (late === null || trace?.outcome !== 'once') ? by.text : '';
   });
+  // What a group or another topic has taken never reaches the inbox itself.
+  const isPassedOn = entry?.kind === 'change' && entry.outcome === 'accepted' && trace?.outcome === 'unsent';
   const { icon, ink, text } =
     entry === null
       ? { icon: Route, ink: 'text-ink-2', text: sender }
@@ -142,7 +144,7 @@ function Happened({ row: { entry, trace } }: { readonly row: HistoryRow }): Reac
         {text}
       </span>
       {/* Only a lab's inbox adds something to what the members have recorded. */}
-      {trace !== null && (isLab || entry === null) && (
+      {trace !== null && (isLab || entry === null) && !isPassedOn && (
         <span
           className={classes(
             'ml-auto shrink-0',
