@@ -5,6 +5,7 @@ directories:
 files:
   - dist/**
   - resources/scenarios/**
+  - resources/rules/**
   - resources/samples/**
   - resources/icons/icon-32.png
   - package.json
