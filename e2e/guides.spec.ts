@@ -10,7 +10,7 @@ import { portOffset } from '../electron/lab/provisioning/port-offset.ts';
 import { hasInfluxd, startInfluxd } from '../member/daemon/testing/influxd-process.ts';
 import { freePorts } from '../member/shell/testing/free-ports.ts';
 import { removeHome } from './fixtures/app-host.ts';
-import { readGuide } from './fixtures/guide-page.ts';
+import { readGuide, saveFiles } from './fixtures/guide-page.ts';
 import { GuideShell } from './fixtures/guide-shell.ts';
 import { root } from './fixtures/lab-process.ts';
 import { startMember, type MemberOptions, type MemberProcess } from './fixtures/member-process.ts';
@@ -45,8 +45,8 @@ async function startLab(shell: GuideShell, name: string): Promise<readonly strin
   return (await membersOf(shell.home, name)).map(({ api }) => api);
 }
 
-async function editCpuHigh(api: string, from: string, to: string): Promise<void> {
-  const task = `${api}/kapacitor/v1/tasks/cpu_high`;
+async function editTask(api: string, id: string, from: string, to: string): Promise<void> {
+  const task = `${api}/kapacitor/v1/tasks/${id}`;
   const { script }: { script: string } = await (await fetch(`${task}?script-format=raw`)).json();
   const body = JSON.stringify({ script: script.replace(from, to) });
   expect((await fetch(task, { method: 'PATCH', body })).status).toBe(200);
@@ -57,14 +57,14 @@ async function deployRules(shell: GuideShell, api: string, { hasGroups = true } 
   const [closed] = await freePorts(1);
   shell.variables['ALERT_URL'] = `http://127.0.0.1:${closed}/alerts`;
   await shell.prepare('kapacitor-lab init alert-rules');
-  if (!hasGroups) await shell.prepare('rm alert-rules/handlers/by_rack.yaml alert-rules/tasks/unreachable.tick');
+  if (!hasGroups) await shell.prepare('rm alert-rules/handlers/by_rack.yaml alert-rules/tasks/host_silent.yaml');
   await shell.prepare(`kapacitor-lab apply alert-rules --env prod --to ${api} --yes --pause 0s`);
 }
 
-function makeBusy(shell: GuideShell, api: string, host: string): Promise<void> {
-  return shell.prepare(
-    `curl -f -d 'cpu,cpu=cpu-total,host=${host} usage_idle=4' '${api}/write?db=telegraf&rp=autogen'`,
-  );
+/** The disk has been full for longer than its rule waits. */
+function fillDisk(shell: GuideShell, api: string, host: string): Promise<void> {
+  const lines = [360_000, 0].map((ago) => `disk,host=${host},path=/var used_percent=97 ${Date.now() - ago}000000`);
+  return shell.prepare(`curl -f --data-binary '${lines.join('\n')}' '${api}/write?db=telegraf&rp=autogen'`);
 }
 
 test('the guides about a lab print what they show', async ({ shell }) => {
@@ -77,6 +77,8 @@ test('the guides about a lab print what they show', async ({ shell }) => {
   await shell.play('desktop.md');
   await shell.play('first-steps.md');
   await shell.play('scenarios.md');
+  await shell.play('rules.md');
+  await shell.prepare('rm -r tasks tests');
   await shell.prepare('kapacitor-lab init alert-rules');
   await shell.play('projects.md', { replace: { 'check .': 'check tasks templates' } });
   await shell.play('profiles.md');
@@ -84,11 +86,11 @@ test('the guides about a lab print what they show', async ({ shell }) => {
 
 test('the guide about integration tests prints what it shows', async ({ shell }) => {
   await shell.prepare('kapacitor-lab init alert-rules');
+  saveFiles(readGuide('integration-tests.md'), shell.home);
   for (const [line] of readGuide('integration-tests.md').matchAll(/(?<=^ {4})kapacitor-lab .*/gm))
     await shell.prepare(line);
   shell.variables['KAPACITOR_URL'] = (await membersOf(shell.home, 'ci'))[0]?.api ?? '';
   await shell.play('integration-tests.md');
-  await shell.prepare(`curl -sf "$KAPACITOR_URL/kapacitor/v1/alerts/topics/infra/handlers" | grep X-Environment`);
   await shell.prepare('kapacitor-lab inbox wait level=OK --timeout 0s --lab ci; test $? = 1');
 });
 
@@ -97,7 +99,8 @@ test('the guides about changing a cluster print what they show', async ({ shell 
   const connection = aConnection({ name: 'prod-eu', urls: [first], isReadOnly: false, isProduction: false });
   writeFileSync(join(shell.home, 'connections.json'), JSON.stringify({ version: 1, connections: [connection] }));
   const editCopy = async (): Promise<void> => {
-    for (const { api } of await membersOf(shell.home, 'eu-copy')) await editCpuHigh(api, 'crit = 10.0', 'crit = 5.0');
+    for (const { api } of await membersOf(shell.home, 'eu-copy'))
+      await editTask(api, 'cpu_high', 'crit = 10.0', 'crit = 5.0');
   };
   // Without the minute of watching each member, the rollout may not see any points.
   await shell.play('rollout.md', {
@@ -107,7 +110,7 @@ test('the guides about changing a cluster print what they show', async ({ shell 
   });
 
   await deployRules(shell, first);
-  await editCpuHigh(second, 'cpu_limit = 90.0', 'cpu_limit = 50.0');
+  await editTask(second, 'disk_full', 'warn = 85.0', 'warn = 50.0');
   // The members need a few seconds to notice that they differ.
   await shell.play('deploy.md', { replace: { 'http://127.0.0.1:19101': first }, ignore: /^Warning from .*\n/gm });
 });
@@ -118,7 +121,7 @@ test('the guides about one member print what they show', async ({ shell, member 
   const replace = { 'localhost:9092': api };
   await deployRules(shell, api);
   await shell.play('upgrading.md', { replace });
-  await makeBusy(shell, api, 'web-01');
+  await fillDisk(shell, api, 'web-01');
   await shell.play('reliability.md', { replace });
   await shell.play('telegraf.md', { replace });
 });
@@ -170,14 +173,14 @@ test('moving.md prints what it shows', async ({ shell, member }) => {
   shell.variables['KAPACITOR_URL'] = old.api;
   // This member stands for an original Kapacitor.
   await deployRules(shell, old.api, { hasGroups: false });
-  const inline = `stream|from().measurement('disk')|alert().crit(lambda: "used" > 90.0).log('${old.dir}/disk.log')`;
-  writeFileSync(join(shell.home, 'disk_full.tick'), inline);
-  await shell.prepare('kapacitor define disk_full -tick disk_full.tick -dbrp telegraf.autogen');
-  await shell.prepare('kapacitor enable disk_full');
+  const inline = `stream|from().measurement('queue')|alert().crit(lambda: "length" > 90.0).log('${old.dir}/queue.log')`;
+  writeFileSync(join(shell.home, 'queue_long.tick'), inline);
+  await shell.prepare('kapacitor define queue_long -tick queue_long.tick -dbrp telegraf.autogen');
+  await shell.prepare('kapacitor enable queue_long');
   const receiver = `{"topic":"infra","id":"on_call","kind":"log","options":{"path":"${old.dir}/alerts.log"}}`;
   writeFileSync(join(shell.home, 'on_call.json'), receiver);
   await shell.prepare('kapacitor define-topic-handler on_call.json');
-  for (const host of ['web-01', 'web-02']) await makeBusy(shell, old.api, host);
+  for (const host of ['web-01', 'web-02']) await fillDisk(shell, old.api, host);
   // The import carries only alerts that have been delivered.
   const deliveries = async (): Promise<readonly string[]> => {
     const answer = await fetch(`${old.api}/kapacitor/v1/alerts/firing`);
@@ -209,7 +212,8 @@ test('backtest.md prints what it shows', async ({ shell, member }) => {
   try {
     await influx.query('CREATE DATABASE telegraf');
     expect(await influx.write('telegraf', aWeekOfCpu())).toBe(204);
-    await shell.prepare('kapacitor-lab init rules && cp rules/tasks/cpu_high.tick .');
+    // The guide on script tests has cpu_high.tick.
+    saveFiles(readGuide('script-tests.md'), shell.home);
     await shell.prepare('sed s/90.0/95.0/ cpu_high.tick > draft.tick');
     const replace = { 'http://localhost:8086': influx.url };
     await shell.play('backtest.md', { replace });

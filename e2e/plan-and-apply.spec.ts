@@ -102,24 +102,28 @@ async function fromGitToProduction(to: string, copies: number): Promise<void> {
     ALERT_URL: `${pager.url}/first-secret`,
   };
   await firstDeployment(copies > 1);
-  let idle = 4;
-  traffic = setInterval(() => {
-    const time = `${Date.now()}000000`;
-    const body = `cpu,cpu=cpu-total,host=a usage_idle=${idle} ${time}\nmem,host=a used_percent=5 ${time}`;
+  let used = 97;
+  const write = (at: number): Promise<unknown> => {
+    const body = `disk,host=a,path=/ used_percent=${used} ${at}000000\nmem,host=a available_percent=95 ${at}000000`;
     // A member that is gone fails the test elsewhere.
-    void Promise.allSettled(members.map((one) => one.call('/write?db=telegraf&rp=autogen', { method: 'POST', body })));
-  }, 250);
-  const paged = Array<string>(copies).fill('/first-secret cpu:a CRITICAL');
+    return Promise.allSettled(
+      members.map((one) => one.call('/write?db=telegraf&rp=autogen', { method: 'POST', body })),
+    );
+  };
+  // The disk has been full for longer than its rule waits.
+  await write(Date.now() - 360_000);
+  traffic = setInterval(() => void write(Date.now()), 250);
+  const paged = Array<string>(copies).fill('/first-secret disk:a:/ CRITICAL');
   await expect.poll(pages).toEqual(paged);
   await drift();
   await brokenRules();
-  await rolledBack('templates/used_percent.tick', '"used_percent"', 'memory_full');
+  await rolledBack('tasks/memory_full.tick', '"crit_for"', 'memory_full');
   // An original takes a failed lambda for OK, so there this would end the open alert.
-  if (copies === 1) await rolledBack('tasks/cpu_high.tick', '"usage_idle"', 'cpu_high');
+  if (copies === 1) await rolledBack('tasks/disk_full.tick', '"used_percent" < crit', 'disk_full');
   await rename();
   await newSecret();
-  idle = 50;
-  await expect.poll(pages).toEqual([...paged, ...Array<string>(copies).fill('/second-secret cpu:a OK')]);
+  used = 50;
+  await expect.poll(pages).toEqual([...paged, ...Array<string>(copies).fill('/second-secret disk:a:/ OK')]);
   const log = fs.readFileSync(join(dir, '.kapacitor-lab/changes.jsonl'), 'utf8');
   expect(log).toContain('on_call');
   expect(printed + log).not.toMatch(/first-secret|second-secret|nobody else/);
@@ -131,32 +135,33 @@ async function firstDeployment(isOriginal: boolean): Promise<void> {
   if (isOriginal) {
     expect(await ends(1, plan)).toContain('until-ok');
     for (const line of ['until-ok: true', 'match: level() == CRITICAL']) edit('handlers/on_call.yaml', line, '');
-    for (const file of ['handlers/by_rack.yaml', 'tasks/unreachable.tick', 'tests/rack.test.yml'])
+    for (const file of ['handlers/by_rack.yaml', 'tasks/host_silent.yaml', 'tests/rack.test.yml'])
       fs.rmSync(join(dir, 'rules', file));
   }
   await ends(0, step('Check'));
   await ends(0, step('Test'));
+  // An ID without the task's name stays the same when the task is renamed.
+  edit('tasks/disk_full.tick', '{{ .TaskName }}', 'disk');
+  await ends(0, 'kapacitor-lab test . --update');
   await ends(1, `${plan} --prnue`);
   expect(await ends(1, `ALERT_URL= ${plan}`)).toContain('"ALERT_URL" is not set');
-  expect(await ends(0, step('Plan'))).toContain(`## Plan: ${isOriginal ? 4 : 6} to add, 0 to change, 0 to delete.`);
+  expect(await ends(0, step('Plan'))).toContain(`## Plan: ${isOriginal ? 4 : 5} to add, 0 to change, 0 to delete.`);
   await ends(1, 'kapacitor-lab apply . --env prod');
   await ends(2, plan);
-  expect(await ends(0, apply())).toContain(
-    `the health of cpu_high, memory_full${isOriginal ? '' : ', unreachable'} is unknown`,
-  );
+  expect(await ends(0, apply())).toContain('the health of disk_full, host_silent, memory_full is unknown');
   expect(await ends(0, plan)).toContain('No changes.');
   for (const member of members)
-    expect(await member.call('/tasks/memory_full')).toMatchObject({ executing: true, vars: { limit: { value: 90 } } });
+    expect(await member.call('/tasks/memory_full')).toMatchObject({ executing: true, vars: { warn: { value: 85 } } });
 }
 
 async function drift(): Promise<void> {
   const last = members.length - 1;
-  const script = fs.readFileSync(join(dir, 'rules/tasks/cpu_high.tick'), 'utf8').replace('90.0', '50.0');
-  await members[last - 1]?.call('/tasks/cpu_high', { method: 'PATCH', json: { script } });
+  const script = fs.readFileSync(join(dir, 'rules/tasks/disk_full.tick'), 'utf8').replace('85.0', '50.0');
+  await members[last - 1]?.call('/tasks/disk_full', { method: 'PATCH', json: { script } });
   await members[last - 1]?.call('/tasks/memory_full', { method: 'PATCH', json: { status: 'disabled' } });
   await members[last]?.call('/tasks/memory_full', { method: 'DELETE' });
   const text = await ends(2, plan);
-  expect(text).toMatch(new RegExp(`On ${nameOf(last - 1)}:[^:]*-var cpu_limit = 50.0\\s+\\+var cpu_limit = 90.0`));
+  expect(text).toMatch(new RegExp(`On ${nameOf(last - 1)}:[^:]*-var warn = 50.0\\s+\\+var warn = 85.0`));
   expect(text).toMatch(new RegExp(`On ${nameOf(last - 1)}:\\s+-status: disabled\\s+\\+status: enabled`));
   expect(text).toContain(`Missing on ${nameOf(last)}:`);
   await ends(0, apply());
@@ -164,35 +169,36 @@ async function drift(): Promise<void> {
 }
 
 async function brokenRules(): Promise<void> {
-  edit('environments/prod.yaml', 'limit: 90', 'limit: 80');
-  edit('tasks/cpu_high.tick', '|alert()', '|alret()');
+  edit('environments/prod.yaml', 'warn: 85', 'warn: 80');
+  edit('tasks/disk_full.tick', '|alert()', '|alret()');
   await ends(1, step('Check'));
-  expect(await ends(1, step('Plan'))).toMatch(/## The plan failed[^]*tasks\/cpu_high.tick/);
+  expect(await ends(1, step('Plan'))).toMatch(/## The plan failed[^]*tasks\/disk_full.tick/);
   await ends(1, apply());
-  edit('tasks/cpu_high.tick', '|alret()', '|alert()');
-  edit('tasks/cpu_high.tick', 'usage_idle', 'usage_idel');
+  edit('tasks/disk_full.tick', '|alret()', '|alert()');
+  edit('tasks/disk_full.tick', 'used_percent', 'used_precent');
   await ends(1, step('Test'));
-  edit('tasks/cpu_high.tick', 'usage_idel', 'usage_idle');
-  edit('environments/prod.yaml', 'limit: 80', 'limit: 90');
+  edit('tasks/disk_full.tick', 'used_precent', 'used_percent');
+  edit('environments/prod.yaml', 'warn: 80', 'warn: 85');
   await ends(0, plan);
 }
 
 async function rolledBack(path: string, field: string, task: string): Promise<void> {
-  edit(path, field, '"typo"');
+  const misspelt = field.replace(/"\w+"/, '"typo"');
+  edit(path, field, misspelt);
   expect(await ends(1, apply())).toMatch(new RegExp(`everything was rolled back.*errors in the task ${task}`));
-  edit(path, '"typo"', field);
+  edit(path, misspelt, field);
   await ends(0, plan);
 }
 
 async function rename(): Promise<void> {
-  await ends(0, 'mkdir tasks/hosts && mv tasks/cpu_high.tick tasks/hosts/cpu_busy.tick');
-  expect(await ends(2, `${plan} --prune`)).toMatch(/task cpu_high, on all \d members \(--prune spares it: no pattern/);
-  edit('kapacitor-lab.yaml', 'prune: []', 'prune: ["cpu_*"]');
+  await ends(0, 'mkdir tasks/hosts && mv tasks/disk_full.tick tasks/hosts/disk_space.tick');
+  expect(await ends(2, `${plan} --prune`)).toMatch(/task disk_full, on all \d members \(--prune spares it: no pattern/);
+  edit('kapacitor-lab.yaml', 'prune: []', 'prune: ["disk_*"]');
   await ends(0, apply());
-  expect(await ends(0, plan)).toMatch(/task cpu_high, on all \d members \(--prune would delete it\)/);
+  expect(await ends(0, plan)).toMatch(/task disk_full, on all \d members \(--prune would delete it\)/);
   await ends(1, 'mkdir .empty && kapacitor-lab apply .empty --prune --yes');
   await ends(0, apply('--prune'));
-  expect(await ends(0, `${plan} --prune`)).not.toContain('cpu_high');
+  expect(await ends(0, `${plan} --prune`)).not.toContain('disk_full');
 }
 
 async function newSecret(): Promise<void> {

@@ -11,6 +11,7 @@ import { parseCommand } from './command/arguments.ts';
 import { runClient } from './command/clients.ts';
 import { runCopy } from './command/copy-command.ts';
 import { runRollout } from './command/rollout-command.ts';
+import { runRules } from './command/rules-command.ts';
 import { runImport } from './command/import-command.ts';
 import { runInit } from './command/init-command.ts';
 import { listLabs } from './command/list-command.ts';
@@ -69,7 +70,12 @@ async function main(): Promise<number> {
   }
   if (command.value.kind === 'backtest')
     return runBacktest(command.value, { ...surroundings, programs: findPrograms(fileURLToPath(import.meta.url)) });
-  if (command.value.kind === 'init') return runInit(command.value.folder, output);
+  if (command.value.kind === 'init' || command.value.kind === 'rules') {
+    const { resources } = findPrograms(fileURLToPath(import.meta.url));
+    return command.value.kind === 'init'
+      ? runInit(command.value.folder, resources, output)
+      : runRules(command.value, resources, output);
+  }
   if (command.value.kind === 'list') return listLabs(surroundings.home, output);
   if (command.value.kind === 'rename')
     return runRename(command.value.name, command.value.to, surroundings.home, output);

@@ -6,6 +6,8 @@ import { changeSentence } from '../contract/fault-changes.ts';
 import { inboxFaultOf, inboxModes, isInboxFault } from '../contract/inbox-faults.ts';
 import { healingOf, memberFaultsOf, type MemberChange } from '../contract/member-faults.ts';
 import type { RequestInput, RequestName } from '../contract/requests.ts';
+import { incident as incidents } from '../contract/sample-data.ts';
+import { isRuleId, ruleIncidents } from '../contract/shipped-rules.ts';
 import type { HostState } from '../contract/state.ts';
 import type { ClientCommand } from './arguments.ts';
 import { durationMs } from './duration-argument.ts';
@@ -53,9 +55,11 @@ export function faultCalls(command: ClientCommand, state: Faulty): Result<FaultC
     case 'undo':
       return ok([{ name: 'faults.undo', input: null }]);
     case 'incident': {
-      const incident = second === 'none' ? null : second;
-      if (incident !== null && incident !== 'hot' && incident !== 'gap' && incident !== 'flapping')
-        return err(`An incident must be hot, gap, flapping or none, not ${JSON.stringify(second)}.`);
+      const incident = second === 'none' ? null : incidents.safeParse(second).data;
+      if (incident === undefined)
+        return err(
+          `An incident must be hot, gap, flapping, none, or a rule that kapacitor-lab rules lists, not ${JSON.stringify(second)}.`,
+        );
       return ok([{ name: 'data.incident', input: { host: first, incident } }]);
     }
     case 'alert':
@@ -139,8 +143,11 @@ export function outcomeText(call: FaultCall, value: unknown): string | null {
       return typeof answer['undone'] === 'string' ? answer['undone'] : 'there is no fault to undo';
     case 'faults.heal':
       return `faults healed: ${String(answer['healed'])}`;
-    case 'data.incident':
-      return `${call.input.host} ${incidentWords[call.input.incident ?? 'none']}.`;
+    case 'data.incident': {
+      const { host, incident } = call.input;
+      if (isRuleId(incident)) return `${host} ${ruleIncidents[incident].does}.\n${String(answer['note'])}`;
+      return `${host} ${incidentWords[incident ?? 'none']}.`;
+    }
     case 'data.series':
       return call.input.text === null
         ? `The lab has stopped writing ${call.input.name}.`

@@ -1,4 +1,5 @@
 import { version } from '../../member/base/version.ts';
+import type { RuleId } from '../contract/shipped-rules.ts';
 import { newSettings } from '../deploy/folder/export-project.ts';
 
 const packedFile = `kapacitor-lab-${version.product}.tgz`;
@@ -17,93 +18,42 @@ const login = `          KAPACITOR_URL: \${{ vars.KAPACITOR_URL }}
           KAPACITOR_USERNAME: \${{ vars.KAPACITOR_USERNAME }}
           KAPACITOR_PASSWORD: \${{ secrets.KAPACITOR_PASSWORD }}`;
 
-/** The points of two hosts, this many minutes after 10:00. */
-function pings(minute: number, loss: number): string {
-  const time = `${1_772_445_600 + 60 * minute}000000000`;
-  return ['web-01', 'web-02'].map((url) => `ping,url=${url},rack=r1 percent_packet_loss=${loss} ${time}\n`).join('');
-}
+/** The shipped rules that a new project has. Telegraf reports their data without any setting. */
+export const initRules: readonly RuleId[] = ['disk_full', 'memory_full', 'host_silent'];
 
-/** The files of a new project, by path. */
+/** The other files of a new project, by path. */
 export const initFiles: Readonly<Record<string, string>> = {
   'README.md': `# Alert rules
 
 | folder | holds |
 |---|---|
-| \`tasks/\` | rules: a script, or a file that fills in a template. The file's name is the task's ID |
-| \`templates/\` | scripts that several tasks share |
+| \`tasks/\` | rules: a script, and perhaps a file that sets its vars. The file's name is the task's ID |
 | \`handlers/\` | who is told |
 | \`tests/\` | data, and the alerts that it must raise or the messages that the handlers must send |
 | \`environments/\` | what differs between your clusters |
 
+    kapacitor-lab rules
+    kapacitor-lab rules add cpu_busy
     kapacitor-lab check . --cluster
     kapacitor-lab test . --env prod --coverage
     export ALERT_URL=https://pager.example.com/hook
     kapacitor-lab plan . --env staging --to http://localhost:9092
     kapacitor-lab apply . --env staging --to http://localhost:9092
 
-\`.github/workflows/alerts.yml\` does the same on GitHub. Its first lines say what to set there.
+\`.github/workflows/alerts.yml\` checks, tests and deploys on GitHub. Its first lines say what to set there.
 `,
 
   'kapacitor-lab.yaml': newSettings,
 
-  'tasks/cpu_high.tick': `dbrp "telegraf"."autogen"
-
-var cpu_limit = 90.0
-
-stream
-    |from()
-        .measurement('cpu')
-        .where(lambda: "cpu" == 'cpu-total')
-        .groupBy('host')
-    |alert()
-        .id('cpu:{{ index .Tags "host" }}')
-        .message('{{ .ID }} is {{ .Level }}')
-        .crit(lambda: 100.0 - "usage_idle" > cpu_limit)
-        .stateChangesOnly()
-        .topic('infra')
-`,
-
-  'templates/used_percent.tick': `dbrp "telegraf"."autogen"
-
-var measurement string
-
-var limit = 90.0
-
-stream
-    |from()
-        .measurement(measurement)
-        .groupBy('host')
-    |alert()
-        .id('{{ .Name }}:{{ index .Tags "host" }}')
-        .message('{{ .ID }} is {{ .Level }}')
-        .crit(lambda: "used_percent" > limit)
-        .stateChangesOnly()
-        .topic('infra')
-`,
-
-  'tasks/memory_full.yaml': `template-id: used_percent
+  'tasks/host_silent.yaml': `# Sets a var of host_silent.tick, so that its alerts are grouped by handlers/by_rack.yaml.
 vars:
-  measurement: { type: string, value: mem }
-  limit: { type: float, value: 95 }
+  topic: { type: string, value: silent }
 `,
 
-  'tasks/unreachable.tick': `dbrp "telegraf"."autogen"
-
-stream
-    |from()
-        .measurement('ping')
-        .groupBy('url', 'rack')
-    |alert()
-        .id('ping:{{ index .Tags "rack" }}:{{ index .Tags "url" }}')
-        .message('{{ .ID }} loses {{ index .Fields "percent_packet_loss" }}% of its packets')
-        .crit(lambda: "percent_packet_loss" > 50.0)
-        .stateChangesOnly()
-        .topic('unreachable')
-`,
-
-  'handlers/by_rack.yaml': `# One page for a rack, however many of its hosts are unreachable.
-# The original Kapacitor has no groups. For one, delete this file, tasks/unreachable.tick and tests/rack.test.yml.
-topic: unreachable
+  'handlers/by_rack.yaml': `# One page for a rack, however many of its hosts are silent. Set the tag rack under [global_tags] in Telegraf.
+# Hosts without that tag form one group.
+# The original Kapacitor has no groups. For one, delete this file, tasks/host_silent.yaml and tests/rack.test.yml.
+topic: silent
 id: by_rack
 kind: group
 options:
@@ -117,7 +67,8 @@ options:
   remind: 1h
 `,
 
-  'handlers/on_call.yaml': `topic: infra
+  'handlers/on_call.yaml': `# Only critical alerts page. To hear of warnings too, add a handler without a match, such as one for your chat.
+topic: infra
 id: on_call
 kind: post
 match: level() == CRITICAL
@@ -129,56 +80,40 @@ options:
   url: \${ALERT_URL}
 `,
 
-  'tests/cpu_high.test.yml': `script: ../tasks/cpu_high.tick
-data: cpu_high.lp
-alerts:
-  - { time: 2026-03-02T10:01:00Z, level: CRITICAL, id: 'cpu:web-01' }
-  - { time: 2026-03-02T10:02:00Z, level: OK, id: 'cpu:web-01' }
-`,
-
-  'tests/cpu_high.lp': `cpu,cpu=cpu-total,host=web-01 usage_idle=60 1772445600000000000
-cpu,cpu=cpu-total,host=web-01 usage_idle=4 1772445660000000000
-cpu,cpu=cpu-total,host=web-01 usage_idle=55 1772445720000000000
-`,
-
   'tests/on_call.test.yml': `# Runs all tasks and handlers, and lists everything that a handler must send.
-data: on_call.lp
+series: |
+  every 1m
+  disk,host=db-01,path=/var used_percent: 60 for 1m, 97 for 6m, 60
+  mem,host=db-01 available_percent: 40 for 3m, 3 for 6m, 40
 handlers:
   infra/on_call:
-    - { time: 2026-03-02T10:01:00Z, level: CRITICAL, id: 'cpu:web-01', request: 'POST \${ALERT_URL}' }
-    - { time: 2026-03-02T10:02:00Z, level: OK, id: 'cpu:web-01' }
-    - { time: 2026-03-02T10:03:00Z, level: CRITICAL, id: 'mem:db-01' }
-    - { time: 2026-03-02T10:04:00Z, level: OK, id: 'mem:db-01' }
-`,
-
-  'tests/on_call.lp': `cpu,cpu=cpu-total,host=web-01 usage_idle=4 1772445660000000000
-cpu,cpu=cpu-total,host=web-01 usage_idle=55 1772445720000000000
-mem,host=db-01 used_percent=97 1772445780000000000
-mem,host=db-01 used_percent=60 1772445840000000000
+    - { time: 2026-01-01T00:06:00Z, level: CRITICAL, id: 'disk_full:db-01:/var', request: 'POST \${ALERT_URL}' }
+    - { time: 2026-01-01T00:07:00Z, level: OK, id: 'disk_full:db-01:/var' }
+    - { time: 2026-01-01T00:08:00Z, level: CRITICAL, id: 'memory_full:db-01' }
+    - { time: 2026-01-01T00:09:00Z, level: OK, id: 'memory_full:db-01' }
 `,
 
   'tests/rack.test.yml': `# Two hosts are down for over an hour: one page, one reminder and one OK.
-data: rack.lp
-rest: 1m
+series: |
+  every 1m
+  system,host=web-01|web-02,rack=r1 load1: 1 for 5m, gap for 70m, 1 for 10m
 handlers:
   infra/on_call:
-    - { time: 2026-03-02T10:00:30Z, level: CRITICAL, request: 'ping:r1:web-02 loses 100% of its packets' }
-    - { time: 2026-03-02T11:00:30Z, level: CRITICAL, request: Reminder }
-    - { time: 2026-03-02T11:02:30Z, level: OK }
+    - { time: 2026-01-01T00:09:30Z, level: CRITICAL, request: 'web-02 has sent no data for 3m' }
+    - { time: 2026-01-01T01:09:30Z, level: CRITICAL, request: Reminder }
+    - { time: 2026-01-01T01:18:30Z, level: OK }
 `,
-
-  'tests/rack.lp': [0, 10, 20, 30, 40, 50, 60, 62].map((minute) => pings(minute, minute < 62 ? 100 : 0)).join(''),
 
   'environments/staging.yaml': `# For every task that has a var of this name.
 vars:
-  cpu_limit: 95
+  crit: 96
 `,
 
   'environments/prod.yaml': `# For one task.
 tasks:
   memory_full:
     vars:
-      limit: 90
+      warn: 85
 # For one handler, as topic/id.
 handlers:
   infra/on_call:

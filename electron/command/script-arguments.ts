@@ -1,6 +1,8 @@
 /** Parses the commands of `kapacitor-lab` that work on script files and project folders. Has no side effects. */
 import { resolve } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { nearest } from '../../member/config/nearest.ts';
+import { isRuleId, ruleId, type RuleId } from '../contract/shipped-rules.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { durationMs } from './duration-argument.ts';
 
@@ -50,7 +52,15 @@ interface InitCommand {
   readonly isJson: boolean;
 }
 
-export type ScriptCommand = InitCommand | HelperCommand | BacktestCommand | ProjectCommand;
+export interface RulesCommand {
+  readonly kind: 'rules';
+  /** Empty to list the rules. */
+  readonly added: readonly RuleId[];
+  readonly folder: string;
+  readonly isJson: boolean;
+}
+
+export type ScriptCommand = InitCommand | RulesCommand | HelperCommand | BacktestCommand | ProjectCommand;
 
 interface Flags {
   readonly values: ReadonlyMap<string, readonly string[]>;
@@ -59,7 +69,7 @@ interface Flags {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-const names = ['init', 'test', 'check', 'fmt', 'lsp', 'backtest', 'project', 'export'] as const;
+const names = ['init', 'rules', 'test', 'check', 'fmt', 'lsp', 'backtest', 'project', 'export'] as const;
 type Name = (typeof names)[number];
 
 export const isScriptCommand = (name: string): name is Name => names.some((known) => known === name);
@@ -70,6 +80,7 @@ export function scriptCommand(name: Name, flags: Flags, environment: Environment
   if (original !== undefined && original !== '1.5' && original !== '1.8')
     return err(`--for must be 1.5 or 1.8, not ${JSON.stringify(original)}`);
   if (words.includes('')) return err(`${name} got an empty path; write . for the current folder`);
+  if (name === 'rules') return rulesCommand(flags);
   const most = name === 'lsp' ? 0 : name === 'check' || name === 'fmt' ? Infinity : 1;
   const surplus = JSON.stringify(words[most]);
   if (words.length > most)
@@ -91,6 +102,20 @@ export function scriptCommand(name: Name, flags: Flags, environment: Environment
       ? { kind: 'helper', program: 'scriptTests', words: [...options, ...paths] }
       : { kind: 'helper', program: 'scriptFiles', words: [name, ...options, ...paths] },
   );
+}
+
+function rulesCommand({ values, words: [action, ...given] }: Flags): Result<ScriptCommand, string> {
+  const isAdding = action === 'add' && given.length > 0;
+  if (!isAdding && (action !== undefined || values.has('project')))
+    return err('write it as kapacitor-lab rules, or as kapacitor-lab rules add disk_full');
+  const unknown = given.find((word) => !isRuleId(word));
+  if (unknown !== undefined) {
+    const near = nearest(unknown, ruleId.options);
+    const help = near === null ? 'kapacitor-lab rules lists them' : `did you mean ${near}?`;
+    return err(`there is no rule ${JSON.stringify(unknown)}; ${help}`);
+  }
+  const [added, folder] = [[...new Set(given.filter(isRuleId))], values.get('project')?.at(-1) || '.'];
+  return ok({ kind: 'rules', added, folder, isJson: values.has('json') });
 }
 
 function projectCommand(

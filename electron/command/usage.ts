@@ -127,7 +127,11 @@ export const faultForms: Readonly<
     text: 'end all faults, or those of a member or link',
   },
   undo: { words: '', counts: [0], text: 'undo the last fault' },
-  incident: { words: 'HOST hot|gap|flapping|none', counts: [2], text: 'change the sample data of a host' },
+  incident: {
+    words: 'HOST hot|gap|flapping|RULE|none',
+    counts: [2],
+    text: 'change the sample data of a host, or make a ready-made rule fire',
+  },
   alert: { words: 'TOPIC MEMBER', counts: [2], text: 'send a test alert from a member' },
 };
 
@@ -256,9 +260,17 @@ export const commands = {
   },
   init: {
     words: '[FOLDER]',
-    text: 'Write a small project: rules, a handler, two tests, two environments and a GitHub workflow.',
+    text: 'Write a small project: three ready-made rules, handlers, tests, two environments and a GitHub workflow.',
     options: ['json'],
     more: ['It overwrites nothing.'],
+  },
+  rules: {
+    words: '[add RULE …]',
+    text: "List the ready-made rules for Telegraf's inputs, or add some to a project, with their tests.",
+    options: ['project', 'json'],
+    meanings: { project: option('DIR', 'the project that gets them (the current folder)') },
+    choices: ['add'],
+    more: ['It overwrites nothing. The files are then yours to change.'],
   },
   test: {
     words: '[FOLDER]',
@@ -423,7 +435,7 @@ export const labHelp: ProgramHelp = {
 /** The commands by what the user wants to do, with the usual ones first. */
 const purposes: Readonly<Record<string, readonly (CommandName | 'completion' | 'help')[]>> = {
   'Run a lab': ['up', 'window', 'status', 'logs', 'down', 'list'],
-  'Write and test alert rules': ['init', 'check', 'test', 'project', 'backtest', 'replay', 'fmt', 'lsp'],
+  'Write and test alert rules': ['init', 'rules', 'check', 'test', 'project', 'backtest', 'replay', 'fmt', 'lsp'],
   'Deploy from git': ['export', 'plan', 'apply'],
   'Break a lab, and see what happens': ['scenario', 'fault', 'data', 'inbox', 'stir', 'measure', 'mark'],
   'Change, keep and share labs': ['config', 'align', 'save', 'open', 'rename', 'delete'],

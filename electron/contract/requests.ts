@@ -233,9 +233,13 @@ export const requests = {
   'faults.heal': call(nothing, z.object({ healed: z.number() }), true),
   /**
    * Starts an incident in a host's sample data. For example, `hot` drives its CPU usage above the thresholds of the
-   * sample tasks. Null ends the incident.
+   * sample tasks. Null ends the incident. For a rule's incident, `note` says what the lab has changed so that it pages soon.
    */
-  'data.incident': call(z.object({ host: z.string(), incident: incident.nullable() }), nothing, true),
+  'data.incident': call(
+    z.object({ host: z.string(), incident: incident.nullable() }),
+    z.object({ note: z.string() }).nullable(),
+    true,
+  ),
   /**
    * Makes a host's sample data follow a pattern, such as `steady` or `flapping`, starting in `afterSeconds` seconds.
    * Pass `all` as the host to change every host. A `spike` or `gap` ends automatically.

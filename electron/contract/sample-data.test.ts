@@ -1,15 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import {
-  countPoints,
-  cpuLines,
-  hosts,
-  idleAt,
-  incidentAt,
-  pointsPerSecond,
-  withIncident,
-  withShape,
-  type Incident,
-} from './sample-data.ts';
+import { cpuLines, hosts, idleAt, incidentAt, withIncident, withShape, type Incident } from './sample-data.ts';
 
 const idleOf = (lines: string, host: string): number =>
   Number(new RegExp(`^cpu,cpu=cpu-total,host=${host} .*usage_idle=([\\d.]+) `, 'm').exec(lines)?.[1]);
@@ -19,7 +9,7 @@ describe('sample data', () => {
   test('the same second always gives the same bytes: thirty valid points', () => {
     const lines = cpuLines(1_795_600_000, new Map());
     expect(lines).toBe(cpuLines(1_795_600_000, new Map()));
-    expect(lines.trim().split('\n')).toHaveLength(pointsPerSecond);
+    expect(lines.trim().split('\n')).toHaveLength(30);
     expect(
       lines
         .trim()
@@ -42,7 +32,6 @@ describe('sample data', () => {
 
   test('a host with a gap sends nothing, and a flapping one alternates between hot and calm', () => {
     expect(cpuLines(0, under(['web-02', 'gap']))).not.toContain('web-02');
-    expect(countPoints(under(['web-02', 'gap'], ['web-01', 'hot']))).toBe(25);
     const idles = Array.from(
       { length: 24 },
       (_, second) => idleOf(cpuLines(second, under(['web-01', 'flapping'])), 'web-01') < 10,

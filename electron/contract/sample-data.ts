@@ -4,15 +4,48 @@
  * data written so far, plus the next minute. Has no side effects.
  */
 import { z } from 'zod';
+import { isRuleId, ruleId, ruleIncidents } from './shipped-rules.ts';
 
 export const hosts: readonly string[] = ['web-01', 'web-02', 'web-03', 'web-04', 'web-05', 'web-06'];
 
+export function rackOf(host: string): 'r1' | 'r2' {
+  return hosts.indexOf(host) < hosts.length / 2 ? 'r1' : 'r2';
+}
+
+/** Besides its CPU, each host reports these measurements, with the tags `host` and `rack`. */
+export const inputs: readonly string[] = [
+  'mem',
+  'swap',
+  'disk',
+  'system',
+  'net',
+  'systemd_units',
+  'ping',
+  'http_response',
+  'x509_cert',
+  'docker_container_health',
+];
+
+/** The time between two points of one input. */
+export const inputSeconds = 5;
+
 /**
  * `hot`: idle CPU is below all the sample tasks' thresholds. `gap`: the host sends no data. `flapping`: the host
- * alternates between hot and normal every six seconds.
+ * alternates between hot and normal every six seconds. The others make the shipped rule of that name fire.
  */
-export const incident = z.enum(['hot', 'gap', 'flapping']);
+export const incident = z.enum(['hot', 'gap', 'flapping', ...ruleId.options]);
 export type Incident = z.infer<typeof incident>;
+
+/** Whether a host with this incident sends nothing. */
+export function isSilent(kind: string | null | undefined): boolean {
+  return kind === 'gap' || kind === 'host_silent';
+}
+
+/** What a host with this incident does, such as `has a full disk`. Empty for an incident of a newer release. */
+export function incidentText(kind: string): string {
+  if (isRuleId(kind)) return ruleIncidents[kind].does;
+  return { hot: 'is busy', gap: 'is silent', flapping: 'flaps' }[kind] ?? '';
+}
 
 /**
  * A time span in seconds since 1970. `until` is exclusive. If `until` is null, the span lasts until it is explicitly
@@ -73,17 +106,13 @@ function cutAt(spans: readonly IncidentSpan[], second: number): IncidentSpan[] {
 
 const cores = ['cpu0', 'cpu1', 'cpu2', 'cpu3'];
 
-/** Points per second when no host has an incident. */
-export const pointsPerSecond = hosts.length * (cores.length + 1);
+export const seriesPerHost = cores.length + 1 + inputs.length;
+
+/** Points per second when no host is silent. */
+export const pointsPerSecond = hosts.length * (cores.length + 1 + inputs.length / inputSeconds);
 
 export function cpuLines(second: number, incidents: ReadonlyMap<string, Incident>): string {
   return hosts.map((host, i) => hostLines(host, i, second, incidents.get(host))).join('');
-}
-
-/** How many points `cpuLines` writes. */
-export function countPoints(incidents: ReadonlyMap<string, Incident>): number {
-  const silent = [...incidents.values()].filter((incident) => incident === 'gap').length;
-  return pointsPerSecond - silent * (cores.length + 1);
 }
 
 /** A host's idle CPU percentage, averaged over its cores. Null if the host sends nothing. */
@@ -93,8 +122,9 @@ export function idleAt(host: string, second: number, spans: readonly IncidentSpa
 }
 
 function coreIdles(index: number, second: number, incident: Incident | null): readonly number[] | null {
-  if (incident === 'gap') return null;
-  const isHot = incident === 'hot' || (incident === 'flapping' && Math.floor(second / flapSeconds) % 2 === 0);
+  if (isSilent(incident)) return null;
+  const isFlap = incident === 'flapping' && Math.floor(second / flapSeconds) % 2 === 0;
+  const isHot = incident === 'hot' || incident === 'cpu_busy' || isFlap;
   return cores.map((_, core) => (isHot ? hotIdle(index, core, second) : calmIdle(index, core, second)));
 }
 

@@ -289,10 +289,10 @@ describe('a lab with fake members', () => {
     expect(lab.store.state.data.hosts).toEqual([]);
     const data = lab.running?.data;
     expect(await data?.pause(false)).toEqual({ ok: true, value: undefined });
-    expect(await lab.store.until((state) => state.data.pointsPerSecond === 30, 10_000)).toBe(true);
+    expect(await lab.store.until((state) => state.data.pointsPerSecond === 42, 10_000)).toBe(true);
     await lab.store.until(() => data?.taken.some(({ taken }) => taken.length > 0) === true, 10_000);
     expect(data?.taken).toMatchObject([{ name: 'kapacitor-1' }]);
-    expect(data?.taken[0]?.taken[0]).toEqual({ second: expect.any(Number), points: 30 });
+    expect(data?.taken[0]?.taken[0]).toEqual({ second: expect.any(Number), points: 42 });
     const isMeasured = (name: string) => (state: HostState) =>
       state.processes.some((one) => one.name === name && one.cpu !== null && one.memoryBytes !== null);
     expect(await lab.store.until(isMeasured('kapacitor-1'), 10_000)).toBe(true);

@@ -8,6 +8,7 @@ import { faultsVariable, linksVariable } from '../../member/api/private-channel.
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { InboxPage } from '../contract/inbox.ts';
 import type { LeftSubscription } from '../contract/requests.ts';
+import { pointsPerSecond } from '../contract/sample-data.ts';
 import { clusterIdOf } from '../contract/state.ts';
 import { present } from '../../member/base/assert.ts';
 import { causeOf } from './faults/duplicate-cause.ts';
@@ -370,7 +371,7 @@ export class RunningLab {
     if (plan.data.kind === 'none') return null;
     return this.step(stepIds.data, () => {
       this.data.begin();
-      return Promise.resolve(ok(plan.data.kind === 'url' ? 'subscribed' : '30 points/s'));
+      return Promise.resolve(ok(plan.data.kind === 'url' ? 'subscribed' : `${pointsPerSecond} points/s`));
     });
   }
 

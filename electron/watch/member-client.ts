@@ -162,7 +162,8 @@ export class MemberClient {
     return (url.startsWith('https:') ? secureRequest : request)(url, { ...this.access }, answer);
   }
 
-  private call(path: string, call: HttpCall & { json?: unknown }): Promise<Result<unknown, string>> {
+  /** Like `request`, but with JSON in both directions. A refusal is an error. */
+  call(path: string, call: HttpCall & { json?: unknown }): Promise<Result<unknown, string>> {
     return jsonCall(`${this.base}${path}`, { ...this.access, ...call });
   }
 

@@ -27,7 +27,7 @@ export function fullPath(dir: string): string {
  */
 export function folderStamp(dir: string): Result<string, string> {
   try {
-    const paths = pathsBelow(fs, dir).filter((path) => /\.(tick|ya?ml|json|lp|csv|txt|[sb]rpl)$/i.test(path));
+    const paths = pathsBelow(fs, dir).filter((path) => /\.(tick|ya?ml|json|lp|series|csv|txt|[sb]rpl)$/i.test(path));
     const stamps = paths.map((path) => {
       const found = fs.statSync(join(dir, path), { throwIfNoEntry: false });
       return `${path} ${found?.ino} ${found?.size} ${found?.mtimeMs} ${found?.ctimeMs}`;

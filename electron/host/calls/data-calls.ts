@@ -15,10 +15,7 @@ import { findInfluxd } from '../../lab/data/influx-process.ts';
 
 export function dataCalls(lab: Lab): CallGroup<'data'> {
   return {
-    'data.incident': async ({ host, incident }) => {
-      valueOf(await lab.faults.incident(host, incident));
-      return null;
-    },
+    'data.incident': async ({ host, incident }) => valueOf(await lab.faults.incident(host, incident)),
     'data.shape': async ({ host, shape, afterSeconds }) => {
       const after = afterSeconds === 0 ? '' : ` --after ${afterSeconds}s`;
       const line = `kapacitor-lab data ${shellWord(host)} ${shape}${after}`;

@@ -8,8 +8,6 @@ import { samplePlace } from '../../contract/lab-series.ts';
 import type { RecentWrite } from '../../contract/requests.ts';
 import type { DataSource } from '../../contract/state.ts';
 import {
-  countPoints,
-  cpuLines,
   hosts,
   incidentAt,
   isIn,
@@ -21,6 +19,7 @@ import {
   type Span,
 } from '../../contract/sample-data.ts';
 import { httpCall } from '../../watch/http-call.ts';
+import { sampleLines } from './sample-inputs.ts';
 import { SeriesPlayer } from './series-player.ts';
 
 /** A receiver of the sample data: a member or an InfluxDB server. */
@@ -65,6 +64,8 @@ export class Generator {
   private writing: Span[];
   private timer: NodeJS.Timeout | null = null;
   private lastSecond = 0;
+  /** When the sample data began. Its counters count from then. */
+  private firstSecond = 0;
 
   constructor(options: GeneratorOptions) {
     this.options = options;
@@ -92,6 +93,7 @@ export class Generator {
   /** Turns the sample data on. Without it, only the user's series are written. */
   addHosts(): void {
     for (const host of hosts) this.incidents.set(host, []);
+    this.firstSecond = this.nextSecond;
     this.writing = [{ from: this.nextSecond, until: null }];
   }
 
@@ -160,13 +162,8 @@ export class Generator {
   }
 
   private sampleWrite(second: number): Write {
-    const incidents = new Map(
-      [...this.incidents].flatMap(([host, spans]) => {
-        const incident = incidentAt(spans, second);
-        return incident === null ? [] : [[host, incident] as const];
-      }),
-    );
-    return { ...samplePlace, points: countPoints(incidents), lines: cpuLines(second, incidents) };
+    const lines = sampleLines(second, this.firstSecond, this.incidents);
+    return { ...samplePlace, points: lines.split('\n').length - 1, lines };
   }
 
   private write(second: number): void {

@@ -1,9 +1,11 @@
 /** Manages the members' data source: the generator, the lab's own influxd, an existing InfluxDB, or none. */
+import { setTimeout as pause } from 'node:timers/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { samplePlace, type DescribedSeries } from '../../contract/lab-series.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import type { DataSource } from '../../contract/state.ts';
-import { hosts, type Incident, type Shape } from '../../contract/sample-data.ts';
+import { hosts, inputSeconds, type Incident, type Shape } from '../../contract/sample-data.ts';
+import { isRuleId } from '../../contract/shipped-rules.ts';
 import { Generator, queueLimit, type DataTarget } from './generator.ts';
 import { createDatabase, findInfluxd, influxSpec } from './influx-process.ts';
 import { httpCall } from '../../watch/http-call.ts';
@@ -11,14 +13,15 @@ import { savePlan } from '../storage/lab-files.ts';
 import { apiOf, clientOf, planShown, updateLab, type LabContext } from '../lab-context.ts';
 import { memberState } from '../../watch/member-state.ts';
 import { RecentData } from './recent-data.ts';
+import { RuleTasks } from './rule-tasks.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { influxUrl } from '../provisioning/member-config.ts';
 import type { Plan } from '../provisioning/plan.ts';
 
 const titles = {
-  generator: 'CPU of six hosts',
+  generator: 'Six hosts in two racks',
   none: 'No data source',
-  spawn: 'InfluxDB, CPU of six hosts',
+  spawn: 'InfluxDB, six hosts',
   url: 'InfluxDB',
 } as const;
 
@@ -40,10 +43,12 @@ export function dataShown(plan: Plan): DataSource {
 export class LabData {
   readonly recent = new RecentData();
   private readonly context: LabContext;
+  private readonly rules: RuleTasks;
   private generator: Generator | null = null;
 
   constructor(context: LabContext) {
     this.context = context;
+    this.rules = new RuleTasks(context);
   }
 
   /**
@@ -115,13 +120,22 @@ export class LabData {
         const lastPointAt = points > 0 ? at : before.lastPointAt;
         const value = { ...before, ...this.generator.shown, pointsPerSecond: points, lastPointAt };
         this.context.store.changeRoutinely({ part: 'data', value });
+        this.rules.follow(value.hosts.map(({ incident }) => incident).filter(isRuleId), at);
       },
     });
     return this.generator;
   }
 
-  incident(host: string, incident: Incident | null): Result<void, LabError> {
-    return this.change((generator) => (generator.setIncident(host, incident) ? ok(undefined) : noHost(host)));
+  /** For the incident of a rule, the answer says what the lab has changed so that it pages soon. */
+  async incident(host: string, incident: Incident | null): Promise<Result<RequestOutput<'data.incident'>, LabError>> {
+    const canBegin = this.change(() => (hosts.includes(host) ? ok(undefined) : noHost(host)));
+    if (!canBegin.ok) return canBegin;
+    const prepared = isRuleId(incident) ? await this.rules.prepare(incident) : null;
+    if (prepared?.ok === false) return failure('refused', prepared.error);
+    // A deadman misses only the hosts that it has seen.
+    if (incident === 'host_silent' && prepared?.value.hasRestarted === true) await pause((inputSeconds + 1) * 1_000);
+    const begun = this.change((generator) => (generator.setIncident(host, incident) ? ok(undefined) : noHost(host)));
+    return begun.ok ? ok(prepared && { note: prepared.value.note }) : begun;
   }
 
   /** Makes one host's sample data follow a pattern, such as a spike or a gap. Pass `all` to change every host. */

@@ -3,7 +3,7 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import { inboxCommand, type InboxFault } from '../../contract/inbox-faults.ts';
 import { samplePlace } from '../../contract/lab-series.ts';
 import { memberCommand, memberSentence, type MemberChange } from '../../contract/member-faults.ts';
-import type { RequestInput } from '../../contract/requests.ts';
+import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import { commandLine, shellWord } from '../../contract/shell-word.ts';
 import type { LabMember } from '../../contract/state.ts';
 import type { Incident } from '../../contract/sample-data.ts';
@@ -136,9 +136,9 @@ export class LabFaults {
     });
   }
 
-  incident(host: string, incident: Incident | null): Promise<Result<void, LabError>> {
+  incident(host: string, incident: Incident | null): Promise<Result<RequestOutput<'data.incident'>, LabError>> {
     return this.lab.act(`kapacitor-lab fault incident ${shellWord(host)} ${incident ?? 'none'}`, (running) =>
-      Promise.resolve(running.data.incident(host, incident)),
+      running.data.incident(host, incident),
     );
   }
 

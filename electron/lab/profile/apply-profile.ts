@@ -11,6 +11,7 @@ import { labFiles, writeWhole } from '../storage/lab-files.ts';
 import { copyDefinitions } from '../../deploy/write/copy.ts';
 import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
 import { ownerUrl } from '../lab-context.ts';
+import type { LabError } from '../lab-error.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
 import type { Plan } from '../provisioning/plan.ts';
 import type { RunningLab } from '../running-lab.ts';
@@ -68,7 +69,9 @@ async function define(plan: Plan, { templates, tasks, handlers }: Profile): Prom
 
 async function restoreState(running: RunningLab, { data, links, members }: Profile): Promise<Result<void, string>> {
   const { context } = running;
-  const changes = data.incidents.map(({ host, incident }) => running.data.incident(host, incident));
+  const changes: Result<unknown, LabError>[] = await Promise.all(
+    data.incidents.map(({ host, incident }) => running.data.incident(host, incident)),
+  );
   changes.push(...(data.series ?? []).map((one) => running.data.startSeries(one)));
   if (data.paused) changes.push(await running.data.pause(true));
   for (const change of changes) if (!change.ok) return err(change.error.message);

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { explainConfig } from '../../../member/config/config.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
+import { isRuleId } from '../../contract/shipped-rules.ts';
 import type { HostState, ProcessState } from '../../contract/state.ts';
 import { memberState } from '../../watch/member-state.ts';
 import { definitionsOf } from '../comparison.ts';
@@ -35,8 +36,9 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
     text.ok && readScenario(name, text.value).ok ? { name, text: text.value } : [],
   );
   const data = describeData(store.state);
+  const needsVersion3 = data.series !== undefined || data.incidents.some(({ incident }) => isRuleId(incident));
   const profile: Profile = {
-    profile: data.series !== undefined ? 3 : scenarios.length > 0 ? 2 : 1,
+    profile: needsVersion3 ? 3 : scenarios.length > 0 ? 2 : 1,
     redundancy: plan.redundancy,
     delayPerMemberMs: plan.delayPerMemberMs,
     links: store.state.links,

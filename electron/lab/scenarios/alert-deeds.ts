@@ -11,6 +11,7 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
 import { jsonOf } from '../../watch/http-call.ts';
 import { shellWord } from '../../contract/shell-word.ts';
+import { isRuleId } from '../../contract/shipped-rules.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import type { Lab } from '../lab.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
@@ -82,16 +83,17 @@ export class AlertDeeds {
     });
   }
 
-  /** Only the app's own samples can be defined, because a script can run programs and a scenario can come from anybody. */
+  /** Only the app's own samples and rules can be defined, because a script can run programs and a scenario can come from anybody. */
   async define(task: string): Done<void> {
-    const file = join(this.lab.programs.resources, 'samples', `${task}.tick`);
+    const folder = isRuleId(task) ? 'rules/tasks' : 'samples';
+    const file = join(this.lab.programs.resources, folder, `${task}.tick`);
     if (!fs.existsSync(file)) return failure('not-found', `there is no sample ${task}.tick`);
     const body = { id: task, script: readTextFile(fs, file).text, status: 'enabled' };
     const defined = await this.onEach(async (name) => {
       const known = await this.lab.members.readApi(name, `/tasks/${task}?fields=status`);
       if (!known.ok || known.value.status !== 404) return known;
       if (!this.tasks.has(task)) this.tasks.set(task, null);
-      return this.change(name, 'POST', '/tasks', body, `kapacitor define ${task} -tick samples/${task}.tick`);
+      return this.change(name, 'POST', '/tasks', body, `kapacitor define ${task} -tick ${folder}/${task}.tick`);
     });
     return defined.ok ? this.switchTask(task, true) : defined;
   }

@@ -4,6 +4,7 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
 import type { MemberChange } from '../../contract/member-faults.ts';
 import type { ActiveFault } from '../../contract/state.ts';
+import { isRuleId, rulesTopic } from '../../contract/shipped-rules.ts';
 import { isPaused } from '../../contract/stoppage.ts';
 import type { Direction } from '../faults/fault-book.ts';
 import type { Lab } from '../lab.ts';
@@ -32,7 +33,10 @@ export class ScenarioDeeds {
     if ('inbox' in deed) return lab.faults.inboxFault(deed.for ?? null, inboxFaultOf(deed.inbox, deed.delay));
     if ('incident' in deed) {
       const { host, kind } = deed.incident;
-      return inOrder([() => this.resumeData(), () => lab.faults.incident(host, kind === 'none' ? null : kind)]);
+      const raise = (): Done => lab.faults.incident(host, kind === 'none' ? null : kind);
+      // The lab would add the task and a handler too, but then they would stay after the scenario.
+      const readied = isRuleId(kind) ? [() => this.alerts.define(kind), () => this.alerts.notify(rulesTopic)] : [];
+      return inOrder([() => this.resumeData(), ...readied, raise]);
     }
     if ('series' in deed) return this.write(deed.series.name, deed.series.text);
     if ('crash' in deed) return lab.faults.crash(deed.crash);

@@ -15,6 +15,7 @@ import { lineAt } from '../../../member/base/text-decoding.ts';
 import { inboxModes } from '../../contract/inbox-faults.ts';
 import { seriesName } from '../../contract/lab-series.ts';
 import { mostClockErrorMs } from '../../contract/member-faults.ts';
+import { incident } from '../../contract/sample-data.ts';
 import type { ScenarioSummary } from '../../contract/state.ts';
 
 const duration = z.string().transform((text, context) => {
@@ -92,7 +93,7 @@ const items = {
     delay: duration.pipe(z.number().max(60_000)).optional(),
   }),
   incident: z.strictObject({
-    incident: z.strictObject({ host: text, kind: z.enum(['hot', 'gap', 'flapping', 'none']) }),
+    incident: z.strictObject({ host: text, kind: z.enum([...incident.options, 'none']) }),
   }),
   /** Makes the lab write a described series. Without `text`, stops it. */
   series: z.strictObject({ series: z.strictObject({ name: seriesName, text: text.optional() }) }),
@@ -121,7 +122,7 @@ const items = {
   /** Enables or disables a task on every member. */
   enable: z.strictObject({ enable: text }),
   disable: z.strictObject({ disable: text }),
-  /** Defines and enables one of the app's sample scripts on every member. */
+  /** Defines and enables one of the app's sample scripts or shipped rules on every member. */
   define: z.strictObject({ define: z.string().regex(/^\w+$/, 'must be the name of a sample, such as host_down') }),
   /** Silences the alerts whose ID matches. */
   silence: z.strictObject({ silence: z.strictObject({ id: text, reason: text }) }),

@@ -5,7 +5,7 @@
  */
 import type { HostState, LinkFaultState } from '../../contract/state.ts';
 import { inboxModes } from '../../contract/inbox-faults.ts';
-import type { Incident } from '../../contract/sample-data.ts';
+import { incident as incidents, type Incident } from '../../contract/sample-data.ts';
 import { isPaused } from '../../contract/stoppage.ts';
 import { lossOf } from './scenario-condition.ts';
 import type { ScenarioItem } from './scenario-file.ts';
@@ -62,7 +62,7 @@ export function sceneOf(state: HostState, { tasks, silences, series }: Changes):
   const { members, lab, links, faults, data, alerts } = state;
   const events = new Map<string, EventScene>();
   for (const { event, level, key, deliveries, outcome } of alerts) {
-    if (!data.hosts.some(({ host }) => event.endsWith(`:${host}`)) || events.has(event)) continue;
+    if (!data.hosts.some(({ host }) => isAbout(event, host)) || events.has(event)) continue;
     events.set(event, { event, level, key, deliveries: deliveries.length, isPending: outcome === 'pending' });
   }
   return {
@@ -94,7 +94,11 @@ export function sceneOf(state: HostState, { tasks, silences, series }: Changes):
 }
 
 function isIncident(incident: string | null): incident is Incident {
-  return incident === 'hot' || incident === 'gap' || incident === 'flapping';
+  return incidents.safeParse(incident).success;
+}
+
+function isAbout(event: string, host: string): boolean {
+  return event.split(':').includes(host, 1);
 }
 
 /**
@@ -160,7 +164,7 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
     says,
   });
   const isHot = (event: string): boolean =>
-    scene.incidents.some(({ host, kind }) => kind !== 'flapping' && event.endsWith(`:${host}`));
+    scene.incidents.some(({ host, kind }) => kind !== 'flapping' && isAbout(event, host));
   // Only two kinds of alerts must clear: those raised since the scene was recorded, and those on hosts that had an
   // incident at that time. The rest may never clear, for example because their task was deleted.
   const isNew = ({ event, key }: Scene['alerts'][number]): boolean =>

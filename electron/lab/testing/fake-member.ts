@@ -242,6 +242,7 @@ async function api(request: IncomingMessage, response: ServerResponse): Promise<
     write(body);
     return answer(response, 204);
   }
+  if (route === 'GET /tasks') return answer(response, 200, { tasks: [...tasks.values()] });
   if (route === 'POST /tasks') {
     const task = JSON.parse(body) as { id: string; status: string };
     if (tasks.has(task.id)) return answer(response, 400, { error: `task ${task.id} already exists` });

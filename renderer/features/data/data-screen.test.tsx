@@ -115,3 +115,15 @@ test('InfluxDB charts what each member receives, and labels the one that gets po
   const chart = within(screen.getByLabelText('Points per second on each member'));
   for (const label of ['kapacitor-1', '0']) expect(chart.getByText(label)).toBeTruthy();
 });
+
+test("a rule's incident is raised from a host's menu, says what the lab has changed, and is ended", async () => {
+  const lab = await data('generator');
+  await lab.user.click(screen.getByRole('button', { name: 'Incidents for web-02' }));
+  await lab.user.click(screen.getByText('Full disk'));
+  await lab.pass(2_000);
+  expect(screen.getByRole('row', { name: 'web-02, has a full disk' })).toBeTruthy();
+  expect(screen.getByText('The lab has defined the task disk_full.')).toBeTruthy();
+  await lab.user.click(screen.getByRole('button', { name: 'End the alert for web-02' }));
+  await lab.pass(2_000);
+  expect(screen.getByRole('button', { name: 'Raise an alert for web-02' })).toBeTruthy();
+});

@@ -1,7 +1,8 @@
 import { Activity, Flame, Pause, Play, Wind } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { z } from 'zod';
-import { shape as shapes, type Shape } from '../../../electron/contract/sample-data.ts';
+import { rackOf, shape as shapes, type Shape } from '../../../electron/contract/sample-data.ts';
+import { isRuleId } from '../../../electron/contract/shipped-rules.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useIsLost } from '../../shared/app/lab-context.tsx';
@@ -16,6 +17,7 @@ import { EmptyPanel } from '../../ui/panels.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { hostAlerts, hostLine, nextSeconds, pastSeconds, shapeOf, shapeWords, type DataHost } from './host-data.ts';
 import { HostPlot } from './host-plot.tsx';
+import { IncidentMenu } from './incident-menu.tsx';
 import { LastPoints } from './last-points.tsx';
 import { HowItArrives, MemberRates, Readers, WrittenAs } from './member-rates.tsx';
 import { onHostKey, ShapeChoice, ShapeDrawing, shapeName } from './shapes.tsx';
@@ -165,7 +167,7 @@ function Generator(): ReactElement {
 }
 
 const hostColumns =
-  'grid grid-cols-[128px_196px_minmax(0,1fr)_72px_128px] items-center pr-3.5 pl-5 border-b border-line-1';
+  'grid grid-cols-[148px_196px_minmax(0,1fr)_72px_156px] items-center pr-3.5 pl-5 border-b border-line-1';
 
 interface HostsProps {
   readonly second: number;
@@ -240,7 +242,7 @@ function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps):
   const shape = shapeOf(host, second);
   const words = shapeWords(host, second);
   const busy = hostLine(host, writing, second).values[pastSeconds] ?? null;
-  const isHot = host.incident === 'hot';
+  const isHot = host.incident === 'hot' || isRuleId(host.incident);
   const name = host.host;
   return (
     <div
@@ -250,7 +252,9 @@ function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps):
       className={classes(hostColumns, 'h-[54px]')}
     >
       <span role="rowheader" className="flex min-w-0 flex-col">
-        <span className="font-semibold">{name}</span>
+        <span className="font-semibold">
+          {name} <span className="ml-1 text-2xs font-normal text-ink-3">rack {rackOf(name)}</span>
+        </span>
         <span className={classes('num truncate text-2xs', isHot ? 'text-suspect' : 'text-ink-3')}>{words}</span>
       </span>
       <span role="cell">
@@ -294,6 +298,7 @@ function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps):
             {isHot ? 'End the alert' : 'Raise an alert'}
           </Button>
         )}
+        {canChange && <IncidentMenu host={host} />}
       </span>
     </div>
   );

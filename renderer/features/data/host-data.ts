@@ -2,12 +2,14 @@
 import {
   flapSeconds,
   idleAt,
+  incidentText,
   isIn,
   type Incident,
   type IncidentSpan,
   type Shape,
   type Span,
 } from '../../../electron/contract/sample-data.ts';
+import { isRuleId } from '../../../electron/contract/shipped-rules.ts';
 import type { AlertRecord, DataSource } from '../../../electron/contract/state.ts';
 
 export type DataHost = DataSource['hosts'][number];
@@ -15,7 +17,14 @@ export type DataHost = DataSource['hosts'][number];
 export const pastSeconds = 300;
 export const nextSeconds = 60;
 
-const shapeOfIncident: Readonly<Record<Incident, Shape>> = { hot: 'spike', gap: 'gap', flapping: 'flapping' };
+/** The other incidents leave the CPU steady. */
+const shapeOfIncident: Partial<Record<Incident, Shape>> = {
+  hot: 'spike',
+  cpu_busy: 'spike',
+  gap: 'gap',
+  host_silent: 'gap',
+  flapping: 'flapping',
+};
 
 /** The current incident or, if there is none, the next one. */
 function currentSpan(spans: readonly IncidentSpan[], second: number): IncidentSpan | undefined {
@@ -24,11 +33,11 @@ function currentSpan(spans: readonly IncidentSpan[], second: number): IncidentSp
 
 export function shapeOf({ spans }: DataHost, second: number): Shape {
   const span = currentSpan(spans, second);
-  return span === undefined ? 'steady' : shapeOfIncident[span.incident];
+  return span === undefined ? 'steady' : (shapeOfIncident[span.incident] ?? 'steady');
 }
 
-const going: Readonly<Record<Incident, string>> = { hot: 'alerting', gap: 'silent', flapping: 'flapping' };
-const coming: Readonly<Record<Incident, string>> = {
+const going = { hot: 'alerting', gap: 'silent', flapping: 'flapping' };
+const coming = {
   hot: 'raises an alert',
   gap: 'goes silent',
   flapping: 'starts flapping',
@@ -41,6 +50,7 @@ const coming: Readonly<Record<Incident, string>> = {
 export function shapeWords({ spans }: DataHost, second: number): string {
   const span = currentSpan(spans, second);
   if (span === undefined) return 'steady';
+  if (isRuleId(span.incident)) return incidentText(span.incident);
   if (span.from > second) return `${coming[span.incident]} in ${span.from - second} s`;
   if (span.until !== null) return `${going[span.incident]}, ${span.until - second} s left`;
   return span.incident === 'flapping' ? `changes every ${flapSeconds} s` : going[span.incident];

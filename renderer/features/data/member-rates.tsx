@@ -4,7 +4,7 @@
  */
 import type { ReactElement } from 'react';
 import { z } from 'zod';
-import { pointsPerSecond } from '../../../electron/contract/sample-data.ts';
+import { hosts, inputs, inputSeconds, pointsPerSecond, seriesPerHost } from '../../../electron/contract/sample-data.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useHost, useIsLost } from '../../shared/app/lab-context.tsx';
 import { goTo } from '../../shared/app/session.ts';
@@ -73,9 +73,10 @@ function Sparkline({
   readonly second: number;
 }): ReactElement {
   const bySecond = new Map(taken.map((one) => [one.second, one.points]));
+  const most = Math.max(pointsPerSecond, ...bySecond.values());
   const points = Array.from({ length: 59 }, (_, index) => {
     const value = bySecond.get(second - 59 + index) ?? 0;
-    return `${index * 2},${20 - (value / pointsPerSecond) * 14}`;
+    return `${index * 2},${20 - (value / most) * 14}`;
   });
   return (
     <svg
@@ -105,12 +106,13 @@ const taskRatesPath = '/tasks?limit=-1&fields=status&fields=dbrps&fields=stats';
 
 export function Readers(): ReactElement {
   const [member = null] = useAnswering();
+  const written = useHost((host) => host.data.pointsPerSecond);
   const { value, error } = useLive(member, taskRatesPath, taskRates);
   const readers = (value?.tasks ?? []).filter(
     ({ status, dbrps }) => status === 'enabled' && dbrps.some(({ db, rp }) => db === 'telegraf' && rp === 'autogen'),
   );
   return (
-    <SideSection title="Read by" note={<span className="text-ink-3">of {pointsPerSecond} points/s</span>}>
+    <SideSection title="Read by" note={<span className="text-ink-3">of {written} points/s</span>}>
       {readers.length === 0 ? (
         <p className="text-xs text-ink-2">
           {value !== null ? 'No enabled task reads this data.' : (error?.message ?? 'Reading tasks')}
@@ -131,9 +133,9 @@ export function Readers(): ReactElement {
 
 const facts = [
   ['Database', 'telegraf.autogen'],
-  ['Measurement', 'cpu'],
-  ['Every', '1 s'],
-  ['Series', `${pointsPerSecond} (5 per host)`],
+  ['Every 1 s', 'cpu'],
+  [`Every ${inputSeconds} s`, inputs.join(', ')],
+  ['Series', `${hosts.length * seriesPerHost} (${seriesPerHost} per host)`],
 ] as const;
 
 export function WrittenAs(): ReactElement {
@@ -143,7 +145,7 @@ export function WrittenAs(): ReactElement {
         {facts.map(([name, value]) => (
           <div key={name} className="contents">
             <dt className="text-ink-3">{name}</dt>
-            <dd className={name === 'Database' || name === 'Measurement' ? 'mono' : ''}>{value}</dd>
+            <dd className={name === 'Series' ? '' : 'mono'}>{value}</dd>
           </div>
         ))}
       </dl>

@@ -1,5 +1,6 @@
 import { Activity, Plus, Send, type LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { incidentText } from '../../../electron/contract/sample-data.ts';
 import { isPaused } from '../../../electron/contract/stoppage.ts';
 import { useCanBreak, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
@@ -14,8 +15,6 @@ import type { MapModel } from './use-map-model.ts';
 
 const card = 'absolute rounded-md bg-raised px-3 py-2.5 -translate-y-1/2';
 const quiet = 'block overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3';
-
-const incidentWords: Readonly<Record<string, string>> = { hot: 'is busy', gap: 'is silent', flapping: 'flaps' };
 
 interface CardProps {
   readonly at: Point;
@@ -61,7 +60,7 @@ function LabData({ at, model }: CardProps): ReactElement {
       ? data.title
       : others.length > 0
         ? `${others.length + 1} hosts changed`
-        : `${unsteady.host} ${incidentWords[unsteady.incident ?? ''] ?? ''}`;
+        : `${unsteady.host} ${incidentText(unsteady.incident ?? '')}`;
   return (
     <div
       role="group"

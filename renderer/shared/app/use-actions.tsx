@@ -18,7 +18,7 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import type { HostError, RequestInput, RequestName, RequestOutput } from '../../../electron/contract/requests.ts';
-import type { Shape } from '../../../electron/contract/sample-data.ts';
+import { incidentText, type Incident, type Shape } from '../../../electron/contract/sample-data.ts';
 import { inboxSentence, isInboxFault, type InboxFault } from '../../../electron/contract/inbox-faults.ts';
 import { linkFaultKind, type LinkFaultKind } from '../../../electron/contract/link-faults.ts';
 import {
@@ -73,7 +73,7 @@ export interface Actions {
   readonly healMember: (name: string) => Promise<void>;
   readonly undo: () => Promise<void>;
   readonly healAll: () => Promise<void>;
-  readonly incident: (host: string, incident: 'hot' | 'gap' | 'flapping' | null) => Promise<void>;
+  readonly incident: (host: string, incident: Incident | null) => Promise<void>;
   /**
    * Changes the pattern of the sample data (such as a spike or a gap) for one host, or for `all`. The change takes
    * effect after `afterSeconds`.
@@ -291,8 +291,10 @@ function labActions({ ask }: Tools): LabActions {
       // This toast asks the user to act, so it stays until dismissed.
       showNote({ title, text: left.hint, icon: LogOut, durationMs: Infinity, actions: [drop] });
     },
-    incident: async (name, incident) =>
-      void (await ask('data.incident', { host: name, incident }, `Could not change the sample data for ${name}.`)),
+    incident: async (host, incident) => {
+      const done = await ask('data.incident', { host, incident }, `Could not change the sample data for ${host}.`);
+      if (done?.value && incident) showNote({ title: `${host} ${incidentText(incident)}.`, text: done.value.note });
+    },
     shape: async (name, shape, afterSeconds = 0) =>
       void (await ask(
         'data.shape',

@@ -1,0 +1,65 @@
+import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { pathsBelow } from '../../member/base/project-files.ts';
+import { runProjectTest } from '../../member/daemon/project-run/run-project-test.ts';
+import { checkFiles, filesBelow } from '../../member/shell/project/check-files.ts';
+import { hasPassed, runTestsIn } from '../../member/shell/script-tests/test-folder.ts';
+import { parseCommand } from './arguments.ts';
+import { runInit } from './init-command.ts';
+import { runRules } from './rules-command.ts';
+
+const resources = join(import.meta.dirname, '../../resources');
+let dir = '';
+let printed: string[] = [];
+const output = {
+  event: () => undefined,
+  text: (text: string) => printed.push(text),
+  trouble: (text: string) => printed.push(text),
+};
+
+beforeEach(() => void ([dir, printed] = [fs.mkdtempSync(join(tmpdir(), 'rules-')), []]));
+afterEach(() => fs.rmSync(dir, { recursive: true }));
+
+function rules(...words: readonly string[]): number | string {
+  const command = parseCommand(['rules', ...words]);
+  return command.ok ? runRules(command.value, resources, output) : command.error;
+}
+
+test('lists each rule with its measurement', () => {
+  expect(rules()).toBe(0);
+  expect(printed[0]).toMatch(/^disk_full +disk +A disk is almost full\.$/m);
+});
+
+test('a new project with added rules has no findings, and passes its tests in both environments', async () => {
+  expect(runInit(dir, resources, output)).toBe(0);
+  expect(rules('add', 'cpu_busy', 'http_failing', '--project', dir)).toBe(0);
+  const findings = checkFiles(filesBelow(dir).found, { isCluster: true }).flatMap((file) => file.findings);
+  expect(findings.filter(({ severity }) => severity !== 'note')).toEqual([]);
+  for (const environment of ['staging', 'prod']) {
+    const results = [];
+    for await (const { name, result } of runTestsIn(dir, expect.unreachable, { environment, runProjectTest }))
+      results.push(hasPassed(result) || { name, result });
+    expect(results).toEqual(Array.from({ length: 12 }, () => true));
+  }
+});
+
+test.each([
+  'tasks/hosts/disk_full.tick',
+  'disk_full.tick',
+  'disabled/tasks/disk_full.yaml',
+  'tests/disk_full.test.yml',
+])('adds nothing if the project has %s', (path) => {
+  fs.mkdirSync(dirname(join(dir, path)), { recursive: true });
+  fs.writeFileSync(join(dir, path), 'mine');
+  expect(rules('add', 'cpu_busy', 'disk_full', '--project', dir)).toBe(1);
+  expect(printed).toEqual([`${dir} already has ${path}, so nothing was written`]);
+  expect(pathsBelow(fs, dir)).toEqual([path]);
+});
+
+test('names the mistake in a command line', () => {
+  expect(rules('add', 'disk_ful')).toBe('there is no rule "disk_ful"; did you mean disk_full?');
+  expect(rules('add')).toContain('kapacitor-lab rules add disk_full');
+  expect(rules('add', 'disk_full', '--project', join(dir, 'none'))).toBe(1);
+});

@@ -1,0 +1,17 @@
+/** Reads the shipped rules. Their folder is laid out as a project, so their files are copied as they are. */
+import fs from 'node:fs';
+import { join } from 'node:path';
+import { readTextFile } from '../../../member/base/text-file.ts';
+import type { RuleId } from '../../contract/shipped-rules.ts';
+
+const read = (resources: string, path: string): string => readTextFile(fs, join(resources, 'rules', path)).text;
+
+export function shippedScript(resources: string, rule: RuleId): string {
+  return read(resources, `tasks/${rule}.tick`);
+}
+
+/** The scripts and tests of these rules, by their paths in a project. */
+export function ruleFiles(resources: string, rules: readonly RuleId[]): Readonly<Record<string, string>> {
+  const paths = rules.flatMap((id) => [`tasks/${id}.tick`, `tests/${id}.test.yml`, `tests/${id}_odd_data.test.yml`]);
+  return Object.fromEntries(paths.map((path) => [path, read(resources, path)]));
+}

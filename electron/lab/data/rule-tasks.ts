@@ -1,0 +1,210 @@
+/**
+ * Keeps the members' tasks ready for the incidents of the shipped rules. While an incident lasts, every running member
+ * has the rule with short times. A while after its end, the times are put back.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { z } from 'zod';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { isMadeFrom, ruleIncidents, shortTimesText, type RuleId } from '../../contract/shipped-rules.ts';
+import { taskRequests } from '../../contract/task-requests.ts';
+import { taskSchema, type TaskDefinition } from '../../deploy/server/definitions.ts';
+import { jsonOf } from '../../watch/http-call.ts';
+import type { MemberClient } from '../../watch/member-client.ts';
+import { clientOf, runningMembers, type LabContext } from '../lab-context.ts';
+import { inboxUrl } from '../provisioning/member-config.ts';
+import type { PlannedMember } from '../provisioning/plan.ts';
+import { shippedScript } from './rule-files.ts';
+import { withOwnTimes, withShortTimes } from './short-times.ts';
+
+/** How long the short times outlast an incident, so that its alert ends as quickly as it began. */
+const lingerMs = 45_000;
+const retryMs = 30_000;
+
+const taskList = z.object({ tasks: z.array(taskSchema) });
+const taskListPath = `/tasks?limit=-1&script-format=raw${['template-id', 'type', 'dbrps', 'script', 'status', 'vars'].map((field) => `&fields=${field}`).join('')}`;
+
+/** What one member has of a rule. */
+interface Readied {
+  readonly tasks: readonly TaskDefinition[];
+  /** Whether the lab has just defined the task, or has restarted it with short times. */
+  readonly change: 'defined' | 'shortened' | null;
+}
+
+export class RuleTasks {
+  private readonly context: LabContext;
+  /** The rules that need short times, and until when. */
+  private readonly wanted = new Map<RuleId, number>();
+  /** For each member, the rules that were wanted when its tasks were last put in order. */
+  private readonly settled = new Map<string, string>();
+  /** The rules whose incident lasts. Only these are defined where they are missing. */
+  private active: readonly RuleId[] = [];
+  private turn: Promise<unknown> = Promise.resolve();
+  private nextLookAt = 0;
+
+  constructor(context: LabContext) {
+    this.context = context;
+  }
+
+  /** Call this before the rule's incident begins. `note` tells the user what the lab has changed. */
+  prepare(rule: RuleId): Promise<Result<{ readonly note: string; readonly hasRestarted: boolean }, string>> {
+    return this.inTurn(async () => {
+      this.wanted.set(rule, Date.now() + lingerMs);
+      const all: Readied[] = [];
+      for (const member of runningMembers(this.context)) {
+        const settled = await this.settle(member, [...this.active, rule]);
+        if (!settled.ok) return settled;
+        all.push(settled.value.get(rule) ?? { tasks: [], change: null });
+      }
+      return ok({ note: await this.noteOn(rule, all), hasRestarted: all.some(({ change }) => change !== null) });
+    });
+  }
+
+  /** Call this every second with the rules that have an incident. It also catches up members that were down. */
+  follow(active: readonly RuleId[], now: number): void {
+    this.active = active;
+    for (const rule of active) this.wanted.set(rule, now + lingerMs);
+    for (const [rule, until] of this.wanted) if (until < now) this.wanted.delete(rule);
+    if (now < this.nextLookAt || this.behind.length === 0) return;
+    this.nextLookAt = Infinity;
+    void this.inTurn(async () => {
+      let hasFailed = false;
+      for (const member of this.behind) {
+        const settled = await this.settle(member, this.active);
+        if (!settled.ok) this.context.journal.write({ kind: 'trouble', message: settled.error });
+        hasFailed ||= !settled.ok;
+      }
+      this.nextLookAt = hasFailed ? Date.now() + retryMs : 0;
+    });
+  }
+
+  private get key(): string {
+    return [...this.wanted.keys()].toSorted().join();
+  }
+
+  private get behind(): readonly PlannedMember[] {
+    const { members } = this.context.store.state;
+    // A member that is being added has no tasks yet, and gets them once it has joined.
+    const hasJoined = (name: string): boolean =>
+      members.length === 1 || members.find((one) => one.name === name)?.clusterState !== 'uninitialized';
+    return runningMembers(this.context).filter(({ name }) => hasJoined(name) && this.settled.get(name) !== this.key);
+  }
+
+  private inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.turn.then(work, work);
+    this.turn = done;
+    return done;
+  }
+
+  private async settle(
+    member: PlannedMember,
+    active: readonly RuleId[],
+  ): Promise<Result<ReadonlyMap<RuleId, Readied>, string>> {
+    const [key, rules] = [this.key, [...this.wanted.keys()]];
+    const client = clientOf(this.context.plan, member);
+    const failed = (error: string) => err(`the times of the rules could not be set on ${member.name}: ${error}`);
+    const answer = await client.call(taskListPath, {});
+    if (!answer.ok) return failed(answer.error);
+    const tasks = taskList.safeParse(answer.value).data?.tasks;
+    if (tasks === undefined) return failed('it does not list its tasks as expected');
+    const found = new Map<RuleId, Readied>();
+    for (const rule of rules) {
+      const readied = await this.ready(client, rule, tasks, active.includes(rule));
+      if (!readied.ok) return failed(readied.error);
+      found.set(rule, readied.value);
+    }
+    const kept = [...found.values()].flatMap((readied) => readied.tasks);
+    for (const task of tasks.filter((one) => !kept.includes(one))) {
+      const restored = await this.setVars(client, task, withOwnTimes(task.vars));
+      if (!restored.ok) return failed(restored.error);
+    }
+    this.settled.set(member.name, key);
+    return ok(found);
+  }
+
+  private async ready(
+    client: MemberClient,
+    rule: RuleId,
+    all: readonly TaskDefinition[],
+    isActive: boolean,
+  ): Promise<Result<Readied, string>> {
+    const script = shippedScript(this.context.programs.resources, rule);
+    const { times } = ruleIncidents[rule];
+    const tasks = all.filter((task) => isMadeFrom(rule, script, task));
+    if (isActive && tasks.length === 0 && !all.some(({ id }) => id === rule)) {
+      const task = { id: rule, script, status: 'enabled', vars: withShortTimes({}, times) } as const;
+      const defined = await client.call('/tasks', { method: 'POST', json: task });
+      return defined.ok ? ok({ tasks: [taskSchema.parse(defined.value)], change: 'defined' }) : defined;
+    }
+    let change: Readied['change'] = null;
+    for (const task of tasks) {
+      const set = await this.setVars(client, task, withShortTimes(task.vars, times));
+      if (!set.ok) return set;
+      if (set.value) change = 'shortened';
+    }
+    return ok({ tasks, change });
+  }
+
+  /** Returns false if the task has these vars already. */
+  private async setVars(client: MemberClient, task: TaskDefinition, vars: object): Promise<Result<boolean, string>> {
+    if (isDeepStrictEqual(task.vars, vars)) return ok(false);
+    const { id, script, type, 'template-id': template } = task;
+    const content = {
+      ...(template === '' ? { script, type } : { 'template-id': template }),
+      ...(/^\s*dbrp\s/m.test(script) ? {} : { dbrps: task.dbrps }),
+      vars,
+    };
+    const canReplace = this.context.plan.engine.kind === 'bundled';
+    for (const { path, method, json } of taskRequests({
+      id,
+      had: task,
+      wanted: { ...task, vars },
+      content,
+      canReplace,
+    })) {
+      const done = await client.call(path, { method, ...(json && { json }) });
+      if (!done.ok) return err(`task ${id}: ${done.error}`);
+    }
+    return ok(true);
+  }
+
+  private async noteOn(rule: RuleId, all: readonly Readied[]): Promise<string> {
+    if (all.length === 0) return 'No member is running, so no alert is raised yet.';
+    const tasks = new Map(all.flatMap((one) => one.tasks).map((task) => [task.id, task]));
+    if (tasks.size === 0) return `Your task ${rule} is not the ready-made rule, so the lab leaves its times alone.`;
+    const names = [...tasks.keys()].join(' and ');
+    const enabled = [...tasks.values()].filter(({ status }) => status === 'enabled');
+    if (enabled.length === 0) return `No alert is raised until you enable ${names}.`;
+    const notes = [
+      ...(all.every(({ change }) => change === 'defined') ? [`The lab has defined the task ${rule}.`] : []),
+      `While the incident lasts, the lab shortens the times of ${names}: ${shortTimesText(rule)}.`,
+    ];
+    for (const topic of new Set(enabled.flatMap(topicOf))) notes.push(...(await this.withHandler(topic)));
+    return notes.join(' ');
+  }
+
+  /** Gives a topic the inbox, if nobody would be told otherwise. Returns what there is to say about that. */
+  private async withHandler(topic: string): Promise<readonly string[]> {
+    const { plan } = this.context;
+    const members = runningMembers(this.context);
+    const notes = new Set<string>();
+    // Members of another program may not form a cluster, and then share no handlers.
+    for (const member of plan.engine.kind === 'bundled' ? members.slice(0, 1) : members) {
+      const client = clientOf(plan, member);
+      const listed = await client.request(`/alerts/topics/${encodeURIComponent(topic)}/handlers`, {});
+      const known = listed.ok ? jsonOf(listed.value) : listed;
+      if (known.ok && z.object({ handlers: z.array(z.unknown()).min(1) }).safeParse(known.value).success) continue;
+      const handler = { id: 'inbox', kind: 'post', options: { url: `${inboxUrl(plan)}/t/${topic}` } };
+      const added = await client.defineMissingHandler(topic, handler, (url) => url);
+      notes.add(
+        `The topic ${topic} had no handler, ${added.ok ? 'so it now sends to the inbox' : `and got none: ${added.error}`}.`,
+      );
+    }
+    return [...notes];
+  }
+}
+
+/** The value of the rule's var `topic`, unless the user has removed that var. */
+function topicOf({ script, vars }: TaskDefinition): readonly string[] {
+  const topic = vars['topic']?.['value'] ?? /^var topic = '(.+)'/m.exec(script)?.[1];
+  return typeof topic === 'string' ? [topic] : [];
+}

@@ -1,0 +1,168 @@
+/**
+ * What the sample hosts report besides their CPU: one series for each of Telegraf's usual inputs, and how each rule's
+ * incident changes it. Has no side effects.
+ */
+import { readSeries } from '../../../member/base/series/read-series.ts';
+import { problemText } from '../../../member/base/series/series-problem.ts';
+import { lineAt, type Series } from '../../../member/base/series/series.ts';
+import {
+  cpuLines,
+  hosts,
+  inputSeconds,
+  isIn,
+  isSilent,
+  rackOf,
+  type Incident,
+  type IncidentSpan,
+} from '../../contract/sample-data.ts';
+
+const gib = 1024 ** 3;
+
+/** A value over time, as the notation writes it. `scale` turns a level into a field's value. */
+type Course = (scale: (level: number) => string) => string;
+
+const steady =
+  (level: number): Course =>
+  (scale) =>
+    scale(level);
+const wave =
+  (low: number, high: number): Course =>
+  (scale) =>
+    `${scale(low)} to ${scale(high)} over 7m, to ${scale(low)} over 4m, repeat`;
+
+/** The fields of something that fills up. They agree with each other, because all follow one percentage. */
+function usage(percent: Course, total: number, [used, free]: readonly [string, string], prefix = '') {
+  return {
+    [`${prefix}total`]: `${total}i`,
+    [used]: percent((level) => `${Math.round((total * level) / 100)}i`),
+    [free]: percent((level) => `${Math.round(total * (1 - level / 100))}i`),
+    [`${prefix}used_percent`]: percent(String),
+  };
+}
+
+type Input = readonly [key: string, fields: Readonly<Record<string, string>>];
+
+/** `n` is the host's number, from 0. */
+function resourcesOf(n: number, incident: Incident | null): readonly Input[] {
+  const memory = incident === 'memory_full' ? steady(97) : wave(38 + 3 * n, 46 + 3 * n);
+  const filling: Course = (scale) => `${scale(62)} to ${scale(100)} over 80m`;
+  const space =
+    incident === 'disk_filling' ? filling : incident === 'disk_full' ? steady(97) : wave(35 + 3 * n, 36 + 3 * n);
+  const inodes = steady(incident === 'inodes_full' ? 99 : 12 + n);
+  const load = incident === 'load_high' ? 'between 13 and 15' : 'between 0.6 and 1.1';
+  const uptime = incident === 'host_rebooted' ? 20 : (12 + 5 * n) * 86_400;
+  return [
+    [
+      'mem',
+      { ...usage(memory, 16 * gib, ['used', 'available']), available_percent: memory((level) => `${100 - level}`) },
+    ],
+    ['swap', usage(steady(incident === 'swap_full' ? 93 : 2 + n), 4 * gib, ['used', 'free'])],
+    [
+      'disk,device=sda2,fstype=ext4,mode=rw,path=/var',
+      {
+        ...usage(space, 100 * gib, ['used', 'free']),
+        ...usage(inodes, 6_553_600, ['inodes_used', 'inodes_free'], 'inodes_'),
+      },
+    ],
+    ['system', { load1: load, load5: load, load15: load, n_cpus: '4i', uptime: `${uptime}i rising 1/s` }],
+    [
+      'net,interface=eth0',
+      {
+        bytes_recv: '0i rising 480000/s',
+        bytes_sent: '0i rising 1900000/s',
+        packets_recv: '0i rising 1200/s',
+        packets_sent: '0i rising 1500/s',
+        err_in: incident === 'net_errors' ? '0i rising 120/s' : '0i',
+        err_out: '0i',
+      },
+    ],
+  ];
+}
+
+/** As in Telegraf, a check that fails has other tags, and lacks some fields. */
+function checksOf(host: string, incident: Incident | null): readonly Input[] {
+  const site = `${host}.example.com`;
+  const status = incident === 'http_failing' ? 503 : 200;
+  const isSick = incident === 'container_unhealthy';
+  const expiry = (incident === 'cert_expiring' ? 2 : 80) * 86_400;
+  return [
+    incident === 'unit_failed'
+      ? ['systemd_units,active=failed,load=loaded,name=nginx.service,sub=failed', unitCodes(3, 12)]
+      : ['systemd_units,active=active,load=loaded,name=nginx.service,sub=running', unitCodes(0, 0)],
+    [
+      'ping,url=gateway.example.com',
+      incident === 'ping_lost'
+        ? { ...pings(0), result_code: '1i' }
+        : { ...pings(5), result_code: '0i', average_response_ms: 'between 0.3 and 0.9' },
+    ],
+    [
+      `http_response,method=GET,result=success,server=https://${site},status_code=${status}`,
+      {
+        http_response_code: `${status}i`,
+        response_time: incident === 'http_slow' ? 'between 3 and 5' : 'between 0.08 and 0.2',
+        result_code: '0i',
+      },
+    ],
+    [
+      `x509_cert,common_name=${site},source=https://${site}:443,type=leaf,verification=valid`,
+      { expiry: `${expiry}i falling 1/s for 30d, repeat`, verification_code: '0i' },
+    ],
+    [
+      'docker_container_health,container_image=shop,container_name=shop,container_status=running',
+      { health_status: isSick ? '"unhealthy"' : '"healthy"', failing_streak: isSick ? '3i rising 2/m' : '0i' },
+    ],
+  ];
+}
+
+const unitCodes = (active: number, sub: number) => ({
+  load_code: '0i',
+  active_code: `${active}i`,
+  sub_code: `${sub}i`,
+});
+
+const pings = (received: number) => ({
+  packets_transmitted: '5i',
+  packets_received: `${received}i`,
+  percent_packet_loss: `${100 - 20 * received}`,
+});
+
+function describedInputs(host: string, incident: Incident | null): readonly string[] {
+  return [...resourcesOf(hosts.indexOf(host), incident), ...checksOf(host, incident)].map(([key, fields]) =>
+    [`${key},host=${host},rack=${rackOf(host)}`, ...Object.entries(fields).map((field) => field.join(': '))].join('\n'),
+  );
+}
+
+/** `isChanged` is true if the incident has changed this series. */
+type HostSeries = readonly { readonly series: Series; readonly isChanged: boolean }[];
+const known = new Map<string, HostSeries>();
+
+function seriesOf(host: string, incident: Incident | null): HostSeries {
+  const key = `${host} ${incident}`;
+  const cached = known.get(key);
+  if (cached !== undefined) return cached;
+  const [quiet, texts] = [describedInputs(host, null), describedInputs(host, incident)];
+  const read = readSeries(texts.join('\n'));
+  if (!read.ok) throw new Error(`the sample data of ${host} is wrong: ${problemText(read.error)}`);
+  const all = read.value.series.map((series, index) => ({ series, isChanged: texts[index] !== quiet[index] }));
+  known.set(key, all);
+  return all;
+}
+
+/**
+ * All sample data of one second. A host's inputs take turns, so that every second has the same number of points.
+ * `start` is when the sample data began. Both are in seconds since 1970.
+ */
+export function sampleLines(
+  second: number,
+  start: number,
+  incidents: ReadonlyMap<string, readonly IncidentSpan[]>,
+): string {
+  const spans = hosts.map((host) => ({ host, span: incidents.get(host)?.find((one) => isIn(one, second)) }));
+  const current = new Map(spans.flatMap(({ host, span }) => (span === undefined ? [] : [[host, span.incident]])));
+  const lines = spans.flatMap(({ host, span }) =>
+    (isSilent(span?.incident) ? [] : seriesOf(host, span?.incident ?? null))
+      .filter((_, index) => index % inputSeconds === second % inputSeconds)
+      .map(({ series, isChanged }) => lineAt(series, second - (isChanged ? (span?.from ?? start) : start), second)),
+  );
+  return cpuLines(second, current) + lines.join('');
+}
