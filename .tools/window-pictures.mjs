@@ -127,6 +127,10 @@ const shots = {
   topics: ['scene=topics&still&screen=topics', editHandler],
   'topics-refused': ['scene=topics-refused&still&screen=topics', createHandler],
   'new-task': ['scene=topology&still&screen=tasks', makeRule],
+  'new-task-ready-made': [
+    'scene=topology&still&screen=tasks',
+    (page) => page.getByRole('button', { name: 'New task' }).click(),
+  ],
   'new-task-template': [
     'scene=topology&still&screen=tasks',
     async (page) => {
@@ -302,6 +306,7 @@ async function createHandler(page) {
 
 async function makeRule(page) {
   await page.getByRole('button', { name: 'New task' }).click();
+  await page.getByRole('button', { name: 'Make your own rule' }).click();
   await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('10');
   await page.getByRole('spinbutton', { name: 'warning threshold' }).fill('20');
   await page.waitForTimeout(1_500);

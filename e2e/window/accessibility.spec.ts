@@ -102,6 +102,8 @@ test('tasks, recordings, differences and configuration', async ({ lab }) => {
   await kapacitor(api, 'delete', 'recordings', 'for_axe');
   await lab.runFromPalette('new task', 'New task');
   await expect(page.getByRole('button', { name: 'Discard', exact: true })).toBeVisible();
+  await expectNoViolation(page, 'a ready-made rule');
+  await page.getByRole('button', { name: 'Make your own rule' }).click();
   await expectNoViolation(page, 'a new task');
   await page.getByRole('button', { name: 'Discard', exact: true }).click();
 });

@@ -21,6 +21,7 @@ test('a script is written, defined on all members, and its alert is found', asyn
   const id = 'by_keys';
   await open(page, keys, 3, 'Scripts');
   await keys.activate(page.getByRole('button', { name: 'New task' }));
+  await keys.activate(page.getByRole('button', { name: 'Make your own rule' }));
   await keys.write(page.getByRole('spinbutton', { name: 'critical threshold' }), '15');
   await keys.write(page.getByRole('textbox', { name: 'Task name' }), id);
   await keys.reach(tasks.editor(id));

@@ -19,6 +19,7 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   const critical = page.getByRole('spinbutton', { name: 'critical threshold' });
   await lab.goTo('Tasks');
   await page.getByRole('button', { name: 'New task' }).click();
+  await page.getByRole('button', { name: 'Make your own rule' }).click();
   await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('cpu');
   await page.getByRole('textbox', { name: 'Task name' }).fill(id);
   await critical.fill('15');
@@ -68,6 +69,7 @@ test('members accept what the form writes for relative and deadman rules', async
   ] as const) {
     await lab.goTo('Tasks');
     await page.getByRole('button', { name: 'New task' }).click();
+    await page.getByRole('button', { name: 'Make your own rule' }).click();
     await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('cpu');
     await page.getByRole('radio', { name: kind }).click();
     await page.getByRole('textbox', { name: 'Task name' }).fill(id);

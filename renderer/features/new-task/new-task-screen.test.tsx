@@ -11,7 +11,7 @@ beforeEach(discardNewTask);
 
 async function newTask(): Promise<RenderedLab> {
   const lab = await renderLab('topology');
-  act(() => openNewTask());
+  act(() => openNewTask({ from: 'rule' }));
   await lab.pass(500);
   return lab;
 }
@@ -72,7 +72,7 @@ test('the draft survives leaving the screen, until it is discarded', async () =>
   await lab.pass(100);
   expect(script()).toContain('var warn = 33.0');
   fireEvent.click(screen.getByRole('button', { name: 'Discard' }));
-  act(() => openNewTask());
+  act(() => openNewTask({ from: 'rule' }));
   await lab.pass(500);
   expect(words()).toMatch(/is below …\.$/);
 });
@@ -193,4 +193,18 @@ test('warns of a level that can never be reached', async () => {
   type('spinbutton', 'warning threshold', '10');
   type('spinbutton', 'critical threshold', '20');
   expect(screen.getByRole('status', { name: 'Unreachable level' }).textContent).toMatch(/^WARNING can never be/);
+});
+
+test('offers the ready-made rules first, and marks those whose data arrives', async () => {
+  const lab = await renderLab('topology');
+  act(() => openNewTask());
+  await lab.pass(500);
+  const marked = screen.getAllByRole('radio', { name: /has data/ });
+  expect(marked.map((radio) => radio.parentElement?.textContent)).toEqual(['cpu_busy has data A CPU stays busy.']);
+  const data = (): string | null => screen.getByRole('status', { name: 'Data for this rule' }).textContent;
+  expect(data()).toContain('disk. None has arrived');
+  await lab.user.click(screen.getByRole('radio', { name: /^cpu_busy/ }));
+  expect(data()).toContain('cpu, which arrives in telegraf.autogen.');
+  type('textbox', 'hold', 'soon');
+  expect(screen.getByRole('button', { name: 'Define on 3 members' }).getAttribute('aria-disabled')).toBe('true');
 });

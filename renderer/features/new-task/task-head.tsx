@@ -149,6 +149,7 @@ export function TaskHead({ task, content, isOff, whyOff }: TaskHeadProps): React
             label="Start from"
             value={task.from}
             segments={[
+              { value: 'shipped', label: 'Ready-made' },
               { value: 'rule', label: 'Rule' },
               { value: 'template', label: 'Template' },
               { value: 'script', label: 'Empty script' },

@@ -105,7 +105,7 @@ function TemplateBody({ task, template, templates }: TemplateBodyProps): ReactEl
             onChange={(name) => changeNewTask({ name })}
           />
           <div className="-mr-4 -ml-5 border-t border-line-1" />
-          <Variables rows={rows} values={task.values} />
+          <Variables rows={rows} values={task.values} onChange={(values) => changeNewTask({ values })} />
         </div>
         <div className="flex min-w-0 flex-1 flex-col">
           <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-3.5 pl-5">
@@ -191,13 +191,14 @@ function missingSentence(rows: readonly TemplateRow[], hasName: boolean): readon
 interface VariablesProps {
   readonly rows: readonly TemplateRow[];
   readonly values: NewTask['values'];
+  readonly onChange: (values: NewTask['values']) => void;
 }
 
-function Variables({ rows, values }: VariablesProps): ReactElement {
+export function Variables({ rows, values, onChange }: VariablesProps): ReactElement {
   const missing = rows.filter(({ isMissing }) => isMissing).length;
   const set = (name: string, text: string | null): void => {
     const { [name]: _, ...others } = values;
-    changeNewTask({ values: text === null ? others : { ...others, [name]: text } });
+    onChange(text === null ? others : { ...others, [name]: text });
   };
   return (
     <>

@@ -10,6 +10,7 @@ import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.t
 import { useDraft } from '../../shared/app/drafts.ts';
 import { lineFigures } from './line-figures.ts';
 import { PipelinePane } from './pipeline-pane.tsx';
+import { RuleIncident } from './rule-incident.tsx';
 import { ScriptEditor } from './script-editor.tsx';
 import { TaskMenu } from './task-menu.tsx';
 import type { TaskRow } from './task-rows.ts';
@@ -56,7 +57,12 @@ export function TaskView({ row, notice }: { readonly row: TaskRow; readonly noti
         isReadOnly={templateId !== ''}
         chips={<Chips dbrps={model.dbrps} templateId={templateId} />}
         menu={<TaskMenu row={row} templateId={templateId} />}
-        notice={notice}
+        notice={
+          <>
+            {notice}
+            <RuleIncident id={id} script={model.script} />
+          </>
+        }
         isBeside={isBeside}
         last={
           !isPipelineOpen && (

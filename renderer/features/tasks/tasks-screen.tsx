@@ -129,7 +129,8 @@ function TasksUnread({ members }: { readonly members: readonly string[] }): Reac
 }
 
 const starts = [
-  ['rule', 'From a rule'],
+  ['shipped', 'From a ready-made rule'],
+  ['rule', 'From a rule of your own'],
   ['template', 'From a template'],
   ['script', 'From an empty script'],
 ] as const;

@@ -4,6 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
+import { ruleId, type RuleId } from '../../../electron/contract/shipped-rules.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import type { ListedTask } from '../api/tasks.ts';
 import { openScripts, session, useSession } from '../app/session.ts';
@@ -16,11 +17,15 @@ import type { DraftStore } from '../app/persist-drafts.ts';
 export interface NewTask {
   /** Whether the draft is on screen. *Back to Tasks* sets this to false but keeps the draft. */
   readonly isShown: boolean;
-  readonly from: 'rule' | 'template' | 'script';
+  /** `shipped` is one of the app's ready-made rules, and `rule` the form for a rule of one's own. */
+  readonly from: 'shipped' | 'rule' | 'template' | 'script';
   /** Empty until the user types a name. Until then, the name is derived from the rule. */
   readonly name: string;
   /** The existing task that is being changed. Null for a new one. */
   readonly changes: string | null;
+  readonly shipped: RuleId;
+  /** The values that the user has typed for the shipped rule's vars. */
+  readonly shippedValues: Readonly<Record<string, string>>;
   readonly rule: Rule;
   /**
    * The script's text. Null until the user's first change; until then, the script is generated from `rule`. The form
@@ -47,9 +52,11 @@ const drafts = createStore<Readonly<Record<string, NewTask>>>(() => ({}));
 
 const freshTask: NewTask = {
   isShown: true,
-  from: 'rule',
+  from: 'shipped',
   name: '',
   changes: null,
+  shipped: 'disk_full',
+  shippedValues: {},
   rule: freshRule,
   script: null,
   replaced: null,
@@ -65,7 +72,12 @@ export const newTaskDrafts: DraftStore<NewTask> = {
   store: drafts,
   read: (stored) =>
     isObject(stored) && isObject(stored['rule'])
-      ? { ...freshTask, ...stored, rule: { ...freshRule, ...stored['rule'] } }
+      ? {
+          ...freshTask,
+          ...stored,
+          shipped: ruleId.catch(freshTask.shipped).parse(stored['shipped']),
+          rule: { ...freshRule, ...stored['rule'] },
+        }
       : undefined,
   isKept: () => true,
 };
@@ -91,7 +103,7 @@ export function isRule(script: string): boolean {
 export function openAsForm({ id, script }: { readonly id: string; readonly script: string }): void {
   const rule = ruleOf(script, freshRule);
   if (rule === null) return;
-  replaceDraft({ name: id, changes: id, rule, script });
+  replaceDraft({ from: 'rule', name: id, changes: id, rule, script });
 }
 
 /** Opens the form for editing the variables of a task that was created from a template. */

@@ -1,0 +1,62 @@
+/** Tests the ready-made rules, their incidents and described series in a real lab. */
+import { labFetch } from '../fixtures/lab-fetch.ts';
+import { kapacitor } from '../fixtures/lab-process.ts';
+import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
+import { expect, test } from '../fixtures/window-test.ts';
+
+test.afterEach(async ({ lab }) => {
+  const members = await runningMembers(lab.home);
+  for (const { api } of members) await kapacitor(api, 'delete', 'tasks', 'var_full');
+  await kapacitor(members[0]?.api ?? '', 'delete', 'topic-handlers', 'infra', 'inbox');
+  await kapacitor(members[0]?.api ?? '', 'delete', 'topics', 'infra');
+});
+
+test('a ready-made rule pages for its incident, and gets its own times back afterwards', async ({ lab }) => {
+  test.setTimeout(240_000);
+  const { page } = lab;
+  const holds = async (): Promise<readonly unknown[]> =>
+    Promise.all(
+      (await runningMembers(lab.home)).map(async ({ api }) => {
+        const { vars, executing } = await (await labFetch(`${api}/kapacitor/v1/tasks/var_full`)).json();
+        return executing === true && (vars?.hold?.value ?? 'default');
+      }),
+    );
+  await lab.goTo('Tasks');
+  await page.getByRole('button', { name: 'New task' }).click();
+  await expect(page.getByRole('radio', { name: /^disk_full has data/ })).toBeChecked();
+  await page.getByRole('textbox', { name: 'Task name' }).fill('var_full');
+  await page.getByRole('textbox', { name: 'crit', exact: true }).fill('96');
+  await page.getByRole('button', { name: 'Define on 3 members' }).click();
+  await expect(lab.tasks.editor('var_full')).toContainText('var crit = 96.0');
+  expect(await holds()).toEqual(['default', 'default', 'default']);
+
+  await page.getByRole('button', { name: 'Raise an incident on web-03' }).click();
+  await expect(page.getByRole('group', { name: 'Incident' })).toContainText('the lab shortens hold to 10s');
+  expect(await holds()).toEqual([10e9, 10e9, 10e9]);
+  await labCommand(lab.home, 'inbox', 'wait', 'id=var_full:web-03:/var', 'level=CRITICAL', '--timeout', '60s');
+  await page.getByRole('button', { name: 'End the incident' }).click();
+  await labCommand(lab.home, 'inbox', 'wait', 'id=var_full:web-03:/var', 'level=OK', '--timeout', '60s');
+  await expect.poll(holds, { timeout: 120_000 }).toEqual(['default', 'default', 'default']);
+  const stdout = await labCommand(lab.home, 'inbox', 'list', 'id=var_full:*');
+  expect(stdout.match(/^\S+ +\w+/gm)?.map((line) => line.split(/ +/)[1])).toEqual(['CRITICAL', 'OK']);
+});
+
+test('a described series is written until it is stopped', async ({ lab }) => {
+  const { page } = lab;
+  await lab.goTo('Data');
+  await page.getByRole('tab', { name: 'Series' }).click();
+  const editor = page.getByRole('textbox', { name: 'Description of the series' });
+  const describe = async (steps: string): Promise<void> => {
+    await editor.press('ControlOrMeta+a');
+    await page.keyboard.insertText(`every 1s\ncpu,cpu=cpu-total,host=web-88 usage_idle: ${steps}`);
+  };
+  await describe('3 for 5');
+  await expect(page.locator('.cm-problem')).toContainText('expected a duration');
+  await describe('3 for 5s, 80');
+  await page.getByRole('button', { name: 'Start writing' }).click();
+  for (const level of ['CRITICAL', 'OK'])
+    await labCommand(lab.home, 'inbox', 'wait', 'id=cpu_high:web-88', `level=${level}`);
+  await page.getByRole('button', { name: 'Stop cpu' }).click();
+  await expect(page.getByRole('region', { name: 'Being written' })).toContainText('Nothing yet.');
+  await page.getByRole('tab', { name: 'Generator' }).click();
+});
