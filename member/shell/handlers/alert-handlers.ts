@@ -37,6 +37,8 @@ export interface AlertHandlers {
   readonly testHandler: (spec: HandlerSpec, event: AlertEvent) => Promise<string | null>;
   /** Why the handler would lose every alert on this member, or null. It continues "It can't send, because". */
   readonly obstacle: (spec: HandlerSpec) => string | null;
+  /** Like `obstacle`, for a handler of which only the kind and the chosen entry are known. */
+  readonly kindObstacle: (spec: HandlerSpec) => string | null;
   /** Call this after the configuration has changed. */
   readonly reload: () => void;
   /** Waits up to `limitMs` for delivery attempts in progress, then closes all connections. */
@@ -100,6 +102,7 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
       runner.setEnvironment(environment());
       return (await runner.run(spec, event, testLimitMs))?.message ?? null;
     },
+    kindObstacle: (spec) => obstacleOf(spec, environment()),
     obstacle(spec) {
       const known = obstacles.get(spec);
       if (known !== undefined) return known;

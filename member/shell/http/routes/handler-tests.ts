@@ -16,7 +16,7 @@ export interface HandlerTestApi {
   readonly handlers: { get(topic: string, id: string): HandlerSpec | undefined };
   readonly prepare: PrepareHandler;
   readonly testHandler: (spec: HandlerSpec, event: AlertEvent) => Promise<string | null>;
-  readonly obstacle: (spec: HandlerSpec) => string | null;
+  readonly kindObstacle: (spec: HandlerSpec) => string | null;
   readonly nowMs: () => number;
   readonly wallNs: () => bigint;
 }
@@ -35,7 +35,7 @@ function check({ query }: Exchange, api: HandlerTestApi): PlainReply {
   const choosing = ownOf(choosingOptions, kind);
   const valid = { post: { url: 'http://localhost' }, tcp: { address: 'localhost:1' }, publish: { topics: ['t'] } };
   const options = { ...ownOf<JsonObject>(valid, kind), ...(choosing !== undefined && { [choosing]: entry }) };
-  return json({ problem: api.obstacle({ topic: 'check', id: 'check', kind, options, match: '' }) });
+  return json({ problem: api.kindObstacle({ topic: 'check', id: 'check', kind, options, match: '' }) });
 }
 
 async function run(exchange: Exchange, api: HandlerTestApi): Promise<PlainReply> {
