@@ -117,9 +117,9 @@ async function fromGitToProduction(to: string, copies: number): Promise<void> {
   await expect.poll(pages).toEqual(paged);
   await drift();
   await brokenRules();
-  await rolledBack('tasks/memory_full.tick', '"crit_for"', 'memory_full');
+  await rolledBack('tasks/memory_full.tick', '.crit(lambda: "percent"', 'memory_full');
   // An original takes a failed lambda for OK, so there this would end the open alert.
-  if (copies === 1) await rolledBack('tasks/disk_full.tick', '"used_percent" < crit', 'disk_full');
+  if (copies === 1) await rolledBack('tasks/disk_full.tick', '.crit(lambda: "used_percent"', 'disk_full');
   await rename();
   await newSecret();
   used = 50;

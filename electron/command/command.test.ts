@@ -128,7 +128,10 @@ describe('command line', () => {
     ['inbox wait host=a', 'a condition must be id=, level=, topic=, handler= and a value, not "host=a"'],
     ['inbox list level=crit', 'level must be OK, INFO, WARNING or CRITICAL, not "crit"'],
     ['inbox wait --timeout 5', '--timeout must be a duration such as 30s or 5m, not "5"'],
-    ['fault incident web-03 boom', 'An incident must be hot, gap, flapping, none, or a rule that kapacitor-lab rules lists, not "boom".'],
+    [
+      'fault incident web-03 boom',
+      'An incident must be hot, gap, flapping, none, or a rule that kapacitor-lab rules lists, not "boom".',
+    ],
     ['import', 'import needs a cluster, as in kapacitor-lab import --from http://localhost:9092'],
     ['import --from ftp://localhost', '--from: The address must begin with http:// or https://.'],
     ['import --from http://a --to ftp://joe:secret@b', '--to: The address must begin with http:// or https://.'],

@@ -193,7 +193,7 @@ export function aHost(part: Partial<HostState> = {}): HostState {
     data: {
       kind: 'generator',
       state: 'running',
-      title: 'CPU of six hosts',
+      title: 'Six sample hosts',
       pointsPerSecond: 30,
       hosts: sampleHosts.map((host) => ({ host, incident: null, spans: [] })),
       writing: [{ from: 0, until: null }],

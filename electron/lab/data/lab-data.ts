@@ -19,7 +19,7 @@ import { influxUrl } from '../provisioning/member-config.ts';
 import type { Plan } from '../provisioning/plan.ts';
 
 const titles = {
-  generator: 'Six hosts in two racks',
+  generator: 'Six sample hosts',
   none: 'No data source',
   spawn: 'InfluxDB, six hosts',
   url: 'InfluxDB',

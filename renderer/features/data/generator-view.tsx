@@ -167,7 +167,7 @@ function Generator(): ReactElement {
 }
 
 const hostColumns =
-  'grid grid-cols-[148px_196px_minmax(0,1fr)_72px_156px] items-center pr-3.5 pl-5 border-b border-line-1';
+  'grid grid-cols-[124px_188px_minmax(0,1fr)_64px_150px] items-center pr-3.5 pl-5 border-b border-line-1';
 
 interface HostsProps {
   readonly second: number;
@@ -255,7 +255,9 @@ function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps):
         <span className="font-semibold">
           {name} <span className="ml-1 text-2xs font-normal text-ink-3">rack {rackOf(name)}</span>
         </span>
-        <span className={classes('num truncate text-2xs', isHot ? 'text-suspect' : 'text-ink-3')}>{words}</span>
+        <span title={words} className={classes('num truncate text-2xs', isHot ? 'text-suspect' : 'text-ink-3')}>
+          {words}
+        </span>
       </span>
       <span role="cell">
         <ShapeChoice host={name} shape={shape} onChange={onChoose} />
@@ -270,7 +272,7 @@ function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps):
           onPlan={(afterSeconds) => onChoose(shape === 'steady' ? 'spike' : shape, afterSeconds)}
         />
         {hasLimitName && limit !== null && (
-          <span className="pointer-events-none absolute bottom-[37px] left-0 text-2xs leading-[14px] text-suspect">
+          <span className="pointer-events-none absolute bottom-[37px] left-0 text-2xs leading-[14px] whitespace-nowrap text-suspect">
             cpu_high warns above {percent(limit / 100)}
           </span>
         )}
