@@ -21,7 +21,8 @@ const lingerMs = 45_000;
 const retryMs = 30_000;
 
 const taskList = z.object({ tasks: z.array(taskSchema) });
-const taskListPath = `/tasks?limit=-1&script-format=raw${['template-id', 'type', 'dbrps', 'script', 'status', 'vars'].map((field) => `&fields=${field}`).join('')}`;
+const listedFields = ['template-id', 'type', 'dbrps', 'script', 'status', 'vars'];
+const taskListPath = `/tasks?limit=-1&script-format=raw&fields=${listedFields.join('&fields=')}`;
 
 /** What one member has of a rule. */
 interface Readied {

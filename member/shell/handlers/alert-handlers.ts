@@ -104,11 +104,9 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
     },
     kindObstacle: (spec) => obstacleOf(spec, environment()),
     obstacle(spec) {
-      const known = obstacles.get(spec);
-      if (known !== undefined) return known;
-      const found = obstacleOf(spec, environment()) ?? (prepare(spec).ok ? null : unprepared);
-      obstacles.set(spec, found);
-      return found;
+      if (!obstacles.has(spec))
+        obstacles.set(spec, obstacleOf(spec, environment()) ?? (prepare(spec).ok ? null : unprepared));
+      return obstacles.get(spec) ?? null;
     },
     reload() {
       obstacles = new WeakMap();

@@ -45,7 +45,12 @@ export function ShippedTask({ task }: { readonly task: NewTask }): ReactElement 
             <TaskName name={name} problem={problem} isFixed={false} />
           </div>
           <div className="flex min-h-0 flex-1 @max-[760px]:flex-col @max-[760px]:overflow-y-auto">
-            <div className="grid shrink-0 grid-cols-[minmax(0,1fr)] content-start gap-3.5 border-line-1 py-3.5 pr-4 pl-5 @max-[760px]:border-b @min-[760px]:w-[380px] @min-[760px]:overflow-y-auto @min-[760px]:border-r">
+            <div
+              className={classes(
+                'grid shrink-0 grid-cols-[minmax(0,1fr)] content-start gap-3.5 border-line-1 py-3.5 pr-4 pl-5',
+                '@max-[760px]:border-b @min-[760px]:w-[380px] @min-[760px]:overflow-y-auto @min-[760px]:border-r',
+              )}
+            >
               <p role="status" aria-label="Data for this rule" className="text-xs text-ink-2">
                 {dataSentence(measurement, place, recent)}
               </p>
@@ -89,7 +94,10 @@ function RuleList({ chosen, known, isNarrow }: RuleListProps): ReactElement {
         {rules.map(({ id, summary, measurement }) => (
           <label
             key={id}
-            className="relative block rounded-md px-3 py-1.5 hover:bg-hover has-checked:bg-focus-soft has-focus-visible:shadow-[inset_0_0_0_1.5px_var(--kl-focus)]"
+            className={classes(
+              'relative block rounded-md px-3 py-1.5 hover:bg-hover has-checked:bg-focus-soft',
+              'has-focus-visible:shadow-[inset_0_0_0_1.5px_var(--kl-focus)]',
+            )}
           >
             <input
               type="radio"
