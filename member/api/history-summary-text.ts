@@ -1,7 +1,8 @@
 /** A summary of the history in words and as CSV, for the command and the window. */
 import type { HistorySummary, RuleSummary } from './history-summary.ts';
 
-export function ruleName({ task, topic }: Pick<RuleSummary, 'task' | 'topic'>): string {
+export function ruleName({ task, topic, tag }: Pick<RuleSummary, 'task' | 'topic' | 'tag'>): string {
+  if (tag !== undefined) return tag.value === '' ? `no ${tag.name}` : `${tag.name}=${tag.value}`;
   return task || `topic ${topic}`;
 }
 
@@ -15,6 +16,7 @@ export function summaryGaps(
   const gaps = summary['not-asked'].map(
     ({ member, reason }) => `what only the member ${nameOf(member)} knows is missing, because ${reason}`,
   );
+  if (summary.handler?.known === false) gaps.unshift(`no entry in this time names a handler ${summary.handler.id}`);
   if (compared !== undefined)
     gaps.unshift(
       `before ${timeText(compared)}, only one member's copy was counted, which may lack a time when it was down`,
@@ -25,14 +27,17 @@ export function summaryGaps(
 }
 
 type Cell = string | number | null;
+type Columns = Readonly<Record<string, (rule: RuleSummary) => Cell>>;
 
 const seconds = (ms: number | null): Cell => (ms === null ? null : Math.round(ms / 1_000));
 
 /** Each row says which time it covers, because a file loses the warnings that were printed beside it. */
 export function summaryCsv(summary: HistorySummary): string {
-  const columns: Readonly<Record<string, (rule: RuleSummary) => Cell>> = {
-    task: ({ task }) => task,
-    topic: ({ topic }) => topic,
+  const names: Columns = summary.rules.some(({ tag }) => tag !== undefined)
+    ? { tag: ({ tag }) => tag?.name ?? null, value: ({ tag }) => tag?.value ?? null }
+    : { task: ({ task }) => task, topic: ({ topic }) => topic };
+  const columns: Columns = {
+    ...names,
     incidents: ({ incidents }) => incidents,
     open: ({ open }) => open,
     pages: ({ pages }) => pages,
@@ -45,6 +50,7 @@ export function summaryCsv(summary: HistorySummary): string {
     worst_flapping_id: (rule) => rule['flapping-alerts'][0]?.id ?? null,
     covered_from: () => summary['complete-from'] ?? summary.since,
     until: () => summary.until,
+    ...(summary.handler && { handler: () => summary.handler?.id ?? null }),
   };
   const rows = summary.rules.map((rule) => Object.values(columns).map((cellOf) => csvCell(cellOf(rule))));
   return [Object.keys(columns), ...rows].map((cells) => `${cells.join(',')}\n`).join('');

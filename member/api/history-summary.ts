@@ -5,9 +5,11 @@ const rule = z.object({
   /** One of the two is empty. Alerts that no task has raised, such as those of groups, are summed up by their topic. */
   task: z.string(),
   topic: z.string(),
-  /** How often an alert has left OK. */
+  /** Set if the summary is by a tag. The task and the topic are then empty, and so is the value for alerts without it. */
+  tag: z.object({ name: z.string(), value: z.string() }).optional(),
+  /** The times for which an alert was not OK, also if they have begun earlier or ended later. */
   incidents: z.number(),
-  /** Those without a recovery in this time. The durations leave them out. */
+  /** Those that had not ended by `until`. */
   open: z.number(),
   /** The entries with the level CRITICAL that a receiver has accepted. `sent` counts those of all levels. */
   pages: z.number(),
@@ -27,6 +29,8 @@ export const historySummary = z.object({
   until: z.string(),
   /** The most pages first, and then the most incidents. */
   rules: z.array(rule),
+  /** Set if `pages` and `sent` count only this handler. `known` is false if no entry that was read names it. */
+  handler: z.object({ id: z.string(), known: z.boolean() }).optional(),
   /** Set if the history covers only the time from here on. It is `until` if the history covers none of it. */
   'complete-from': z.string().optional(),
   /** Set if there was too much to compare. Before this time, only the answering member's copy was counted. */

@@ -196,6 +196,10 @@ test('summary prints a table, JSON and CSV, and history says how long an inciden
     .poll(() => run(api, 'summary'))
     .toMatch(/\nsum +4 +4 +8 +2 min 30 s +4 min +0 +1\n[^]*sum {2}=a:\/ {2}4 incidents/);
   expect(await run(api, 'summary -csv')).toContain(`\n"sum",,4,0,4,8,150,240,0,,1,"'=a:/",`);
+  expect(await run(api, 'summary -handler h -by host')).toMatch(
+    /only what the handler h has sent\n\nTag .*\nhost=a +4 +4 +8 /,
+  );
+  expect(await run(api, 'summary -by host -csv')).toMatch(/^tag,value,incidents,.*\n"host","a",4,/);
   expect(JSON.parse(await run(api, 'summary -json -task other')).rules).toEqual([]);
   expect(await run(api, 'history')).toMatch(/^.* OK .*\(after 4 min\)\n/);
   await expect(api.get('/alerts/history/summary?outcome=held')).rejects.toThrow('unknown parameter');

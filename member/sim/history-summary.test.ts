@@ -1,6 +1,7 @@
 /** The summary of the history, and the times in its entries, on simulated members (rule D42). */
 import { describe, expect, test } from 'vitest';
 import { startOf } from '../alerts/history/position.ts';
+import { ruleName } from '../api/history-summary-text.ts';
 import { historyPages } from './read-history.ts';
 import { silenceFor } from './silence-run.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
@@ -10,7 +11,7 @@ const threshold = alerting + byHost;
 const anyAlert = { topic: '', id: '', task: '', tags: {} };
 const ada = { login: 'ada', author: '' };
 
-async function summaryOf({ cluster }: TaskBench, index = 0, more = {}) {
+async function summaryOf({ cluster }: TaskBench, index = 0, more = {}, focus = {}) {
   const { history } = cluster.member(index);
   const search = {
     kind: 'history',
@@ -22,7 +23,7 @@ async function summaryOf({ cluster }: TaskBench, index = 0, more = {}) {
   };
   const answers = [];
   cluster.world.track(
-    history.summary(search, () => false),
+    history.summary(search, () => false, focus),
     (answer) => answers.push(answer),
   );
   for (let step = 0; step < 10_000 && answers.length === 0; step++) await cluster.world.run(5);
@@ -91,6 +92,55 @@ describe.for([1, 3])('with %i members', (count) => {
     await bench.feed(5, { a: 9 });
     await bench.feed(5, { a: 1 });
     expect((await summaryOf(bench)).rules).toMatchObject([{ incidents: 1, open: 0, pages: count, 'median-ms': 5_000 }]);
+  });
+
+  test('an incident counts in each period that it reaches into, with its whole duration', async () => {
+    const bench = await TaskBench.open(count, { t: threshold });
+    const now = (): number => bench.cluster.member(0).history.wallMs();
+    const edges = [now()];
+    for (const values of [
+      { ended: 9, lasting: 9, passed: 9 },
+      { ended: 4, lasting: 9, passed: 9 },
+      { ended: 1, lasting: 9, passed: 9 },
+      { passed: 1, lasting: 9, later: 9 },
+    ]) {
+      await bench.feed(10, values);
+      edges.push(now() - 500);
+    }
+    const figures = [];
+    for (const [period, untilMs] of edges.slice(1).entries()) {
+      const { rules } = await summaryOf(bench, count - 1, { fromMs: edges[period], before: startOf(untilMs) });
+      figures.push(rules.map((rule) => [rule.incidents, rule.open, rule.pages, rule['median-ms'], rule['longest-ms']]));
+    }
+    expect(figures).toEqual([
+      [[3, 3, 3, 25_000, 30_000]],
+      [[3, 3, 0, 25_000, 30_000]],
+      [[3, 2, 0, 25_000, 30_000]],
+      [[3, 2, 1, 30_000, 30_000]],
+    ]);
+  });
+
+  test("counts one handler's pages, and makes rows by a tag, also from blocks that are stored", async () => {
+    const bench = await TaskBench.open(count, { t: threshold.replace("groupBy('h')", "groupBy('h', 'team')") });
+    const pager = { topic: 'alerts', id: 'pager', kind: 'post', options: null, match: `"h" != 'h0'` };
+    await bench.cluster.finish(bench.cluster.member(0).handlers.create(pager));
+    const tagsOf = (host: number): string => `h=h${host}${host < 20 ? ',team=db' : host < 70 ? ',team=web' : ''}`;
+    for (const [second, value] of [9, 1].entries())
+      await bench.lines(
+        second,
+        Array.from({ length: 75 }, (_, host) => `m,${tagsOf(host)} v=${value}`),
+        undefined,
+        5_000,
+      );
+    const { rules, handler } = await summaryOf(bench, 0, {}, { handler: 'pager', by: 'team' });
+    expect(handler).toEqual({ id: 'pager', known: true });
+    expect(rules.map((rule) => [ruleName(rule), rule.incidents, rule.pages, rule.sent])).toEqual([
+      ['team=web', 50, 50, 100],
+      ['team=db', 20, 19, 38],
+      ['no team', 5, 5, 10],
+    ]);
+    const misspelt = await summaryOf(bench, 0, {}, { handler: 'pagr' });
+    expect(misspelt).toMatchObject({ handler: { known: false }, rules: [{ task: 't', incidents: 75, pages: 0 }] });
   });
 
   test('says from when the history covers the time', async () => {

@@ -1,14 +1,18 @@
 /**
- * Finds the incidents in a tally, and sums them up by rule. An incident begins when an alert leaves OK, and ends when it
+ * Finds the incidents in a tally, and sums them up by rule or by a tag. An incident begins when an alert leaves OK, and ends when it
  * returns. It counts once, although it may be noted in several topics, by several members, and before and after a silence.
+ * It counts in each period that it reaches into, with its whole duration.
  */
+import { grouped } from '../../base/grouped.ts';
 import { flappingIncidents } from '../../base/history-words.ts';
 import { traits } from './steps.ts';
-import type { Rule, RuleTally, Step, Tally } from './tally.ts';
+import type { Rule, Step, Tally } from './tally.ts';
 
 export interface RuleFigures extends Rule {
+  /** If the summary is by a tag, its value. The task and the topic are then empty. */
+  readonly value: string;
   readonly incidents: number;
-  /** The incidents whose end is not in the tally. They have no duration. */
+  /** The incidents that had not ended by the end of the period. */
   readonly open: number;
   readonly pages: number;
   readonly sent: number;
@@ -21,10 +25,21 @@ export interface RuleFigures extends Rule {
 }
 
 interface Incident {
-  readonly beganMs: number;
+  /** -Infinity if it began before the tally, and nothing says when. */
+  beganMs: number;
   /** When it recovered, or when the next one began without a recovery. */
   untilMs: number;
+  hasEnded: boolean;
   lastedMs: number | null;
+  readonly value: string;
+}
+
+/** What has been counted for one row so far. */
+class Row {
+  readonly counts = { incidents: 0, open: 0, pages: 0, sent: 0 };
+  readonly lengths: number[] = [];
+  readonly waits: number[] = [];
+  readonly flapping: { id: string; incidents: number }[] = [];
 }
 
 const hourMs = 3_600_000;
@@ -32,44 +47,66 @@ const hourMs = 3_600_000;
 const sliceSteps = 5_000;
 
 /** Yields whenever it is time to let other work run. */
-export function* figuresByRule(tally: Tally): Generator<void, readonly RuleFigures[]> {
+export function* figuresOf(tally: Tally, rowsAre: 'rules' | 'values'): Generator<void, readonly RuleFigures[]> {
   const all: RuleFigures[] = [];
-  const pace = { steps: 0 };
-  for (const rule of tally.rules()) all.push(yield* figuresOf(tally, rule, pace));
-  return all;
+  const byValue = new Map<string, Row>();
+  const rowOfValue = (value: string): Row => {
+    const row = byValue.get(value) ?? new Row();
+    byValue.set(value, row);
+    return row;
+  };
+  let stepCount = 0;
+  for (const { task, topic, lastSteps, acknowledgedMs } of tally.rules()) {
+    const own = new Row();
+    for (const [id, last] of lastSteps) {
+      const noted = tally.stepsUpTo(last);
+      const alert = { id, steps: inOrder(noted), acknowledgedMs: acknowledgedMs.get(id) ?? [] };
+      count(alert, tally.choice.untilMs, rowsAre === 'rules' ? () => own : rowOfValue);
+      stepCount += noted.length;
+      if (stepCount < sliceSteps) continue;
+      stepCount = 0;
+      yield;
+    }
+    all.push({ task, topic, value: '', ...summed(own) });
+  }
+  for (const [value, row] of byValue) all.push({ task: '', topic: '', value, ...summed(row) });
+  return all.filter(({ incidents, sent }) => incidents + sent > 0);
 }
 
-function* figuresOf(tally: Tally, rule: RuleTally, pace: { steps: number }): Generator<void, RuleFigures> {
-  const counts = { incidents: 0, pages: 0, sent: 0 };
-  const [lengths, waits]: [number[], number[]] = [[], []];
-  const flapping: { id: string; incidents: number }[] = [];
-  for (const [id, last] of rule.lastSteps) {
-    const noted = tally.stepsUpTo(last);
-    const steps = inOrder(noted);
-    for (const step of steps) {
-      if (has(step, traits.isSent)) counts.sent++;
-      if (has(step, traits.isSent | traits.isCritical)) counts.pages++;
-    }
-    const incidents = incidentsOf(steps);
-    counts.incidents += incidents.length;
-    for (const { lastedMs } of incidents) if (lastedMs !== null) lengths.push(lastedMs);
-    for (const waitMs of waitsOf(incidents, rule.acknowledgedMs.get(id) ?? [])) waits.push(waitMs);
-    if (isFlapping(incidents)) flapping.push({ id, incidents: incidents.length });
-    pace.steps += noted.length;
-    if (pace.steps < sliceSteps) continue;
-    pace.steps = 0;
-    yield;
+interface Alert {
+  readonly id: string;
+  readonly steps: readonly Step[];
+  readonly acknowledgedMs: readonly number[];
+}
+
+function count({ id, steps, acknowledgedMs }: Alert, untilMs: number, rowOf: (value: string) => Row): void {
+  for (const step of steps) {
+    if (step.ms >= untilMs || !has(step, traits.isSent)) continue;
+    const { counts } = rowOf(step.value);
+    counts.sent++;
+    if (has(step, traits.isCritical)) counts.pages++;
   }
+  const inPeriod = incidentsOf(steps).filter(({ beganMs }) => beganMs < untilMs);
+  for (const [value, incidents] of grouped(inPeriod, (incident) => incident.value)) {
+    const { counts, lengths, waits, flapping } = rowOf(value);
+    counts.incidents += incidents.length;
+    for (const incident of incidents) {
+      if (!incident.hasEnded || incident.untilMs >= untilMs) counts.open++;
+      if (incident.lastedMs !== null) lengths.push(incident.lastedMs);
+    }
+    for (const waitMs of waitsOf(incidents, acknowledgedMs)) waits.push(waitMs);
+    if (isFlapping(incidents)) flapping.push({ id, incidents: incidents.length });
+  }
+}
+
+function summed({ counts, lengths, waits, flapping }: Row): Omit<RuleFigures, keyof Rule | 'value'> {
   const sorted = Float64Array.from(lengths).sort();
   return {
-    task: rule.task,
-    topic: rule.topic,
     ...counts,
-    open: counts.incidents - lengths.length,
     medianMs: median(sorted),
     longestMs: sorted.at(-1) ?? null,
     acknowledged: waits.length,
-    medianAcknowledgeMs: median(Float64Array.from(waits).sort()),
+    medianAcknowledgeMs: median(Float64Array.from(waits.filter(Number.isFinite)).sort()),
     flapping: flapping.sort((a, b) => b.incidents - a.incidents || (a.id < b.id ? -1 : 1)),
   };
 }
@@ -102,24 +139,29 @@ function isSameChange(a: Step, b: Step): boolean {
   return a.lane === b.lane && ((a.traits ^ b.traits) & (traits.ends | traits.isCritical | traits.isHeld)) === 0;
 }
 
+/** If the first step doesn't leave OK, its incident has begun before the tally. */
 function incidentsOf(steps: readonly Step[]): readonly Incident[] {
   const incidents: Incident[] = [];
-  let open: Incident | null = null;
+  let open = null as Incident | null;
   // If a lane leaves OK a second time, its recovery is missing from the history.
   let lanes: number[] = [];
   for (const step of steps) {
-    if (open !== null && has(step, traits.ends)) {
-      open.untilMs = step.ms;
-      open.lastedMs = step.lastedMs >= 0 ? step.lastedMs : Math.max(0, step.ms - open.beganMs);
-      open = null;
-    }
-    if (!has(step, traits.opens)) continue;
-    if (open === null || lanes.includes(step.lane)) {
-      if (open !== null) open.untilMs = step.ms;
-      open = { beganMs: step.ms, untilMs: Infinity, lastedMs: null };
+    const { ms, lastedMs, value } = step;
+    const isNew = has(step, traits.opens) && (open === null || lanes.includes(step.lane));
+    if (isNew || step === steps[0]) {
+      if (open !== null) open.untilMs = ms;
+      open = { beganMs: isNew ? ms : -Infinity, untilMs: Infinity, hasEnded: false, lastedMs: null, value };
       incidents.push(open);
       lanes = [];
     }
+    if (open?.beganMs === -Infinity && lastedMs >= 0) open.beganMs = ms - lastedMs;
+    if (open !== null && has(step, traits.ends)) {
+      open.untilMs = ms;
+      open.hasEnded = true;
+      open.lastedMs = lastedMs >= 0 ? lastedMs : open.beganMs === -Infinity ? null : Math.max(0, ms - open.beganMs);
+      open = null;
+    }
+    if (!has(step, traits.opens) && step !== steps[0]) continue;
     // A level that is held back leaves OK once more when it is sent.
     if (!has(step, traits.isHeld)) lanes.push(step.lane);
   }

@@ -3,6 +3,7 @@
  * summary of a million changes doesn't have to parse their messages and tags.
  */
 import { forwardingKinds } from '../../base/history-words.ts';
+import { ownOf } from '../../base/own-members.ts';
 import type { Change, Note } from '../model/notes.ts';
 
 export const traits = { opens: 1, ends: 2, isCritical: 4, isHeld: 8, isSent: 16, isAcknowledgement: 32 } as const;
@@ -19,9 +20,19 @@ export type StoredSteps = {
    * nanoseconds, and how long the alert has lasted, or -1. Time and place are the differences to the step before.
    */
   readonly numbers: readonly number[];
+  /** For each step, the value of the tag that a summary is by. These are never stored. */
+  readonly values?: readonly string[];
 };
 
-export function stepsOf(notes: readonly Note[]): StoredSteps {
+/** What the stored steps don't have. A summary that asks for it reads the notes. */
+export interface Focus {
+  /** Only what the handlers with this ID have sent counts. */
+  readonly handler?: string | undefined;
+  /** The name of a tag. */
+  readonly by?: string | undefined;
+}
+
+export function stepsOf(notes: readonly Note[], { handler, by }: Focus = {}): StoredSteps {
   const sources: [string, string, string][] = [];
   const sourceOf = (task: string, topic: string, member: string): number => {
     const at = sources.findLastIndex((one) => one[0] === task && one[1] === topic && one[2] === member);
@@ -34,7 +45,7 @@ export function stepsOf(notes: readonly Note[]): StoredSteps {
       const { task, topic, member, placeNs } = note;
       const [placeMs, restNs] = [Number(placeNs.slice(0, -6)) || 0, Number(placeNs.slice(-6))];
       ids.push(note.event);
-      numbers.push(sourceOf(task, topic, member), traitsOf(note), note.ms - lastMs);
+      numbers.push(sourceOf(task, topic, member), traitsOf(note, handler), note.ms - lastMs);
       numbers.push(placeMs - lastPlaceMs, restNs, note.lastedMs ?? -1);
       [lastMs, lastPlaceMs] = [note.ms, placeMs];
     } else if (note.kind === 'acknowledged') {
@@ -50,11 +61,20 @@ export function stepsOf(notes: readonly Note[]): StoredSteps {
       lastMs = note.ms;
     }
   }
-  return { sources, ids, numbers };
+  if (by === undefined) return { sources, ids, numbers };
+  const values = notes.flatMap((note) =>
+    note.kind === 'change' || note.kind === 'acknowledged'
+      ? (ownOf((note.kind === 'change' ? note : note.match).tags, by) ?? '')
+      : [],
+  );
+  return { sources, ids, numbers, values };
 }
 
-function traitsOf({ level, previous, isHeld, results }: Change): number {
-  const isSent = results.some(({ outcome, kind }) => outcome === 'accepted' && !forwardingKinds.has(kind));
+function traitsOf({ level, previous, isHeld, results }: Change, only: string | undefined): number {
+  const isSent = results.some(
+    ({ outcome, kind, handler }) =>
+      outcome === 'accepted' && !forwardingKinds.has(kind) && handler === (only ?? handler),
+  );
   return (
     (level === 'OK' ? traits.ends : previous === 'OK' ? traits.opens : 0) |
     (level === 'CRITICAL' ? traits.isCritical : 0) |

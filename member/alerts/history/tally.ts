@@ -26,11 +26,13 @@ export interface Step {
   readonly traits: number;
   /** Negative if the note doesn't say. */
   readonly lastedMs: number;
+  /** The value of the tag that the summary is by. Empty if there is none. */
+  readonly value: string;
 }
 
-const stepLength = 7;
+const stepLength = 8;
 
-/** Which steps count. */
+/** Which steps count. Those after `untilMs` are kept too, because they tell how long an incident has lasted. */
 export interface Choice {
   readonly fromMs: number;
   readonly untilMs: number;
@@ -43,17 +45,19 @@ export class Tally {
   readonly #topics = new Map<string, RuleTally>();
   /** By member, and then by topic. */
   readonly #lanes = new Map<string, Map<string, number>>();
-  readonly #choice: Choice;
+  readonly choice: Choice;
+  readonly #values = [''];
+  readonly #valueNumbers = new Map([['', 0]]);
   #laneCount = 0;
   #numbers = new Float64Array(1_024 * stepLength);
   #end = 0;
 
   constructor(choice: Choice) {
-    this.#choice = choice;
+    this.choice = choice;
   }
 
-  take({ sources, ids, numbers: given }: StoredSteps): void {
-    const { fromMs, untilMs, isWanted } = this.#choice;
+  take({ sources, ids, numbers: given, values }: StoredSteps): void {
+    const { fromMs, untilMs, isWanted } = this.choice;
     const known = sources.map(([task, topic, member]) => ({
       task,
       topic,
@@ -68,11 +72,11 @@ export class Tally {
       const own = given[from + 1] ?? 0;
       ms += given[from + 2] ?? 0;
       placeMs += given[from + 3] ?? 0;
-      if (source === undefined || ms < fromMs || ms >= untilMs) continue;
+      if (source === undefined || ms < fromMs) continue;
       if (isWanted?.({ task: source.task, topic: source.topic, id }) === false) continue;
       const { lastSteps, acknowledgedMs } = source.rule;
       if (own === traits.isAcknowledgement) {
-        if (acknowledgedMs.get(id)?.push(ms) === undefined) acknowledgedMs.set(id, [ms]);
+        if (ms < untilMs && acknowledgedMs.get(id)?.push(ms) === undefined) acknowledgedMs.set(id, [ms]);
         continue;
       }
       const at = this.#end;
@@ -83,6 +87,7 @@ export class Tally {
       numbers[at + 4] = source.lane;
       numbers[at + 5] = own;
       numbers[at + 6] = given[from + 5] ?? -1;
+      numbers[at + 7] = values === undefined ? 0 : this.#numberOf(values[index] ?? '');
       lastSteps.set(id, at);
       this.#end += stepLength;
     }
@@ -104,8 +109,16 @@ export class Tally {
         lane: read(at + 4),
         traits: read(at + 5),
         lastedMs: read(at + 6),
+        value: this.#values[read(at + 7)] ?? '',
       });
     return steps.reverse();
+  }
+
+  #numberOf(value: string): number {
+    const known = this.#valueNumbers.get(value);
+    if (known !== undefined) return known;
+    this.#valueNumbers.set(value, this.#values.length);
+    return this.#values.push(value) - 1;
   }
 
   #withRoomFor(steps: number): Float64Array {

@@ -12,19 +12,25 @@ import { fitted, localDate, table } from '../client/format.ts';
 import { warn } from '../client/warn.ts';
 import { alertFilters, readFilters } from './history.ts';
 
+const filters = [
+  ...alertFilters,
+  option('handler', 'ID', 'counts as pages, and as sent, only what this handler has sent'),
+  option('by', 'TAG', "makes a row for each of this tag's values, instead of each rule"),
+];
+
 export const summary: Command = {
   words: '[flags]',
   text: 'Sums up the history by rule: incidents, pages, durations and alerts that flap.',
   more: [
-    'Without -since, it covers seven days. An incident begins when an alert leaves OK. A page is a CRITICAL that a receiver has accepted.',
+    'Without -since, it covers seven days. An incident is a time for which an alert was not OK. A page is a CRITICAL that a receiver has accepted.',
   ],
   options: [
-    ...alertFilters,
+    ...filters,
     option('json', null, "prints the member's answer as it is"),
     option('csv', null, 'prints CSV, for a spreadsheet'),
   ],
   async run({ connection, out }, args) {
-    const { query, bool } = readFilters('summary', args, alertFilters, ['json', 'csv']);
+    const { query, bool } = readFilters('summary', args, filters, ['json', 'csv']);
     if (bool.has('json') && bool.has('csv')) throw badArguments('give either -json or -csv');
     const reply = await connection.call({ method: 'GET', path: basePath + summaryPath, query });
     if (reply.status === 404) throw failed("this server can't sum up a history; members can from version 0.4.0 on");
@@ -36,12 +42,20 @@ export const summary: Command = {
   },
 };
 
-function summaryText({ since, until, rules }: HistorySummary): string {
+function summaryText({ since, until, rules, handler }: HistorySummary): string {
   const time = `${localDate(since)} to ${localDate(until)}`;
   if (rules.length === 0) return `The history has no changes from ${time}.\n`;
   const hours = Math.max(1, Math.round((Date.parse(until) - Date.parse(since)) / 3_600_000));
   const width = fitted({ gap: 2 });
-  const headings = ['Rule', 'Incidents', 'Pages', 'Sent', 'Median', 'Longest', 'Acknowledged'];
+  const headings = [
+    rules[0]?.tag === undefined ? 'Rule' : 'Tag',
+    'Incidents',
+    'Pages',
+    'Sent',
+    'Median',
+    'Longest',
+    'Acknowledged',
+  ];
   const columns = { ...Object.fromEntries(headings.map((heading) => [`${heading} `, width])), Flapping: 0 };
   const flapping = rules.flatMap((rule) =>
     rule['flapping-alerts'].map(
@@ -49,7 +63,7 @@ function summaryText({ since, until, rules }: HistorySummary): string {
     ),
   );
   return [
-    `From ${time}\n\n`,
+    `From ${time}${handler === undefined ? '' : `, with only what the handler ${onOneLine(handler.id)} has sent`}\n\n`,
     table(columns, rules.map(cellsOf)),
     ...(flapping.length > 0
       ? [`\nThe alerts that flap most, with ${flappingIncidents} or more incidents in one hour:\n`]

@@ -5,6 +5,7 @@ import { historyLastsMs } from '../../alerts/history/log.ts';
 import type { Person } from '../../alerts/model/notes.ts';
 import { positionText } from '../../alerts/history/position.ts';
 import { searchHistory, type Found, type Search } from '../../alerts/history/search.ts';
+import type { Focus } from '../../alerts/history/steps.ts';
 import { historySnapshot } from '../../alerts/ownership/recording.ts';
 import type { HistorySummary } from '../../api/history-summary.ts';
 import type { HistoryPage, SentAgain } from '../../api/history.ts';
@@ -71,9 +72,9 @@ export class HistoryApi {
   }
 
   /** Null if the client has left. Summaries take turns, because each holds all its changes in memory. */
-  summary(search: Search, hasLeft: () => boolean): Promise<HistorySummary | null> {
+  summary(search: Search, hasLeft: () => boolean, focus: Focus = {}): Promise<HistorySummary | null> {
     const parts = { alerts: this.#alerts, store: this.#store, clock: this.#clock, peers: this.#peers, history: this };
-    const summary = this.#lastSummary.then(() => summarize(parts, search, hasLeft));
+    const summary = this.#lastSummary.then(() => summarize(parts, search, hasLeft, focus));
     this.#lastSummary = Promise.allSettled([summary]);
     return summary;
   }

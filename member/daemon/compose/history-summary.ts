@@ -4,16 +4,19 @@
  */
 import { completeFromMs } from '../../alerts/history/copying.ts';
 import { noteFilter } from '../../alerts/history/filter.ts';
-import { figuresByRule, type RuleFigures } from '../../alerts/history/incidents.ts';
+import { figuresOf, type RuleFigures } from '../../alerts/history/incidents.ts';
 import { historyLastsMs, readBlock, readSteps, type BlockSummary } from '../../alerts/history/log.ts';
-import type { Position } from '../../alerts/model/notes.ts';
+import type { Change, Note, Position } from '../../alerts/model/notes.ts';
 import type { Search } from '../../alerts/history/search.ts';
 import { historySnapshot } from '../../alerts/ownership/recording.ts';
-import { stepsOf, type StoredSteps } from '../../alerts/history/steps.ts';
+import { possiblyOpen, shownState } from '../../alerts/ownership/seen.ts';
+import type { AlertsState } from '../../alerts/state.ts';
+import { stepsOf, type Focus, type StoredSteps } from '../../alerts/history/steps.ts';
 import { Tally, type Choice } from '../../alerts/history/tally.ts';
 import { compileMatch } from '../../alerts/matchers/matching.ts';
 import { unpackMatch } from '../../alerts/matchers/packed-match.ts';
 import { tagTermsOf } from '../../alerts/matchers/tag-terms.ts';
+import { ruleName } from '../../api/history-summary-text.ts';
 import type { HistorySummary, RuleSummary } from '../../api/history-summary.ts';
 import type { ReadRow } from '../../base/store.ts';
 import type { AlertsLink } from './alerts-link.ts';
@@ -42,18 +45,27 @@ export async function summarize(
   parts: SummaryParts,
   given: Search,
   hasLeft: () => boolean,
+  focus: Focus,
 ): Promise<HistorySummary | null> {
   const { alerts, clock, peers, history } = parts;
   // The request was read a moment ago, so "30d" must not count as more than the history keeps.
   const search = { ...given, fromMs: Math.max(given.fromMs, history.wallMs() - historyLastsMs - 60_000) };
   const pause = (): Promise<void> => new Promise((resolve) => clock.afterPendingIo(resolve));
   const tally = new Tally(choiceOf(search));
+  let isHandlerKnown = false;
+  const stepsIn = (notes: readonly Note[]): StoredSteps => {
+    isHandlerKnown ||= notes.some(
+      (note) => note.kind === 'change' && note.results.some((one) => one.handler === focus.handler),
+    );
+    return stepsOf(notes, focus);
+  };
+  const sink = { tally, stepsIn, needsNotes: (focus.handler ?? focus.by) !== undefined };
   const round = history.round((id) => id !== alerts.state.options.self);
   const [ownFromMs, compared] = await Promise.all([
-    takeOwn(parts, search, tally, async () => (await pause(), !hasLeft())),
-    takeOthers(round, search, tally, hasLeft),
+    takeOwn(parts, search, sink, async () => (await pause(), !hasLeft())),
+    takeOthers(round, search, sink, hasLeft),
   ]);
-  const figures = figuresByRule(tally);
+  const figures = figuresOf(tally, focus.by === undefined ? 'rules' : 'values');
   let step = figures.next();
   for (; step.done !== true && !hasLeft(); step = figures.next()) await pause();
   if (step.done !== true || hasLeft()) return null;
@@ -62,7 +74,8 @@ export async function summarize(
   return {
     since: wallTime(given.fromMs),
     until: wallTime(untilMs),
-    rules: step.value.map(ruleOf).sort(worstFirst),
+    rules: step.value.map((one) => ruleOf(one, focus)).sort(worstFirst),
+    ...(focus.handler !== undefined && { handler: { id: focus.handler, known: isHandlerKnown } }),
     ...(fromMs > given.fromMs && { 'complete-from': wallTime(Math.min(fromMs, untilMs)) }),
     ...(compared !== null && { 'compared-from': wallTime(compared.ms) }),
     members: Object.fromEntries(peers.list().map(({ id, api }) => [id, api])),
@@ -76,6 +89,45 @@ function choiceOf({ match: { topic, id, task }, fromMs, before }: Search): Choic
   return { fromMs, untilMs: before.ms, isWanted };
 }
 
+interface Sink {
+  readonly tally: Tally;
+  readonly stepsIn: (notes: readonly Note[]) => StoredSteps;
+  /** The stored steps have neither tags nor handlers. */
+  readonly needsNotes: boolean;
+}
+
+/** An alert that has been open all the time has no entry in the period, or none at all. These notes stand in for it. */
+function openNow(state: AlertsState, ms: number): readonly Change[] {
+  return [...state.topics.values()].flatMap((topic) =>
+    [...possiblyOpen(state, topic.id)].flatMap((event): Change[] => {
+      const seen = shownState(state, topic, event);
+      if (seen === undefined || seen.level === 'OK') return [];
+      const { level, timeNs, placeNs, durationNs, origin } = seen;
+      const known = state.history.open.get({ topic: topic.id, event })?.change;
+      const { task = '', tags = {} } = origin ?? known ?? {};
+      const member = topic.isInline || !state.view.isInitialized ? state.options.self : '';
+      const times = { ms, placeNs: String(placeNs), timeNs: String(timeNs) };
+      const lastedMs = Math.max(0, ms - Number((timeNs - durationNs) / 1_000_000n));
+      const unsent = { message: '', isHeld: true, handlerCount: 0, results: [] };
+      return [
+        {
+          kind: 'change',
+          topic: topic.id,
+          event,
+          task,
+          tags,
+          level,
+          previous: level,
+          member,
+          lastedMs,
+          ...times,
+          ...unsent,
+        },
+      ];
+    }),
+  );
+}
+
 interface OwnCover {
   /** The time of the oldest note, and from when none is missing for lack of a copy, or of room. */
   readonly oldestMs: number;
@@ -84,26 +136,25 @@ interface OwnCover {
 }
 
 async function takeOwn(
-  { alerts, store }: SummaryParts,
+  { alerts, store, history }: SummaryParts,
   search: Search,
-  tally: Tally,
+  { tally, stepsIn, needsNotes }: Sink,
   goesOn: () => Promise<boolean>,
 ): Promise<OwnCover> {
   const { blocks, tail } = historySnapshot(alerts.state, search);
-  const { fromMs, before } = search;
+  const open = openNow(alerts.state, history.wallMs());
   const match = unpackMatch(search.match);
   const isWanted = noteFilter(match);
   const readRow: ReadRow = (table, key) => store.row(table, key);
-  // The stored steps have no tags.
   const hasTags = tagTermsOf(match).length > 0;
   const read = (block: BlockSummary): StoredSteps =>
-    hasTags ? stepsOf(readBlock(readRow, block).filter(isWanted)) : readSteps(readRow, block);
+    hasTags || needsNotes ? stepsIn(readBlock(readRow, block).filter(isWanted)) : readSteps(readRow, block);
   // The newest blocks may still be on their way to the disk.
   await new Promise<void>((resolve) => store.commit({ durability: 'sync', writes: [] }, () => resolve()));
-  const inTime = blocks.filter(({ oldestMs, newestMs }) => newestMs >= fromMs && oldestMs < before.ms);
+  const inTime = blocks.filter(({ newestMs }) => newestMs >= search.fromMs);
   for (let at = 0; at < inTime.length && (await goesOn()); at += sliceBlocks)
     for (const block of inTime.slice(at, at + sliceBlocks)) tally.take(read(block));
-  tally.take(stepsOf(tail.filter(isWanted)));
+  tally.take(stepsIn([...tail, ...open].filter(isWanted)));
   const times = [...blocks.map(({ oldestMs }) => oldestMs), ...tail.map(({ ms }) => ms)];
   return {
     oldestMs: times.reduce((a, b) => Math.min(a, b), Infinity),
@@ -116,13 +167,13 @@ async function takeOwn(
 async function takeOthers(
   { askAll }: Round,
   search: Search,
-  tally: Tally,
+  { tally, stepsIn }: Sink,
   hasLeft: () => boolean,
 ): Promise<Position | null> {
   let before: Position | null = search.before;
   for (let count = 0; before !== null && count < mostRounds && !hasLeft(); count++) {
     const answers = await askAll({ ...search, before });
-    for (const { notes } of answers) tally.take(stepsOf(notes));
+    for (const { notes } of answers) tally.take(stepsIn(notes));
     before = endOf(answers);
   }
   return before;
@@ -135,11 +186,12 @@ function coveredFromMs(own: OwnCover, { answers }: Round, compared: Position | n
   return Math.max(oldestMs, own.keptMs, Math.min(own.completeMs, othersMs));
 }
 
-function ruleOf(figures: RuleFigures): RuleSummary {
+function ruleOf(figures: RuleFigures, { by }: Focus): RuleSummary {
   const { task, topic, incidents, open, pages, sent, acknowledged, flapping } = figures;
   return {
     task,
     topic,
+    ...(by !== undefined && { tag: { name: by, value: figures.value } }),
     incidents,
     open,
     pages,
@@ -154,5 +206,5 @@ function ruleOf(figures: RuleFigures): RuleSummary {
 }
 
 function worstFirst(a: RuleSummary, b: RuleSummary): number {
-  return b.pages - a.pages || b.incidents - a.incidents || (a.task + a.topic < b.task + b.topic ? -1 : 1);
+  return b.pages - a.pages || b.incidents - a.incidents || (ruleName(a) < ruleName(b) ? -1 : 1);
 }

@@ -7,6 +7,7 @@ import { plainJson } from '../../../base/wire-value.ts';
 import type { Person } from '../../../alerts/model/notes.ts';
 import { readPosition, startOf } from '../../../alerts/history/position.ts';
 import type { Search } from '../../../alerts/history/search.ts';
+import type { Focus } from '../../../alerts/history/steps.ts';
 import { packMatch } from '../../../alerts/matchers/packed-match.ts';
 import { readTagTerms } from '../../../alerts/matchers/tag-terms.ts';
 import type { HistorySummary } from '../../../api/history-summary.ts';
@@ -24,7 +25,7 @@ export interface HistoryRoutesApi {
   wallMs(): number;
   /** Null if the search has stopped because nobody waits for it. */
   page(search: Search, hasLeft: () => boolean): Promise<HistoryPage | null>;
-  summary(search: Search, hasLeft: () => boolean): Promise<HistorySummary | null>;
+  summary(search: Search, hasLeft: () => boolean, focus: Focus): Promise<HistorySummary | null>;
   sendAgain(
     resend: { readonly topic: string; readonly event: string; readonly handler: string },
     person: Person,
@@ -54,7 +55,8 @@ export function historyRoutes(api: HistoryRoutesApi): readonly Route[] {
       async handle({ query, hasLeft }) {
         const search = readSearch(query, api.wallMs(), ofSummary);
         if (!search.ok) return failure(400, search.error);
-        const summary = await api.summary(search.value, hasLeft);
+        const focus = { handler: query.get('handler') || undefined, by: query.get('by') || undefined };
+        const summary = await api.summary(search.value, hasLeft, focus);
         return summary === null ? failure(408, 'the client has closed the connection') : quickJson(summary);
       },
     },
@@ -80,7 +82,7 @@ const ofPage: Form = {
   untilMs: () => Number.MAX_SAFE_INTEGER,
 };
 const ofSummary: Form = {
-  filters,
+  filters: [...filters, 'handler', 'by'],
   others: login,
   sinceMs: (untilMs) => untilMs - weekMs,
   untilMs: (wallMs) => wallMs + 1,

@@ -170,6 +170,22 @@ test("By rule shows each rule's figures, says what the history lacks, and leads 
   expect(ids()).toEqual(['web-1']);
 });
 
+test("By rule can count one handler's pages by a tag, and leads to the entries with that tag", async () => {
+  const team = { ...rule(''), tag: { name: 'team', value: 'db ops' } };
+  const { user, pass } = await openSummary((_member, query) => {
+    if (query.get('tag') === 'team=db ops') return { entries: [act(1)] };
+    const isFocused = query.get('handler') === 'pager' && query.get('by') === 'team';
+    return isFocused ? { ...week, rules: [team], handler: { id: 'pager', known: true } } : { ...week, rules: [] };
+  });
+  await user.type(screen.getByRole('searchbox', { name: 'Pages of one handler' }), 'pager');
+  await user.type(screen.getByRole('searchbox', { name: 'Rows by a tag' }), 'team');
+  await pass(600);
+  expect(screen.getByText(/that the receiver of pager has accepted/)).toBeTruthy();
+  await user.click(screen.getByRole('button', { name: 'Entries of team=db ops' }));
+  await pass(600);
+  expect(ids()).toEqual(['web-1']);
+});
+
 test('By rule says that members of 0.3.0 have no summary', async () => {
   let isOld = false;
   const { user, pass } = await open(() => (isOld ? 404 : {}));

@@ -1,6 +1,7 @@
 /** One row for each rule, with bars for its incidents and its pages. All bars have the same scale. */
 import { History, List } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
+import { ruleName } from '../../../../member/api/history-summary-text.ts';
 import type { RuleSummary } from '../../../../member/api/history-summary.ts';
 import { lengthText } from '../../../../member/base/duration.ts';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
@@ -28,7 +29,7 @@ const barsPlace = '@max-[900px]:col-span-2';
 
 export function RuleChart({ rules, nameOf, onEntries, backtestOf }: RuleChartProps): ReactElement {
   const [chosen, setChosen] = useState<string | null>(null);
-  const rows = useMemo(() => rules.map((rule) => ({ ...rule, key: `${rule.task}\n${rule.topic}` })), [rules]);
+  const rows = useMemo(() => rules.map((rule) => ({ ...rule, key: ruleName(rule) })), [rules]);
   const most = rules.reduce((highest, { incidents, pages }) => Math.max(highest, incidents, pages), 1);
   return (
     <div className="@container flex min-h-0 flex-1">
@@ -38,7 +39,7 @@ export function RuleChart({ rules, nameOf, onEntries, backtestOf }: RuleChartPro
         className={columns}
         head={
           <>
-            <HeadCell>Rule</HeadCell>
+            <HeadCell>{rules[0]?.tag === undefined ? 'Rule' : 'Tag'}</HeadCell>
             <HeadCell className={classes('text-ink-1', barsPlace)}>Incidents and pages, most pages first</HeadCell>
             <HeadCell className={figureHead}>Median</HeadCell>
             <HeadCell className={figureHead}>Longest</HeadCell>
@@ -82,8 +83,8 @@ function Cells({ rule, name, most, onEntries, onBacktest }: CellsProps): ReactEl
   const { incidents, open, pages, acknowledged, flapping } = rule;
   const flaps = `${counted(flapping, 'alert flaps', 'alerts flap')}: ${rule['flapping-alerts'].map(({ id }) => id).join(', ')}`;
   const narrowOnly = 'hidden @max-[900px]:inline';
-  const whyNoBacktest =
-    rule.task === '' ? 'A handler makes these alerts, not a task.' : 'The member doesn’t have this task.';
+  const whyNoTask = rule.tag === undefined ? 'A handler makes these alerts, not a task.' : 'This row is not one task.';
+  const whyNoBacktest = rule.task === '' ? whyNoTask : 'The member doesn’t have this task.';
   return (
     <>
       <Cell className="py-1.5">

@@ -1,6 +1,6 @@
 /** The history summed up by rule, with what it lacks. */
 import { ChartBar, Download, SearchX } from 'lucide-react';
-import type { ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { ruleName, summaryCsv, summaryGaps } from '../../../../member/api/history-summary-text.ts';
 import type { HistorySummary, RuleSummary as Rule } from '../../../../member/api/history-summary.ts';
 import { summaryPath } from '../../../../member/api/paths.ts';
@@ -9,7 +9,7 @@ import { readAgain } from '../../../shared/api/read-again.ts';
 import { useAddress } from '../../../shared/app/lab-context.tsx';
 import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
 import { download } from '../../../shared/files/download.ts';
-import { TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { FilterBar, TroubleLine } from '../../../shared/screen/list-parts.tsx';
 import { factsOf, isFromChronograf } from '../../../shared/tasks/task-facts.ts';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { capital, counted, dayAndTime, fieldTime } from '../../../state/selectors/words.ts';
@@ -17,6 +17,7 @@ import { Button } from '../../../ui/button.tsx';
 import { wallNow } from '../../../ui/clock.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { EmptyPanel, ErrorPanel, Foot, LoadingPanel } from '../../../ui/panels.tsx';
+import { SearchField } from '../../../ui/search-field.tsx';
 import { isNarrowed, pathOf, quoted, type HistoryFilter, type Search } from './history-filter.ts';
 import { setHistoryFilter } from './open-history.ts';
 import { OtherClusters } from './other-clusters.tsx';
@@ -32,7 +33,22 @@ interface RuleSummaryProps {
 
 const timeText = (time: string): string => dayAndTime(Date.parse(time), wallNow());
 
-export function RuleSummary({ members, filter, search, onAsk }: RuleSummaryProps): ReactElement {
+export function RuleSummary({ search, ...props }: RuleSummaryProps): ReactElement {
+  const [handler, setHandler] = useState('');
+  const [by, setBy] = useState('');
+  const focus = Object.entries({ handler: handler.trim(), by: by.trim() }).filter(([, value]) => value !== '');
+  return (
+    <>
+      <FilterBar>
+        <SearchField label="Pages of one handler" value={handler} onChange={setHandler} className="w-48 min-w-0" />
+        <SearchField label="Rows by a tag" value={by} onChange={setBy} className="w-48 min-w-0" />
+      </FilterBar>
+      <Figures {...props} search={[...search, ...focus]} />
+    </>
+  );
+}
+
+function Figures({ members, filter, search, onAsk }: RuleSummaryProps): ReactElement {
   const { answer, error, isAbsent } = useSummary(members, pathOf(search, summaryPath));
   const address = useAddress(answer?.member ?? null);
   const nameOf = useNameOf(answer?.page.members);
@@ -44,8 +60,10 @@ export function RuleSummary({ members, filter, search, onAsk }: RuleSummaryProps
   if (answer === null) return <LoadingPanel what="Summing up the history" />;
   const { page: summary, member, at } = answer;
   const gaps = summaryGaps(summary, timeText, nameOf);
-  const showEntries = ({ task, topic }: Rule): void => {
-    const rule = task === '' ? { topic: quoted(topic) } : { task: quoted(task) };
+  const showEntries = ({ task, topic, tag }: Rule): void => {
+    const term = tag === undefined || tag.value === '' ? '' : `${tag.name}=${quoted(tag.value)}`;
+    const named = task === '' ? { topic: quoted(topic) } : { task: quoted(task) };
+    const rule = tag === undefined ? named : { text: `${filter.text} ${term}`.trim() };
     setHistoryFilter({ ...filter, ...rule, isSummary: false, outcome: null });
   };
   // Only its script knows the name of a rule that Chronograf has made.
@@ -102,7 +120,7 @@ function hoursBackTo(since: string): number {
 }
 
 function Totals({ summary }: { readonly summary: HistorySummary }): ReactElement {
-  const { rules, until } = summary;
+  const { rules, until, handler } = summary;
   const total = (name: 'incidents' | 'pages'): number => rules.reduce((sum, rule) => sum + rule[name], 0);
   // Without the mark, Excel takes the file for one in the system's old encoding.
   const save = (): void =>
@@ -111,7 +129,8 @@ function Totals({ summary }: { readonly summary: HistorySummary }): ReactElement
     <Foot>
       <span role="status" className="num min-w-0 flex-1 py-1">
         {counted(total('incidents'), 'incident')} and {counted(total('pages'), 'page')} from{' '}
-        {counted(rules.length, 'rule')}, until {timeText(until)}. A page is a CRITICAL that a receiver has accepted.
+        {counted(rules.length, rules[0]?.tag === undefined ? 'rule' : 'row')}, until {timeText(until)}. A page is a
+        CRITICAL that {handler === undefined ? 'a receiver' : `the receiver of ${handler.id}`} has accepted.
       </span>
       <Button icon={Download} onClick={save}>
         Save as CSV
