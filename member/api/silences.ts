@@ -50,6 +50,25 @@ const silenceView = z.object({
 
 export const silenceList = z.object({ silences: z.array(silenceView), warnings: z.array(z.string()) });
 
-export const acknowledgementList = z.object({ acknowledgements: z.array(z.object({ id: z.string() })) });
+/** What a group of the acknowledged alerts will still send. */
+const groupOutlook = z.object({
+  topic: z.string(),
+  id: z.string(),
+  /** False until its first message. It can't be acknowledged before. */
+  firing: z.boolean(),
+  /** True if it will still report the level of one of these alerts. */
+  unreported: z.boolean(),
+  /** Set if the group itself is held back. */
+  'held-by': z.enum(['silence', 'acknowledgement']).optional(),
+  /** Set if it goes on reminding. `alerts` counts those that are not acknowledged, silenced or inhibited. */
+  reminders: z.object({ 'every-ms': z.number(), alerts: z.number() }).optional(),
+});
+
+export const acknowledgementList = z.object({
+  acknowledgements: z.array(z.object({ id: z.string() })),
+  /** Members before 0.5.0 don't say. */
+  groups: z.array(groupOutlook).optional(),
+});
 
 export type SilenceView = z.infer<typeof silenceView>;
+export type GroupOutlook = z.infer<typeof groupOutlook>;

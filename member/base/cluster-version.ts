@@ -27,6 +27,8 @@ export const since = {
   /** A call names the versions that its caller accepts. */
   versionsInCalls: 6,
   releaseNames: 6,
+  /** A group doesn't remind of alerts that are acknowledged. */
+  acknowledgedInGroups: 6,
 } as const;
 
 const firstReleases: Readonly<Record<number, string>> = { 2: '0.1.0', 3: '0.2.0', 4: '0.3.0', 5: '0.4.0', 6: '0.5.0' };

@@ -1,7 +1,7 @@
 /** The commands `silence`, `ack`, `clear`, `firing`, `history` and `summary` on real members. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { standIn } from '../shell/autoscale/testing/stand-in.ts';
 import { until } from '../shell/testing/until.ts';
 import { runCommand as run } from '../cli/testing/run-command.ts';
@@ -235,4 +235,33 @@ test('send-again -refused lists what it has queued', async () => {
   expect(await run(api, 'send-again -refused t h')).toMatch(/^Nothing to send/);
   expect(await run(api, 'send-again -refused t pager')).toMatch(/^CRITICAL +disk:a:\/\nQueued 1\./);
   await expect(run(api, 'send-again -refused t nope')).rejects.toThrow('has no handler "nope"');
+});
+
+test('ack warns that the group goes on reminding, and gives the command that stops it', async () => {
+  const { api } = await startLogging();
+  const options = { topic: 'racks', wait: '0s', interval: '1s', remind: '1h' };
+  await api.post('/alerts/topics/t/handlers', { id: 'g', kind: 'group', options });
+  await api.write(points('a', 'b'));
+  await api.shows('/alerts/firing', /2 alerts/);
+  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => stderr.mockRestore());
+  for (const line of ['ack t disk:a:/', 'ack racks t:g', 'ack t disk:a:/']) await run(api, line);
+  expect(stderr.mock.calls.map(([text]) => text)).toEqual([
+    'warning: The group t:g goes on reminding every 1 h, for 1 alert that is not acknowledged. To stop that, run: kapacitor ack racks t:g\n',
+  ]);
+});
+
+test('firing names a recovery that a handler has failed to send', async () => {
+  const { api } = await startLogging();
+  const pager = await standIn(({ body }) => ({ status: JSON.parse(body).level === 'OK' ? 400 : 200, body: '{}' }));
+  onTestFinished(() => pager.close());
+  await api.post('/alerts/topics/t/handlers', { id: 'pager', kind: 'post', options: { url: pager.url } });
+  await api.write('m,host=a v=1 1\nm,host=a v=0 2');
+  await api.shows('/alerts/firing', /refused-recoveries/);
+  expect(await run(api, 'firing')).toMatch(
+    /^Nothing is firing.\n\nThe handler pager of t has failed to send the recovery of disk:a:\//,
+  );
+  expect(JSON.parse(await run(api, 'firing -json'))['refused-recoveries']).toMatchObject([
+    { count: 1, ids: ['disk:a:/'] },
+  ]);
 });

@@ -1,7 +1,10 @@
 /** `ack` and `clear`, which do what the keys A and Delete do in the window's Firing screen. */
 import { userInfo } from 'node:os';
+import { isWorthAcknowledging, outlookText, willSend } from '../../api/group-outlook-text.ts';
 import { acknowledgementsPath, basePath, eventPath, firingPath } from '../../api/paths.ts';
+import type { GroupOutlook } from '../../api/silences.ts';
 import { option } from '../../base/command-help.ts';
+import { onOneLine } from '../../base/terminal-text.ts';
 import type { Connection } from '../client/connection.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed, Failure } from '../client/failure.ts';
@@ -19,7 +22,10 @@ const ackOptions = [
 export const ack: Command = {
   words: '[flags] TOPIC ID...',
   text: 'Acknowledges alerts: their repeats stop until their level changes.',
-  more: ['Prints the ID of each acknowledgement. If one of the alerts is not firing, nothing is changed.'],
+  more: [
+    'Prints the ID of each acknowledgement, and warns of what their groups will still send.',
+    'If one of the alerts is not firing, nothing is changed.',
+  ],
   options: ackOptions,
   async run(context, args) {
     const flags = parseFlags(args, flagsOf(ackOptions), { interleaved: true });
@@ -66,6 +72,15 @@ export async function acknowledge(
   };
   const answer = await connection.json('POST', acknowledgementsPath, { json });
   for (const one of objectsOf(answer['acknowledgements'])) out(`${textOf(one, 'id')}\n`);
+  // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
+  for (const group of (objectsOf(answer['groups']) as unknown as GroupOutlook[]).filter(willSend))
+    warn(onOneLine(outlookText(group) + (isWorthAcknowledging(group) ? ` To stop that, ${howToAck(group)}` : '')));
+}
+
+/** Shells quote differently, so a command is offered only if it needs no quotes. */
+function howToAck({ topic, id }: GroupOutlook): string {
+  const isPlain = [topic, id].every((word) => /^\w[\w:=./-]*$/.test(word));
+  return isPlain ? `run: kapacitor ack ${topic} ${id}` : `acknowledge the group itself, in the topic ${topic}.`;
 }
 
 export function authorOf(flags: ParsedFlags): string {

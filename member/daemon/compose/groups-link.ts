@@ -3,6 +3,7 @@ import { currentWitnesses } from '../../alerts/groups/witnesses.ts';
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { PreparedHandler } from '../../alerts/model/event.ts';
+import { forecasts, type Forecast } from '../../alerts/groups/forecast.ts';
 import { canGroupEnd, groupHandlers } from '../../alerts/groups/group-handlers.ts';
 import { Grouping, type Standing } from '../../alerts/groups/grouping.ts';
 import { sourceKey, type OpenAlert } from '../../alerts/groups/open-alerts.ts';
@@ -48,6 +49,11 @@ export class GroupsLink {
   noteChange(): void {
     if (this.#timer === undefined && groupHandlers(this.#options.alerts.state).length === 0) return;
     this.#reviewAt(this.#options.clock.nowMs());
+  }
+
+  /** What the groups will still send about these alerts. */
+  forecasts(alerts: Parameters<typeof forecasts>[1]): readonly Forecast[] {
+    return forecasts(this.#options.alerts.state, alerts, (alert) => this.#standingOf(alert, new Map()));
   }
 
   stop(): void {

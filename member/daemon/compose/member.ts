@@ -13,6 +13,7 @@ import type { Backlog, TopicSummary, Waiting } from '../../alerts/queries.ts';
 import type { SeenState } from '../../alerts/ownership/seen.ts';
 import type { ClusterTopics, ClusterView } from '../../api/cluster-routes.ts';
 import type { FiringAlert, RefusedRecoveries } from '../../api/firing.ts';
+import type { GroupOutlook } from '../../api/silences.ts';
 import type { ClusterOptions } from '../../cluster/cluster-io.ts';
 import type { VersionRanges } from '../../cluster/versions.ts';
 import type { GossipSettings } from '../../gossip/settings.ts';
@@ -105,6 +106,8 @@ export interface TopicsApi {
   event(topic: string, event: string): ShownEvent | undefined;
   /** The alerts of all topics that are not OK. */
   firing(): readonly FiringAlert[];
+  /** What the groups of these alerts will still send. */
+  groupsOf(alerts: readonly { readonly topic: string; readonly id: string }[]): readonly GroupOutlook[];
   refusedRecoveries(): readonly RefusedRecoveries[];
   /** The last event that was published with this ID. An alert node starts on its level. */
   published(topic: string, event: string): SeenState | undefined;

@@ -25,6 +25,15 @@ export function topicsApi(alerts: AlertsLink, tasks: LiveTasks, clock: ClockPort
   return {
     firing: () => firingAlerts(alerts.state, clock.wallMs(), (id, event, seen) => tasks.outlookOf(id, event, seen)),
     refusedRecoveries: () => refusedRecoveries(alerts.state),
+    groupsOf: (named) =>
+      tasks.groups.forecasts(named).map(({ topic: target, id, isFiring, heldBy, isUnreported, reminders }) => ({
+        topic: target,
+        id,
+        firing: isFiring,
+        unreported: isUnreported,
+        ...(heldBy !== null && { 'held-by': heldBy }),
+        ...(reminders !== null && { reminders: { 'every-ms': reminders.everyMs, alerts: reminders.unattended } }),
+      })),
     list: (filter) => topics(alerts.state, filter),
     get: (id) => topic(alerts.state, id),
     events: (id, minLevel) =>

@@ -4,7 +4,17 @@
  */
 import { levelRank } from '../../alerts/model/level.ts';
 import type { TaskRunReport } from '../task-run.ts';
-import { groupOf, intervalSeconds, playNight, racks, waitSeconds, type HostTruth, type Night } from './play.ts';
+import { judgePromise } from './promises.ts';
+import {
+  expirySeconds,
+  groupOf,
+  intervalSeconds,
+  playNight,
+  racks,
+  waitSeconds,
+  type HostTruth,
+  type Night,
+} from './play.ts';
 
 type Message = Night['messages'][number];
 
@@ -14,21 +24,25 @@ const slackIn = { calm: 2, 'slow-receiver': 10, 'one-fault': 16, splits: 24 } as
 const staleSeconds = 12;
 /** While a member is down, an alert of a task that nobody else runs may open a group for this long. */
 const doubtSeconds = 120 + waitSeconds;
-/** How long it takes a group to notice that its acknowledgement has expired. */
-const expirySeconds = 3;
 
-export async function runGroups(seed: number): Promise<TaskRunReport> {
+/** `checked` names the kind of each sentence that could be compared with what was sent. */
+export async function runGroups(seed: number): Promise<TaskRunReport & { readonly checked: readonly string[] }> {
   const night = await playNight(seed);
+  const verdicts = night.promises.flatMap((promise) => judgePromise(night, promise, slackIn[night.faultLevel]));
   const violations = racks.flatMap((rack) => {
     const judge = new RackJudge(night, rack);
-    const found = judge.violations();
+    const broken = verdicts.filter(({ promise, isKept }) => promise.rack === rack && !isKept);
+    const found = [
+      ...judge.violations(),
+      ...broken.map(({ promise, kind }) => `at ${promise.at.toFixed(1)} s, "${kind}" is false`),
+    ];
     return found.length === 0
       ? []
       : [
           `${rack}, ${night.faultLevel}, remind ${night.remind}, ok-wait ${night.okWait}: ${found[0]}\n${judge.story()}`,
         ];
   });
-  return { deliveries: night.messages.length, violations };
+  return { deliveries: night.messages.length, violations, checked: verdicts.map(({ kind }) => kind) };
 }
 
 const isOpen = ({ level }: HostTruth): boolean => level !== 'OK';
@@ -65,15 +79,17 @@ class RackJudge {
 
   /** The changes of the truth, the acknowledgements and the messages, in order. */
   story(): string {
-    const { truth, acknowledged, losses } = this.#night;
+    const { truth, acknowledged, promises, losses } = this.#night;
     const mark = (host: HostTruth): string =>
-      `${host.id}=${host.level}${host.isHeld ? ' (held)' : ''}${host.isStale ? ' (stale)' : ''}`;
+      `${host.id}=${host.level}${host.isHeld ? ' (held)' : ''}${host.isStale ? ' (stale)' : ''}` +
+      { yes: ' (acknowledged)', maybe: ' (acknowledged?)', no: '' }[host.acknowledged];
     const states = truth.map((_, second) => this.#hostsAt(second).filter(isOpen).map(mark).join(', '));
     const lines = [
       ...states.flatMap((text, at) => (text === states[at - 1] ? [] : [{ at, text: text || 'all OK' }])),
       ...acknowledged
         .filter(({ rack }) => rack === this.#rack)
         .map(({ at, until }) => ({ at, text: `acknowledged until ${until}` })),
+      ...promises.filter(({ rack }) => rack === this.#rack),
       ...losses.map((at) => ({ at, text: 'a member is lost' })),
       ...this.#messages.map(({ at, event }) => ({ at, text: `  -> ${event.message}` })),
     ];
@@ -125,8 +141,9 @@ class RackJudge {
   #falsehood(message: Message): string | null {
     const recent = this.#past(message.at, this.#slack);
     if (rankOf(message) === 0) return this.#falseOk(message);
-    if (isReminder(message) && !recent.flat().some((host) => isOpen(host) && !host.isHeld))
-      return 'the reminder is only of alerts that are held back';
+    const isUnattended = (host: HostTruth): boolean => isOpen(host) && !host.isHeld && host.acknowledged !== 'yes';
+    if (isReminder(message) && !recent.flat().some(isUnattended))
+      return 'the reminder is only of alerts that are acknowledged or held back';
     if (message.event.message.includes('Only stale') && !recent.flat().some(({ isStale }) => isStale))
       return 'no alert is stale';
     // An alert that is held back keeps the level that it had, even if it has recovered.
@@ -220,8 +237,8 @@ class RackJudge {
     const acknowledgements = this.#acknowledgements((last?.at ?? 0) - this.#slack, second);
     if (rankOf(last) === 0 || acknowledgements.some(({ until }) => until > expiredBy)) return null;
     const quietSeconds = second - (last?.at ?? 0) - this.#slack;
-    if (quietSeconds > (remind ?? Infinity) && lasting(okWait ?? 0, isLive).length > 0)
-      return 'no reminder has been sent';
+    const unattended = lasting(okWait ?? 0, (host) => isLive(host) && host.acknowledged === 'no');
+    if (quietSeconds > (remind ?? Infinity) && unattended.length > 0) return 'no reminder has been sent';
     const gone = recovered.find((host) => names(last, host));
     if (gone !== undefined) return `the recovery of ${gone.id} has not been sent`;
     // A member that has just started calls nothing stale. If it speaks at an expiry, that news takes another interval.

@@ -259,7 +259,7 @@ export const groupBugs: readonly PlantedBug[] = [
   {
     name: 'a silenced alert opens a group',
     file: 'alerts/groups/grouping.ts',
-    right: ' || [topic, via].some(isSilenced)',
+    right: ' || isSilenced(state, alert)',
     wrong: '',
     seed: 8,
   },
@@ -329,9 +329,23 @@ export const groupBugs: readonly PlantedBug[] = [
   {
     name: 'a group reminds of alerts that are held back',
     file: 'alerts/groups/grouping.ts',
-    right: ' || alerts.every(({ isHeld }) => isHeld)',
-    wrong: '',
+    right: 'one.isHeld || isAttended(one)',
+    wrong: 'isAttended(one)',
     seed: 45,
+  },
+  {
+    name: 'a group reminds of alerts that are acknowledged',
+    file: 'alerts/groups/grouping.ts',
+    right: 'one.isHeld || isAttended(one)',
+    wrong: 'one.isHeld',
+    seed: 1,
+  },
+  {
+    name: 'an acknowledgement does not say that the group goes on reminding',
+    file: 'alerts/groups/forecast.ts',
+    right: 'Number.isFinite(effect.remindMs) && unattended > 0',
+    wrong: 'false',
+    seed: 1,
   },
   {
     name: 'the final OK ignores ok-wait',

@@ -5,7 +5,7 @@ import type { Silence } from '../../../alerts/model/silence.ts';
 import type { FiringAlert, RefusedRecoveries } from '../../../api/firing.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import { acknowledgementsPath, basePath, firingPath, silencesPath } from '../../../api/paths.ts';
-import type { SilenceView } from '../../../api/silences.ts';
+import type { GroupOutlook, SilenceView } from '../../../api/silences.ts';
 import type { Result } from '../../../base/result.ts';
 import { list, text } from '../../../base/shape.ts';
 import { plainJson } from '../../../base/wire-value.ts';
@@ -29,6 +29,7 @@ export interface SilenceRoutesApi {
 export interface FiringRoutesApi {
   firing(): readonly FiringAlert[];
   refusedRecoveries(): readonly RefusedRecoveries[];
+  groupsOf(alerts: Alerts): readonly GroupOutlook[];
 }
 
 export function silenceRoutes(api: SilenceRoutesApi, topics: FiringRoutesApi): readonly Route[] {
@@ -55,7 +56,11 @@ export function silenceRoutes(api: SilenceRoutesApi, topics: FiringRoutesApi): r
     },
     { method: 'POST', pattern: basePath + silencesPath, handle: (exchange) => add(exchange, api, topics) },
     ending(silencesPath, 'silence'),
-    { method: 'POST', pattern: basePath + acknowledgementsPath, handle: (exchange) => acknowledge(exchange, api) },
+    {
+      method: 'POST',
+      pattern: basePath + acknowledgementsPath,
+      handle: (exchange) => acknowledge(exchange, api, topics),
+    },
     ending(acknowledgementsPath, 'acknowledgement'),
   ];
 }
@@ -81,7 +86,7 @@ const acknowledgement = exactly({
 });
 const [secondNs, longestNs] = [1_000_000_000n, 366n * 86_400_000_000_000n];
 
-async function acknowledge(exchange: Exchange, api: SilenceRoutesApi): Promise<PlainReply> {
+async function acknowledge(exchange: Exchange, api: SilenceRoutesApi, topics: FiringRoutesApi): Promise<PlainReply> {
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `invalid JSON: ${body.error}`);
   const given: unknown = plainJson(body.value);
@@ -95,5 +100,5 @@ async function acknowledge(exchange: Exchange, api: SilenceRoutesApi): Promise<P
   const forMs = forNs === null ? undefined : Number(forNs / 1_000_000n);
   const ids = await api.acknowledge(alerts, { ...personOf(exchange), author }, forMs);
   if (ids.length === 0) return failure(404, 'no such alert is firing');
-  return quickJson({ acknowledgements: ids.map((id) => ({ id })) });
+  return quickJson({ acknowledgements: ids.map((id) => ({ id })), groups: topics.groupsOf(alerts) });
 }

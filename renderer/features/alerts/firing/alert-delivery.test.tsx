@@ -52,3 +52,52 @@ test('an alert can be acknowledged for a limited time', async () => {
   const sent = lab.host.asked.filter(({ input }) => input?.path === '/alerts/acknowledgements');
   expect(sent.map(({ input }) => JSON.parse(input.body).for)).toEqual(['4h']);
 });
+
+async function answering(answers: Readonly<Record<string, object>>) {
+  const lab = await renderLab('topics', { screen: 'alerts', views: { alerts: 'firing' } });
+  const { bridge } = lab.host;
+  const request = bridge.request.bind(bridge);
+  const bodies: object[] = [];
+  bridge.request = async (name, input) => {
+    if (!(input?.path in answers)) return request(name, input);
+    if (name === 'api.change') bodies.push(JSON.parse(input.body));
+    return { ok: true, value: { status: 200, body: JSON.stringify(answers[input.path]) } };
+  };
+  await lab.pass(3_000);
+  const press = async (name: string) => {
+    await lab.user.click(screen.getByRole('button', { name }));
+    await lab.pass(50);
+  };
+  return { bodies, press };
+}
+
+test('an acknowledgement says that the group goes on reminding, and offers the group', async () => {
+  const reminders = { 'every-ms': 1_800_000, alerts: 3 };
+  const groups = [{ topic: 'racks', id: 'r1', firing: true, unreported: false, reminders }];
+  const { bodies, press } = await answering({
+    '/alerts/acknowledgements': { acknowledgements: [{ id: 'a' }], groups },
+  });
+  await press('Acknowledge');
+  expect(screen.getByText(/The group r1 goes on reminding every 30 min, for 3 alerts that are not/)).toBeTruthy();
+  await press('Acknowledge the group');
+  expect(bodies.at(-1).alerts).toEqual([{ topic: 'racks', id: 'r1' }]);
+});
+
+test('a refused recovery is shown although nothing is firing, and can be sent again', async () => {
+  const refused = {
+    topic: 'cpu',
+    handler: 'pager',
+    count: 1,
+    ids: ['web'],
+    error: '400',
+    time: '2026-11-25T00:00:00Z',
+  };
+  const { bodies, press } = await answering({
+    '/alerts/firing': { alerts: [], 'refused-recoveries': [refused] },
+    '/alerts/send-again': { queued: [{ id: 'web', level: 'OK' }], skipped: [] },
+  });
+  expect(screen.getByText(/pager of cpu has failed to send the recovery of web/)).toBeTruthy();
+  await press('Send again what it refused');
+  expect(bodies).toMatchObject([{ topic: 'cpu', handler: 'pager', refused: true }]);
+  expect(screen.getByText('Queued 1 alert for pager.')).toBeTruthy();
+});

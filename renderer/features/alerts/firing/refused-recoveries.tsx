@@ -52,7 +52,7 @@ export function RefusedRecoveries({ lists }: Pick<ClusterFiring, 'lists'>): Reac
           </span>
           {canChange && (
             <Button needs="silence" icon={Send} onClick={() => send(one)}>
-              Send all that it refused again
+              Send again what it refused
             </Button>
           )}
         </TroubleLine>

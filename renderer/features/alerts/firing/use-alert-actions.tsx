@@ -2,9 +2,10 @@
 import { CircleX, Eraser, Send, UserCheck } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
-import type { Firing } from '../../../../member/api/firing-account.ts';
+import { firingKey, type Firing } from '../../../../member/api/firing-account.ts';
+import { isWorthAcknowledging, outlookText, willSend } from '../../../../member/api/group-outlook-text.ts';
 import { acknowledgementsPath, eventPath, sendAgainPath } from '../../../../member/api/paths.ts';
-import { acknowledgementList } from '../../../../member/api/silences.ts';
+import { acknowledgementList, type GroupOutlook } from '../../../../member/api/silences.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
 import { useHandlers } from '../../../shared/api/topics.ts';
@@ -28,7 +29,9 @@ export interface AlertActions {
 
 type Answer = Awaited<ReturnType<MemberApi['change']>>;
 
-const nameOf = (alerts: readonly Firing[]): string =>
+type Named = Pick<Firing, 'topic' | 'id'>;
+
+const nameOf = (alerts: readonly Named[]): string =>
   alerts.length === 1 ? (alerts[0]?.id ?? '') : counted(alerts.length, 'alert');
 
 /** Reports the first failure. Returns true if there was none. */
@@ -39,6 +42,75 @@ function succeeded(answers: readonly Answer[], title: string): boolean {
   return failed === undefined;
 }
 
+/** A name that begins with a dash must not pass for a flag. */
+function asWords(...names: readonly string[]): readonly string[] {
+  return names.some((name) => name.startsWith('-')) ? ['--', ...names] : names;
+}
+
+/** More would not fit into a note. */
+const mostGroupsNamed = 2;
+
+function useAcknowledgements(author: string) {
+  const api = useMemberApi();
+  const members = useHost((host) => host.members);
+  const addressOf = (name: string) => members.find((member) => member.name === name);
+  const takeBack = async (member: string, ids: readonly string[]): Promise<void> => {
+    const changes = ids.map((id) => ({
+      method: 'DELETE' as const,
+      path: byAuthor(`${acknowledgementsPath}/${id}`, author),
+      command: kapacitorCommand(addressOf(member), 'silence', 'end', id),
+    }));
+    succeeded([await api.change(member, ...changes)], 'Could not take the acknowledgement back.');
+  };
+  const acknowledgeOn = async (byMember: ReadonlyMap<string, readonly Named[]>, length?: string): Promise<void> => {
+    const made = new Map<string, readonly string[]>();
+    // A later answer knows of more acknowledgements.
+    const outlooks = new Map<string, GroupOutlook & { readonly member: string }>();
+    for (const [member, own] of byMember) {
+      const alerts = own.map(({ topic, id }) => ({ topic, id }));
+      const json = { alerts, author, ...(length !== undefined && { for: length }) };
+      const flags = length === undefined ? [] : ['-for', length];
+      const first = asWords(own[0]?.topic ?? '', own[0]?.id ?? '');
+      const more = own.length > 1 ? ` # and ${own.length - 1} more` : '';
+      const command = kapacitorCommand(addressOf(member), 'silence', 'ack', ...flags, ...first) + more;
+      const answer = await api.change(member, { method: 'POST', path: acknowledgementsPath, json, command });
+      if (!succeeded([answer], `Could not acknowledge ${nameOf(own)}.`)) return;
+      const { acknowledgements = [], groups = [] } =
+        acknowledgementList.safeParse(answer.ok && answer.value).data ?? {};
+      made.set(
+        member,
+        acknowledgements.map(({ id }) => id),
+      );
+      for (const group of groups) outlooks.set(firingKey(group), { ...group, member });
+    }
+    const sending = [...outlooks.values()].filter(willSend);
+    const offered = sending.filter(isWorthAcknowledging);
+    const offer = {
+      label: `Acknowledge ${offered.length === 1 ? 'the group' : `${offered.length} groups`}`,
+      run: () =>
+        void acknowledgeOn(
+          grouped(offered, ({ member }) => member),
+          length,
+        ),
+    };
+    const undo = { label: 'Undo', run: () => made.forEach((ids, member) => void takeBack(member, ids)) };
+    const unnamed = sending.length - mostGroupsNamed;
+    const sentences = [
+      `Repeats stop until the level changes${length === undefined ? '' : `, for at most ${length}`}.`,
+      ...sending.slice(0, mostGroupsNamed).map(outlookText),
+      ...(unnamed > 0 ? [`${counted(unnamed, 'more group')} will still send.`] : []),
+    ];
+    showNote({
+      title: `Acknowledged ${nameOf([...byMember.values()].flat())}.`,
+      text: sentences.join(' '),
+      icon: UserCheck,
+      actions: offered.length > 0 ? [offer, undo] : [undo],
+      ...(sending.length > 0 && { durationMs: Infinity }),
+    });
+  };
+  return { takeBack, acknowledgeOn };
+}
+
 function useSendAgain(author: string): AlertActions['sendAgain'] {
   const api = useMemberApi();
   const members = useHost((host) => host.members);
@@ -46,9 +118,7 @@ function useSendAgain(author: string): AlertActions['sendAgain'] {
     const command = kapacitorCommand(
       members.find(({ name }) => name === member),
       'send-again',
-      topic,
-      id,
-      handler,
+      ...asWords(topic, id, handler),
     );
     const json = { topic, id, handler, author };
     const answer = await api.change(member, { method: 'POST', path: sendAgainPath, json, command });
@@ -68,63 +138,16 @@ export function useAlertActions(capable: readonly string[]): AlertActions {
   const [clearing, setClearing] = useState<readonly Firing[] | null>(null);
   const addressOf = (name: string) => members.find((member) => member.name === name);
   const holdersOf = ({ levels }: Firing): readonly string[] => capable.filter((member) => member in levels);
-  const takeBack = async (member: string, ids: readonly string[]): Promise<void> => {
-    const changes = ids.map((id) => ({
-      method: 'DELETE' as const,
-      path: byAuthor(`${acknowledgementsPath}/${id}`, author),
-      command: kapacitorCommand(addressOf(member), 'silence', 'end', id),
-    }));
-    succeeded([await api.change(member, ...changes)], 'Could not take the acknowledgement back.');
-  };
+  const { takeBack, acknowledgeOn } = useAcknowledgements(author);
   const acknowledge = async (alerts: readonly Firing[], length?: string): Promise<void> => {
     const open = alerts.filter(({ acknowledgement }) => acknowledgement === undefined);
     const byMember = grouped(open.length > 0 ? open : alerts, (alert) => holdersOf(alert)[0] ?? capable[0] ?? '');
-    const undo: (() => Promise<void>)[] = [];
-    for (const [member, own] of byMember) {
-      if (open.length === 0)
-        await takeBack(
-          member,
-          own.flatMap(({ acknowledgement }) => acknowledgement?.id ?? []),
-        );
-      if (open.length === 0) continue;
-      const json = {
-        alerts: own.map(({ topic, id }) => ({ topic, id })),
-        author,
-        ...(length !== undefined && { for: length }),
-      };
-      const flags = length === undefined ? [] : ['-for', length];
-      const command = kapacitorCommand(
-        addressOf(member),
-        'silence',
-        'ack',
-        own[0]?.topic ?? '',
-        own[0]?.id ?? '',
-        ...flags,
+    if (open.length > 0) return acknowledgeOn(byMember, length);
+    for (const [member, own] of byMember)
+      await takeBack(
+        member,
+        own.flatMap(({ acknowledgement }) => acknowledgement?.id ?? []),
       );
-      const more = own.length > 1 ? ` # and ${own.length - 1} more` : '';
-      const answer = await api.change(member, {
-        method: 'POST',
-        path: acknowledgementsPath,
-        json,
-        command: command + more,
-      });
-      if (!succeeded([answer], `Could not acknowledge ${nameOf(own)}.`)) return;
-      const made = acknowledgementList.safeParse(answer.ok && answer.value).data?.acknowledgements ?? [];
-      undo.push(() =>
-        takeBack(
-          member,
-          made.map(({ id }) => id),
-        ),
-      );
-    }
-    if (undo.length === 0) return;
-    const actions = [{ label: 'Undo', run: () => undo.forEach((run) => void run()) }];
-    showNote({
-      title: `Acknowledged ${nameOf(open)}.`,
-      text: `Repeats stop until the level changes${length === undefined ? '' : `, for at most ${length}`}.`,
-      icon: UserCheck,
-      actions,
-    });
   };
   const clear = async (alerts: readonly Firing[]): Promise<void> => {
     setClearing(null);

@@ -1,0 +1,28 @@
+/** Whether somebody has silenced or acknowledged one of a group's alerts, here or in the topic that it came from. */
+import { since } from '../../base/cluster-version.ts';
+import { acknowledgementsOf, silenceOf } from '../silences/book.ts';
+import type { SilencesState } from '../silences/state.ts';
+import type { OpenAlert } from './open-alerts.ts';
+
+type Alert = Pick<OpenAlert, 'topic' | 'id' | 'seen'>;
+
+function topicsOf({ topic, seen: { origin } }: Alert): readonly string[] {
+  return origin?.via ? [topic, origin.via] : [topic];
+}
+
+export function isSilenced(state: SilencesState, alert: Alert): boolean {
+  const { task = '', tags = {} } = alert.seen.origin ?? {};
+  return topicsOf(alert).some(
+    (topic) => silenceOf(state, { topic, event: alert.id, task, tags }, state.wallMs) !== undefined,
+  );
+}
+
+/** All owners must agree on whether a reminder is due, so this counts only once all members know of it. */
+export function isAcknowledged(state: SilencesState, alert: Alert): boolean {
+  if (state.view.version < since.acknowledgedInGroups) return false;
+  return topicsOf(alert).some((topic) =>
+    acknowledgementsOf(state, { topic, event: alert.id }).some(
+      (one) => one.acknowledgement?.level === alert.seen.level,
+    ),
+  );
+}
