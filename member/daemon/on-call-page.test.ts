@@ -152,6 +152,8 @@ describe('with logins', () => {
   test.each([
     [{}],
     [{ origin: 'null' }],
+    [{ origin: 'null', 'sec-fetch-site': 'cross-site' }],
+    [{ origin: 'null', 'sec-fetch-site': 'same-site' }],
     [{ origin: 'https://evil.example' }],
     [{ origin: 'http://alerts.example.com' }],
     [{ origin: 'https://alerts.example.com:8443', 'sec-fetch-site': 'same-site' }],

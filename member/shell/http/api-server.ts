@@ -24,7 +24,7 @@ import { refusal, type OriginSettings } from './origin-check.ts';
 import { listenFailure, type ListenAddress } from '../network/listen-address.ts';
 import { splitConnections, type LaneSplitter } from './lane-splitter.ts';
 import { ownerChallenge, ownerRefusal, type OwnerGate } from './owner-gate.ts';
-import { isPagePath, type OnCallPage } from './page/page.ts';
+import type { OnCallPage } from './page/page.ts';
 import { parseQuery, withoutPassword } from '../network/query.ts';
 import { BodyError, readBody } from './read-body.ts';
 import type { Router } from './router.ts';
@@ -284,8 +284,9 @@ async function serve(request: IncomingMessage, response: ServerResponse, serving
   const headers = ['Request-Id', requestId];
   const call: Call = { method, path, uri, query: parseQuery(queryText), requestId, headers };
   if (options.isAccessLogged) logWhenDone(request, response, call, options);
-  const page = isPagePath(path) ? options.page?.() : undefined;
-  if (page !== undefined) return answerPage(page, request, response, call, serving);
+  const page = options.page?.();
+  const inPage = page?.pathOf(path);
+  if (page && inPage !== undefined) return answerPage(page, request, response, { ...call, path: inPage }, serving);
 
   const { host, origin, 'sec-fetch-site': site } = request.headers;
   const refused = refusal(options.origins, { path, host, origin, site: typeof site === 'string' ? site : undefined });

@@ -21,10 +21,13 @@ export const contentPolicy = [
   "base-uri 'none'",
 ].join('; ');
 
-/** The empty icon keeps browsers from asking for one outside the page's path. */
+/**
+ * The empty icon keeps browsers from asking for one outside the page's path. The policy for referrers overrules a
+ * proxy's `no-referrer`, with which browsers would not name the origin of the page's own forms.
+ */
 export function documentOf({ title, body }: View): string {
   const head = markup`<meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
-    <link rel="icon" href="data:,"><title>${clipped(title, 120)} · Kapacitor</title>`;
+    <meta name="referrer" content="same-origin"><link rel="icon" href="data:,"><title>${clipped(title, 120)} · Kapacitor</title>`;
   return `<!doctype html><html lang="en"><head>${head.source}<style>${style}</style></head><body>${body.source}</body></html>`;
 }
 

@@ -5,6 +5,7 @@
 import { alertPlace, pagePath } from '../../../base/page-link.ts';
 import type { Logger } from '../../log/log.ts';
 import type { Admission } from '../../users/admission.ts';
+import { decodePath } from '../../network/clean-path.ts';
 import type { Query } from '../../network/query.ts';
 import { isKnownHost } from '../origin-check.ts';
 import { act } from './actions.ts';
@@ -58,21 +59,25 @@ const safeHeaders = Object.entries({
   'X-Robots-Tag': 'noindex',
 }).flat();
 
-export function isPagePath(path: string): boolean {
-  return `${path}/`.startsWith(pagePath);
-}
-
 export class OnCallPage {
   readonly #options: PageOptions;
   readonly #url: URL;
+  readonly #publicPath: string;
   readonly #logins: PageLogins | undefined;
 
   constructor(options: PageOptions) {
     const { api, admit, loginLifetimeMs: lifetimeMs } = options;
     this.#options = options;
     this.#url = new URL(options.url);
+    this.#publicPath = decodePath(this.#url.pathname);
     const secrets = (): readonly string[] => api.sharedSecrets('on-call page cookie');
     this.#logins = admit && new PageLogins({ admit, secrets, lifetimeMs, wallMs: () => api.silences.wallMs() });
+  }
+
+  /** The path below `pagePath` that a request means, if it is for the page. A proxy may keep the prefix, or strip it. */
+  pathOf(path: string): string | undefined {
+    const prefix = `${path}/`.startsWith(this.#publicPath) ? this.#publicPath : pagePath;
+    return `${path}/`.startsWith(prefix) ? path.slice(prefix.length - pagePath.length) : undefined;
   }
 
   async answer(request: PageRequest): Promise<PageReply> {
@@ -128,6 +133,8 @@ export class OnCallPage {
   /** Browsers name the origin of every POST. A proxy may change `Host`, so the public origin counts with any. */
   #isOwnForm(request: PageRequest): boolean {
     const [origin = '', site = 'same-origin'] = [request.header('origin'), request.header('sec-fetch-site')];
+    // Behind a proxy that forbids referrers, a browser may name none. It must then vouch for the form itself.
+    if (origin === 'null') return request.header('sec-fetch-site') === 'same-origin';
     const isDirect =
       /^https?:\/\/(.+)$/.exec(origin)?.[1] === (request.header('host') ?? '') && this.#isOwnHost(request);
     return site === 'same-origin' && (origin === this.#url.origin || isDirect);
@@ -135,7 +142,8 @@ export class OnCallPage {
 
   /** People may also open a member by its own address, where the path has no prefix. */
   #cookiePlace(request: PageRequest): CookiePlace {
-    const origin = request.header('origin') ?? this.#url.origin;
+    const named = request.header('origin') ?? 'null';
+    const origin = named === 'null' ? this.#url.origin : named;
     return { path: origin === this.#url.origin ? this.#url.pathname : pagePath, isSecure: origin.startsWith('https:') };
   }
 
