@@ -11,10 +11,10 @@ import { selfSigned } from '../member/shell/testing/self-signed.ts';
 import { launchChromium } from './fixtures/app-host.ts';
 import { axe } from './fixtures/axe.ts';
 import { startMember, type MemberProcess } from './fixtures/member-process.ts';
+import { logIn, look, phone } from './fixtures/phone.ts';
 import { addUser } from './fixtures/secured-member.ts';
 import { tempFolder } from './fixtures/temp-folder.ts';
 
-const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true, ignoreHTTPSErrors: true };
 const script = `stream|from().measurement('ping').groupBy('host', 'rack')
   |alert().id('{{ index .Tags "host" }}').message('{{ .ID }} loses {{ index .Fields "loss" }}% of its pings')
     .crit(lambda: "loss" > 50).stateChangesOnly().topic('hosts')`;
@@ -85,15 +85,6 @@ async function startCluster(members: MemberProcess[], pageUrl: string, pagerUrl:
     await expect.poll(() => call(member, 'alerts/topics/racks/handlers').catch(String)).toContain('pagerduty2');
 }
 
-/** Checks that nothing sticks out, and attaches a picture in each theme. */
-async function look(page: Page, name: string): Promise<void> {
-  expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(phone.viewport.width);
-  for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme });
-    await page.screenshot({ path: test.info().outputPath(`${name}-${colorScheme}.png`), fullPage: true });
-  }
-}
-
 async function setUp() {
   const members: MemberProcess[] = [];
   const proxy = await startProxy(members);
@@ -115,12 +106,6 @@ async function setUp() {
       .map(({ payload }) => payload.summary)
       .join('\n');
   return { members, first, second, proxy, pager, pages, summaries, write };
-}
-
-async function logIn(page: Page, password: string): Promise<void> {
-  await page.getByLabel('Name').fill('ada');
-  await page.getByLabel('Password').fill(password);
-  await page.getByRole('button', { name: 'Log in' }).click();
 }
 
 /** The checker is itself a script, so it gets a page that may run them. */
@@ -183,7 +168,7 @@ test('follow a page on a phone, log in, silence the rack, and undo it on another
   await followLink();
   await expect(page.getByRole('contentinfo')).toContainText(`from the member ${new URL(second.api).host}`);
   await page.getByRole('link', { name: 'All alerts' }).click();
-  await expect(headline).toHaveText('5 alerts firing');
+  await expect(headline).toHaveText('2 problems');
   await look(page, 'firing');
   await page.getByRole('button', { name: 'End the silence' }).click();
   await expect(page.getByText('There are no silences.')).toBeVisible();

@@ -88,7 +88,7 @@ describe('with logins', () => {
     ])
       await api('POST', 'alerts/topics/t/handlers', { id, kind: 'post', options: { url: receiver.url + path } });
     const levels = '.warn(lambda: "v" > 0).crit(lambda: "v" > 1).stateChangesOnly()';
-    const texts = `.id('{{ index .Tags "id" }}').message('{{ .ID }} is {{ .Level }}').details('<evil>')`;
+    const texts = `.id('{{ index .Tags "id" }}').message('{{ .ID }} is {{ .Level }}').details('<script>x</script>')`;
     await define('k', `stream|from().measurement('m').groupBy(*)|alert()${texts}${levels}.topic('t')`);
   });
   afterAll(() => receiver.close());
@@ -176,6 +176,53 @@ describe('with logins', () => {
     expect(await firing('web-03')).not.toHaveProperty('acknowledgement');
   });
 
+  test('works behind a proxy that forbids referrers and keeps the prefix, and beside large cookies', async () => {
+    const place = `/east/on-call/${await fire('web-10')}`;
+    const headers = { origin: 'null', 'sec-fetch-site': 'same-origin', host: 'upstream' };
+    const login = await ask(port, place, headers, { do: 'login', name: 'ada', password: 'pw' });
+    expect(login.headers['set-cookie'][0]).toMatch(/; Path=\/east\/on-call\/; .*; Secure$/);
+    const cookie = `sso=${'x'.repeat(100_000)}; ${login.headers['set-cookie'][0].split(';')[0]}`;
+    await ask(port, place, { ...headers, cookie }, { do: 'acknowledge', level: 'CRITICAL' });
+    expect((await ask(port, place, { cookie })).words).toMatch(/web-10 is CRITICAL.*Acknowledged/);
+    expect((await ask(port, '/east/on-call')).headers.location).toBe('on-call/');
+    expect((await ask(port, '/east/kapacitor/v1/tasks', root)).status).toBe(404);
+  });
+
+  test('shows details as text, with links only for http and https, and not the default JSON', async () => {
+    const details = `<b>See</b> <a href="https://w/a?b=1&amp;c=2">this</a>, (http://w/b_(c)). <a href="javascript:x">no</a> {{ .Tags.x }}`;
+    const alert = (id: string) =>
+      `stream|from().measurement('d').groupBy(*)|alert().id('${id}').crit(lambda: TRUE).topic('d')`;
+    await define('own', `${alert('own')}.details('${details}')`);
+    await define('plain', alert('plain'));
+    await write(`d,x=${escaped(`https://w/"onx=1 ${markup}`)} v=1`);
+    const { html, words } = await shows(alertPlace('d', 'own'), 'Details');
+    const links = Array.from(html.matchAll(/<a href="([^"]*)" rel="noreferrer">/g), ([, href]) => href);
+    expect(links).toEqual(['https://w/a?b=1&#38;c=2', 'http://w/b_(c)', 'https://w/']);
+    expect(words).toContain(`"onx=1 ${markup}`);
+    expect(html).not.toMatch(/<evil|href="javascript/);
+    expect((await shows(alertPlace('d', 'plain'), 'plain is CRITICAL')).words).not.toMatch(/Details|TaskName/);
+  });
+
+  test('Send again reaches only the handler that is behind, and is not offered while the level is held back', async () => {
+    const place = await fire('web-11');
+    const tries = () => receiver.asked.filter(({ body }) => JSON.parse(body).id === 'web-11').map(({ path }) => path);
+    expect((await shows(place, 'Send again')).words).toContain('broken has failed to send this CRITICAL');
+    const before = tries().length;
+    expect((await post(place, { do: 'send-again', handler: 'pager' })).status).toBe(409);
+    expect((await post(place, { do: 'send-again', handler: 'broken' })).status).toBe(303);
+    expect((await until(tries, ({ length }) => length > before)).slice(before)).toEqual([`/${secret}`]);
+    const made = await api('POST', 'alerts/silences', { match: { id: 'web-11' }, for: '1h', reason: 'r', author: 'a' });
+    await write(line('web-11', 0));
+    await shows(place, 'broken has failed to send this OK. Its receiver may still show the alert as open. Send again');
+    expect((await get('')).words).toContain('broken of t has failed to send the recovery of web-11');
+    const sent = tries().length;
+    expect((await post('', { do: 'send-refused', topic: 't', handler: 'broken' })).status).toBe(303);
+    await until(() => tries().length > sent);
+    await write(line('web-11', 2));
+    expect((await shows(place, "can't be sent again now: this level is silenced")).html).not.toContain('"send-again"');
+    await api('DELETE', `alerts/silences/${made.id}`);
+  });
+
   test('no other site can frame the page, nothing runs in it, and no cache keeps it', async () => {
     const { headers } = await get('');
     expect(headers['content-security-policy']).toMatch(
@@ -205,7 +252,7 @@ describe('with logins', () => {
     const { words, html } = await get(place, cookie);
     expect(words).toMatch(/web-05 is CRITICAL.*may only read/);
     expect(html).not.toMatch(/value="(acknowledge|silence)"/);
-    for (const action of ['acknowledge', 'silence', 'end-silence', 'end-acknowledgement'])
+    for (const action of ['acknowledge', 'silence', 'end-silence', 'end-acknowledgement', 'send-again', 'send-refused'])
       expect((await post(place, { do: action, level: 'CRITICAL' }, cookie)).status).toBe(403);
     expect(await firing('web-05')).not.toHaveProperty('acknowledgement');
     await api('PATCH', 'users/reader', { permissions: ['silence'] });

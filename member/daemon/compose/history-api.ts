@@ -17,7 +17,7 @@ import { completeFrom, searchPage, type AskAll } from './history-search.ts';
 import { summarize } from './history-summary.ts';
 import { entryOf } from './history-view.ts';
 import type { ClockPort } from './ports.ts';
-import { sendAgain, sendRefused, type Refusals, type Resend } from './send-again.ts';
+import { refusalOf, sendAgain, sendRefused, type Refusals, type Resend } from './send-again.ts';
 import type { StoreLink } from './store-link.ts';
 
 export interface HistoryPeers {
@@ -77,6 +77,11 @@ export class HistoryApi {
     const summary = this.#lastSummary.then(() => summarize(parts, search, hasLeft, focus));
     this.#lastSummary = Promise.allSettled([summary]);
     return summary;
+  }
+
+  /** Why the alert can't be sent again right now, or null. */
+  obstacleTo(resend: Resend): OperationError | null {
+    return refusalOf(this.#alerts.state, resend);
   }
 
   sendAgain(resend: Resend, person: Person): Result<void, OperationError> {

@@ -132,7 +132,7 @@ function handlerRefusal(state: AlertsState, { topic, handler }: Refusals): Opera
   return null;
 }
 
-function refusalOf(state: AlertsState, resend: Resend): OperationError | null {
+export function refusalOf(state: AlertsState, resend: Resend): OperationError | null {
   const { topic, event, handler } = resend;
   const level = eventState(state, topic, event)?.level;
   if (level === undefined)

@@ -1,4 +1,5 @@
 /** `bigpanda`: sends an alert to BigPanda, as one flat object. */
+import { unescapeHtml } from '../../base/html-text.ts';
 import { needed, secret, text, tlsClient } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
@@ -115,13 +116,4 @@ function withPrimary(alert: Readonly<Record<string, string | number>>, fallback:
   const { primary_property: named, ...rest } = alert;
   if (named !== undefined && alert[named]) return alert;
   return usualPrimaries.some((name) => alert[name]) ? rest : { ...rest, service: fallback || 'Kapacitor' };
-}
-
-const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"' };
-
-/** Reverses what the `details` template does to its values. */
-function unescapeHtml(html: string): string {
-  return html.replace(/&(?:#(\d{1,4})|(amp|lt|gt|quot));/g, (_all, code: string | undefined, name: string) =>
-    code === undefined ? (entities[name] ?? '') : String.fromCharCode(Number(code)),
-  );
 }

@@ -1,8 +1,12 @@
 /** What the page's forms can do. The checks and the changes are those of the API's routes. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Matched } from '../../../alerts/matchers/matching.ts';
+import { firingKey } from '../../../api/firing-account.ts';
+import { isWorthAcknowledging } from '../../../api/group-outlook-text.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import { digest } from '../../../base/digest.ts';
+import { ownOf } from '../../../base/own-members.ts';
+import { alertDigest } from '../../../base/page-link.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { lengthOf, readSilence } from '../routes/silence-request.ts';
 import { matchedOf, type AlertFacts, type ClusterFacts } from './facts.ts';
@@ -61,16 +65,25 @@ export interface Submission {
   readonly alert: () => Promise<AlertFacts | undefined>;
 }
 
+const alertActions: Readonly<Record<string, (submission: Submission, alert: AlertFacts) => Promise<Outcome>>> = {
+  acknowledge,
+  'acknowledge-group': acknowledgeGroup,
+  silence,
+  'send-again': (submission, { topic, id }) => sendAgain(submission, { topic, event: id }),
+};
+
 export async function act(submission: Submission): Promise<Outcome> {
   const { api, form, visitor } = submission;
   const action = form.get('do');
   if (action === 'end-silence') return api.silences.end(form.get('id') ?? '', 'silence', personOf(visitor));
   if (action === 'end-acknowledgement')
     return api.silences.end(form.get('id') ?? '', 'acknowledgement', personOf(visitor));
-  if (action !== 'acknowledge' && action !== 'silence') return err({ status: 400, message: 'the form is unknown' });
+  if (action === 'send-refused') return sendAgain(submission, { topic: form.get('topic') ?? '' });
+  const onAlert = ownOf(alertActions, action ?? '');
+  if (onAlert === undefined) return err({ status: 400, message: 'the form is unknown' });
   const alert = await submission.alert();
   if (alert === undefined) return err({ status: 404, message: "this member doesn't know the alert" });
-  return action === 'silence' ? silence(submission, alert) : acknowledge(submission, alert);
+  return onAlert(submission, alert);
 }
 
 function personOf({ login }: Visitor): { readonly login: string; readonly author: string } {
@@ -87,6 +100,33 @@ async function acknowledge({ api, form, visitor }: Submission, { topic, id }: Al
   const forMs = length === '' ? undefined : Number(lengthOf(length)) / 1e6;
   const made = await api.silences.acknowledge([{ topic, id }], personOf(visitor), forMs);
   return made.length > 0 ? ok(undefined) : err({ status: 409, message: 'the alert is not firing any more' });
+}
+
+/** The group's acknowledgement expires with that of the alert. */
+async function acknowledgeGroup(
+  { api, form, visitor }: Submission,
+  { firing, outlooks }: AlertFacts,
+): Promise<Outcome> {
+  const group = outlooks.find((one) => alertDigest(firingKey(one)) === form.get('group'));
+  if (group?.['held-by'] === 'acknowledgement') return ok(undefined);
+  if (group === undefined || !isWorthAcknowledging(group))
+    return err({ status: 409, message: 'the alert or its group has changed since you loaded the page' });
+  const until = firing?.acknowledgement?.until;
+  const forMs = until === undefined ? undefined : Date.parse(until) - api.silences.wallMs();
+  await api.silences.acknowledge([group], personOf(visitor), forMs);
+  return ok(undefined);
+}
+
+/** As with the API's weakest login, only what has not arrived is sent. */
+async function sendAgain(
+  { api, form, visitor }: Submission,
+  alerts: { readonly topic: string; readonly event?: string },
+): Promise<Outcome> {
+  const sent = await api.history.sendRefused({ ...alerts, handler: form.get('handler') ?? '' }, personOf(visitor));
+  if (!sent.ok) return sent;
+  const { queued, skipped } = sent.value;
+  const message = skipped[0]?.reason ?? 'the history has no refusal by this handler that still holds';
+  return queued.length > 0 ? ok(undefined) : err({ status: 409, message });
 }
 
 async function silence({ api, form, visitor, cluster }: Submission, alert: AlertFacts): Promise<Outcome> {

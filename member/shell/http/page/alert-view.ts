@@ -1,19 +1,25 @@
 /** The page of one alert. What is wrong comes first, then what can be done, and then the details. */
+import { firingKey } from '../../../api/firing-account.ts';
+import { isWorthAcknowledging, outlookText, willSend } from '../../../api/group-outlook-text.ts';
 import { hiddenText } from '../../../api/hidden.ts';
 import type { HandlerResult, HistoryChange, HistoryEntry, HistoryPage } from '../../../api/history.ts';
 import { actText, remarksOn, resultText } from '../../../api/history-text.ts';
-import { alertPlace } from '../../../base/page-link.ts';
+import { textOfHtml } from '../../../base/html-text.ts';
+import { alertDigest, alertPlace } from '../../../base/page-link.ts';
 import { forwardingKinds } from '../../../base/history-words.ts';
 import { alertForms } from './alert-forms.ts';
 import type { AlertFacts, GroupFacts } from './facts.ts';
 import { framed, type Surroundings, type View } from './frame.ts';
-import { clipped, fitting, markup, type Html, type Part } from './html.ts';
-import { alertList, idLine, levelBadge, listOf, silenceFacts, stateLine, undoForm } from './lists.ts';
+import { clipped, fitting, linked, markup, type Html, type Part } from './html.ts';
+import { actionForm, alertList, idLine, levelBadge, listOf, silenceFacts, stateLine } from './lists.ts';
 import { agoText, clockText, counted, spanText, untilText } from './words.ts';
 
 /** With the frame and the forms, these keep the page under 50 kB. */
 const mostBytes = {
   message: 3_000,
+  details: 4_000,
+  behind: 1_500,
+  outlooks: 2_000,
   silences: 3_500,
   group: 9_000,
   others: 2_500,
@@ -36,18 +42,21 @@ export function alertView(alert: AlertFacts, surroundings: Surroundings): View {
   const { nowMs } = surroundings.cluster;
   const { level = 'OK', message = '' } = alert.firing ?? alert.state ?? alert.lastChange ?? {};
   const headline = clipped(message || alert.id, headlineBytes);
+  const isWhole = message === '' || headline === message;
   const content = markup`
     <div class="card toned ${level}">
       <p>${levelBadge(level)} ${durationText(alert, nowMs)}</p>
-      <h1 class="text${headline.length > 110 && ' long'}">${headline}</h1>
+      <h1 class="text${headline.length > 110 && ' long'}">${isWhole ? linked(headline, mostBytes.message) : headline}</h1>
       ${idLine({ id: alert.id, message }, headlineBytes)}
       ${standingOf(alert, nowMs)}
     </div>
+    ${behindCards(alert, level, surroundings)}
     ${quietCards(alert, surroundings)}
     ${alertForms(alert, surroundings)}
-    ${message !== '' && headline !== message && markup`<h2>Message</h2><p class="card text">${clipped(message, mostBytes.message)}</p>`}
+    ${!isWhole && markup`<h2>Message</h2><p class="card text">${linked(message, mostBytes.message)}</p>`}
+    ${detailsSection(alert)}
     ${alert.group && groupSection(alert.group, nowMs)}
-    <h2>What the handlers did</h2>${handlerSection(alert, level, nowMs)}
+    <h2>What the handlers did</h2>${handlerSection(alert, nowMs)}
     <h2>Tags and source</h2>${tagSection(alert)}
     <h2>History</h2>${historySection(alert.history, nowMs)}`;
   return framed(`${level}: ${headline}`, content, surroundings);
@@ -77,17 +86,57 @@ function standingOf({ firing, state }: AlertFacts, nowMs: number): Part {
   return markup`<small>${stateLine(firing, nowMs)}</small>`;
 }
 
-function quietCards({ firing, silences }: AlertFacts, { visitor, cluster: { nowMs } }: Surroundings): Part {
+/** The default details are the event as JSON. A group's list its alerts, as its own section does. */
+function detailsSection({ state }: AlertFacts): Part {
+  const text = state === undefined || state.origin?.roster ? '' : textOfHtml(state.details.slice(0, 50_000));
+  const isShown = text !== '' && !/^\{"Name":.*"TaskName":/s.test(text);
+  return isShown && markup`<h2>Details</h2><p class="card text">${linked(text, mostBytes.details)}</p>`;
+}
+
+function behindCards({ behind }: AlertFacts, level: string, { visitor }: Surroundings): Part {
+  const card = ({ handler, obstacle }: AlertFacts['behind'][number]): Html =>
+    markup`<section class="card toned CRITICAL" aria-label="Not sent by ${clipped(handler, 80)}">
+      <p><b class="tone">${clipped(handler, 80)} has failed to send this ${level}.</b>
+        ${level === 'OK' && 'Its receiver may still show the alert as open.'}</p>
+      ${obstacle === undefined ? actionForm(visitor, 'send-again', { handler }, 'Send again') : markup`<small>It can't be sent again now: ${clipped(obstacle, 200)}.</small>`}
+    </section>`;
+  return fitting(behind, mostBytes.behind, card, () => false);
+}
+
+function outlookLines({ outlooks }: AlertFacts, { visitor }: Surroundings): Part {
+  const line = (outlook: AlertFacts['outlooks'][number]): Html => {
+    const { topic, id, firing } = outlook;
+    const offer =
+      isWorthAcknowledging(outlook) &&
+      actionForm(visitor, 'acknowledge-group', { group: alertDigest(firingKey(outlook)) }, 'Acknowledge the group');
+    return markup`<p class="${willSend(outlook) && 'tone WARNING'}">${clipped(outlookText(outlook), 400)}
+      ${firing && markup`<a href="${alertPlace(topic, id)}">Open the group</a>`}</p>${offer}`;
+  };
+  return fitting(
+    outlooks,
+    mostBytes.outlooks,
+    line,
+    (count) => markup`<small>It is in ${counted(count, 'more group')}.</small>`,
+  );
+}
+
+function quietCards(alert: AlertFacts, surroundings: Surroundings): Part {
+  const [{ firing, silences }, { visitor, cluster }] = [alert, surroundings];
+  const { nowMs } = cluster;
   const card = (title: string, facts: Html): Html =>
     markup`<section class="card toned quiet" aria-label="${title}"><b class="tone">${title}</b>${facts}</section>`;
   const { id = '', author = '', time = '', until } = firing?.acknowledgement ?? {};
+  const repeats = alert.group
+    ? 'Kapacitor holds back its updates and reminders, until its level changes or another alert joins.'
+    : 'Kapacitor holds back its repeats.';
   return [
     id !== '' &&
       card(
         'Acknowledged',
-        markup`<p>Kapacitor holds back its repeats. Your paging service has its own acknowledgement.</p>
+        markup`<p>${repeats} Your paging service has its own acknowledgement.</p>
+          ${outlookLines(alert, surroundings)}
           <small>By ${clipped(author, 120)}, ${agoText(time, nowMs)}${until !== undefined && ` · ${untilText(until, nowMs)}`}</small>
-          ${undoForm(visitor, 'end-acknowledgement', id, 'Take it back')}`,
+          ${actionForm(visitor, 'end-acknowledgement', { id }, 'Take it back')}`,
       ),
     fitting(
       silences,
@@ -106,12 +155,12 @@ function groupSection({ reported, goneCount, others }: GroupFacts, nowMs: number
     ${alertList(others, mostBytes.others, nowMs)}`;
 }
 
-/** The results of an earlier change must not pass for those of the current level. */
-function handlerSection({ lastChange }: AlertFacts, level: string, nowMs: number): Part {
-  if (lastChange?.level !== level) return markup`<p class="card">Unknown: the history has no entry for this level.</p>`;
+function handlerSection({ lastChange, results }: AlertFacts, nowMs: number): Part {
+  if (lastChange === undefined || results === undefined)
+    return markup`<p class="card">Unknown: the history has no entry for this level.</p>`;
   const remarks = remarksOn(lastChange).join('; ');
   return [
-    listOf(lastChange.handlers, mostBytes.handlers, (result) => {
+    listOf(results, mostBytes.handlers, (result) => {
       const tone = toneOf(result);
       // That text names a permission, but no permission shows more here.
       const text = resultText(result).replaceAll(`: ${hiddenText}`, '');

@@ -2,12 +2,13 @@
 import { once } from 'node:events';
 import { keyOf, type Roster } from '../../../alerts/model/roster.ts';
 import { startOf } from '../../../alerts/history/position.ts';
+import { hasFailed, standingResults } from '../../../alerts/history/standing.ts';
 import { compileMatch, type Matched } from '../../../alerts/matchers/matching.ts';
 import type { SeenState } from '../../../alerts/ownership/seen.ts';
-import type { FiringAlert } from '../../../api/firing.ts';
-import { mergeFiring, type Firing } from '../../../api/firing-account.ts';
-import type { HistoryChange, HistoryEntry, HistoryPage } from '../../../api/history.ts';
-import type { SilenceView } from '../../../api/silences.ts';
+import type { FiringAlert, RefusedRecoveries } from '../../../api/firing.ts';
+import { firingKey, mergeFiring, type Firing } from '../../../api/firing-account.ts';
+import type { HandlerResult, HistoryChange, HistoryEntry, HistoryPage } from '../../../api/history.ts';
+import type { GroupOutlook, SilenceView } from '../../../api/silences.ts';
 import { ownOf } from '../../../base/own-members.ts';
 import { alertDigest } from '../../../base/page-link.ts';
 import type { Query } from '../../network/query.ts';
@@ -18,10 +19,14 @@ export interface ClusterFacts {
   readonly nowMs: number;
   /** The API address of the member that answers. */
   readonly member: string;
+  readonly memberId: string;
   /** The reasons why this member's view may be wrong or incomplete. */
   readonly doubts: readonly string[];
   /** Worst first. */
   readonly firing: readonly Firing[];
+  /** The firing alerts that each firing group has reported, by the group's key. */
+  readonly grouped: ReadonlyMap<string, readonly Firing[]>;
+  readonly recoveries: readonly RefusedRecoveries[];
   /** Those that have not ended: first the active ones, and among them the newest. */
   readonly silences: readonly SilenceView[];
 }
@@ -42,8 +47,14 @@ export interface AlertFacts extends Matched {
   /** Null if it has not answered in time, or was not needed. */
   readonly history: HistoryPage | null;
   readonly lastChange: HistoryChange | undefined;
+  /** What each handler has made of the current level. Undefined if the history doesn't have that level. */
+  readonly results: readonly HandlerResult[] | undefined;
+  /** The handlers that have failed to send that level. `obstacle` says why it can't be sent again right now. */
+  readonly behind: readonly { readonly handler: string; readonly obstacle: string | undefined }[];
   readonly silences: readonly SilenceView[];
   readonly group: GroupFacts | undefined;
+  /** If the alert is acknowledged, what its groups will still send. */
+  readonly outlooks: readonly GroupOutlook[];
 }
 
 /** A long search must not hold up somebody who has just been woken. It is enough to give up on one member that hangs. */
@@ -53,9 +64,11 @@ export function clusterFacts(api: PageApi): ClusterFacts {
   const { members, 'member-id': self } = api.clusterView();
   const missing = members.filter(({ status }) => status !== 'alive').length;
   const open = api.silences.list().filter(({ status }) => status !== 'ended');
+  const firing = mergeFiring(new Map([[self, { alerts: api.topics.firing().map(withoutError) }]]));
   return {
     nowMs: api.silences.wallMs(),
     member: members.find(({ id }) => id === self)?.api ?? self,
+    memberId: self,
     doubts: [
       ...(api.isBehind() ? ['This member is still catching up with its cluster, so alerts may be missing.'] : []),
       ...(missing > 0
@@ -63,9 +76,29 @@ export function clusterFacts(api: PageApi): ClusterFacts {
         : []),
       ...api.silences.warnings().map((warning) => `Silences may not hold: ${warning}.`),
     ],
-    firing: mergeFiring(new Map([[self, { alerts: api.topics.firing().map(withoutError) }]])),
+    firing,
+    grouped: reportedAlerts(api, firing),
+    recoveries: api.topics.refusedRecoveries().map((one) => ({ ...one, error: '' })),
     silences: open.reverse().sort((a, b) => Number(b.status === 'active') - Number(a.status === 'active')),
   };
+}
+
+/** A group's roster names the alerts of its source topic. One that was forwarded there fires in its first topic too. */
+function reportedAlerts({ topics }: PageApi, firing: readonly Firing[]): ClusterFacts['grouped'] {
+  const groups = firing.flatMap(({ key, topic, id, task }) => {
+    const origin = task === undefined ? topics.event(topic, id)?.origin : undefined;
+    return origin?.roster ? { key, roster: origin.roster } : [];
+  });
+  if (groups.length === 0) return new Map();
+  const byHash = new Map(firing.map((one) => [firingKey({ topic: one.topic, id: keyOf(one.id) }), one]));
+  const withFirst = (topic: string, id: string): readonly Firing[] => {
+    const alert = byHash.get(firingKey({ topic, id }));
+    const via = alert && topics.event(topic, alert.id)?.origin?.via;
+    return [alert, via ? byHash.get(firingKey({ topic: via, id })) : undefined].filter((one) => one !== undefined);
+  };
+  return new Map(
+    groups.map(({ key, roster }) => [key, roster.alerts.flatMap((one) => withFirst(roster.topic, one.key))]),
+  );
 }
 
 /** Only a failure can hold a secret, and copying every alert of a large cluster would take long. */
@@ -93,7 +126,9 @@ export async function alertFacts(
   const changes = (found?.entries ?? []).flatMap((one) =>
     one.kind === 'change' && one.topic === topic && isWanted(one.id) ? [one] : [],
   );
-  const [lastChange] = changes;
+  // If each member keeps the alert for itself, the others' changes say nothing about this one's handlers.
+  const own = changes.filter(({ member = cluster.memberId }) => member === cluster.memberId);
+  const [lastChange] = own.length > 0 ? own : changes;
   const id = firing?.id ?? lastChange?.id ?? (state && known);
   if (id === undefined) return undefined;
   // A topic forgets the tags of an alert that has recovered.
@@ -102,8 +137,16 @@ export async function alertFacts(
   const roster = state?.origin?.roster;
   // A search by ID doesn't find the silences that name only tags.
   const byTags = found && purpose === 'show' && Object.keys(tags).length > 0 ? await search({ tags }) : null;
+  const isCurrent = lastChange !== undefined && lastChange.level === (firing ?? state ?? lastChange).level;
+  const told = changes.filter(({ member }) => member === lastChange?.member).toReversed();
+  const results = isCurrent
+    ? standingResults(told.map(({ level, handlers }) => ({ level, results: handlers })))
+    : undefined;
   return {
     ...alert,
+    results,
+    behind: own.length > 0 || changes.length === 0 ? handlersBehind(api, cluster, { ...alert, firing, results }) : [],
+    outlooks: firing?.acknowledgement === undefined ? [] : api.topics.groupsOf([alert]),
     firing,
     state,
     history: found && { ...found, entries: entriesAbout(alert, found.entries, byTags?.entries ?? []) },
@@ -111,6 +154,25 @@ export async function alertFacts(
     silences: cluster.silences.filter((one) => one.id === firing?.silence?.id || compileMatch(one.match)(alert)),
     group: roster && firing ? groupFacts(roster, tags, cluster.firing) : undefined,
   };
+}
+
+/** The member also remembers a failure that is too old for the first page of the history. */
+function handlersBehind(
+  { history }: PageApi,
+  { recoveries }: ClusterFacts,
+  { topic, id, firing, results = [] }: Pick<AlertFacts, 'topic' | 'id' | 'firing' | 'results'>,
+): AlertFacts['behind'] {
+  const remembered = [
+    ...(firing?.failure?.['given-up'] === true ? [firing.failure] : []),
+    ...recoveries.filter((one) => one.topic === topic && one.ids.includes(id)),
+  ].filter(({ handler }) => !results.some((one) => one.handler === handler && one.outcome === 'accepted'));
+  return [...new Set([...results.filter(hasFailed), ...remembered].map(({ handler }) => handler))].flatMap(
+    (handler) => {
+      const obstacle = history.obstacleTo({ topic, event: id, handler });
+      // Nothing can be repaired if the handler or the alert's state is gone.
+      return obstacle?.status === 404 ? [] : { handler, obstacle: obstacle?.message };
+    },
+  );
 }
 
 /** Returns a function that searches the history. All its searches together have `historyLimitMs`, and then give null. */

@@ -59,3 +59,23 @@ export function fitting<T>(
   }
   return parts;
 }
+
+/** An address ends before a space, a quote or a bracket, and before the punctuation of its sentence. */
+const address = /(\bhttps?:\/\/(?:[^\s\p{C}<>"'`()[\]]|\([^\s\p{C}<>"'`()]*\))+(?<![.,;:!?\u2026]))/iu;
+
+/** Like `clipped`, with links. An address that doesn't fit is left out, because a part of it would lead elsewhere. */
+export function linked(text: string, bytes: number): Part {
+  const parts: Part[] = [];
+  let room = bytes;
+  for (const [index, piece] of text
+    .slice(0, bytes + 1)
+    .split(address)
+    .entries()) {
+    const isLink = index % 2 === 1 && URL.canParse(piece);
+    const part = isLink ? markup`<a href="${piece}" rel="noreferrer">${piece}</a>` : piece;
+    if (bytesOf(part) > room) return [...parts, isLink || room < 4 ? '…' : clipped(piece, room)];
+    parts.push(part);
+    room -= bytesOf(part);
+  }
+  return parts;
+}

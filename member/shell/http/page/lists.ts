@@ -31,14 +31,14 @@ export function listOf<T>(items: readonly T[], bytes: number, render: (item: T) 
   return items.length > 0 && markup`<ul class="list">${rows}</ul>`;
 }
 
+export function alertRow(alert: Firing, nowMs: number): Html {
+  return markup`<a href="${alertPlace(alert.topic, alert.id)}">
+    ${levelBadge(alert.level)} ${clipped(alert.message || alert.id, 200)}${idLine(alert, 200)}
+    <small>${clipped(alert.topic, 60)} · ${spanText(nowMs - alert.sinceMs)} · ${stateLine(alert, nowMs)}</small></a>`;
+}
+
 export function alertList(alerts: readonly Firing[], bytes: number, nowMs: number): Part {
-  return listOf(
-    alerts,
-    bytes,
-    (alert) => markup`<a href="${alertPlace(alert.topic, alert.id)}">
-      ${levelBadge(alert.level)} ${clipped(alert.message || alert.id, 200)}${idLine(alert, 200)}
-      <small>${clipped(alert.topic, 60)} · ${spanText(nowMs - alert.sinceMs)} · ${stateLine(alert, nowMs)}</small></a>`,
-  );
+  return listOf(alerts, bytes, (alert) => alertRow(alert, nowMs));
 }
 
 export function silenceFacts(silence: SilenceView, visitor: Visitor, nowMs: number): Html {
@@ -46,12 +46,21 @@ export function silenceFacts(silence: SilenceView, visitor: Visitor, nowMs: numb
   return markup`<code>${clipped(matchText(match), 300)}</code>
     <p class="text">${clipped(reason, 400)}</p>
     <small>By ${clipped(personText({ login, author }), 120)} · ${whenText(silence, nowMs)}</small>
-    ${undoForm(visitor, 'end-silence', id, weekly === null ? 'End the silence' : 'End it for all weeks')}`;
+    ${actionForm(visitor, 'end-silence', { id }, weekly === null ? 'End the silence' : 'End it for all weeks')}`;
 }
 
-export function undoForm({ refusal }: Visitor, action: string, id: string, label: string): Part {
+/** A form with one button. A visitor who may only read gets none. */
+export function actionForm(
+  { refusal }: Visitor,
+  action: string,
+  fields: Readonly<Record<string, string>>,
+  label: string,
+): Part {
+  const inputs = Object.entries(fields).map(
+    ([name, value]) => markup`<input type="hidden" name="${name}" value="${value}">`,
+  );
   return (
     refusal === null &&
-    markup`<form method="post"><input type="hidden" name="id" value="${id}"><button name="do" value="${action}">${label}</button></form>`
+    markup`<form method="post">${inputs}<button name="do" value="${action}">${label}</button></form>`
   );
 }

@@ -1,18 +1,23 @@
 /** What the page needs from the member: the functions that the API's routes call. */
 import type { SeenState } from '../../../alerts/ownership/seen.ts';
 import type { ClusterView } from '../../../api/cluster-routes.ts';
-import type { FiringAlert } from '../../../api/firing.ts';
+import type { OperationError } from '../../../api/operation-error.ts';
 import type { HistoryRoutesApi } from '../routes/history.ts';
-import type { SilenceRoutesApi } from '../routes/silences.ts';
+import type { FiringRoutesApi, SilenceRoutesApi } from '../routes/silences.ts';
 
 export interface PageApi {
-  readonly topics: {
-    firing(): readonly FiringAlert[];
+  readonly topics: FiringRoutesApi & {
     event(topic: string, id: string): SeenState | undefined;
     events(topic: string, minLevel: 'OK'): readonly { readonly id: string }[] | undefined;
   };
   readonly silences: SilenceRoutesApi;
-  readonly history: Pick<HistoryRoutesApi, 'page'>;
+  readonly history: Pick<HistoryRoutesApi, 'page' | 'sendRefused'> & {
+    obstacleTo(resend: {
+      readonly topic: string;
+      readonly event: string;
+      readonly handler: string;
+    }): OperationError | null;
+  };
   clusterView(): ClusterView;
   /** Whether this member still has to find its cluster, or to catch up with it. */
   isBehind(): boolean;

@@ -19,7 +19,8 @@ h2{margin:.75rem .25rem -.25rem;font-size:1rem}
 code{font:.875rem/1.4 ui-monospace,Menlo,Consolas,monospace}
 small,footer,dt{color:var(--soft);font-size:.875rem}
 small{display:block}
-.text{white-space:pre-line}
+.text,.text.card{display:block;white-space:pre-line}
+h1+p>*{white-space:nowrap}
 .long{font-size:1rem;font-weight:500}
 .CRITICAL{--tone:var(--CRITICAL)}.WARNING{--tone:var(--WARNING)}.INFO{--tone:var(--INFO)}.OK{--tone:var(--OK)}.quiet{--tone:var(--link)}
 .card,.list,details{background:var(--card);border:1px solid var(--line);border-radius:.75rem}
@@ -34,6 +35,9 @@ form.card{gap:.875rem}
 .list>li>a{display:block;margin:-.7rem -.875rem;padding:.7rem 1.75rem .7rem .875rem;position:relative;color:inherit;text-decoration:none}
 .list>li>a::after{content:"";position:absolute;top:50%;right:.875rem;width:.5rem;height:.5rem;border:solid var(--edge);border-width:2px 2px 0 0;
 transform:translateY(-50%) rotate(45deg)}
+.folded{margin:.7rem -.875rem -.7rem;border:0;background:none}
+.folded summary{display:list-item;min-height:2.75rem;padding:.7rem .875rem;background:none;color:var(--link);font-size:.875rem;text-align:left}
+.folded .list{margin-left:.875rem;border-width:1px 0 0;border-radius:0;background:none}
 .list form,.list p{margin-top:.25rem}
 dl.card{grid-template-columns:fit-content(40%) 1fr;gap:.3rem .875rem;align-items:baseline}
 button,summary,select,input:not([type=radio]){width:100%;min-height:3rem;padding:.5rem .75rem;border:1px solid var(--edge);border-radius:.5rem;
@@ -45,7 +49,7 @@ button.main{border-color:var(--ink);background:var(--ink);color:var(--card)}
 footer form{flex:none}
 details{border-color:var(--edge);border-radius:.5rem}
 summary{display:grid;place-items:center;border:0}
-summary::-webkit-details-marker{display:none}
+details:not(.folded)>summary::-webkit-details-marker{display:none}
 details form{padding:0 .875rem .875rem}
 fieldset{padding:0;border:0}
 legend{padding:0}
