@@ -109,7 +109,7 @@ function NoteCard({ note, onClose }: { readonly note: Note; readonly onClose: ()
       )}
     >
       {icon !== undefined && <Icon of={icon} size={14} className={inks[tone]} />}
-      <div className="min-w-0">
+      <div className="min-w-0 py-1">
         <span>
           <b className="font-semibold">{title}</b> {text !== undefined && <span className="text-ink-2">{text}</span>}
         </span>
