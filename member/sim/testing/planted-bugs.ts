@@ -254,14 +254,14 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/difference.ts',
     right: 'isAbove(heldLevel, lastLevel) ? lastLevel : heldLevel',
     wrong: '"OK"',
-    seed: 9,
+    seed: 22,
   },
   {
     name: 'a silenced alert opens a group',
     file: 'alerts/groups/grouping.ts',
     right: ' || isSilenced(state, alert)',
     wrong: '',
-    seed: 8,
+    seed: 1,
   },
   {
     name: 'an inhibited alert opens a group',
