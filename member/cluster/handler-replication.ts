@@ -150,7 +150,7 @@ export class HandlerReplication {
   #take(entries: readonly HandlerEntry[]): void {
     const context = this.#context;
     let isChanged = false;
-    for (const entry of entries) {
+    for (const entry of entries.map((one) => context.handlers.latest(one))) {
       const held = context.handlers.get(entry.key);
       if (context.handlers.apply(entry)) {
         isChanged = true;
@@ -183,7 +183,8 @@ export class HandlerReplication {
    * every member has acknowledged it.
    */
   #dropCollected(key: string): void {
-    if (this.#context.handlers.get(key)?.definition === null) this.#context.dropHandler(key);
+    const held = this.#context.handlers.get(key);
+    if (held?.definition === null) this.#context.collectTombstone(held);
   }
 
   #observe(entry: HandlerEntry, held: HandlerEntry | undefined): void {

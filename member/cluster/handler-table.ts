@@ -19,9 +19,15 @@ const chunkBytes = 1024 * 1024;
  * deleted handlers.
  */
 const usualKeptTombstones = 500;
+const rememberedTombstones = 10_000;
 
 export class HandlerTable {
   readonly #entries = new Map<string, HandlerEntry>();
+  /**
+   * The stamps of the tombstones that were dropped since the start. A message that was on its way meanwhile may still have
+   * the handler. No message outlives the process, so they need not be stored.
+   */
+  readonly #collected = new Map<string, Stamp>();
   readonly #clock: HybridClock;
   readonly #keptTombstones: number;
   #digest: string | undefined;
@@ -86,6 +92,28 @@ export class HandlerTable {
   drop(key: string): void {
     this.#entries.delete(key);
     this.#digest = undefined;
+  }
+
+  /** Call this just before a tombstone is dropped because every member has it. */
+  noteCollected({ key, stamp }: HandlerEntry): void {
+    this.#collected.delete(key);
+    this.#collected.set(key, stamp);
+    for (const oldest of this.#collected.keys()) {
+      if (this.#collected.size <= rememberedTombstones) break;
+      this.#collected.delete(oldest);
+    }
+  }
+
+  /** The entry itself, or the dropped tombstone that has replaced it. */
+  latest(entry: HandlerEntry): HandlerEntry {
+    const stamp = this.#collected.get(entry.key);
+    const isDeleted = stamp !== undefined && compareStamps(entry.stamp, stamp) < 0;
+    return isDeleted ? { key: entry.key, stamp, definition: null, acks: [] } : entry;
+  }
+
+  /** Call this when the member joins or leaves a cluster. */
+  forgetCollected(): void {
+    this.#collected.clear();
   }
 
   tombstones(): readonly HandlerEntry[] {

@@ -165,7 +165,7 @@ export class MembershipKeeper {
     for (const { id } of context.membership.members())
       context.write(deletion('cluster-members', id), deletion('cluster-statuses', id));
     for (const id of context.invitations.keys()) context.write(deletion('cluster-invitations', id));
-    for (const { key } of context.handlers.entries()) context.dropHandler(key);
+    context.dropAllHandlers();
     context.depart(removal.epoch);
     context.departure = { clusterId: left, epoch: removal.epoch };
     context.write(removedWrite({ ...removal, isTold: true }));
@@ -198,8 +198,9 @@ export class MembershipKeeper {
   collectTombstones(): void {
     const context = this.#context;
     const memberships = context.membership.members().map(({ id, epoch }) => membershipKey(id, epoch));
-    for (const { key, acks } of context.handlers.tombstones().filter(context.handlers.droppable())) {
-      if (memberships.every((membership) => acks.includes(membership))) context.dropHandler(key);
+    for (const tombstone of context.handlers.tombstones().filter(context.handlers.droppable())) {
+      const { acks } = tombstone;
+      if (memberships.every((membership) => acks.includes(membership))) context.collectTombstone(tombstone);
     }
   }
 

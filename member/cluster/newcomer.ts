@@ -188,7 +188,7 @@ export class Newcomer {
   #mergeHandlers(request: InviteRequest): readonly string[] {
     const context = this.#context;
     const own = context.handlers.entries();
-    for (const { key } of own) context.dropHandler(key);
+    context.dropAllHandlers();
     for (const entry of request.handlers) {
       context.clock.observe(entry.stamp);
       context.saveHandler(entry);
