@@ -54,6 +54,8 @@ describe('while a member is down, the last point of a host', () => {
 
   test('ends the alert, if it is dated slightly back', async () => {
     const bench = await TaskBench.open(3, { t: threshold });
+    // A new owner would wait for the crashed member's backlog, and put both points in order (rule D20).
+    await bench.wait(3_000);
     bench.cluster.crash(bench.cluster.ranked('alerts')[2]);
     await bench.write(10, { a: 9 });
     await bench.write(9, { a: 1 }, undefined, 10_000);

@@ -15,9 +15,9 @@ export function answerAsk(
   { keys, events, isCatchingUp = false }: AskRequest,
   from: MemberId,
 ): AskAnswer {
-  const held = isCatchingUp
-    ? backlogOf(state, from, events)
-    : new Set(events.flatMap((id) => laneOf(state, id)[0] ?? []));
+  // A new owner is not among the owners of the first event in a lane until this member has heard of the change.
+  const first = events.flatMap((id) => laneOf(state, id)[0] ?? []);
+  const held = new Set(isCatchingUp ? [...first, ...backlogOf(state, from, events)] : first);
   return {
     kind: 'states',
     states: keys.map((key) => stateOf(state, key)),

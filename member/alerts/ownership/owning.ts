@@ -6,7 +6,7 @@ import type { MemberId } from '../../base/ids.ts';
 import type { EventCopy, Trail } from '../model/copy.ts';
 import { eventRef } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
-import { isKnownDead, possibleHolders } from '../peers/reachability.ts';
+import { isKnownDead, isNewOwner, possibleHolders } from '../peers/reachability.ts';
 import { acknowledged, datedCopy, newCopy, nextOwn, noteHeldBy, sendToOwners } from '../publishing/outbox.ts';
 import type { OutboxEntry } from '../publishing/state.ts';
 import { ageMs } from '../step/age.ts';
@@ -52,8 +52,8 @@ export function receiveCopy(
     return true;
   }
   if (!hasRoom(state)) return false;
-  const isNewOwner = !copy.owners.includes(state.options.self);
-  const askFirst = doubt(state, { key, sentWallMs, isNewOwner });
+  const isUnlisted = !copy.owners.includes(state.options.self);
+  const askFirst = doubt(state, { key, sentWallMs, isUnlisted });
   // The member that has deleted the topic may have a fast clock.
   const updatedWallMs = Math.max(state.wallMs, deletedWallMs(state, publication.topic) + 1);
   const pending = newPending(state, copy, { askFirst, receivedWallMs: state.wallMs, updatedWallMs });
@@ -99,9 +99,9 @@ export function receiveOwn(context: StepContext<OwnershipState>): boolean {
  */
 function doubt(
   state: OwnershipState,
-  copy: { readonly key: string; readonly sentWallMs: number; readonly isNewOwner: boolean },
+  copy: { readonly key: string; readonly sentWallMs: number; readonly isUnlisted: boolean },
 ): AskReason | null {
-  if (copy.isNewOwner) return 'newer-owner';
+  if (copy.isUnlisted) return 'newer-owner';
   if (state.syncedWallMs === null || copy.sentWallMs < state.syncedWallMs) return 'not-synced';
   if (state.nowMs < state.doubtUntilMs) return 'stalled';
   const isOld = state.wallMs - copy.sentWallMs >= state.view.delayPerMemberMs;
@@ -121,7 +121,9 @@ export function begin(context: StepContext<OwnershipState>, pending: Pending): v
   if (waitMs > 0) return out.observe({ kind: 'owner-waiting', ...ref, rank, waitMs });
   const mayBeChange = pending.publication.kind !== 'repeat';
   if (rank === 0 && mayBeChange && reasonToDrop(state, pending) === 'no-change') pending.askFirst ??= 'same-level';
-  if (rank === 0 && possibleHolders(state).length > 0) pending.askFirst ??= 'catching-up';
+  const mayLackEarlier =
+    rank === 0 && (possibleHolders(state).length > 0 || isNewOwner(state, pending.publication.topic));
+  if (mayLackEarlier) pending.askFirst ??= 'catching-up';
   if (rank > 0 || pending.askFirst !== null) ask(context, pending);
   else if (!leavesToOthers(state, pending)) takeTurn(context, pending, pending.deliveries, 'first-owner');
   return undefined;

@@ -69,3 +69,12 @@ export function formerOwners({ peers }: PeersState, topic: string): readonly Mem
     formerViews.some(({ view }) => ownersIn(view, topic).some((owner) => owner.id === id));
   return [...peers.values()].filter(hasOwned).map(({ id }) => id);
 }
+
+/** Whether this member has only just become an owner. The former owners may not have passed their backlog on yet (rule D20). */
+export function isNewOwner({ peers, nowMs, view, options }: PeersState, topic: string): boolean {
+  for (const { formerViews } of peers.values())
+    for (const { view: former, replacedMs } of formerViews)
+      if (nowMs - replacedMs < view.delayPerMemberMs && !ownersIn(former, topic).some(({ id }) => id === options.self))
+        return true;
+  return false;
+}
