@@ -24,7 +24,7 @@ import { checkOwnSend, mergeComplete, ownSendOf, passOnSends, renewCorrection } 
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
 import { noteLate, noteLateForSome } from './missed-changes.ts';
-import { happenedMs, removePending } from './pending.ts';
+import { happenedMs, pendingBefore, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
@@ -49,7 +49,7 @@ export function complete(context: StepContext<OwnershipState>, pending: Pending)
     record(context, { ...about, shown: shownAlert(state, publication), isShared: true, handlerCount: 0 }, []);
   }
   const own = ownSendOf(state, pending);
-  const register = becomesState(pending, outcome) ? registerFor(state, pending, own) : null;
+  const register = becomesState(state, pending, outcome) ? registerFor(state, pending, own) : null;
   if (outcome === 'late') noteLate(state, pending);
   else if (pending.deliveries.some((delivery) => delivery.outcome === 'late')) noteLateForSome(context, pending);
   countEvent(state);
@@ -86,10 +86,12 @@ function outcomeOf(state: OwnershipState, pending: Pending): Completion['outcome
   return deliveries.some(({ outcome }) => outcome === 'late') ? 'late' : 'no-change';
 }
 
-function becomesState({ publication, deliveries }: Pending, outcome: Completion['outcome']): boolean {
+function becomesState(state: OwnershipState, pending: Pending, outcome: Completion['outcome']): boolean {
+  const { publication, deliveries, source } = pending;
   if (outcome !== 'handled') return outcome === 'no-change' && movesHeadUnchanged(publication);
-  // A merged repeat is complete before the change that it repeats, and must not make that one late.
-  return !deliveries.some((delivery) => delivery.outcome === 'merged');
+  // A merged repeat may be complete before the change that it repeats, and must not make that one late.
+  const isMerged = deliveries.some((delivery) => delivery.outcome === 'merged');
+  return !isMerged || pendingBefore(state, pending, (one) => one.source === source) === undefined;
 }
 
 function registerFor(state: OwnershipState, pending: Pending, ownSend: OwnSend | null): Register {

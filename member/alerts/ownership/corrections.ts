@@ -28,7 +28,7 @@ export function mergeComplete(
 }
 
 /**
- * A merged repeat is complete before its turn, and never becomes the alert's state. The repeat that has replaced it
+ * A merged repeat that is complete before its turn doesn't become the alert's state. The repeat that has replaced it
  * lists its sends instead. Otherwise, their sender would take them for overtaken.
  */
 export function passOnSends(state: OwnershipState, pending: Pending): void {
