@@ -40,18 +40,19 @@ export function mayHaveArrived(state: TopicsState, delivery: Delivery): void {
 }
 
 /**
- * The sends to this handler that the receiver had got before this event: those of the event before it, or of the newer
- * one that has made it late.
+ * The sends to this handler that the receiver had got before this event: those of the event before it, and of a newer
+ * one that has made it late. That one's attempt may still be running.
  */
 export function sendsBefore(state: OwnershipState, delivery: Delivery): Sends {
   const pending = pendingOf(delivery);
   const isPlaced = (one: Pending): boolean => one.source === pending.source && placedIn(one, delivery) !== undefined;
-  const other =
-    delivery.outcome === 'late' ? laterThan(state, pending).find(isPlaced) : pendingBefore(state, pending, isPlaced);
   const last = lastComplete(state, pending);
-  if (other !== undefined && (last === undefined || other.publication.placeNs >= last.placeNs))
-    return placedIn(other, delivery)?.sends ?? noSends;
-  return sendsTo(delivery, last?.sends ?? noSends);
+  const sendsOf = (other: Pending | undefined): Sends =>
+    other !== undefined && (last === undefined || other.publication.placeNs >= last.placeNs)
+      ? (placedIn(other, delivery)?.sends ?? noSends)
+      : sendsTo(delivery, last?.sends ?? noSends);
+  const earlier = sendsOf(pendingBefore(state, pending, isPlaced));
+  return delivery.outcome === 'late' ? joinSends(earlier, sendsOf(laterThan(state, pending).find(isPlaced))) : earlier;
 }
 
 /** The event's delivery to the same handler, if it has taken its place in the order of the line. */
