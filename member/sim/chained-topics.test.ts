@@ -9,7 +9,7 @@ import type { FaultKind } from './drawn-options.ts';
 import { FaultInjector } from './fault-injector.ts';
 import type { WorldSettings } from './sim-world.ts';
 import { DeliveryLab, topic } from './testing/delivery-lab.ts';
-import { handlersOf } from './workload.ts';
+import { handlersOf } from './stable-topics.ts';
 
 const kinds: readonly FaultKind[] = ['crash', 'freeze', 'cut', 'one-way-cut', 'hanging-rpc', 'slow-disk'];
 const delayPerMemberMs = 1_000;

@@ -1,12 +1,18 @@
-/** Injects faults into members and the network at random times, and undoes them all at the end. */
+/** Injects faults into members and the network as planned, and undoes them all at the end. */
 import type { Fault } from '../base/invariants/judged-run.ts';
+import { Dice } from './dice.ts';
 import type { FaultKind } from './drawn-options.ts';
 import type { Ledger, MembershipOperation } from './ledger.ts';
+import { drawFault, type PlannedFault } from './planned-faults.ts';
 import { goodLink } from './sim-network.ts';
-import type { ReceiverFault } from './sim-receiver.ts';
 import type { SimMember, SimWorld } from './sim-world.ts';
+import { pointEveryMs } from './stable-topics.ts';
+
+const clockRepairMs = 5_000;
 
 export class FaultInjector {
+  /** The members that don't get the writes of this moment. */
+  readonly skipping = new Set<SimMember>();
   readonly #world: SimWorld;
   readonly #ledger: Ledger;
   #isOver = false;
@@ -18,12 +24,13 @@ export class FaultInjector {
     this.#ledger = ledger;
   }
 
+  /** Draws faults as the run goes on, for tests that have no plan. */
   start(kinds: readonly FaultKind[], everyMs: number): void {
     if (kinds.length === 0) return;
+    const dice = new Dice(this.#world.random.nextUint32());
     const tick = (): void => {
       if (this.#isOver) return;
-      const kind = this.#world.pick(kinds);
-      if (kind !== undefined) this.#inject(kind);
+      this.inject(drawFault(dice, dice.pick(kinds), this.#world.members.size));
       this.#world.scheduler.after(this.#world.between(0.3, 1.7) * everyMs, tick);
     };
     this.#world.scheduler.after(this.#world.between(0, everyMs), tick);
@@ -42,6 +49,7 @@ export class FaultInjector {
       member.store.slownessMs = 4;
       this.#world.hangRpc(member, false);
       if (member.process.state === 'frozen') member.process.thaw();
+      member.process.repairWallClock();
       if (member.process.state === 'down') this.#world.start(member);
     }
     for (const fault of this.#ledger.faults) fault.toMs = Math.min(fault.toMs, this.#world.nowMs);
@@ -78,82 +86,55 @@ export class FaultInjector {
     });
   }
 
-  #inject(kind: FaultKind): void {
+  inject(fault: PlannedFault): void {
     const world = this.#world;
-    const running = [...world.members.values()].filter(({ process }) => process.state === 'running');
-    const target = world.pick(running);
-    if (target === undefined) return;
+    const target = world.at(fault.member);
+    if (target.process.state !== 'running') return;
     this.count++;
-    switch (kind) {
+    const { name, process, store } = target;
+    const last = (member: string | null, ms: number, set: (isOn: boolean) => void): void =>
+      this.#for(fault.kind, member, ms, set);
+    switch (fault.kind) {
       case 'crash':
         world.crash(target);
-        return this.#startAfter(target, this.#ledger.fault(kind, target.name, world.between(100, 15_000)));
+        return this.#startAfter(target, this.#ledger.fault(fault.kind, name, fault.ms));
       case 'stop':
-        return this.#stop(target);
+        return this.#stop(target, fault.ms);
       case 'freeze':
-        return this.#freeze(target, world.between(600, 20_000), kind);
       case 'stall':
-        return this.#freeze(target, world.between(20, 480), kind);
+        return last(name, fault.ms, (isOn) => (isOn ? process.freeze() : process.thaw()));
+      case 'pause':
+        return this.#pause(target, fault.ms);
+      case 'skip':
+        this.skipping.add(target);
+        return last(name, pointEveryMs, (isOn) => isOn || this.skipping.delete(target));
       case 'cut':
-        return this.#cut(target, true);
       case 'one-way-cut':
-        return this.#cut(target, false);
+        return this.#cut(target, fault);
       case 'break':
-        return this.#for(
-          kind,
-          null,
-          world.between(1_000, 8_000),
-          () => (world.network.breakRate = 0.2),
-          () => (world.network.breakRate = 0),
-        );
+        return last(null, fault.ms, (isOn) => (world.network.breakRate = isOn ? 0.2 : 0));
       case 'hanging-rpc':
-        return this.#for(
-          kind,
-          target.name,
-          world.between(1_000, 15_000),
-          () => world.hangRpc(target),
-          () => world.hangRpc(target, false),
-        );
+        return last(name, fault.ms, (isOn) => world.hangRpc(target, isOn));
       case 'slow-disk':
-        return this.#for(
-          kind,
-          target.name,
-          world.between(1_000, 8_000),
-          () => (target.store.slownessMs = 400),
-          () => (target.store.slownessMs = 4),
-        );
+        return last(name, fault.ms, (isOn) => (store.slownessMs = isOn ? 400 : 4));
       case 'clock-jump':
-        this.#ledger.fault(kind, target.name, 0);
-        return target.process.jumpWallClock(world.between(-20_000, 20_000));
       case 'clock-leap':
-        this.#ledger.fault(kind, target.name, 0);
-        return target.process.jumpWallClock(world.between(1, 3) * 3_600_000);
+        this.#ledger.fault(fault.kind, name, 0);
+        return process.jumpWallClock(fault.ms);
       case 'membership':
-        return this.#changeMembership(target);
-      case 'receiver':
-        return this.#failReceiver(target);
+        return this.#changeMembership(target, world.at(fault.other));
+      case 'receiver': {
+        const { faults } = world.receiver;
+        const failing = { mode: fault.mode, handler: fault.handler, member: fault.isForAll ? null : name };
+        return this.#for(`receiver-${fault.mode}`, failing.member, fault.ms, (isOn) =>
+          isOn ? faults.add(failing) : faults.delete(failing),
+        );
+      }
     }
   }
 
-  #failReceiver(target: SimMember): void {
-    const world = this.#world;
-    const mode = world.pick(['down', 'status-503', 'status-429', 'status-403', 'hang'] as const) ?? 'down';
-    const fault: ReceiverFault = {
-      mode,
-      member: mode === 'status-403' || world.chance(0.5) ? target.name : null,
-      handler: world.chance(0.3) ? 'stable-2/tcp' : null,
-    };
-    this.#for(
-      `receiver-${mode}`,
-      fault.member,
-      world.between(500, 15_000),
-      () => world.receiver.faults.add(fault),
-      () => world.receiver.faults.delete(fault),
-    );
-  }
-
-  #stop(target: SimMember): void {
-    const fault = this.#ledger.fault('stop', target.name, this.#world.between(100, 15_000));
+  #stop(target: SimMember, durationMs: number): void {
+    const fault = this.#ledger.fault('stop', target.name, durationMs);
     // If the run ends while this member is still stopping, `heal` can't restart it, so restart it here immediately.
     this.#world.stop(target, () => (this.#isOver ? void this.#world.start(target) : this.#startAfter(target, fault)));
   }
@@ -166,58 +147,45 @@ export class FaultInjector {
     });
   }
 
-  #freeze(target: SimMember, durationMs: number, kind: string): void {
-    this.#for(
-      kind,
-      target.name,
-      durationMs,
-      () => target.process.freeze(),
-      () => target.process.thaw(),
-    );
+  /** As with a hypervisor that stops its guest's clocks. NTP puts the wall clock right a little later. */
+  #pause({ name, process }: SimMember, durationMs: number): void {
+    this.#for('pause', name, durationMs, (isOn) => (isOn ? process.freeze('with its clocks') : process.thaw()));
+    const fault = this.#ledger.fault('clock-jump', name, durationMs + clockRepairMs);
+    this.#world.scheduler.after(fault.toMs - fault.fromMs, () => process.repairWallClock());
   }
 
-  #cut(target: SimMember, isBothWays: boolean): void {
-    const { network, members } = this.#world;
-    const others = [...members.values()].filter((member) => member !== target && this.#world.chance(0.6));
-    const durationMs = this.#world.between(300, 20_000);
-    for (const other of others) {
-      const kind = isBothWays ? 'cut' : 'one-way-cut';
-      this.#ledger.fault(kind, other.name, durationMs);
-      const change = (how: 'cut' | 'heal') => (): void => {
+  #cut(target: SimMember, { kind, ms, others }: Extract<PlannedFault, { others: unknown }>): void {
+    const { network } = this.#world;
+    for (const other of others.map((index) => this.#world.at(index))) {
+      this.#ledger.fault(kind, other.name, ms);
+      this.#for(kind, target.name, ms, (isOn) => {
+        const how = isOn ? 'cut' : 'heal';
         network[how](target.host, other.host);
-        if (isBothWays) network[how](other.host, target.host);
-      };
-      this.#for(kind, target.name, durationMs, change('cut'), change('heal'));
+        if (kind === 'cut') network[how](other.host, target.host);
+      });
     }
   }
 
   /** Adds or removes a member. At most two members are removed per run, because an empty cluster tests nothing. */
-  #changeMembership(by: SimMember): void {
-    const world = this.#world;
-    const views = by.member?.clusterView();
-    if (views === undefined) return;
-    const outside = [...world.members.values()].filter((member) => !views.members.some(({ id }) => id === member.id));
-    const newcomer = world.pick(outside);
-    if (newcomer !== undefined && (views.state === 'initialized' || world.chance(0.5)) && world.chance(0.6)) {
-      this.#ledger.fault('add', newcomer.name, 5_000);
-      this.add(by, newcomer);
-      return;
+  #changeMembership(by: SimMember, other: SimMember): void {
+    const view = by.member?.clusterView();
+    if (view === undefined) return;
+    if (!view.members.some(({ id }) => id === other.id)) {
+      this.#ledger.fault('add', other.name, 5_000);
+      this.add(by, other);
+    } else if (view.state === 'initialized' && this.#removals++ < 2) {
+      this.#ledger.fault('remove', other.name, 5_000);
+      this.remove(by, other);
     }
-    const inside = [...world.members.values()].filter((member) => views.members.some(({ id }) => id === member.id));
-    const leaver = world.pick(inside);
-    if (leaver === undefined || views.state !== 'initialized' || this.#removals >= 2) return;
-    this.#removals++;
-    this.#ledger.fault('remove', leaver.name, 5_000);
-    this.remove(by, leaver);
   }
 
-  #for(kind: string, member: string | null, durationMs: number, begin: () => void, end: () => void): void {
+  #for(kind: string, member: string | null, durationMs: number, set: (isOn: boolean) => void): void {
     const fault = this.#ledger.fault(kind, member, durationMs);
-    begin();
+    set(true);
     this.#world.scheduler.after(durationMs, () => {
       if (this.#isOver) return;
       fault.toMs = this.#world.nowMs;
-      end();
+      set(false);
     });
   }
 }

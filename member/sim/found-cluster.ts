@@ -1,7 +1,7 @@
 import type { FaultInjector } from './fault-injector.ts';
 import type { Ledger } from './ledger.ts';
 import type { SimWorld } from './sim-world.ts';
-import { stableHandlers } from './workload.ts';
+import { stableHandlers } from './stable-topics.ts';
 
 /**
  * Tells the first member to add the others to its cluster, then defines the handlers that never change during a run.

@@ -2,15 +2,16 @@
  * `npm run sim -- --seed N [--trace]` runs one seed. `--seeds A..B [--state FILE]` runs many seeds. With a state file,
  * it resumes where an earlier run left off. `--short` makes runs as short as in the unit tests. `--tasks` runs real
  * tasks through an incident instead, and `--silences` through silences, splits and crashes. `--oracle` compares a
- * cluster with a standalone member, and `--groups` checks a `group` handler. The exit status is 1 if an
- * invariant was violated.
+ * cluster with a standalone member, and `--groups` checks a `group` handler. `--save FOLDER` shrinks the plan of each
+ * failing run and saves it there, and `--plan FILE` plays such a file. The exit status is 1 if an invariant was violated.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { RunLength } from './drawn-options.ts';
 import { runGroups } from './groups/judge.ts';
-import { runOracle } from './oracle/judge.ts';
-import { failureText, runSeed } from './random-run.ts';
+import { drawFleetPlan } from './oracle/fleet.ts';
+import { drawRunPlan } from './run-plan.ts';
+import { formatPlan, inRound, parsePlan, shrink, violationsOf, type AnyPlan } from './saved-plans.ts';
 import { runSilences } from './silence-run.ts';
 import { runTasks, type TaskRunReport } from './task-run.ts';
 
@@ -18,19 +19,22 @@ interface Asked {
   readonly from: number;
   readonly to: number;
   readonly isTraced: boolean;
-  /** Undefined for a run without real tasks. */
-  readonly runWithTasks: ((seed: number) => Promise<TaskRunReport>) | undefined;
-  readonly length: RunLength;
+  readonly runOf: (seed: number) => AnyPlan | Promise<TaskRunReport>;
   readonly stateFile: string | undefined;
+  readonly saveFolder: string | undefined;
 }
 
 const usage =
-  'usage: npm run sim -- --seed N | --seeds A..B [--short] [--tasks | --silences | --oracle | --groups] [--trace] [--state FILE]';
+  'usage: npm run sim -- --seed N | --seeds A..B | --plan FILE [--short] [--tasks | --silences | --oracle | --groups] [--trace] [--state FILE] [--save FOLDER]';
+
+const shrinkLimitMs = 120_000;
 
 const options = {
   seed: { type: 'string' },
   seeds: { type: 'string', default: '1..100' },
+  plan: { type: 'string' },
   state: { type: 'string' },
+  save: { type: 'string' },
   short: { type: 'boolean', default: false },
   tasks: { type: 'boolean', default: false },
   silences: { type: 'boolean', default: false },
@@ -41,20 +45,19 @@ const options = {
 
 function parse(args: string[]): Asked | undefined {
   try {
-    const { seed, seeds, state, short, tasks, silences, oracle, groups, trace } = parseArgs({ args, options }).values;
+    const { values } = parseArgs({ args, options });
+    const { seed = values.plan === undefined ? undefined : '0', seeds, state, save, trace } = values;
     const range = /^(\d+)\.\.(\d+)$/.exec(seed === undefined ? seeds : `${seed}..${seed}`);
     if (range === null) return undefined;
     const [from, to] = [Number(range[1]), Number(range[2])];
-    return to < from
-      ? undefined
-      : {
-          from,
-          to,
-          isTraced: trace,
-          runWithTasks: groups ? runGroups : oracle ? runOracle : silences ? runSilences : tasks ? runTasks : undefined,
-          length: short ? 'short' : 'long',
-          stateFile: state,
-        };
+    const runOf: Asked['runOf'] = (number) => {
+      // With a saved plan, the seed is the round.
+      if (values.plan !== undefined) return inRound(parsePlan(readFileSync(values.plan, 'utf8')), number);
+      if (values.oracle) return { kind: 'oracle', plan: drawFleetPlan(number) };
+      const run = values.groups ? runGroups : values.silences ? runSilences : values.tasks ? runTasks : undefined;
+      return run?.(number) ?? { kind: 'plain', plan: drawRunPlan(number, values.short ? 'short' : 'long') };
+    };
+    return to < from ? undefined : { from, to, isTraced: trace, runOf, stateFile: state, saveFolder: save };
   } catch {
     // An option is unknown or has no value.
     return undefined;
@@ -74,18 +77,19 @@ function resumeAt({ from, to, stateFile }: Asked): number {
   }
 }
 
-/** `failure` is empty if all invariants held. */
-async function play(
-  seed: number,
-  { runWithTasks, length, isTraced }: Asked,
-): Promise<{ figures: string; failure: string }> {
-  if (runWithTasks !== undefined) {
-    const { deliveries, violations } = await runWithTasks(seed);
-    return { figures: `deliveries ${deliveries}`, failure: violations.join('\n') };
-  }
-  const report = await runSeed(seed, length, isTraced ? (line) => process.stdout.write(`${line}\n`) : undefined);
-  const figures = Object.entries(report.done).map(([name, value]) => `${name} ${value}`);
-  return { figures: figures.join(', '), failure: report.violations.length === 0 ? '' : failureText(report) };
+/** Returns the violations. */
+async function play(seed: number, { runOf, isTraced, saveFolder }: Asked): Promise<readonly string[]> {
+  const run = await runOf(seed);
+  if (!('plan' in run)) return run.violations;
+  const violations = await violationsOf(run, isTraced ? (line) => process.stdout.write(`${line}\n`) : undefined);
+  const [first] = violations;
+  if (first === undefined || saveFolder === undefined) return violations;
+  const endMs = performance.now() + shrinkLimitMs;
+  const shrunk = await shrink(run, first, () => performance.now() > endMs);
+  const [about = first] = await violationsOf(shrunk);
+  mkdirSync(saveFolder, { recursive: true });
+  writeFileSync(join(saveFolder, `${run.kind}-${seed}.json`), formatPlan({ ...shrunk, about }));
+  return violations;
 }
 
 async function main(): Promise<number> {
@@ -96,12 +100,10 @@ async function main(): Promise<number> {
   }
   let failures = 0;
   for (let seed = resumeAt(asked); seed <= asked.to; seed++) {
-    const { figures, failure } = await play(seed, asked);
-    process.stdout.write(`seed ${seed}: ${failure === '' ? 'ok' : 'BROKEN'} (${figures})\n`);
-    if (failure !== '') {
-      failures++;
-      process.stdout.write(`${failure}\n`);
-    }
+    const violations = await play(seed, asked);
+    process.stdout.write(`seed ${seed}: ${violations.length === 0 ? 'ok' : 'BROKEN'}\n`);
+    for (const text of violations.slice(0, 20)) process.stdout.write(`  ${text}\n`);
+    if (violations.length > 0) failures++;
     if (asked.stateFile !== undefined)
       writeFileSync(asked.stateFile, JSON.stringify({ range: `${asked.from}..${asked.to}`, next: seed + 1 }));
   }

@@ -5,17 +5,19 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { expect, onTestFinished, test } from 'vitest';
 import { drawPlan } from './oracle/plan.ts';
+import { drawRunPlan } from './run-plan.ts';
+import { inRound, parsePlan } from './saved-plans.ts';
 import {
   fleetBugs,
   groupBugs,
   historyBugs,
   plantedBugs,
-  rareBug,
+  rareBugs,
   rulesSwitchedOff,
   type PlantedBug,
 } from './testing/planted-bugs.ts';
 
-async function simulatorWith(entry: string, { file, right, wrong }: PlantedBug) {
+async function simulatorWith(entry: string, { file, right, wrong }: Omit<PlantedBug, 'seed'>) {
   const path = join(import.meta.dirname, '..', file);
   const source = readFileSync(path, 'utf8');
   expect(source.split(right), `${file} must hold the code to replace exactly once`).toHaveLength(2);
@@ -50,14 +52,16 @@ async function firstFindingSeed(bug: PlantedBug, run: (seed: number) => Promise<
 }
 
 test.for(plantedBugs)('within 300 seeds, the simulator finds that $name', { timeout: 900_000 }, async (bug) => {
-  const { runSeed } = await simulatorWith('random-run.ts', bug);
-  expect(await firstFindingSeed(bug, (seed) => runSeed(seed, 'short'))).toBeLessThanOrEqual(300);
+  const { runPlan } = await simulatorWith('random-run.ts', bug);
+  expect(await firstFindingSeed(bug, (seed) => runPlan(drawRunPlan(seed, 'short')))).toBeLessThanOrEqual(300);
 });
 
-test(`a long run finds that ${rareBug.name}`, { timeout: 300_000 }, async () => {
-  const { runSeed } = await simulatorWith('random-run.ts', rareBug);
-  const { violations } = await runSeed(rareBug.seed, 'long');
-  expect(JSON.stringify(violations)).toContain('was never accepted');
+test.for(rareBugs)('within 100 rounds, a saved plan finds that $name', { timeout: 900_000 }, async (bug) => {
+  const { violationsOf } = await simulatorWith('saved-plans.ts', bug);
+  const saved = parsePlan(readFileSync(join(import.meta.dirname, `testdata/plans/${bug.plan}.json`), 'utf8'));
+  let round = 0;
+  while (round < 100 && (await violationsOf(inRound(saved, round))).length === 0) round++;
+  expect(round).toBeLessThan(100);
 });
 
 test.for([...rulesSwitchedOff, ...historyBugs])(

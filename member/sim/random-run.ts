@@ -1,9 +1,8 @@
 /**
- * Runs the simulation with one seed. It creates a cluster, publishes events while faults occur, and then undoes all
+ * Plays the plan of a plain run. It creates a cluster, publishes events while faults occur, and then undoes all
  * faults. After that, the cluster must converge within the time that resources/docs/internals/cluster.md allows.
  */
 import { ReceiverJudge } from '../base/invariants/check-receiver.ts';
-import { seededRandom } from '../base/random.ts';
 import { OwnerJudge } from './check-owners.ts';
 import {
   checkConvergence,
@@ -13,18 +12,17 @@ import {
   watchDeaths,
   watchRemoved,
 } from './check-run.ts';
-import { drawOptions, drawSkew, suspicionMaxMs, type DrawnOptions, type RunLength } from './drawn-options.ts';
+import { suspicionMaxMs } from './drawn-options.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { foundCluster } from './found-cluster.ts';
 import { deliveriesBy, Ledger, type Violation } from './ledger.ts';
 import { LevelChanges } from './level-changes.ts';
-import { SimWorld } from './sim-world.ts';
-import { handlersOf, Workload } from './workload.ts';
+import type { PlanSettings, RunPlan, Step } from './run-plan.ts';
+import { SimWorld, type SimMember } from './sim-world.ts';
+import { handlersOf, pointEveryMs } from './stable-topics.ts';
+import { Workload } from './workload.ts';
 
 export interface RunReport {
-  readonly seed: number;
-  readonly length: RunLength;
-  readonly options: DrawnOptions;
   readonly violations: readonly Violation[];
   /** Counts of what happened in the run. A run without events or faults proves nothing. */
   readonly done: {
@@ -40,12 +38,11 @@ export interface RunReport {
 }
 
 /** `onTrace` gets a line for every observation, action and delivery. */
-export async function runSeed(seed: number, length: RunLength, onTrace?: (line: string) => void): Promise<RunReport> {
-  const draw = seededRandom(seed);
-  const options = drawOptions(draw, length);
+export async function runPlan(plan: RunPlan, onTrace?: (line: string) => void): Promise<RunReport> {
+  const { settings, skews, unprepared, round = 0 } = plan;
   const ledger = new Ledger();
   ledger.onTrace = onTrace;
-  const world = new SimWorld(draw.nextUint32(), options, ledger);
+  const world = new SimWorld(plan.seed, settings, ledger);
   ledger.watch(world);
   const injector = new FaultInjector(world, ledger);
   const workload = new Workload(world, ledger);
@@ -54,25 +51,19 @@ export async function runSeed(seed: number, length: RunLength, onTrace?: (line: 
   ledger.watchers.push(receiverJudge, new OwnerJudge(world, ledger));
   watchRemoved(world, ledger);
   watchDeaths(world, ledger);
-  for (let i = 0; i < options.members + options.spares; i++) world.create(`m${i + 1}`, drawSkew(draw));
-  await foundCluster(world, ledger, injector, options.members);
-  world.network.quality = options.link;
-  world.receiver.behaviour = options.handlers;
-  workload.start(options);
-  changes.start(options);
-  // A tombstone is at risk only if several handlers are deleted while one member is away.
-  workload.startHandlerChanges(250);
-  injector.start(options.faults, options.faultEveryMs);
-  await world.run(options.safetyMs);
-  workload.isOver = true;
-  changes.isOver = true;
+  for (const [index, skew] of skews.entries()) world.create(`m${index + 1}`, skew);
+  if (unprepared !== null) world.at(unprepared.member).unprepared.add(unprepared.handler);
+  await foundCluster(world, ledger, injector, settings.members);
+  for (let draw = 0; draw < round; draw++) world.random.nextUint32();
+  world.network.quality = settings.link;
+  world.receiver.behaviour = settings.handlers;
+  schedule(plan, { world, injector, workload, changes });
+  await world.run(settings.safetyMs);
   injector.heal();
-  await settle(world, ledger, options);
-  checkAll(world, ledger, options);
+  await settle(world, ledger, settings);
+  checkAll(world, ledger, settings);
   receiverJudge.check();
   workload.checkDeletions();
-  if (workload.published === 0) ledger.violate(0, 'nothing was published');
-  if (options.faults.length > 0 && injector.count === 0) ledger.violate(0, 'no fault was injected');
   const done = {
     events: ledger.events.size,
     levelChanges: changes.alerts.reduce((sum, { episodes }) => sum + episodes.length, 0),
@@ -82,14 +73,47 @@ export async function runSeed(seed: number, length: RunLength, onTrace?: (line: 
     handlerChanges: workload.handlerChanges,
     virtualMs: Math.round(world.nowMs),
   };
-  return { seed, length, options, violations: ledger.violations, done };
+  return { violations: ledger.violations, done };
+}
+
+interface Players {
+  readonly world: SimWorld;
+  readonly injector: FaultInjector;
+  readonly workload: Workload;
+  readonly changes: LevelChanges;
+}
+
+function schedule({ settings, steps, withoutTasks }: RunPlan, { world, injector, workload, changes }: Players): void {
+  const details = 'x'.repeat(settings.detailsLength);
+  const fed = (): readonly SimMember[] =>
+    [...world.members.values()].filter((member, index) => index !== withoutTasks && !injector.skipping.has(member));
+  const play = (step: Step): void => {
+    switch (step.kind) {
+      case 'event':
+        return workload.publish(step, details, fed());
+      case 'change':
+        return changes.change(step);
+      case 'handler':
+        return workload.changeHandler(world.at(step.member), step.action);
+      case 'configure': {
+        const { unprepared, member, process } = world.at(step.member);
+        unprepared.clear();
+        return process.deliver(process.incarnation, () => member?.handlers.reconfigure());
+      }
+      default:
+        return injector.inject(step);
+    }
+  };
+  for (const step of steps) world.scheduler.after(step.atMs, () => play(step));
+  for (let atMs = 0; atMs < settings.safetyMs; atMs += pointEveryMs)
+    world.scheduler.after(atMs, () => changes.write(fed(), settings.areTimesUnaligned));
 }
 
 /** Longer than the wait after repeated timeouts, for two events in a row. */
 const drainLimitMs = 15 * 60_000;
 
 /** Lets the members deliver their backlog, and then gives them the time that invariant 3 allows for agreeing. */
-async function settle(world: SimWorld, ledger: Ledger, options: DrawnOptions): Promise<void> {
+async function settle(world: SimWorld, ledger: Ledger, options: PlanSettings): Promise<void> {
   const waitingAt = (): readonly string[] =>
     [...world.members.values()].flatMap(({ name, member }) => {
       const { owned = 0, unsent = 0, queued = 0 } = member?.topics.waiting() ?? {};
@@ -104,7 +128,7 @@ async function settle(world: SimWorld, ledger: Ledger, options: DrawnOptions): P
   for (const name of waitingAt()) ledger.violate(2, `${name} still has events waiting, long after the last fault`);
 }
 
-function checkAll(world: SimWorld, ledger: Ledger, options: DrawnOptions): void {
+function checkAll(world: SimWorld, ledger: Ledger, options: PlanSettings): void {
   if (!ledger.wasDisturbed(0)) checkExactlyOnce(ledger, handlersOf);
   checkNothingLost(ledger, handlersOf);
   checkSecondDeliveries(ledger, handlersOf, options.delayPerMemberMs);
@@ -126,18 +150,4 @@ function countDeliveries(ledger: Ledger): { deliveries: number; secondDeliveries
     firstDeliveries += handlersOf(event.topic).filter((key) => deliveriesBy(event, key) > 0).length;
   }
   return { deliveries, secondDeliveries: deliveries - firstDeliveries };
-}
-
-/** Everything needed to reproduce a failure. */
-export function failureText({ seed, length, options, violations }: RunReport): string {
-  const lines = violations
-    .slice(0, 20)
-    .map(({ invariant, atMs, text }) => `  invariant ${invariant} at ${atMs} ms: ${text}`);
-  if (violations.length > lines.length) lines.push(`  … and ${violations.length - lines.length} more`);
-  return [
-    `seed ${seed}`,
-    ...lines,
-    `  options ${JSON.stringify(options)}`,
-    `  repeat with: npm run sim -- --seed ${seed}${length === 'short' ? ' --short' : ''} --trace`,
-  ].join('\n');
 }

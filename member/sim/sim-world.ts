@@ -1,4 +1,5 @@
 /** Simulated members on a simulated network. They run the real member code, and only their I/O is simulated. */
+import { present } from '../base/assert.ts';
 import type { StampedObservation } from '../base/observation.ts';
 import { randomBelow, randomFloat, seededRandom, type Random } from '../base/random.ts';
 import { err, ok } from '../base/result.ts';
@@ -85,6 +86,11 @@ export class SimWorld {
 
   get nowMs(): number {
     return this.scheduler.nowMs;
+  }
+
+  /** The members are numbered in the order of their creation. */
+  at(index: number): SimMember {
+    return present([...this.members.values()][index], `member ${index}`);
   }
 
   /** Creates a member with an empty disk and starts it. */

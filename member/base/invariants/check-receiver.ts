@@ -17,6 +17,9 @@ import {
 /** A member that crashes this soon after a request may not have stored that it made the request. */
 export const unsavedMs = 500;
 
+/** The errors after which each owner tries once (rule D18). */
+const refusals = /^status 403$|is not set up$/;
+
 export class ReceiverJudge {
   readonly #ledger: RunFacts;
   readonly #changes: Changes;
@@ -28,11 +31,13 @@ export class ReceiverJudge {
   readonly #durable = new Map<string, Set<Episode>>();
   /** Episodes that could no longer be sent in order, because an owner that could not get them went on to a later one. */
   readonly #overtaken = new Set<Episode>();
-  /** When a handler has given up on an episode with good reason, by `handler ID number`. */
-  readonly #givenUp = new Map<string, number>();
+  /** The episodes that a handler has given up on with good reason, as `handler ID number`. */
+  readonly #givenUp = new Set<string>();
+  /** Episodes that were out of an owner's reach until they arrived there. */
+  readonly #delayed = new Set<Episode>();
   /** Episodes that an owner has dropped, because it had just dealt with the same level. */
   readonly #unchanged = new Set<Episode>();
-  /** The members that got a 403, by handler and event key, and the number of each event's owners. */
+  /** The members that were refused, by handler and event key, and the number of each event's owners. */
   readonly #refused = new Map<string, Set<string>>();
   readonly #ownerCounts = new Map<string, number>();
   /** The alerts with a request that has timed out, as `handler ID`. */
@@ -66,14 +71,19 @@ export class ReceiverJudge {
     const { topic, event } = observation;
     const episode = this.#changes.episodeOf(topic, event, parseRfc3339(observation.eventTime) ?? 0n);
     if (episode === undefined) return;
-    if (observation.kind === 'publication-received') setOf(this.#known, name).add(episode);
-    else if (observation.kind === 'duplicate-dropped' && observation.reason === 'no-change') {
+    if (observation.kind === 'publication-received') {
+      if (!setOf(this.#known, name).has(episode) && this.#isOutOfReach(episode, atMs)) this.#delayed.add(episode);
+      setOf(this.#known, name).add(episode);
+    } else if (observation.kind === 'change-missed') {
+      // An owner may have gone on for one handler without a request, because that handler had the later level already.
+      if (this.#delayed.has(episode)) this.#overtaken.add(episode);
+    } else if (observation.kind === 'duplicate-dropped' && observation.reason === 'no-change') {
       this.#unchanged.add(episode);
       this.#goesOn(name, topic, event, episode, atMs);
     } else if (observation.kind === 'delivery-dropped' && this.#mayGiveUp(observation, episode))
-      this.#givenUp.set(`${topic}/${observation.handler} ${event} ${episode.number}`, atMs);
+      this.#givenUp.add(`${topic}/${observation.handler} ${event} ${episode.number}`);
     else if (observation.kind === 'published') this.#ownerCounts.set(observation.key, observation.owners.length);
-    else if (observation.kind === 'handler-attempt' && observation.error === 'status 403')
+    else if (observation.kind === 'handler-attempt' && refusals.test(observation.error ?? ''))
       setOf(this.#refused, `${observation.handler} ${observation.key}`).add(name);
     else if (observation.kind === 'handler-attempt' && observation.error === 'timeout')
       this.#timedOut.add(`${topic}/${observation.handler} ${event}`);
@@ -84,9 +94,9 @@ export class ReceiverJudge {
     { reason, handler, key }: Extract<StampedObservation, { kind: 'delivery-dropped' }>,
     { fromMs }: Episode,
   ): boolean {
-    const refusals = setOf(this.#refused, `${handler} ${key}`).size;
+    const count = setOf(this.#refused, `${handler} ${key}`).size;
     if (reason === 'refused')
-      return refusals >= (this.#ledger.wasDisturbed(fromMs) ? 1 : (this.#ownerCounts.get(key) ?? 1));
+      return count >= (this.#ledger.wasDisturbed(fromMs) ? 1 : (this.#ownerCounts.get(key) ?? 1));
     // A member that restarts after its clock has leapt finds that its events are hours old.
     if (reason === 'superseded') return this.#ledger.faults.some(({ kind }) => kind === 'clock-leap');
     return reason === 'handler-deleted';
@@ -126,7 +136,7 @@ export class ReceiverJudge {
       const { number, level } = episode;
       if (accepted.some((delivery) => numberOf(delivery) === number)) told = level;
       else if (this.#givenUp.has(`${handler} ${id} ${number}`)) told = level;
-      else if (this.#isSaidByOlder(alert, episode, handler, accepted)) told = level;
+      else if (this.#isSaidByOlder(alert, episode, accepted)) told = level;
       else if (level !== told && this.#isOwed(episode) && !this.#overtaken.has(episode))
         return `change ${number} to ${level} at ${Math.round(episode.fromMs)} was never accepted`;
     }
@@ -134,20 +144,16 @@ export class ReceiverJudge {
   }
 
   /**
-   * An owner that could not get the changes in between may send an older change to the same level, or give it up, after
+   * An owner that could not get the changes in between may send an older change to the same level after
    * this one has happened. This one then has nothing to add.
    */
-  #isSaidByOlder(alert: ChangingAlert, episode: Episode, handler: string, accepted: readonly Delivery[]): boolean {
+  #isSaidByOlder(alert: ChangingAlert, episode: Episode, accepted: readonly Delivery[]): boolean {
     const { number, level, fromMs } = episode;
     if (!this.#unchanged.has(episode) || !this.#ledger.wasDisturbed(fromMs)) return false;
     const isLate = (atMs: number | undefined): boolean => atMs !== undefined && atMs >= fromMs;
     return alert.episodes
       .filter((older) => older.number < number && older.level === level)
-      .some(
-        (older) =>
-          isLate(accepted.findLast((delivery) => numberOf(delivery) === older.number)?.atMs) ||
-          isLate(this.#givenUp.get(`${handler} ${alert.id} ${older.number}`)),
-      );
+      .some((older) => isLate(accepted.findLast((delivery) => numberOf(delivery) === older.number)?.atMs));
   }
 
   /** An event is owed once it is on a disk, unless a member has been removed with its data since. */

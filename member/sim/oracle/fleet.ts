@@ -1,5 +1,5 @@
 /** Adds to a plan what happens in the life of a fleet: more members, new machines, longer ways for alerts and sparse data. */
-import { Dice } from './dice.ts';
+import { Dice } from '../dice.ts';
 import { drawPlan, storm, values, faultLevelOf, type Action, type Fault, type Plan, type Point } from './plan.ts';
 import { hosts, type TaskName } from './scripts.ts';
 

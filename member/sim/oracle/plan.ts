@@ -1,6 +1,6 @@
 /** Draws everything that happens in one of the oracle's runs, so that a cluster and a standalone member can both play it. */
 import { present } from '../../base/assert.ts';
-import { Dice } from './dice.ts';
+import { Dice } from '../dice.ts';
 import { commonTasks, hosts, longestWindow, taskNames, type Host, type TaskName } from './scripts.ts';
 
 /** What a run allows, and so what the cluster must achieve (see `judge.ts`). Each includes the ones before it. */
@@ -43,6 +43,8 @@ export interface Fault {
 
 export interface Plan {
   readonly seed: number;
+  /** Each round plays the same plan with other small delays. Default: 0. */
+  readonly round?: number;
   readonly faultLevel: FaultLevel;
   /** Each second's points, in the order in which they are written. */
   readonly points: readonly (readonly Point[])[];
@@ -122,6 +124,19 @@ export function drawPlan(seed: number, { members, isHealthy }: Pick<Plan, 'membe
     isHealthy,
     ...plain,
   };
+}
+
+/** Each cut leaves something out, and is made for the plan as it is by then. */
+export function* planCuts(current: () => Plan): Iterable<Partial<Plan>> {
+  const { tasks, faults, actions } = current();
+  yield* [{ hasGroup: false }, { hasPager: false }, { hasAggregate: false }];
+  for (const task of tasks) yield { tasks: current().tasks.filter((other) => other !== task) };
+  for (const fault of faults) yield { faults: current().faults.filter((other) => other !== fault) };
+  for (const at of actions.keys())
+    if (at !== storm.to) yield { actions: new Map([...current().actions].filter(([second]) => second !== at)) };
+  for (const host of hosts) yield { points: current().points.map((all) => all.filter((one) => one.host !== host)) };
+  for (const name of ['p', 's', 'm'])
+    yield { points: current().points.map((all) => all.filter((one) => one.name !== name)) };
 }
 
 function drawPoints(

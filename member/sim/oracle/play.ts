@@ -39,6 +39,7 @@ export async function play(plan: Plan, who: 'cluster' | 'reference'): Promise<Ou
   });
   for (const spec of handlersOf(plan)) await cluster.finish(cluster.member(0).handlers.create(spec));
   await cluster.world.run(startMs - cluster.world.nowMs);
+  for (let draw = 0; draw < (plan.round ?? 0); draw++) cluster.world.random.nextUint32();
   const played = who === 'cluster' ? plan : { ...plan, faults: [], good: 0, isStarved: false, members: [0] };
   return new Player(cluster, played).play();
 }

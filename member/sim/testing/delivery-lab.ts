@@ -61,7 +61,7 @@ export class DeliveryLab {
     const event = simPublication({ topic, event: `e${this.#events}`, level: 'CRITICAL', timeNs });
     for (const member of by) {
       if (member.process.state !== 'running') continue;
-      this.ledger.published(timeNs, topic, member.name);
+      this.ledger.published(event, member.name);
       this.world.publish(member, { ...event, ...changes });
     }
   }

@@ -12,6 +12,9 @@ export interface PlantedBug {
   readonly seed: number;
 }
 
+/** A bug that few seeds find. `plan` is a file in `testdata/plans`. */
+export type RareBug = Omit<PlantedBug, 'seed'> & { readonly plan: string };
+
 export const plantedBugs: readonly PlantedBug[] = [
   {
     name: 'an owner sends a stale copy without asking (rule D19)',
@@ -83,16 +86,53 @@ export const plantedBugs: readonly PlantedBug[] = [
     wrong: 'Array.of(',
     seed: 40,
   },
+  {
+    name: 'a change from CRITICAL to WARNING is dropped',
+    file: 'alerts/ownership/verdict.ts',
+    right: "if (kind === 'repeat') return head.placeNs",
+    wrong:
+      "if (level === 'WARNING' && head.level === 'CRITICAL') return 'no-change'; if (kind === 'repeat') return head.placeNs",
+    seed: 1,
+  },
+  {
+    name: "a member completes the events of a handler that it can't prepare (rule D18)",
+    file: 'alerts/delivery/handler-set.ts',
+    right: '  state.handlers.set(spec.topic, [...',
+    wrong: '  if (prepared.problem === undefined) state.handlers.set(spec.topic, [...',
+    seed: 1,
+  },
+  {
+    name: 'a change that nobody has heard is dropped without a trace (rule D16)',
+    file: 'alerts/ownership/completing.ts',
+    right: "if (outcome === 'late') noteLate(state, pending);",
+    wrong: "if (outcome === 'late');",
+    seed: 1,
+  },
 ];
 
-/** About one long run in a thousand finds it, so the test does not search for another seed. */
-export const rareBug: PlantedBug = {
-  name: 'a new owner forgets the former ones (rule D16)',
-  file: 'alerts/ownership/verdict.ts',
-  right: '[...union, ...former]',
-  wrong: '[...union]',
-  seed: 833,
-};
+export const rareBugs: readonly RareBug[] = [
+  {
+    name: 'a new owner forgets the former ones (rule D16)',
+    file: 'alerts/ownership/verdict.ts',
+    right: '[...union, ...former]',
+    wrong: '[...union]',
+    plan: 'new-owner-overtakes-backlog',
+  },
+  {
+    name: "a new owner doesn't ask for the backlog (rule D20)",
+    file: 'alerts/peers/reachability.ts',
+    right: 'nowMs - replacedMs < view.delayPerMemberMs',
+    wrong: 'false',
+    plan: 'new-owner-overtakes-backlog',
+  },
+  {
+    name: 'a message that was on its way brings a deleted handler back (rule D12)',
+    file: 'cluster/cluster-context.ts',
+    right: 'this.handlers.noteCollected(tombstone);',
+    wrong: '',
+    plan: 'deleted-handler-comes-back',
+  },
+];
 
 /** Each switches off one rule that makes a cluster speak with one voice. The oracle must notice. */
 export const rulesSwitchedOff: readonly PlantedBug[] = [

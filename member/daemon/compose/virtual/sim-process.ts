@@ -33,6 +33,10 @@ export class SimProcess {
   /** What has come up while the process is at work. Null while it is idle. */
   #backlog: (() => void)[] | null = null;
   #workMs = 0;
+  /** When the clocks were stopped. Null while they run. */
+  #stoppedAtMs: number | null = null;
+  /** How much time the monotonic clock and the wall clock have missed while they were stopped. */
+  readonly #missedMs = { monotonic: 0, wall: 0 };
 
   constructor(scheduler: Scheduler, skew: ClockSkew) {
     this.#scheduler = scheduler;
@@ -62,8 +66,10 @@ export class SimProcess {
     this.#afterIo = [];
   }
 
-  freeze(): void {
-    if (this.#state === 'running') this.#state = 'frozen';
+  freeze(how?: 'with its clocks'): void {
+    if (this.#state !== 'running') return;
+    this.#state = 'frozen';
+    if (how !== undefined) this.#stoppedAtMs = this.#scheduler.nowMs;
   }
 
   /**
@@ -72,6 +78,10 @@ export class SimProcess {
   thaw(): void {
     if (this.#state !== 'frozen') return;
     this.#state = 'running';
+    const missedMs = this.#scheduler.nowMs - (this.#stoppedAtMs ?? this.#scheduler.nowMs);
+    this.#stoppedAtMs = null;
+    this.#missedMs.monotonic += missedMs;
+    this.#missedMs.wall += missedMs;
     const queues = [this.#dueTimers, this.#arrived, this.#afterIo];
     this.#dueTimers = [];
     this.#arrived = [];
@@ -113,23 +123,37 @@ export class SimProcess {
     this.#skew = { ...this.#skew, wallOffsetMs: this.#skew.wallOffsetMs + byMs };
   }
 
+  /** Makes up for the time in which the clocks were stopped. */
+  repairWallClock(): void {
+    this.#missedMs.wall = 0;
+  }
+
   wallMs(): number {
-    return Math.floor(epochWallMs + this.#scheduler.nowMs / this.#skew.rate + this.#skew.wallOffsetMs);
+    return Math.floor(epochWallMs + this.#readMs('wall') + this.#skew.wallOffsetMs);
+  }
+
+  #readMs(clock: 'monotonic' | 'wall'): number {
+    return ((this.#stoppedAtMs ?? this.#scheduler.nowMs) - this.#missedMs[clock]) / this.#skew.rate;
   }
 
   clock(): ClockPort {
     const incarnation = this.#incarnation;
     return {
-      nowMs: () => this.#scheduler.nowMs / this.#skew.rate,
+      nowMs: () => this.#readMs('monotonic'),
       wallMs: () => this.wallMs(),
       startTimer: (delayMs, run) => {
-        // The timer may be cancelled while it waits for a frozen process to resume.
+        let missedMs = this.#missedMs.monotonic;
+        const arm = (ms: number) =>
+          this.#scheduler.after(ms, () => this.#runOrHold(incarnation, this.#dueTimers, fire));
+        const dueMs = this.#scheduler.nowMs + Math.max(delayMs, resolutionMs) * this.#skew.rate - missedMs;
         const fire = (): void => {
-          if (!scheduled.isCancelled) run();
+          // The timer may be cancelled while it waits for a frozen process to resume.
+          if (scheduled.isCancelled) return;
+          if (missedMs === this.#missedMs.monotonic) return run();
+          missedMs = this.#missedMs.monotonic;
+          scheduled = arm(Math.max(0, dueMs + missedMs - this.#scheduler.nowMs));
         };
-        const scheduled = this.#scheduler.after(Math.max(delayMs, resolutionMs) * this.#skew.rate, () =>
-          this.#runOrHold(incarnation, this.#dueTimers, fire),
-        );
+        let scheduled = arm(Math.max(delayMs, resolutionMs) * this.#skew.rate);
         return { cancel: () => void (scheduled.isCancelled = true) };
       },
       afterPendingIo: (run) => void this.#scheduler.after(0, () => this.#runOrHold(incarnation, this.#afterIo, run)),
