@@ -80,6 +80,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # One test builds earlier releases.
+          fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install the servers, then run npm test and npm run test:system
         run: .ci/run

@@ -9,17 +9,23 @@ import type { FromMember } from '../../api/private-channel.ts';
 import { freePorts } from '../../shell/testing/free-ports.ts';
 import { MemberApi } from './member-api.ts';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
+export const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
+
+export interface Bundle {
+  readonly program: string;
+  dispose(): void;
+}
 
 /**
  * Bundles a program from `member/cli` into a temporary folder, as the build does. The default is kapacitord's main
  * program, without the launcher script that normally loads it. Call `dispose` to remove the folder.
  */
-export async function bundleMember(name = 'kapacitord-main'): Promise<{ readonly program: string; dispose(): void }> {
+export async function bundleMember(name = 'kapacitord-main', checkout = root): Promise<Bundle> {
   const folder = mkdtempSync(join(tmpdir(), 'kapacitord-'));
   const program = join(folder, 'kapacitord.js');
   await build({
-    absWorkingDir: root,
+    absWorkingDir: checkout,
+    nodePaths: [join(root, 'node_modules')],
     entryPoints: [`member/cli/${name}.ts`],
     outfile: program,
     bundle: true,

@@ -19,6 +19,8 @@ export interface Members {
     args?: readonly string[],
     environment?: Readonly<Record<string, string>>,
   ): Promise<MemberProcess>;
+  /** The same for another build of kapacitord. */
+  startProgram(program: string, folder: MemberFolder): Promise<MemberProcess>;
   /** Starts a member in a new folder. */
   startNew(extra?: string): Promise<NewMember>;
   /** Runs a kapacitord command that exits on its own. */
@@ -65,16 +67,18 @@ export function useMembers(): Members {
     else onTestFinished(() => close(folder));
     return folder;
   };
-  const start: Members['start'] = async (folder, args, environment) => {
-    const member = await startMember(program, folder, args, environment);
+  const startProgram: typeof startMember = async (path, folder, args, environment) => {
+    const member = await startMember(path, folder, args, environment);
     open.get(folder)?.push(member);
     return member;
   };
+  const start: Members['start'] = (folder, args, environment) => startProgram(program, folder, args, environment);
 
   return {
     program,
     folder: openFolder,
     start,
+    startProgram,
     async startNew(extra) {
       const folder = await openFolder(extra);
       return { folder, api: folder.api, member: await start(folder) };
