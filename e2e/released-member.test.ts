@@ -32,7 +32,7 @@ async function receiver() {
   return { received, config: `[alert]\nhandler-retry-for = "10m"\n${sections.join('')}` };
 }
 
-test.each(['ee50bb58', '5304132d'])(
+test.each(['ee50bb58', '5304132d', '91995241', 'fefd653a'])(
   'a member goes on where release %s stopped',
   { timeout: 2 * retryLimitMs },
   async (release) => {
