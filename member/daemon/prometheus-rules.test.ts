@@ -23,6 +23,7 @@ test.runIf(hasPromtool).for<readonly [string, Record<string, string>, readonly s
   ['a loss is long ago', { [givenUp]: '0x5 1x55' }, ['Heartbeat']],
   ['scrapes resume after an old loss', { [givenUp]: '1x5 _x25 1x30' }, ['Heartbeat']],
   ['an alert reaches no handler', { [dropped]: '0x30 1x30' }, ['Heartbeat', 'AlertDropped']],
+  ['a change is missed', { [of('kapacitor_alerts_missed_total')]: '0x30 1x30' }, ['Heartbeat', 'AlertDropped']],
   ['a receiver stays down', { [oldest]: '0x25 0+60x30' }, ['Heartbeat', 'ReceiverDown']],
   ['a member is dead', { [of('kapacitor_members', ',status="dead"')]: '0x30 1x30' }, ['Heartbeat', 'MemberDead']],
   ['a warning lasts', { [of('kapacitor_warnings')]: '0x25 1x30' }, ['Heartbeat', 'Warnings']],

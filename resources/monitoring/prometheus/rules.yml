@@ -31,6 +31,7 @@ groups:
         expr: |
           increase(kapacitor_alerts_dropped_total[15m]) > 0
           unless on (job, instance) increase(kapacitor_handler_given_up_total[15m]) > 0
+          or increase(kapacitor_alerts_missed_total[15m]) > 0
         labels: { severity: critical }
         annotations:
           summary: The member {{ $labels.instance }} has dropped an alert. Its log says why.
