@@ -128,13 +128,18 @@ test('a rack dies, and the history explains a silenced host', async ({ start, ho
     await player.expectFulfilled(title, 60_000);
     press(app, 'space');
   }
-  await expect(page.getByLabel('From the history')).toHaveText(
-    /web-04: held back by the silence \w+ of lesson: disk swap$/,
-  );
-  await expect(page.locator('[data-arrived]')).toHaveText([/^CRITICAL rack=r1once/]);
+  await expect(page.getByLabel('From the history')).toHaveText('“web-04 is down”: held back by a silence (disk swap)');
+  const dark = page.getByRole('listitem', { name: /, dark$/ });
+  await expect(dark).toHaveText(['web-01', 'web-02', 'web-03', 'web-04']);
+  const paged = page.getByRole('region', { name: 'The last page' });
+  await expect(paged).toContainText('Rack r1: web-01 is down. web-02 is down. web-03 is down.');
+  await expect(paged).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-arrived]')).toHaveText([/^CRITICAL rack r1once/]);
   press(app, 'space');
   await player.expectFulfilled('The hosts are back', 60_000);
-  await expect(page.locator('[data-arrived]')).toHaveText([/^CRITICAL rack=r1once/, /^OK rack=r1once/]);
+  await expect(page.locator('[data-arrived]')).toHaveText([/^CRITICAL rack r1once/, /^OK rack r1once/]);
+  await expect(dark).toHaveCount(0);
+  await expect(paged).toContainText('Rack r1 is back.');
   press(app, 'space');
   const api = `${(await runningMembers(home))[0]?.api}/kapacitor/v1`;
   await expect

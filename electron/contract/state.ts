@@ -296,6 +296,8 @@ export const scenarioRun = z.object({
   isRestoring: z.boolean().exactOptional(),
   /** The topic that the scenario is about. */
   topic: z.string().exactOptional(),
+  /** True if the scenario makes hosts fall silent. The player then shows the racks, and the last page. */
+  isAboutHosts: z.boolean().exactOptional(),
   /** What the step has read from the alerts' history. */
   explanation: z.string().nullable().exactOptional(),
   error: z.string().nullable(),

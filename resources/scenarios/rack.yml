@@ -18,7 +18,15 @@ steps:
       - wait: { is: members-agree }
         limit: 60s
         says: all members to list each other as alive
-      - group: { from: hosts, by: [rack], to: racks, wait: 4s, interval: 1h, ok-wait: 1s }
+      - group:
+          from: hosts
+          by: [rack]
+          to: racks
+          wait: 4s
+          interval: 1h
+          ok-wait: 1s
+          message: >-
+            Rack {{ index .Tags "rack" }}{{ if eq .Level "OK" }} is back.{{ else }}:{{ range .Alerts }} {{ .Message }}.{{ end }}{{ end }}
       - define: host_down
       - wait: { is: owners }
         limit: 30s

@@ -4,12 +4,13 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import { resultText } from '../../../member/api/history-text.ts';
-import { historyPage } from '../../../member/api/history.ts';
+import { historyPage, type HandlerResult } from '../../../member/api/history.ts';
 import { historyPath, silencesPath, topicPath } from '../../../member/api/paths.ts';
 import { silenceList, type SilenceRequest, type SilenceView } from '../../../member/api/silences.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
 import { jsonOf } from '../../watch/http-call.ts';
+import { holdText } from '../../contract/alert-account.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import { isRuleId } from '../../contract/shipped-rules.ts';
 import { failure, type LabError } from '../lab-error.ts';
@@ -58,6 +59,14 @@ function silenceCommand({ match, end, for: lasts, weekly, reason }: SilenceReque
   return `kapacitor silence add ${given.join(' ')}`;
 }
 
+/** Like the history's own words, but without the IDs of silences and groups, which mean nothing to an audience. */
+function spokenResult(result: HandlerResult): string {
+  const { outcome, group, 'held-by': heldBy } = result;
+  if (outcome === 'held' && heldBy !== undefined)
+    return `held back by ${holdText({ by: heldBy.kind, reason: heldBy.reason ?? '' })}`;
+  return outcome === 'accepted' && group !== undefined ? `passed on to a group in ${group.topic}` : resultText(result);
+}
+
 export class AlertDeeds {
   private readonly lab: Lab;
   /** Whether each task was enabled before the scenario changed it. Null if the scenario has defined it. */
@@ -104,12 +113,13 @@ export class AlertDeeds {
   }
 
   /** Groups one topic's alerts into another. That one sends to the inbox, unless it has handlers of its own. */
-  group({ from, by, to, wait, interval, 'ok-wait': okWait }: Group): Done<void> {
+  group({ from, by, to, wait, interval, 'ok-wait': okWait, message }: Group): Done<void> {
     const options = {
       by,
       topic: to,
       wait: `${wait}ms`,
       interval: `${interval}ms`,
+      ...(message !== undefined && { message }),
       ...(okWait !== undefined && { 'ok-wait': `${okWait}ms` }),
     };
     return inOrder([() => this.notify(to), () => this.addHandler(from, 'group', options)]);
@@ -154,8 +164,10 @@ export class AlertDeeds {
     if (!page.ok) return page;
     const change = page.value.entries.find((entry) => entry.kind === 'change');
     if (change === undefined) return failure('not-found', `the history has no change of ${event}`);
-    const results = new Set(change.handlers.map(resultText));
-    return ok(`${change.level} ${change.id}: ${[...results].join('; ') || 'the topic had no handler'}`);
+    const results = new Set(change.handlers.map(spokenResult));
+    return ok(
+      `“${change.message || `${change.level} ${change.id}`}”: ${[...results].join('; ') || 'the topic had no handler'}`,
+    );
   }
 
   /** Takes back the scenario's tasks, groups and silences. */

@@ -137,6 +137,7 @@ const items = {
       wait: duration,
       interval: duration,
       'ok-wait': duration.optional(),
+      message: text.optional(),
     }),
   }),
   /** Shows what the history says about this alert's last change. */

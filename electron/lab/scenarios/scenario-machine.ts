@@ -6,6 +6,7 @@
  * Each step expects the lab to be as the previous step left it. If the lab has been changed in between, or if the step
  * is repeated, the machine first restores that state.
  */
+import { isSilent } from '../../contract/sample-data.ts';
 import type { HostState, ScenarioResult, ScenarioRun } from '../../contract/state.ts';
 import { spanText } from '../../watch/instant.ts';
 import { unmet } from './scenario-condition.ts';
@@ -243,6 +244,9 @@ export function scenarioRun(machine: ScenarioMachine, state: HostState): Scenari
     limitMs: waits ? item.limit : null,
     paused: machine.pausedAt !== null,
     topic: scenario.topic,
+    isAboutHosts: scenario.steps.some((one) =>
+      one.do.some((deed) => 'incident' in deed && isSilent(deed.incident.kind)),
+    ),
     explanation: machine.explanation,
     isRestoring: machine.item < machine.restoring,
     isDisturbed: phase !== 'acting' && expected !== null && isTouched(expected, sceneOf(state, machine.changes)),

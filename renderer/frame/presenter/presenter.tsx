@@ -22,6 +22,7 @@ import { LostBanner } from '../../shared/screen/lost-banner.tsx';
 import { session } from '../../shared/app/session.ts';
 import { Sentence } from '../../shared/text/sentence.tsx';
 import { useStory } from '../../shared/screen/story-line.tsx';
+import { LastPage, Racks } from '../../shared/player/host-scene.tsx';
 import { LeaveDialog } from '../../shared/player/leave-dialog.tsx';
 import { NotesButton } from '../../shared/player/notes-button.tsx';
 import { captionOf, Explanation, usePlayer, WaitLine } from '../../shared/player/player-card.tsx';
@@ -172,6 +173,7 @@ function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): Rea
   const look = stageLook({ isSmall, isTall });
   const player = usePlayer(run);
   const { title, text } = captionOf(run);
+  const { isAboutHosts = false } = run;
   useSpace(player.canGoOn ? player.next : null);
   return (
     <div role="application" aria-label="Scenario player" className={`flex min-h-0 flex-1 flex-col ${look.page}`}>
@@ -194,7 +196,8 @@ function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): Rea
             {text === null ? <LiveSentence /> : <Unbroken text={text} />}
           </p>
           <Explanation run={run} className="text-[18px] leading-[26px] font-[550]" />
-          {!isLow && (
+          {isAboutHosts && <LastPage size={isSmall ? 18 : 22} className="mt-5" />}
+          {!isLow && !isAboutHosts && (
             <ol aria-label="Steps" className={isSmall ? 'mt-[18px]' : 'mt-[30px]'}>
               {run.steps.map((each, index) => (
                 <StepRow key={each.title} step={each} isCurrent={index === run.current} isSmall={isSmall || !isTall} />
@@ -202,7 +205,10 @@ function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): Rea
             </ol>
           )}
         </div>
-        <StageMap isSmall={isSmall} />
+        <div className="flex min-w-0 flex-1 flex-col">
+          {isAboutHosts && <Racks size={isSmall || !isTall ? 17 : 20} className="mt-3 mb-1" />}
+          <StageMap isSmall={isSmall} />
+        </div>
       </div>
       <div className="flex min-h-[70px] items-center gap-3 rounded-[14px] bg-raised py-3.5 pr-4 pl-[22px] shadow-line">
         <WaitLine run={run} isLarge />

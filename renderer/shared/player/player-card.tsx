@@ -17,6 +17,7 @@ import { isTyping } from '../app/keys.ts';
 import { useHost } from '../app/lab-context.tsx';
 import { session, useSession } from '../app/session.ts';
 import { useActions } from '../app/use-actions.tsx';
+import { LastPage, Racks } from './host-scene.tsx';
 import { LeaveDialog } from './leave-dialog.tsx';
 import { NotesButton } from './notes-button.tsx';
 
@@ -107,6 +108,12 @@ function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
         <p className="mt-1 text-ink-2">{text ?? 'The sentence above the map says what is happening now.'}</p>
         <Explanation run={run} className="text-xs" />
         <WaitLine run={run} />
+        {run.isAboutHosts === true && !isSlim && (
+          <>
+            <Racks size={12} className="mt-3" />
+            <LastPage size={13} className="mt-2" />
+          </>
+        )}
       </div>
       <div className="sticky bottom-0 flex items-center gap-1.5 border-t border-line-2 bg-inherit px-3 py-2.5">
         <Button icon={RotateCcw} spokenName="Repeat step" onClick={player.repeat}>

@@ -46,5 +46,10 @@ test('ranks are stored by name, in the order of the owners', () => {
 });
 
 test('shortens an event to the part that distinguishes it', () => {
-  expect(['cpu_high:web-03', 'deploy', 'a:'].map(shortEvent)).toEqual(['web-03', 'deploy', 'a:']);
+  expect(['cpu_high:web-03', 'deploy', 'a:', 'a:b:rack=r1'].map(shortEvent)).toEqual([
+    'web-03',
+    'deploy',
+    'a:',
+    'rack r1',
+  ]);
 });

@@ -37,8 +37,8 @@ export function isActive(alert: AlertRecord, since: number): boolean {
   return (alert.steps.at(-1)?.at ?? 0) >= since || (alert.deliveries.at(-1)?.at ?? 0) >= since;
 }
 
-/** Returns `web-03` for `cpu_high:web-03`. Labels show only the part that distinguishes events. */
+/** Returns `web-03` for `cpu_high:web-03`, and `rack r1` for a group's `hosts:racks:rack=r1`. Labels show only the part that distinguishes events. */
 export function shortEvent(event: string): string {
   const tail = event.split(':').at(-1);
-  return tail === undefined || tail === '' ? event : tail;
+  return tail === undefined || tail === '' ? event : tail.replaceAll('=', ' ');
 }
