@@ -68,3 +68,12 @@ test('several faults share one note, and a single Undo reverts them all', async 
   await pass(2_000);
   expect(host.cluster.state.members.map(({ process }) => process)).toEqual(['running', 'running', 'running']);
 });
+
+test('away from the map, raising an alert says that the data is paused', async () => {
+  const { user, pass, host } = await renderLab('topology', { screen: 'settings' });
+  await host.bridge.request('data.pause', { paused: true });
+  await pass(100);
+  await user.keyboard('{Control>}k{/Control}raise an alert for web-05{Enter}');
+  await pass(100);
+  expect(screen.getByText('The alert may not come, because the sample data is paused.')).toBeTruthy();
+});

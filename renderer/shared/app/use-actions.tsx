@@ -27,6 +27,7 @@ import {
   memberSentence,
   type MemberChange,
 } from '../../../electron/contract/member-faults.ts';
+import { stoppageOf, stoppageText } from '../../../electron/contract/stoppage.ts';
 import { healthyLink, type LinkSettings } from '../../../member/api/link-settings.ts';
 import { linkFaultWords } from '../../state/selectors/link-faults.ts';
 import { faultIcons } from '../icons/fault-icons.ts';
@@ -236,7 +237,15 @@ type LabActions = Pick<
   | 'emptyInbox'
 >;
 
-function labActions({ ask }: Tools): LabActions {
+/** On the map, the headline already says why an incident raises no alert. */
+function warnOfStoppage(host: HostState): void {
+  const stoppage = stoppageOf(host);
+  if (stoppage === null || session.getState().screen === 'topology') return;
+  const actions = [{ label: 'Show on the map', run: () => goTo('topology') }];
+  showNote({ title: `The alert may not come, because ${stoppageText(stoppage)}.`, actions });
+}
+
+function labActions({ ask, host: state }: Tools): LabActions {
   const unsubscribe = async (name: string, destination: string): Promise<void> => {
     const done = await ask('data.unsubscribe', { destination }, `Could not drop the subscription for ${name}.`);
     if (done === null) return;
@@ -293,7 +302,9 @@ function labActions({ ask }: Tools): LabActions {
     },
     incident: async (host, incident) => {
       const done = await ask('data.incident', { host, incident }, `Could not change the sample data for ${host}.`);
-      if (done?.value && incident) showNote({ title: `${host} ${incidentText(incident)}.`, text: done.value.note });
+      if (done === null || incident === null) return;
+      if (done.value) showNote({ title: `${host} ${incidentText(incident)}.`, text: done.value.note });
+      warnOfStoppage(state());
     },
     shape: async (name, shape, afterSeconds = 0) =>
       void (await ask(
