@@ -210,6 +210,8 @@ test('"Nobody is told" leads to a new handler for the task’s topic', async () 
   await lab.user.click(screen.getByRole('button', { name: 'Create handler' }));
   await lab.pass(200);
   expect(created(lab)).toMatchObject({ method: 'POST', path: '/alerts/topics/queues/handlers' });
+  await lab.user.click(screen.getByRole('button', { name: 'Open queue_long' }));
+  expect(screen.getByRole('main', { name: 'Tasks' })).toBeTruthy();
 });
 
 test('a new handler can be for a topic that nothing names yet, and that topic is then shown', async () => {

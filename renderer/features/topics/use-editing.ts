@@ -1,5 +1,5 @@
 /** Tracks the selected handler and the user's edits to it, and saves them. */
-import { Trash2 } from 'lucide-react';
+import { Check, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import type { Result } from '../../../member/base/result.ts';
@@ -7,7 +7,7 @@ import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/memb
 import { handlersPath } from '../../shared/api/topics.ts';
 import { draftSavedAs, useDraft } from '../../shared/app/drafts.ts';
 import { useAddress } from '../../shared/app/lab-context.tsx';
-import { useSession } from '../../shared/app/session.ts';
+import { openTask, useSession } from '../../shared/app/session.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';
@@ -108,6 +108,7 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
     // The user may have selected another handler meanwhile.
     setWanted((now) => (now === wanted ? { topic: own, id, editorKey } : now));
     if (own !== choice.topic) show(own);
+    if (live === null) sayCreated(read.value, data);
     return true;
   };
   return {
@@ -144,6 +145,13 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
       else setRefused(null);
     },
   };
+}
+
+/** The next step is to see a real alert arrive, and that starts at the task. */
+function sayCreated({ id, topic }: HandlerSpec, { rows }: TopicData): void {
+  const task = rows.find((row) => row.topic === topic)?.sources?.find(({ kind }) => kind === 'task')?.name;
+  const actions = task === undefined ? [] : [{ label: `Open ${task}`, run: () => openTask(task) }];
+  showNote({ title: `${id} now gets the alerts of ${topic}.`, icon: Check, actions });
 }
 
 /**
