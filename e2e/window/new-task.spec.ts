@@ -134,7 +134,6 @@ test('a rule for data that the lab lacks gets made-up data and a Slack handler, 
   await page.getByLabel('Field', { exact: true }).fill('length');
   await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('100');
   await page.getByRole('button', { name: 'Make up data' }).click();
-  await page.getByRole('combobox', { name: 'Topic' }).fill('queues');
   await page.getByRole('button', { name: 'Define on 3 members' }).click();
   await page.getByRole('button', { name: 'Add a handler' }).click();
   await page.getByRole('textbox', { name: 'Channel' }).fill('#queues');
@@ -144,6 +143,10 @@ test('a rule for data that the lab lacks gets made-up data and a Slack handler, 
   await expect(paged.first()).toBeVisible({ timeout: 90_000 });
   await labCommand(lab.home, 'data', 'stop', 'form-queue-length');
   for (const { api } of await runningMembers(lab.home))
-    for (const path of ['tasks/queue_length_high', 'alerts/topics/queues/handlers/handler-1', 'alerts/topics/queues'])
+    for (const path of [
+      'tasks/queue_length_high',
+      'alerts/topics/queue-alerts/handlers/handler-1',
+      'alerts/topics/queue-alerts',
+    ])
       await labFetch(`${api}/kapacitor/v1/${path}`, { method: 'DELETE' });
 });

@@ -22,20 +22,20 @@ export function MadeUpData({
   const hasArrived = kind === 'deadman' ? fields !== undefined : fields?.includes(field) === true;
   const isNamed = measurement !== '' && (kind === 'deadman' || field !== '');
   if (!isLab || !isNamed || (hasArrived && written === undefined)) return null;
-  const what = kind === 'deadman' ? measurement : `${field} of ${measurement}`;
+  const what = kind === 'deadman' ? measurement : `${measurement}.${field}`;
   const write = async (next: string | null): Promise<void> => void (await actions.writeSeries(name, next, { db, rp }));
   return (
     <div
       role="group"
       aria-label="Made-up data"
-      className="flex items-center gap-2 rounded-md bg-grey-soft px-3 py-2 text-xs"
+      className="mr-3.5 mb-1 ml-5 flex items-center gap-2 rounded-md bg-grey-soft px-3 py-1.5 text-xs"
     >
       <p className="min-w-0 flex-1 text-ink-2 [overflow-wrap:anywhere]">
         {written === undefined
-          ? `No ${what} has arrived yet.`
+          ? `No data for ${what} has arrived yet.`
           : written === text
             ? `The lab makes up ${what}, until you stop it here or in Data.`
-            : `The made-up ${what} is for an earlier version of this rule.`}
+            : `The made-up data for ${what} fits an earlier version of this rule.`}
       </p>
       {written !== text && (
         <Button onClick={() => write(text)}>{written === undefined ? 'Make up data' : 'Fit it'}</Button>

@@ -186,6 +186,7 @@ test('takes a measurement, a field and tags that have not arrived yet', async ()
   expect(words()).toBe('Critical when the mean length of a host and name over 10 s is above 100.');
   expect(script()).toContain(".measurement('cpu_queue')");
   expect(script()).not.toContain('cpu-total');
+  expect(script()).toContain(".topic('cpu_queue-alerts')");
 });
 
 test('warns of a level that can never be reached', async () => {

@@ -10,6 +10,7 @@ import { clock, counted, listed } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { useNow } from '../../ui/use-now.ts';
+import { MadeUpData } from './made-up-data.tsx';
 import { RuleChart } from './rule-chart.tsx';
 import { firedBetween, type FiredInRange, type RuleEvents } from './rule-events.ts';
 import type { RuleDraft } from './use-rule-draft.ts';
@@ -39,7 +40,11 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
     <section aria-label="When this rule would have fired" className="shrink-0 border-t border-line-2 pb-1.5">
       <div className="flex h-10 items-center gap-2 pr-3.5 pl-5">
         <h2 className="font-[550] whitespace-nowrap">When this rule would have fired</h2>
-        {outcome?.kind === 'shown' && <OutcomeLine label="Rule result" of={firedSentence(outcome, fired)} />}
+        {outcome?.kind === 'shown' && (
+          <span className="max-w-[45%] shrink-0">
+            <OutcomeLine label="Rule result" of={firedSentence(outcome, fired)} />
+          </span>
+        )}
         {!isNarrow && isForm && why === null && rule.kind !== 'deadman' && (
           <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
             {hasLine
@@ -55,6 +60,7 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
           onChange={setRange}
         />
       </div>
+      {isForm && draft.writes !== null && <MadeUpData rule={rule} known={draft.known} />}
       {why === null ? (
         <RuleChart
           rule={rule}

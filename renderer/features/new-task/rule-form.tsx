@@ -15,7 +15,6 @@ import { counted, listed } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, Field, NameField, SelectField } from '../../ui/fields.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import { MadeUpData } from './made-up-data.tsx';
 import { measurementOf, type KnownMeasurement } from './measurements.ts';
 import { MessageField } from './message-field.tsx';
 import { RuleKinds } from './rule-kinds.tsx';
@@ -67,7 +66,6 @@ export function RuleForm({ rule, onChange, known, step, example }: RuleFormProps
           isOn={rule.onlyChanges}
           onChange={(onlyChanges) => set({ onlyChanges })}
         />
-        <MadeUpData rule={rule} known={known} />
       </Section>
       <Section title="Send">
         <TopicField value={rule.topic} onChange={(topic) => set({ topic })} />
@@ -94,6 +92,8 @@ function Section({ title, children }: { readonly title: string; readonly childre
 
 const everything = '';
 
+const topicFor = (measurement: string): string => `${measurement.replaceAll(/[^\w.-]+/g, '_') || 'new'}-alerts`;
+
 function WatchFields({ rule, set, known }: PartProps & { readonly known: readonly KnownMeasurement[] }): ReactElement {
   const at = measurementOf(rule, known);
   const tags = [...(at?.tags ?? [])];
@@ -112,7 +112,9 @@ function WatchFields({ rule, set, known }: PartProps & { readonly known: readonl
     const next = known.find((one) => one.name === name);
     // What was chosen for a known measurement says nothing about one that has not arrived yet.
     const reset = at === undefined ? {} : { field: '', only: null, each: rule.each.filter((tag) => tag === 'host') };
-    set(next === undefined ? { measurement: name, ...reset } : withMeasurement(rule, next));
+    // Until the user chooses a topic, it follows the measurement, so that a queue's alerts don't end up in cpu-alerts.
+    const topic = rule.topic === topicFor(rule.measurement) ? topicFor(name) : rule.topic;
+    set({ ...(next === undefined ? { measurement: name, ...reset } : withMeasurement(rule, next)), topic });
   };
   return (
     <>
@@ -121,7 +123,7 @@ function WatchFields({ rule, set, known }: PartProps & { readonly known: readonl
         <NameField
           label="Measurement"
           value={rule.measurement}
-          known={[...new Set(known.map(({ name }) => name))]}
+          known={[...new Set(known.map(({ name }) => name))].toSorted()}
           onChange={setMeasurement}
         />
         <NameField
