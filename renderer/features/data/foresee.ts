@@ -31,11 +31,28 @@ export interface Foreseen {
 export type Task = Pick<ListedTask, 'id' | 'script' | 'vars' | 'last-enabled'>;
 
 /** These kinds of node are done with a point when it arrives. Any other may keep it until later points come. */
-const promptKinds = new Set(
-  'stream from where eval alert groupby default delete log noop http_out http_post influxdb_out sample shift sideload derivative changeDetect state_count state_duration'.split(
-    ' ',
-  ),
-);
+const promptKinds = new Set([
+  'stream',
+  'from',
+  'where',
+  'eval',
+  'groupby',
+  'default',
+  'delete',
+  'sample',
+  'shift',
+  'sideload',
+  'derivative',
+  'changeDetect',
+  'state_count',
+  'state_duration',
+  'alert',
+  'log',
+  'noop',
+  'http_out',
+  'http_post',
+  'influxdb_out',
+]);
 const limits = { inputRows: 60_000, inputLength: 16_000_000, work: 5_000_000, pointsPerNode: 0, alerts: 5_000 };
 /** To see where their values lead, the lines are repeated once a second, within these limits. */
 const repeats = { seconds: 900, points: 5_000 };
