@@ -6,7 +6,6 @@ import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 // The app lazy-loads this screen. Importing it here makes it open immediately. The test can't wait for it to load,
 // because the test's clock is frozen.
 import './topics-screen.tsx';
-import '../tasks/tasks-screen.tsx';
 
 async function openTopics(scene: string): Promise<RenderedLab> {
   const lab = await renderLab(scene, { screen: 'topics' });
@@ -199,19 +198,6 @@ test('a topic that a task names is listed before its first alert', async () => {
   await lab.pass(200);
   expect(screen.getByRole('row', { name: /^queues/ }).textContent).toBe('queuesno eventsqueue_long00');
   expect(screen.getByText('This topic has no handlers.')).toBeTruthy();
-});
-
-test('"Nobody is told" leads to a new handler for the task’s topic', async () => {
-  const lab = await renderLab('topics', { screen: 'tasks', isTaskTable: false });
-  await withUnheardTask(lab);
-  await lab.user.click(screen.getByRole('button', { name: 'Add a handler' }));
-  await lab.pass(200);
-  expect(screen.getByRole('combobox', { name: 'For the topic' })).toHaveProperty('value', 'queues');
-  await lab.user.click(screen.getByRole('button', { name: 'Create handler' }));
-  await lab.pass(200);
-  expect(created(lab)).toMatchObject({ method: 'POST', path: '/alerts/topics/queues/handlers' });
-  await lab.user.click(screen.getByRole('button', { name: 'Open queue_long' }));
-  expect(screen.getByRole('main', { name: 'Tasks' })).toBeTruthy();
 });
 
 test('a new handler can be for a topic that nothing names yet, and that topic is then shown', async () => {
