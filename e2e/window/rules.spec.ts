@@ -34,8 +34,11 @@ test('a ready-made rule pages for its incident, and gets its own times back afte
   await expect(page.getByRole('group', { name: 'Incident' })).toContainText('the lab shortens hold to 10s');
   expect(await holds()).toEqual([10e9, 10e9, 10e9]);
   await labCommand(lab.home, 'inbox', 'wait', 'id=var_full:web-03:/var', 'level=CRITICAL', '--timeout', '60s');
+  // This member misses the recovery.
+  await labCommand(lab.home, 'fault', 'crash', 'kapacitor-3');
   await page.getByRole('button', { name: 'End the incident' }).click();
   await labCommand(lab.home, 'inbox', 'wait', 'id=var_full:web-03:/var', 'level=OK', '--timeout', '60s');
+  await labCommand(lab.home, 'fault', 'heal');
   await expect.poll(holds, { timeout: 120_000 }).toEqual(['default', 'default', 'default']);
   const stdout = await labCommand(lab.home, 'inbox', 'list', 'id=var_full:*');
   expect(stdout.match(/^\S+ +\w+/gm)?.map((line) => line.split(/ +/)[1])).toEqual(['CRITICAL', 'OK']);

@@ -63,7 +63,10 @@ export class RuleTasks {
   /** Call this every second with the rules that have an incident. It also catches up members that were down. */
   follow(active: readonly RuleId[], now: number): void {
     this.active = active;
-    for (const rule of active) this.wanted.set(rule, now + lingerMs);
+    // A member that has missed a recovery asks the others about it when it returns. Putting the times back restarts
+    // their tasks, and they could then not vouch for the recovery (rule D33). So that waits until all faults have ended.
+    const hasFaults = this.context.store.state.faults.length > 0;
+    for (const rule of [...active, ...(hasFaults ? this.wanted.keys() : [])]) this.wanted.set(rule, now + lingerMs);
     for (const [rule, until] of this.wanted) if (until < now) this.wanted.delete(rule);
     if (now < this.nextLookAt || this.behind.length === 0) return;
     this.nextLookAt = Infinity;
