@@ -12,3 +12,13 @@ test.for(seeds)(
     expect(deliveries).toBeGreaterThan(0);
   },
 );
+
+test('the nights put each sentence of an acknowledgement to the test', { timeout: 300_000 }, async () => {
+  const unchecked = new Set(['goes on reminding', 'sends no reminders', 'will still report', 'is acknowledged too']);
+  for (let seed = 5_028; seed < 5_100 && unchecked.size > 0; seed++) {
+    const { violations, checked } = await runGroups(seed);
+    expect(violations).toEqual([]);
+    for (const kind of checked) unchecked.delete(kind);
+  }
+  expect([...unchecked]).toEqual([]);
+});
