@@ -201,7 +201,7 @@ function take(context: StepContext<AlertsState>, input: AlertsEvent): void {
     case 'acts':
       return writeActs(context, input.acts);
     case 'missed':
-      return keepNote(context, input.change, shownAlert(context.state, input.change));
+      return keepNote(context, input.change, shownAlert(state, input.change));
     case 'copied':
       return takeCopied(context, input.notes, input.reached);
     case 'send-again':
@@ -217,14 +217,18 @@ function take(context: StepContext<AlertsState>, input: AlertsEvent): void {
     case 'stall':
       return input.stalledMs > stallLimitMs(state) && state.view.isInitialized ? recoverFromStall(context) : undefined;
     case 'stopping':
-      saveRepeatCounts(context);
-      reportMissedChanges(context);
-      return beginStopping(state);
+      return takeStopping(context);
     case 'wake':
       return undefined;
     default:
       return unreachable(input);
   }
+}
+
+function takeStopping(context: StepContext<AlertsState>): void {
+  saveRepeatCounts(context);
+  reportMissedChanges(context);
+  beginStopping(context.state);
 }
 
 function takeInhibited(

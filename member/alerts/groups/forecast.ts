@@ -2,8 +2,7 @@
 import type { GroupHandler } from '../delivery/group-name.ts';
 import { alertKey } from '../model/event-key.ts';
 import { hasGrown, keyOf, worstLevel, type Listed } from '../model/roster.ts';
-import { possiblyOpen, shownAlert } from '../ownership/seen.ts';
-import { publishedState } from '../queries.ts';
+import { possiblyOpen, seenState, shownAlert } from '../ownership/seen.ts';
 import { acknowledgementsOf, silenceOf } from '../silences/book.ts';
 import type { AlertsState } from '../state.ts';
 import { listedIn } from './group-event.ts';
@@ -88,7 +87,8 @@ function forecastOf(
   const { effect } = handler;
   const shown = shownAlert(state, group);
   const listed = new Set(listedIn(shown).map(({ key }) => key));
-  const told = new Map(listedIn(publishedState(state, topic, event)).map(({ key, level }) => [key, level]));
+  const target = state.topics.get(topic);
+  const told = new Map(listedIn(target && seenState(state, target, event)).map(({ key, level }) => [key, level]));
   const members = [...group.alerts].flatMap(([key, alert]) => {
     const { isInhibited, isRunning, canEnd } = standingOf(alert);
     const isHeld = isInhibited || hasUnsentOk(state, alert) || isSilenced(state, alert);

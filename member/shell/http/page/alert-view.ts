@@ -98,7 +98,8 @@ function behindCards({ behind }: AlertFacts, level: string, { visitor }: Surroun
     markup`<section class="card toned CRITICAL" aria-label="Not sent by ${clipped(handler, 80)}">
       <p><b class="tone">${clipped(handler, 80)} has failed to send this ${level}.</b>
         ${level === 'OK' && 'Its receiver may still show the alert as open.'}</p>
-      ${obstacle === undefined ? actionForm(visitor, 'send-again', { handler }, 'Send again') : markup`<small>It can't be sent again now: ${clipped(obstacle, 200)}.</small>`}
+      ${obstacle === undefined && actionForm(visitor, 'send-again', { handler }, 'Send again')}
+      ${obstacle !== undefined && markup`<small>It can't be sent again now: ${clipped(obstacle, 200)}.</small>`}
     </section>`;
   return fitting(behind, mostBytes.behind, card, () => false);
 }
