@@ -254,7 +254,12 @@ function Remark({
       ? 'Nothing is sent. No running task is affected.'
       : `The topic ${unheard} has no handlers. Add one in Topics and handlers.`;
   return (
-    <span className={classes('min-w-0 flex-1', (silence?.isFine === false || unheard !== null) && 'text-suspect')}>
+    <span
+      className={classes(
+        'min-w-0 flex-1 @max-[400px]:basis-full',
+        (silence?.isFine === false || unheard !== null) && 'text-suspect',
+      )}
+    >
       {data?.isCut === true && <b className="font-semibold text-suspect">{cutNotice} </b>}
       {silence === null ? usual : `${silence.title} ${silence.text}`}
     </span>
