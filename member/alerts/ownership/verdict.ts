@@ -64,9 +64,9 @@ function isSaidByNext(state: OwnershipState, pending: Pending): boolean {
   const next = lane.find(
     (one) => one.source === source && one.publication.placeNs > publication.placeNs && !isDropped(one),
   );
-  return (
-    next?.publication.kind === 'change' && next.publication.level === publication.level && next.confirmedMs !== null
-  );
+  if (next?.publication.kind !== 'change' || next.publication.level !== publication.level) return false;
+  // The owner that has begun with the later one may be another, which has then found this one late for its handler.
+  return next.confirmedMs !== null || pending.deliveries.some(({ outcome }) => outcome === 'late');
 }
 
 /** Whether an event is out of date once the handlers have had this one, which is not placed before it. */
