@@ -16,7 +16,7 @@ import { forgetPublished } from '../publishing/outbox.ts';
 import { currentOwners } from '../step/owners.ts';
 import type { StepContext, StepState } from '../step/state.ts';
 import type { TopicsState } from '../topics/state.ts';
-import { countCollected, deletedWallMs, ensureTopic } from '../topics/topics.ts';
+import { countCollected, deletedWallMs, ensureTopic, findHead } from '../topics/topics.ts';
 import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { rememberCompletion } from './completed-events.ts';
@@ -177,6 +177,11 @@ export function finishStraggler(context: StepContext<OwnershipState>, pending: P
 
 function adopt(context: StepContext<OwnershipState>, pending: Pending, completion: Completion): void {
   const { state, out } = context;
+  const { topic, event } = pending.publication;
+  const own = ownSendOf(state, pending);
+  // The completion brings no state if a newer event has replaced it. This member's send needs one, to be compared with that.
+  if (own !== null && completion.outcome === 'handled' && findHead(state, topic, event, pending.source) === undefined)
+    mergeComplete(context, topic, event, registerFor(state, pending, own));
   passOnSends(state, pending);
   removePending(state, out, pending);
   const hasAll = [...pending.union].every((id) => completion.owners.includes(id));
@@ -184,7 +189,6 @@ function adopt(context: StepContext<OwnershipState>, pending: Pending, completio
     context,
     hasAll ? completion : { ...completion, owners: [...new Set([...completion.owners, ...pending.union])].sort() },
   );
-  const own = ownSendOf(state, pending);
   if (own !== null) checkOwnSend(context, pending, own);
 }
 
