@@ -189,6 +189,9 @@ function adopt(context: StepContext<OwnershipState>, pending: Pending, completio
     context,
     hasAll ? completion : { ...completion, owners: [...new Set([...completion.owners, ...pending.union])].sort() },
   );
+  // This member's announcement may have arrived after the news that the event was dropped.
+  if (pending.isAnnounced && completion.outcome !== 'handled')
+    for (const peer of state.peers.values()) if (!pending.union.has(peer.id)) tell(state, peer, pending.key, false);
   if (own !== null) checkOwnSend(context, pending, own);
 }
 
