@@ -15,7 +15,7 @@ export function checkDerived(plan: Plan, cluster: Outcome, reference: Outcome): 
   return [
     ...(plan.hasAggregate ? checkSummaries(plan, cluster) : []),
     ...(plan.hasGroup ? hosts.flatMap((host) => checkGroup(plan, host, cluster, reference)) : []),
-    ...checkResends(plan, cluster),
+    ...checkResends(plan, cluster, reference),
   ].map((problem) => `${plan.faultLevel}: ${problem}`);
 }
 
@@ -27,10 +27,9 @@ function checkSummaries({ faultLevel, points }: Plan, cluster: Outcome): readonl
   return [...new Set(sent.map(({ event }) => event.message))].flatMap((message) => {
     const own = (all: readonly Delivery[]) => all.filter(({ event }) => event.message === message);
     const distinct = new Set(own(due).map(({ event }) => event.timeNs)).size;
-    const isUnaligned = message.startsWith('unaligned');
     const [least, most] = [
-      faultLevel === 'any-fault' || isUnaligned ? Math.min(Number(!message.includes(' is OK')), distinct) : distinct,
-      faultLevel === 'lag' && !isUnaligned ? own(sent).length : Infinity,
+      faultLevel === 'any-fault' ? Math.min(Number(!message.includes(' is OK')), distinct) : distinct,
+      faultLevel === 'lag' && !message.startsWith('unaligned') ? own(sent).length : Infinity,
     ];
     const count = lines.filter((line) => line === message).length;
     return count < least || count > most
@@ -67,11 +66,14 @@ function checkGroup(
 }
 
 /** Only a newer level may take the place of an alert that is sent again. */
-function checkResends({ faultLevel }: Plan, cluster: Outcome): readonly string[] {
+function checkResends({ faultLevel }: Plan, cluster: Outcome, { firing }: Outcome): readonly string[] {
   const lost = cluster.resent.filter(({ id, atMs }) => {
     const near = to('alerts/post', cluster).filter((one) => one.event.id === id && one.atMs > atMs - 1_500);
     const hasChanged = near.some((one) => one.event.level !== one.event.previousLevel && one.atMs < atMs + 8_000);
-    return !hasChanged && !to('alerts/again', cluster).some(({ event }) => event.id === id);
+    // With `noRecoveries()`, no receiver hears the newer level.
+    const seconds = firing.slice(Math.floor(atMs / 1000) - 2, Math.floor(atMs / 1000) + 8);
+    const hasEnded = seconds[0]?.includes(id) === true && seconds.some((open) => !open.includes(id));
+    return !hasChanged && !hasEnded && !to('alerts/again', cluster).some(({ event }) => event.id === id);
   });
   return faultLevel === 'any-fault' ? [] : lost.map(({ id }) => `${id} was not sent again`);
 }

@@ -52,7 +52,7 @@ export async function judgePlan(plan: Plan): Promise<TaskRunReport> {
   const run = { plan, cluster: await play(plan, 'cluster'), reference: await play(plan, 'reference') };
   const violations = storiesOf(run).flatMap((story) => {
     const faultLevel = isRefilled(story, plan) ? 'any-fault' : plan.faultLevel;
-    const problem = checks[faultLevel].map((check) => check(story, run)).find((one) => one !== undefined);
+    const problem = problemOf(story, checks[faultLevel], run);
     if (problem === undefined) return [];
     const alike = story.told.findIndex(({ event }, at) => !isTwin(event, story.expected[at]?.event));
     const from = Math.max(0, (alike < 0 ? story.told.length : alike) - 2);
@@ -63,16 +63,31 @@ export async function judgePlan(plan: Plan): Promise<TaskRunReport> {
   return { violations: [...violations, ...others], deliveries: run.cluster.deliveries.length };
 }
 
-function storiesOf({ plan, cluster, reference }: Run): readonly Story[] {
+/**
+ * After a clear of an ID that two tasks share, either may take over the other's level ("False OK" in reliability.md).
+ * Which task says what is then open, but nothing may be invented or sent twice.
+ */
+function problemOf(story: Story, all: readonly Check[], run: Run): string | undefined {
+  const { id, task, told, expected } = story;
+  const [clearedAt] =
+    [...run.plan.actions].find(([, one]) => isShared(task) && one.kind === 'clear' && id === idOf(task, one.host)) ??
+    [];
+  const problems = all.map((check) => {
+    if (clearedAt === undefined || check === wasComputed || check === hasNoDuplicate) return check(story, run);
+    const isBefore = ({ atMs }: Delivery): boolean => atMs < 1000 * clearedAt;
+    const earlier = { ...story, told: told.filter(isBefore), expected: expected.filter(isBefore) };
+    return check === endsRight ? undefined : check(earlier, run);
+  });
+  return problems.find((one) => one !== undefined);
+}
+
+function storiesOf({ cluster, reference }: Run): readonly Story[] {
   const stories = new Map<string, Story>();
   for (const { handler, event } of [...reference.deliveries, ...cluster.deliveries]) {
     const { id, task } = event;
     // Whether an event changes an ID that two tasks share depends on which of them a member has run first.
     const isJudged = judged.has(handler) && !(isShared(task) && (handler === 'alerts/changed' || handler === pager));
-    // After a clear, both tasks begin anew, and one may take over the level that the other has just published.
-    const isBegunAnew =
-      isShared(task) && [...plan.actions.values()].some((one) => one.kind === 'clear' && id === idOf(task, one.host));
-    if (!isJudged || isBegunAnew || stories.has(`${handler} ${id} ${task}`)) continue;
+    if (!isJudged || stories.has(`${handler} ${id} ${task}`)) continue;
     const of = ({ deliveries }: Outcome) =>
       deliveries.filter((one) => one.handler === handler && one.event.id === id && one.event.task === task);
     stories.set(`${handler} ${id} ${task}`, { handler, id, task, told: of(cluster), expected: of(reference) });
