@@ -2,6 +2,7 @@
  * Plays the plan of a plain run. It creates a cluster, publishes events while faults occur, and then undoes all
  * faults. After that, the cluster must converge within the time that resources/docs/internals/cluster.md allows.
  */
+import { ownVersion } from '../base/cluster-version.ts';
 import { ReceiverJudge } from '../base/invariants/check-receiver.ts';
 import { OwnerJudge } from './check-owners.ts';
 import {
@@ -9,6 +10,7 @@ import {
   checkExactlyOnce,
   checkNothingLost,
   checkSecondDeliveries,
+  checkVersions,
   watchDeaths,
   watchRemoved,
 } from './check-run.ts';
@@ -51,10 +53,12 @@ export async function runPlan(plan: RunPlan, onTrace?: (line: string) => void): 
   ledger.watchers.push(receiverJudge, new OwnerJudge(world, ledger));
   watchRemoved(world, ledger);
   watchDeaths(world, ledger);
-  for (const [index, skew] of skews.entries()) world.create(`m${index + 1}`, skew);
+  for (const [index, skew] of skews.entries())
+    world.create(`m${index + 1}`, skew, ownVersion - Number(plan.isSpareOld === true && index >= settings.members));
   if (unprepared !== null) world.at(unprepared.member).unprepared.add(unprepared.handler);
   await foundCluster(world, ledger, injector, settings.members);
   for (let draw = 0; draw < round; draw++) world.random.nextUint32();
+  const clusterId = world.at(0).member?.clusterId();
   world.network.quality = settings.link;
   world.receiver.behaviour = settings.handlers;
   schedule(plan, { world, injector, workload, changes });
@@ -62,6 +66,7 @@ export async function runPlan(plan: RunPlan, onTrace?: (line: string) => void): 
   injector.heal();
   await settle(world, ledger, settings);
   checkAll(world, ledger, settings);
+  checkVersions(world, ledger, clusterId);
   receiverJudge.check();
   workload.checkDeletions();
   const done = {

@@ -34,6 +34,8 @@ export interface RunPlan {
   readonly unprepared: { readonly member: number; readonly handler: string } | null;
   /** The member that doesn't run the tasks. */
   readonly withoutTasks: number | null;
+  /** The spare claims the previous release's version, so the cluster must keep it out. */
+  readonly isSpareOld?: boolean;
   /** Sorted by time, which counts from the cluster's founding. */
   readonly steps: readonly Step[];
 }
@@ -78,6 +80,7 @@ export function drawRunPlan(seed: number, length: RunLength): RunPlan {
     skews,
     unprepared,
     withoutTasks,
+    isSpareOld: settings.spares > 0 && dice.chance(0.15),
     steps: steps.sort((a, b) => a.atMs - b.atMs),
   };
 }

@@ -1,11 +1,13 @@
 /** Simulated members on a simulated network. They run the real member code, and only their I/O is simulated. */
 import { present } from '../base/assert.ts';
+import { ownVersion } from '../base/cluster-version.ts';
 import type { StampedObservation } from '../base/observation.ts';
 import { randomBelow, randomFloat, seededRandom, type Random } from '../base/random.ts';
 import { err, ok } from '../base/result.ts';
 import type { StoreWrite } from '../base/store.ts';
 import { utc } from '../base/time-zone.ts';
 import type { Publication } from '../alerts/model/publication.ts';
+import { ownVersionRanges } from '../cluster/versions.ts';
 import type { Member, MemberOptions } from '../daemon/compose/member.ts';
 import { startMember } from '../daemon/compose/start-member.ts';
 import { lanSettings, type GossipSettings } from '../gossip/settings.ts';
@@ -48,6 +50,7 @@ export interface SimMember {
   id: string;
   /** The handlers that this member's configuration doesn't allow, as `topic/id`. */
   readonly unprepared: Set<string>;
+  readonly rpcVersion: number;
 }
 
 export interface Witness extends ReceiverWitness {
@@ -94,7 +97,7 @@ export class SimWorld {
   }
 
   /** Creates a member with an empty disk and starts it. */
-  create(name: string, skew: ClockSkew = { rate: 1, wallOffsetMs: 0 }): SimMember {
+  create(name: string, skew: ClockSkew = { rate: 1, wallOffsetMs: 0 }, rpcVersion = ownVersion): SimMember {
     const host = `10.0.0.${this.members.size + 1}`;
     const process = new SimProcess(this.scheduler, skew);
     const created: SimMember = {
@@ -104,6 +107,7 @@ export class SimWorld {
       member: undefined,
       id: '',
       unprepared: new Set(),
+      rpcVersion,
       store: new SimStore(this.random, (write) => this.#witness.onDurable?.(name, write)),
     };
     this.members.set(name, created);
@@ -233,6 +237,7 @@ export class SimWorld {
     return {
       addresses: { gossip: `${host}:9090`, rpc: `${host}:9091`, api: `${host}:9092` },
       roles: ['worker'],
+      versions: { ...ownVersionRanges, rpc: { ...ownVersionRanges.rpc, max: target.rpcVersion } },
       keepRecoveredMs: 7 * 86_400_000,
       ...this.settings,
       // Every recovered alert is shelved as early as possible, because no run has enough of them for the usual limit.

@@ -21,7 +21,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/owning.ts',
     right: 'rank > 0 || pending.askFirst !== null',
     wrong: 'rank > 0 || pending.askFirst === "same-level"',
-    seed: 20,
+    seed: 27,
   },
   {
     name: 'an outbox entry is dropped after one acknowledgement',
@@ -35,14 +35,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/asking.ts',
     right: 'return turnsBefore(state, pending) *',
     wrong: 'return Math.min(1, turnsBefore(state, pending)) *',
-    seed: 6,
-  },
-  {
-    name: "a handler's tombstone is dropped after one acknowledgement",
-    file: 'cluster/membership-keeper.ts',
-    right: 'memberships.every((membership) => acks.includes(membership))',
-    wrong: 'acks.length > 1',
-    seed: 12,
+    seed: 15,
   },
   {
     name: 'a failed attempt counts as delivered',
@@ -80,13 +73,6 @@ export const plantedBugs: readonly PlantedBug[] = [
     seed: 7,
   },
   {
-    name: 'a stale attempt is not corrected (rule D31)',
-    file: 'alerts/ownership/corrections.ts',
-    right: 'context.state.corrections.push(',
-    wrong: 'Array.of(',
-    seed: 40,
-  },
-  {
     name: 'a change from CRITICAL to WARNING is dropped',
     file: 'alerts/ownership/verdict.ts',
     right: "if (kind === 'repeat') return head.placeNs",
@@ -99,18 +85,67 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/delivery/handler-set.ts',
     right: '  state.handlers.set(spec.topic, [...',
     wrong: '  if (prepared.problem === undefined) state.handlers.set(spec.topic, [...',
-    seed: 1,
+    seed: 7,
+  },
+  {
+    name: "a member below the cluster's version is let in (rule D7)",
+    file: 'cluster/cluster-context.ts',
+    right: 'this.isInitialized ? this.membership.version() : 0',
+    wrong: '0',
+    seed: 47,
+  },
+];
+
+export const rareBugs: readonly RareBug[] = [
+  {
+    name: "a handler's tombstone is dropped after one acknowledgement",
+    file: 'cluster/membership-keeper.ts',
+    right: 'memberships.every((membership) => acks.includes(membership))',
+    wrong: 'acks.length > 1',
+    plan: 'member-away-during-deletions',
+  },
+  {
+    name: 'a stale attempt is not corrected (rule D31)',
+    file: 'alerts/ownership/corrections.ts',
+    right: 'context.state.corrections.push(',
+    wrong: 'Array.of(',
+    plan: 'first-event-sent-late',
   },
   {
     name: 'a change that nobody has heard is dropped without a trace (rule D16)',
     file: 'alerts/ownership/completing.ts',
     right: "if (outcome === 'late') noteLate(state, pending);",
     wrong: "if (outcome === 'late');",
-    seed: 1,
+    plan: 'change-held-by-a-cut-off-member',
   },
-];
-
-export const rareBugs: readonly RareBug[] = [
+  {
+    name: 'a change that is late for one handler leaves no trace (rule D16)',
+    file: 'alerts/ownership/completing.ts',
+    right: 'noteLateForSome(context, pending);',
+    wrong: ';',
+    plan: 'one-handler-misses-change',
+  },
+  {
+    name: "a stale attempt at an alert's first event is not corrected (rule D31)",
+    file: 'alerts/ownership/completing.ts',
+    right: 'mergeComplete(context, topic, event, registerFor(state, pending, own));',
+    wrong: ';',
+    plan: 'first-event-sent-late',
+  },
+  {
+    name: 'an owner sends a copy that another one has skipped, so one handler gets neither (rule D16)',
+    file: 'alerts/ownership/verdict.ts',
+    right: " || pending.deliveries.some(({ outcome }) => outcome === 'late')",
+    wrong: '',
+    plan: 'two-copies-leave-one-handler-out',
+  },
+  {
+    name: 'a member that is no owner keeps showing a dropped event (rule D23)',
+    file: 'alerts/ownership/completing.ts',
+    right: "pending.isAnnounced && completion.outcome !== 'handled'",
+    wrong: 'false',
+    plan: 'announcement-after-its-completion',
+  },
   {
     name: 'a new owner forgets the former ones (rule D16)',
     file: 'alerts/ownership/verdict.ts',
