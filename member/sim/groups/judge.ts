@@ -26,8 +26,11 @@ const staleSeconds = 12;
 const doubtSeconds = 120 + waitSeconds;
 
 /** `checked` names the kind of each sentence that could be compared with what was sent. */
-export async function runGroups(seed: number): Promise<TaskRunReport & { readonly checked: readonly string[] }> {
-  const night = await playNight(seed);
+export async function runGroups(
+  seed: number,
+  { mayAcknowledgeHosts = true } = {},
+): Promise<TaskRunReport & { readonly checked: readonly string[] }> {
+  const night = await playNight(seed, mayAcknowledgeHosts);
   const verdicts = night.promises.flatMap((promise) => judgePromise(night, promise, slackIn[night.faultLevel]));
   const violations = racks.flatMap((rack) => {
     const judge = new RackJudge(night, rack);

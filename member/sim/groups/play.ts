@@ -77,12 +77,12 @@ const [stormSeconds, calmSeconds] = [400, 130];
 /** In an outage, a whole rack is down and nothing about it changes, so that reminders fall due. */
 const outageSeconds = 150;
 
-export async function playNight(seed: number): Promise<Night> {
+export async function playNight(seed: number, mayAcknowledgeHosts: boolean): Promise<Night> {
   const cluster = await TaskCluster.open(members.length, seed, { redundancy: 2 + (seed % 2) });
   // These draws have their own streams, so that they don't change the hosts and the faults of a seed.
   const dice = seededRandom(seed ^ 0x6e69_6768);
   const drawn = seededRandom(seed ^ 0x6163_6b73);
-  const hostDice = randomBelow(drawn, 2) === 0 ? drawn : null;
+  const hostDice = mayAcknowledgeHosts && randomBelow(drawn, 2) === 0 ? drawn : null;
   // Acknowledging hosts is about reminders, so such a night always has them.
   const timing = { remind: pick(dice, [hostDice && 45, 45, 60]), okWait: pick(dice, [null, 0, 5]) };
   const options = {

@@ -413,14 +413,14 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/grouping.ts',
     right: 'one.isHeld || isAttended(one)',
     wrong: 'one.isHeld',
-    seed: 1,
+    seed: 3,
   },
   {
     name: 'an acknowledgement does not say that the group goes on reminding',
     file: 'alerts/groups/forecast.ts',
     right: 'Number.isFinite(effect.remindMs) && unattended > 0',
     wrong: 'false',
-    seed: 1,
+    seed: 3,
   },
   {
     name: 'the final OK ignores ok-wait',
