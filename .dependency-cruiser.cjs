@@ -10,7 +10,7 @@ const arrows = {
   tick: [],
   template: [],
   influx: [],
-  pipeline: ['tick', 'template', 'alerts', 'influx', 'handlers'],
+  pipeline: ['tick', 'template', 'alerts', 'influx', 'handlers', 'api'],
   tasks: ['pipeline', 'tick', 'influx'],
   config: ['handlers'],
   api: [],
