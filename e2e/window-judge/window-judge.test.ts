@@ -32,6 +32,10 @@ test('two corrections of one recovery are each counted once', async () => {
   expect((await judge(115)).untrue).toEqual([]);
 });
 
+test('the headline warns if an owner drops the recovery of an alert that it held back and another one sent', async () => {
+  expect((await judge(163)).untrue).toEqual([]);
+});
+
 test('the judge notices a headline that is calm while alerts are waiting', async () => {
   const found: string[] = [];
   for (const seed of seeds) {

@@ -299,7 +299,7 @@ export class AlertLog {
     this.held = this.held.filter((delivery) => !this.attach(delivery));
   }
 
-  /** Whether an owner has dropped a recovery without knowing that the other side of a split had sent the alert. */
+  /** Whether an owner has dropped a recovery without knowing that another owner had sent the alert. */
   private wasNeeded({ topic, event, level, at, steps }: AlertRecord): boolean {
     const closed = steps.find(({ did }) => did === 'handled');
     let told: AlertRecord | undefined;
@@ -308,7 +308,10 @@ export class AlertLog {
       if (isSent && record.at >= (told?.at ?? 0)) told = record;
     }
     if (closed === undefined || told === undefined || told.at >= at || told.level === level) return false;
-    return !told.steps.some((step) => step.member === closed.member && step.at <= closed.at);
+    // An owner that has only held the alert back does not know that another one has sent it.
+    return !told.steps.some(
+      (step) => step.member === closed.member && step.did !== 'inhibited' && step.at <= closed.at,
+    );
   }
 
   private settled(entry: Entry): AlertRecord {
