@@ -8,6 +8,8 @@ export const ownVersion = 6;
 
 /** The version from which members have each ability. */
 export const since = {
+  /** An alert's state lists its sends. */
+  corrections: 3,
   secondOpinions: 3,
   stateOnlyEvents: 3,
   silences: 3,

@@ -98,6 +98,21 @@ test('silences are made and ended on both sides of a split, and merge', async ()
   }
 });
 
+test('an alert that one side of a split has sent gets its OK, although the other side has held it back', async () => {
+  const bench = await TaskBench.open(3, { t: threshold });
+  const { cluster } = bench;
+  const [first] = cluster.ranked('alerts');
+  await bench.wait(3_000);
+  isolate(cluster, first);
+  await bench.wait(15_000);
+  await silence(bench, { id: 'a' }, 600, first);
+  await bench.write(0, { a: 9 }, undefined, 3_000);
+  await bench.write(1, { a: 1 }, [first], 3_000);
+  cluster.world.network.healAll();
+  await bench.wait(60_000);
+  expect([bench.told(), bench.shown()]).toEqual([['a=CRITICAL', 'a=OK'], ['a=OK']]);
+});
+
 test('in a random run, nothing silenced is sent and nothing is lost', async () => {
   expect((await runSilences(1)).violations).toEqual([]);
 });

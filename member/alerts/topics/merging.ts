@@ -1,4 +1,5 @@
 /** Merges the states of complete events, with what is known about their sends (see `ownership/corrections.ts`). */
+import { since } from '../../base/cluster-version.ts';
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { coversSends, hasSendAfter, joinSends, type OwnSend } from '../model/sends.ts';
@@ -35,7 +36,7 @@ export function mergeHead(context: StepContext<TopicsState>, topic: string, even
     register.ownSend =
       own.level === register.level ? joinOwnSends(register.ownSend, own) : joinOwnSends(own, register.ownSend);
   const isStored = isNewer && mergeRegister(state, out, topic, event, register);
-  return { isStored, overtaken: isStored && isJudged && isUnknownTo(register, own) ? own : null };
+  return { isStored, overtaken: isStored && isJudged && isUnknownTo(state, register, own) ? own : null };
 }
 
 /** Notes a send of this member in the head of its source. If it had the head's own level, others are told of it too. */
@@ -59,9 +60,9 @@ function adoptFollowers(winner: Register, loser: Register): boolean {
   return added.length > 0;
 }
 
-/** An earlier version lists no sends at all, and can't be judged. */
-export function isUnknownTo({ sends }: Register, own: OwnSend): boolean {
-  return !coversSends(sends, own.sends) && Object.keys(sends).length > 0;
+/** A member of 0.1.0 lists no sends at all, and can't be judged. */
+export function isUnknownTo({ view }: TopicsState, { sends }: Register, own: OwnSend): boolean {
+  return !coversSends(sends, own.sends) && (view.version >= since.corrections || Object.keys(sends).length > 0);
 }
 
 function joinOwnSends(newer: OwnSend | null, older: OwnSend | null): OwnSend | null {
