@@ -74,6 +74,8 @@ export class RuleTasks {
       let hasFailed = false;
       for (const member of this.behind) {
         const settled = await this.settle(member, this.active);
+        // A lab that is stopping has closed its journal, and tries again at its next start.
+        if (this.context.store.state.lab.status !== 'running') break;
         if (!settled.ok) this.context.journal.write({ kind: 'trouble', message: settled.error });
         hasFailed ||= !settled.ok;
       }
@@ -137,7 +139,11 @@ export class RuleTasks {
     if (isActive && tasks.length === 0 && !all.some(({ id }) => id === rule)) {
       const task = { id: rule, script, status: 'enabled', vars: withShortTimes({}, times) } as const;
       const defined = await client.call('/tasks', { method: 'POST', json: task });
-      return defined.ok ? ok({ tasks: [taskSchema.parse(defined.value)], change: 'defined' }) : defined;
+      if (!defined.ok) return defined;
+      const shown = taskSchema.safeParse(defined.value).data;
+      return shown === undefined
+        ? err(`it shows the task ${rule} in an unknown form`)
+        : ok({ tasks: [shown], change: 'defined' });
     }
     let change: Readied['change'] = null;
     for (const task of tasks) {
