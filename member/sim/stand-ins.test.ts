@@ -20,10 +20,10 @@ async function open(unable: readonly number[], spec = bus) {
 }
 
 test.for([
-  [[0], 1],
-  [[0, 1], 2],
-  [[1], 0],
-])('if the owners %j lack the service, the owner of rank %i sends', async ([unable, sender]) => {
+  { unable: [0], sender: 1 },
+  { unable: [0, 1], sender: 2 },
+  { unable: [1], sender: 0 },
+])('if the owners $unable lack the service, the owner of rank $sender sends', async ({ unable, sender }) => {
   const { bench, got } = await open(unable);
   await bench.write(0, { a: 9 });
   await bench.write(1, { a: 0 }, undefined, 15_000);

@@ -66,11 +66,17 @@ export async function searchPage(given: Search, askAll: AskAll, hasLeft: () => b
   };
 }
 
+interface SearchLimits {
+  readonly mostPages?: number;
+  readonly hasLeft?: () => boolean;
+  readonly isEnough?: (changes: readonly Change[]) => boolean;
+}
+
 /** The changes on this many pages, newest first. `isWhole` is false if there are more, or if the client has left. */
 export async function searchChanges(
   given: Search,
   askAll: AskAll,
-  { mostPages = Infinity, hasLeft = (): boolean => false, isEnough = (_: readonly Change[]): boolean => false } = {},
+  { mostPages = Infinity, hasLeft = () => false, isEnough = () => false }: SearchLimits = {},
 ): Promise<{ readonly changes: readonly Change[]; readonly isWhole: boolean }> {
   const changes: Change[] = [];
   let before: Position | null = given.before;
