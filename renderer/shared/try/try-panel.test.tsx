@@ -92,9 +92,13 @@ test('tries pasted lines, and says what is wrong with them', async () => {
   await pass(400);
   expect(outcome()).toBe('No event would fire.');
   expect(screen.getByText(/^stream lets nothing through: no data has the measurement cpu\./)).toBeTruthy();
-  paste('cpu');
+  paste('cpu usage_idle=');
   await pass(400);
   expect(outcome()).toMatch(/^The data can't be read: /);
+  // A key alone begins the description of a series.
+  paste('cpu');
+  await pass(400);
+  expect(screen.getByText(/line 1, column \d+/).textContent).toContain('field');
 });
 
 test("tries a member's recording, and shows no earlier result for one that can't be read", async () => {
