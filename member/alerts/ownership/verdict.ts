@@ -50,7 +50,9 @@ export function reasonToDrop(state: OwnershipState, pending: Pending): DropReaso
   if (placeNs <= head.placeNs) return 'late';
   // Such an event only moves the head on, so that a member that lags can't reopen what was held back.
   if (isStateOnly) return level === 'OK' || level === head.level ? null : 'late';
-  if (kind === 'repeat') return head.placeNs > afterNs ? 'no-change' : null;
+  // A repeat that one handler has begun with becomes the head, so the others must not stay on another level.
+  const hasOvertaken = pending.confirmedMs !== null && head.level !== level;
+  if (kind === 'repeat') return head.placeNs > afterNs && !hasOvertaken ? 'no-change' : null;
   return level === head.level && !mayHaveChanged(state, pending, head) ? 'no-change' : null;
 }
 

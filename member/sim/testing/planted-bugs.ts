@@ -98,6 +98,13 @@ export const plantedBugs: readonly PlantedBug[] = [
 
 export const rareBugs: readonly RareBug[] = [
   {
+    name: 'a repeat that has overtaken a change reaches only one handler (rule D16)',
+    file: 'alerts/ownership/verdict.ts',
+    right: ' && !hasOvertaken',
+    wrong: '',
+    plan: 'repeat-overtakes-change',
+  },
+  {
     name: "a handler's tombstone is dropped after one acknowledgement",
     file: 'cluster/membership-keeper.ts',
     right: 'memberships.every((membership) => acks.includes(membership))',
