@@ -134,7 +134,9 @@ export class MembershipKeeper {
     if (!result.ok || result.value.kind !== 'hello') return;
     const { removal, departedEpoch, departedProof, replacedKeys } = result.value;
     const { clusterId } = context.identity;
-    if (removal !== null && context.isProvenEnd(context.self, removal.epoch, removal.proof))
+    // This member may have been added again since that removal.
+    const isCurrent = removal !== null && removal.epoch >= context.selfRecord().epoch;
+    if (isCurrent && context.isProvenEnd(context.self, removal.epoch, removal.proof))
       this.refused(null, { kind: 'removed', clusterId, member: context.self, epoch: removal.epoch, by: removal.by });
     else if (result.value.member === member && context.isProvenEnd(member, departedEpoch, departedProof))
       this.refused(member, { kind: 'departed', clusterId, member, epoch: departedEpoch });

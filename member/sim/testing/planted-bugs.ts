@@ -98,6 +98,13 @@ export const plantedBugs: readonly PlantedBug[] = [
 
 export const rareBugs: readonly RareBug[] = [
   {
+    name: 'an old removal hides that the other member has left (rule D10)',
+    file: 'cluster/membership-keeper.ts',
+    right: ' && removal.epoch >= context.selfRecord().epoch',
+    wrong: '',
+    plan: 'old-removal-hides-departure',
+  },
+  {
     name: 'a repeat that has overtaken a change reaches only one handler (rule D16)',
     file: 'alerts/ownership/verdict.ts',
     right: ' && !hasOvertaken',
