@@ -58,8 +58,8 @@ export function checkOwnSend(context: StepContext<OwnershipState>, pending: Pend
   const known = findHead(state, topic, event, pending.source);
   if (known === undefined) return;
   if (known.placeNs < placeNs) {
-    if (pending.completion?.outcome !== 'handled') return;
-    // The event's own state was already replaced on the member that completed it. The newer one will be compared.
+    if (pending.completion === null) return;
+    // The member that has completed the event has dropped it, or replaced its state already. A newer one will be compared.
     addOwnSend(context, pending.publication, known, own, false);
   } else if (known.level !== level && known.placeNs > placeNs) {
     // Old data, such as a backfill, is not an overtaken attempt: its level is what the task computed last.
