@@ -74,15 +74,18 @@ function levelHeardInstead(late: Dated, completions: readonly Completion[], earl
     else if (one.timeNs > late.timeNs) after = after !== undefined && after.timeNs < one.timeNs ? after : one;
     else before = before !== undefined && before.timeNs > one.timeNs ? before : one;
   }
-  const heard = before?.level ?? earlierLevel;
+  // The head's previous level may be that of a late event, so it only counts if nothing else is known.
+  const lateBefore = copies.findLast(({ level, timeNs }) => level !== late.level && timeNs < late.timeNs);
+  const heard = (before ?? lateBefore)?.level ?? earlierLevel;
+  const hasEndedBetween = (fromNs: bigint, toNs: bigint): boolean =>
+    copies.some(({ level, timeNs }) => level !== late.level && timeNs > fromNs && timeNs < toNs);
   // Of several members' copies of one missed change, the first is reported.
   const isEarlierCopy = ({ key, level, timeNs }: Dated): boolean =>
     level === late.level &&
+    !hasEndedBetween(timeNs, late.timeNs) &&
     timeNs > (before?.timeNs ?? 0n) &&
     (timeNs < late.timeNs || (timeNs === late.timeNs && key < late.key));
-  const hasEndedFirst = (next: Dated): boolean =>
-    copies.some(({ level, timeNs }) => level !== late.level && timeNs > late.timeNs && timeNs < next.timeNs);
-  const isHeardNext = after?.level === late.level && !hasEndedFirst(after);
+  const isHeardNext = after?.level === late.level && !hasEndedBetween(late.timeNs, after.timeNs);
   return heard === late.level || isHeardNext || copies.some(isEarlierCopy) ? null : heard;
 }
 
