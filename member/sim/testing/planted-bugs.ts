@@ -56,21 +56,21 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/turns.ts',
     right: 'if (deliveries.length === 0) return',
     wrong: 'if (deliveries.length === 0 || pending.askFirst === "same-level") return',
-    seed: 8,
+    seed: 4,
   },
   {
     name: 'an owner takes over while another one is trying',
     file: 'alerts/ownership/asking.ts',
     right: "if (theirs.state === 'trying' || isBetter) round.taken.add(delivery);",
     wrong: "if (theirs.state !== 'trying' && isBetter) round.taken.add(delivery);",
-    seed: 7,
+    seed: 283,
   },
   {
     name: 'a 403 is final before the other owners have tried',
     file: 'alerts/ownership/turns.ts',
     right: 'if ([...pending.union].some(mayStillTry)) return false;',
     wrong: '',
-    seed: 7,
+    seed: 283,
   },
   {
     name: 'a change from CRITICAL to WARNING is dropped',
@@ -97,6 +97,20 @@ export const plantedBugs: readonly PlantedBug[] = [
 ];
 
 export const rareBugs: readonly RareBug[] = [
+  {
+    name: 'the send of a copy that another owner has dropped is forgotten (rule D31)',
+    file: 'alerts/ownership/corrections.ts',
+    right: 'pending.completion === null',
+    wrong: "pending.completion?.outcome !== 'handled'",
+    plan: 'dropped-copy-sent-late',
+  },
+  {
+    name: 'a level that is missed twice is reported once (rule D16)',
+    file: 'alerts/ownership/missed-changes.ts',
+    right: '!hasEndedBetween(timeNs, late.timeNs) &&',
+    wrong: '',
+    plan: 'level-missed-twice',
+  },
   {
     name: 'an old removal hides that the other member has left (rule D10)',
     file: 'cluster/membership-keeper.ts',
@@ -165,7 +179,7 @@ export const rareBugs: readonly RareBug[] = [
     file: 'alerts/ownership/verdict.ts',
     right: '[...union, ...former]',
     wrong: '[...union]',
-    plan: 'new-owner-overtakes-backlog',
+    plan: 'only-owner-replaced',
   },
   {
     name: "a new owner doesn't ask for the backlog (rule D20)",
@@ -202,7 +216,7 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
   {
     name: "every member's repeats are sent",
     file: 'alerts/ownership/verdict.ts',
-    right: "head.placeNs > afterNs ? 'no-change' : null",
+    right: "head.placeNs > afterNs && !hasOvertaken ? 'no-change' : null",
     wrong: 'null',
     seed: 19,
   },
