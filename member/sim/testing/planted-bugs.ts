@@ -304,7 +304,7 @@ export const fleetBugs: readonly PlantedBug[] = [
     file: 'alerts/flows/joining.ts',
     right: 'forgetEvent(out, topic, event);',
     wrong: '',
-    seed: 95,
+    seed: 183,
   },
   {
     name: 'only the first owner sums events up',
@@ -406,7 +406,7 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/turn.ts',
     right: '.includes(state.options.self)',
     wrong: '[0] === state.options.self',
-    seed: 8,
+    seed: 16,
   },
   {
     name: 'a group is heard from a member that has not seen its last event',
