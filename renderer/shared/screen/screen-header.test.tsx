@@ -5,12 +5,13 @@ import { renderLab } from '../../testing/render-lab.tsx';
 import '../../features/data/generator-view.tsx';
 import '../../features/data/influx-view.tsx';
 import '../../features/data/lines-view.tsx';
+import '../../features/data/series-view.tsx';
 
 test('the arrow keys move through all views of a screen without losing the focus', async () => {
   const lab = await renderLab('topology', { screen: 'data', views: { data: 'generator' } });
   await lab.pass(1_000);
   screen.getByRole('tab', { name: 'Generator' }).focus();
-  for (const name of ['Own lines', 'InfluxDB', 'Generator']) {
+  for (const name of ['Series', 'Own lines', 'InfluxDB', 'Generator']) {
     fireEvent.keyDown(document.activeElement ?? document.body, { key: 'ArrowRight' });
     await lab.pass(1_000);
     expect(screen.queryByText('Opening Data')).toBeNull();
