@@ -101,13 +101,16 @@ test('a shared problem is open while any member has it, even if another has ende
   expect(await until(last, (line) => line === ending)).toBe(ending);
 });
 
-test('a problem that a restart has repaired ends', async () => {
+test('after a restart, the alert of a failing task ends only once the task works', async () => {
   const { folders, running, apis, told } = await watched(1);
   await apis[0].define({ id: 'typo', script: broken });
   await apis[0].write(points);
   await told(1);
   await running[0].end('SIGTERM');
   await members.start(folders[0], [], statistics);
+  await afterWrites(apis[0], 15);
+  expect(await told(1)).toHaveLength(1);
+  await apis[0].write(points.replaceAll('v=1', 'missing=0'));
   expect((await told(2))[1]).toBe('OK this is over: failing on every point: typo');
 });
 
