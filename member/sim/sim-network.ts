@@ -17,6 +17,10 @@ export interface LinkQuality {
 
 export const goodLink: LinkQuality = { lossRate: 0, duplicateRate: 0, minLatencyMs: 0.2, jitterMs: 0.8 };
 
+export function isGood({ lossRate, duplicateRate, minLatencyMs, jitterMs }: LinkQuality): boolean {
+  return lossRate + duplicateRate === 0 && minLatencyMs + jitterMs <= goodLink.minLatencyMs + goodLink.jitterMs;
+}
+
 export class SimNetwork {
   readonly #scheduler: Scheduler;
   readonly #random: Random;

@@ -66,13 +66,6 @@ export const plantedBugs: readonly PlantedBug[] = [
     seed: 283,
   },
   {
-    name: 'a 403 is final before the other owners have tried',
-    file: 'alerts/ownership/turns.ts',
-    right: 'if ([...pending.union].some(mayStillTry)) return false;',
-    wrong: '',
-    seed: 283,
-  },
-  {
     name: 'a change from CRITICAL to WARNING is dropped',
     file: 'alerts/ownership/verdict.ts',
     right: "if (kind === 'repeat') return head.placeNs",
@@ -98,6 +91,13 @@ export const plantedBugs: readonly PlantedBug[] = [
 
 export const rareBugs: readonly RareBug[] = [
   {
+    name: 'a 403 is final before the other owners have tried',
+    file: 'alerts/ownership/turns.ts',
+    right: 'if ([...pending.union].some(mayStillTry)) return false;',
+    wrong: '',
+    plan: 'one-member-is-refused',
+  },
+  {
     name: 'the send of a copy that another owner has dropped is forgotten (rule D31)',
     file: 'alerts/ownership/corrections.ts',
     right: 'pending.completion === null',
@@ -105,10 +105,10 @@ export const rareBugs: readonly RareBug[] = [
     plan: 'dropped-copy-sent-late',
   },
   {
-    name: 'a level that is missed twice is reported once (rule D16)',
+    name: 'a level that is missed twice passes for the one that the receiver has (rule D16)',
     file: 'alerts/ownership/missed-changes.ts',
-    right: '!hasEndedBetween(timeNs, late.timeNs) &&',
-    wrong: '',
+    right: '(before ?? lateBefore)',
+    wrong: 'before',
     plan: 'level-missed-twice',
   },
   {
