@@ -275,7 +275,8 @@ export const commands = {
   test: {
     words: '[FOLDER]',
     text: 'Run the tests of scripts and of whole projects. The exit status is 0 if all alerts are as expected.',
-    options: ['env', 'coverage', 'update', 'watch', 'junit', 'json'],
+    options: ['env', 'strict', 'coverage', 'update', 'watch', 'junit', 'json'],
+    meanings: { strict: option(null, 'make a test fail if it has a warning') },
     more: ['Without FOLDER, it runs the tests in the current folder and below. They need no lab.'],
   },
   check: {

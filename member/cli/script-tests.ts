@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
  * Runs the tests in a folder: `script-tests.js FOLDER [--json] [--watch] [--junit FILE] [--env NAME]
- * [--coverage] [--update] [--current]`. With `--current`,
+ * [--strict] [--coverage] [--update] [--current]`. With `--current`,
  * standard input has the `CurrentScripts` as JSON. `kapacitor-lab test` runs this as a separate program, because the
  * lab's own program does not include the task engine. The exit status is 0 if all tests passed, otherwise 1.
  * `script-tests.js TEST --data` prints one test's data instead, for *Try*.
@@ -42,6 +42,7 @@ const { values, positionals } = parseArgs({
     current: { type: 'boolean' },
     data: { type: 'boolean' },
     env: { type: 'string' },
+    strict: { type: 'boolean' },
     coverage: { type: 'boolean' },
     update: { type: 'boolean' },
   },
@@ -64,7 +65,7 @@ async function main(): Promise<number> {
 
 async function runAll(current: CurrentScripts): Promise<number> {
   const tests: FinishedTest[] = [];
-  const options = { ...current, environment: values.env, runProjectTest };
+  const options = { ...current, environment: values.env, isStrict: values.strict, runProjectTest };
   let updated = 0;
   for await (const ran of runTestsIn(folder, warnSkipped, options)) {
     const test = values.update === true ? await update(ran, options) : ran;

@@ -58,6 +58,8 @@ export type RunProjectTest = (test: ProjectTest, content: ProjectTestContent) =>
 export interface TestOptions extends CurrentScripts {
   /** The name of a file in the project's `environments/`. */
   readonly environment?: string | undefined;
+  /** A test that would pass with a warning fails. */
+  readonly isStrict?: boolean | undefined;
   readonly runProjectTest?: RunProjectTest;
 }
 
@@ -94,7 +96,9 @@ export async function* runTestsIn(
       }));
       const warnings = [...new Set(hasPassed(ran.result) ? files.warnings : [...files.warnings, ...files.mistakes])];
       const name = relative(folder, file).replace(testEnding, '').replaceAll(sep, '/');
-      yield { name, ...ran, warnings, file, isOfProject: files.isOfProject };
+      const isInDoubt = options.isStrict === true && hasPassed(ran.result) && warnings.length > 0;
+      const result = isInDoubt ? err('it has a warning, which --strict does not allow') : ran.result;
+      yield { name, ...ran, result, warnings, file, isOfProject: files.isOfProject };
     } else if (nearMiss.test(file)) onSkipped(relative(folder, file), 'its name does not end with .test.yml');
   }
 }
