@@ -3,6 +3,7 @@ import type { AlertAccount } from '../../electron/contract/alert-account.ts';
 import type { Delivery } from '../../member/sim/sim-receiver.ts';
 import type { Flow } from '../../renderer/state/selectors/alert-flow.ts';
 import type { TopicScene } from '../../renderer/state/selectors/deliveries.ts';
+import { eventCounts } from '../../renderer/state/selectors/event-counts.ts';
 import { inboxFaults, tickMs } from './watched-state.ts';
 import { hosts, topic, type SimulatedCluster } from './simulated-cluster.ts';
 
@@ -84,6 +85,23 @@ function alikeTo(account: AlertAccount, all: readonly AlertAccount[]): readonly 
 
 function isAlike(a: AlertAccount['alert'], b: AlertAccount['alert']): boolean {
   return a.event === b.event && a.level === b.level && a.at === b.at;
+}
+
+/** The counts of a lab. The receiver can't tell an event that came twice from two events with one level. */
+export function falseCounts(all: readonly AlertAccount[], { cluster, isRemote }: Truth): readonly string[] {
+  if (isRemote) return [];
+  const { events, deliveries, duplicates } = eventCounts(all);
+  const got = cluster.deliveries
+    .map(({ event }) => event)
+    .toSorted((a, b) => a.id.localeCompare(b.id) || Number(a.timeNs - b.timeNs));
+  const changes = got.filter(({ id, level }, index) => got[index - 1]?.id !== id || got[index - 1]?.level !== level);
+  const distinct = new Set(got.map(({ id, level, timeNs }) => `${id} ${level} ${timeNs}`));
+  return failing({
+    'have fewer events than the receiver has got changes': events < changes.length,
+    'have other deliveries than the receiver': deliveries !== got.length,
+    'have more duplicates than the receiver': duplicates > got.length - changes.length,
+    'have no duplicate, but the receiver has one': duplicates === 0 && distinct.size < got.length,
+  }).map((text) => `the counts ${text}`);
 }
 
 /** The hosts whose newest level is late: no silence covers it, and the receiver has neither it nor anything newer. */

@@ -3,7 +3,7 @@ import { eventAccounts, type AlertAccount } from '../../electron/contract/alert-
 import type { HostState } from '../../electron/contract/state.ts';
 import { alertFlow, type Flow } from '../../renderer/state/selectors/alert-flow.ts';
 import { topicScene } from '../../renderer/state/selectors/deliveries.ts';
-import { falseAccount, falseHeadline, falseMap } from './false-claims.ts';
+import { falseAccount, falseCounts, falseHeadline, falseMap } from './false-claims.ts';
 import { topic } from './simulated-cluster.ts';
 import { WatchedState } from './watched-state.ts';
 
@@ -33,6 +33,7 @@ export async function judge(seed: number, headline: typeof alertFlow = alertFlow
     if (switched !== switches) [switches, truth.switchedAtMs] = [switched, cluster.world.nowMs];
     const found = [
       ...accounts.flatMap((account) => falseAccount(account, accounts, truth)),
+      ...falseCounts(accounts, truth),
       ...falseHeadline(flow, truth),
       ...falseMap(topicScene(host, topic, now), flow, truth),
     ];

@@ -239,7 +239,7 @@ function sendsOf(
 }
 
 /** One request may settle several records. So if the inbox has got any of them, only those count. */
-function timesSent(twins: readonly AlertRecord[]): number {
+export function timesSent(twins: readonly AlertRecord[]): number {
   const arrived = twins.filter(({ deliveries }) => deliveries.length > 0);
   const reported = twins.filter(({ steps }) => steps.some(({ did }) => did === 'attempted'));
   const sent = [arrived, reported].find(({ length }) => length > 0);

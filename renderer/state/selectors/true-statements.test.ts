@@ -128,6 +128,23 @@ test('an owner that has crashed while it waited is not said to take over', () =>
   );
 });
 
+describe('the counts of an event with a correction', () => {
+  const at = now - 5_000;
+  const countsWith = (outcome: AlertRecord['outcome']) => {
+    const correction = anAlert({ key: 'k|after OK from m at 1.1', at, outcome: 'once', deliveries: [sent(two, now)] });
+    const event = anAlert({ key: 'k|0', at, outcome, deliveries: outcome === 'once' ? [sent(one, at)] : [] });
+    return eventCounts(eventAccounts(aHost({ alerts: [correction, event] })));
+  };
+
+  test('have a duplicate if both have arrived', () => {
+    expect(countsWith('once')).toEqual({ events: 1, deliveries: 2, duplicates: 1, lost: 0 });
+  });
+
+  test.each(['pending', 'unchanged'] as const)('have none if the event itself is %s', (outcome) => {
+    expect(countsWith(outcome)).toEqual({ events: 1, deliveries: 1, duplicates: 0, lost: 0 });
+  });
+});
+
 describe('three members raise one alert with different times', () => {
   /** Newest first. */
   const raised = (outcomes: readonly AlertRecord['outcome'][], from = now - 30_000): AlertRecord[] =>
