@@ -1,13 +1,19 @@
 /** `kapacitor-lab backtest`: says how often a script would have paged somebody. It only reads. */
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, extname, resolve } from 'node:path';
-import type { BacktestJob, HandlerFigures, ProjectJob, ScriptVersion } from '../../member/api/backtest.ts';
+import type {
+  BacktestJob,
+  BacktestNotice,
+  HandlerFigures,
+  ProjectJob,
+  ScriptVersion,
+  SentDifference,
+} from '../../member/api/backtest.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { lengthText } from '../../member/base/duration.ts';
 import {
   emptyReport,
   incidentText,
-  night,
   pageDifference,
   summarize,
   withNotice,
@@ -20,12 +26,17 @@ import { followBacktest } from '../host/backtests.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { readProjectOnce } from '../deploy/folder/project-reader.ts';
 import { readDeployedTask } from '../connections/read-connection.ts';
+import { withInfluxLogin } from '../connections/influx-access.ts';
+import { headline, listed, remarks, timeText } from './backtest-text.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
 import { readGivenFile } from './given-file.ts';
 import { table } from './human.ts';
+import { fenced } from './markdown.ts';
 import { refuse, showProgress, type Output } from './output.ts';
+import { handlerSummary, pagesThatAre, projectReport } from './project-report.ts';
 import type { BacktestCommand } from './script-arguments.ts';
+import { outcomesOf } from './sent-comparison.ts';
 
 interface Surroundings {
   readonly home: string;
@@ -34,79 +45,113 @@ interface Surroundings {
   readonly programs: Programs;
 }
 
+type Range = Pick<BacktestJob, 'influx' | 'skipVerify' | 'fromMs' | 'toMs'>;
+type Ended = Result<void, string>;
+
 const minuteMs = 60_000;
-const listed = 10;
 
 /** Returns the exit code: 0 if the whole range was read. */
 export async function runBacktest(command: BacktestCommand, surroundings: Surroundings): Promise<number> {
+  const range = await rangeOf(command, surroundings);
+  const run = isFolder(command.script) ? runProject : runScript;
+  const ended = range.ok ? await run(command, range.value, surroundings) : range;
+  if (ended.ok) return 0;
+  if (command.isMarkdown) surroundings.output.text(`\n## The backtest failed\n\n${fenced('', ended.error)}`);
+  return refuse(ended.error, surroundings.output);
+}
+
+const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+
+async function runScript(command: BacktestCommand, range: Range, surroundings: Surroundings): Promise<Ended> {
   const { output } = surroundings;
-  if (statSync(command.script, { throwIfNoEntry: false })?.isDirectory() === true)
-    return runProject(command, surroundings);
-  const job = await jobOf(command, surroundings);
-  if (!job.ok) return refuse(job.error, output);
+  const job = await jobOf(command, range, surroundings);
+  if (!job.ok) return job;
   const report = await follow(job.value, surroundings);
   if (report.reachedMs > report.fromMs) {
     const summary = summarize(report, report.reachedMs);
     const { changes: _changes, ...facts } = report;
     output.event({ event: 'backtest', ...facts, ...summary });
-    output.text(reportText(report, summary, job.value.deployed !== null));
+    const text = reportText(report, summary, job.value.deployed !== null);
+    output.text(command.isMarkdown ? `## Backtest\n\n${fenced('', text)}` : text);
   }
-  return exitCode(report, output);
+  return endOf(report);
 }
 
-async function runProject(command: BacktestCommand, surroundings: Surroundings): Promise<number> {
+async function runProject(command: BacktestCommand, range: Range, surroundings: Surroundings): Promise<Ended> {
   const { output } = surroundings;
-  if (command.against !== null || command.dbrps.length > 0)
-    return refuse('--against and --dbrp are for one script. To compare two projects, run a backtest of each', output);
-  const job = { ...rangeOf(command), folder: resolve(command.script), environment: command.environment };
-  const sent = new Map<string, HandlerFigures>();
-  const report = await follow(job, surroundings, ({ handler, messages, paged }) => {
-    const before = sent.get(handler) ?? { handler, messages: 0, paged: [] };
-    sent.set(handler, { handler, messages: before.messages + messages, paged: before.paged.concat(paged) });
-    for (const { at, id } of paged) output.event({ event: 'page', handler, id, at: new Date(at).toISOString() });
+  const { script, environment, against, dbrps, isMarkdown } = command;
+  if (dbrps.length > 0) return err('--dbrp is for one script');
+  // It is not repeated, because it may be an address with a password.
+  if (against !== null && !isFolder(against))
+    return err("for a project, --against must be a folder, such as the base branch's checkout or a cluster's export");
+  const job = {
+    ...range,
+    folder: resolve(script),
+    environment,
+    against: against === null ? undefined : resolve(against),
+  };
+  const [sent, sentBefore] = [new Map<string, HandlerFigures>(), new Map<string, HandlerFigures>()];
+  const differences: (readonly SentDifference[])[] = [];
+  const report = await follow(job, surroundings, ({ handlers = [], against: other }) => {
+    addUp(sent, handlers);
+    addUp(sentBefore, other?.handlers ?? []);
+    differences.push(other?.differences ?? []);
+    for (const { handler, paged } of handlers)
+      for (const { at, id } of paged) output.event({ event: 'page', handler, id, at: new Date(at).toISOString() });
   });
   if (report.reachedMs > report.fromMs) {
-    const handlers = [...sent.values()].map(handlerSummary);
+    const [handlers, before] = [
+      Array.from(sent.values(), handlerSummary),
+      Array.from(sentBefore.values(), handlerSummary),
+    ];
+    const outcomes = outcomesOf(differences.flat());
+    for (const one of outcomes) output.event({ event: 'difference', ...one, at: new Date(one.at).toISOString() });
+    const [lost, gained] = [pagesThatAre('lost', outcomes).length, pagesThatAre('gained', outcomes).length];
     const { changes: _changes, ...facts } = report;
-    output.event({ event: 'backtest', ...facts, handlers });
-    const rows = handlers.map(({ handler, pages, nightPages, messages, noisiest }) => [
-      handler,
-      ...[pages, nightPages, messages].map(String),
-      noisiest === null ? '' : `${noisiest.id} (${noisiest.pages})`,
-    ]);
-    const all = table([['Handler', 'pages', 'at night', 'all messages', 'noisiest ID'], ...rows]);
-    output.text(
-      [headline(report), rows.length === 0 ? 'The project has no handler that sends.' : all, ...remarks(report)].join(
-        '\n\n',
-      ),
-    );
+    output.event({ event: 'backtest', ...facts, handlers, ...(against !== null && { before, lost, gained }) });
+    output.text(projectReport(report, handlers, against === null ? null : { before, outcomes }, isMarkdown));
   }
-  return exitCode(report, output);
+  return endOf(report);
 }
 
-function handlerSummary({ handler, messages, paged }: HandlerFigures) {
-  const counts = new Map<string, number>();
-  for (const { id } of paged) counts.set(id, (counts.get(id) ?? 0) + 1);
-  const [noisiest = null] = Array.from(counts, ([id, pages]) => ({ id, pages })).sort((a, b) => b.pages - a.pages);
-  const hours = paged.map(({ at }) => new Date(at).getHours());
-  const nightPages = hours.filter((hour) => hour >= night.from || hour < night.to).length;
-  return { handler, pages: paged.length, nightPages, messages, noisiest };
+function addUp(totals: Map<string, HandlerFigures>, more: readonly HandlerFigures[]): void {
+  for (const { handler, messages, paged } of more) {
+    const before = totals.get(handler) ?? { handler, messages: 0, paged: [] };
+    totals.set(handler, { handler, messages: before.messages + messages, paged: before.paged.concat(paged) });
+  }
 }
 
-function rangeOf({ influx, skipVerify, untilMs, lastMs }: BacktestCommand): Omit<ProjectJob, 'folder'> {
+async function rangeOf(command: BacktestCommand, surroundings: Surroundings): Promise<Result<Range, string>> {
+  const { skipVerify, untilMs, lastMs } = command;
+  const address = await addressOf(command, surroundings);
+  if (!address.ok) return address;
   const toMs = untilMs ?? Math.floor(Date.now() / minuteMs) * minuteMs;
-  return { influx, skipVerify, fromMs: toMs - lastMs, toMs };
+  return ok({ influx: withInfluxLogin(address.value, process.env), skipVerify, fromMs: toMs - lastMs, toMs });
 }
 
-function exitCode(report: BacktestReport, output: Output): number {
-  if (report.status === 'done') return 0;
-  return refuse(
-    `${report.error ?? 'cancelled'}${report.reachedMs > report.fromMs ? `. The figures end at ${timeText(report.reachedMs)}` : ''}`,
-    output,
-  );
+async function addressOf(
+  { influx, script, environment }: BacktestCommand,
+  { programs }: Surroundings,
+): Promise<Result<string, string>> {
+  if (influx !== undefined) return ok(influx);
+  const place = isFolder(script) ? { dir: script } : { file: resolve(script) };
+  const read = await readProjectOnce(programs.scriptFiles, { ...place, environment });
+  if (!read.ok) return read;
+  return read.value.influx === undefined
+    ? err(`backtest needs InfluxDB: give --influx, set INFLUX_URL, or write influx in environments/${environment}.yaml`)
+    : ok(read.value.influx);
 }
 
-async function jobOf(command: BacktestCommand, surroundings: Surroundings): Promise<Result<BacktestJob, string>> {
+function endOf({ status, error, fromMs, reachedMs }: BacktestReport): Ended {
+  if (status === 'done') return ok(undefined);
+  return err(`${error ?? 'cancelled'}${reachedMs > fromMs ? `. The figures end at ${timeText(reachedMs)}` : ''}`);
+}
+
+async function jobOf(
+  command: BacktestCommand,
+  range: Range,
+  surroundings: Surroundings,
+): Promise<Result<BacktestJob, string>> {
   const own = await versionIn(command.script, command, surroundings);
   if (!own.ok) return own;
   const other =
@@ -114,7 +159,7 @@ async function jobOf(command: BacktestCommand, surroundings: Surroundings): Prom
   if (!other.ok) return other;
   const deployed = other.value && { ...other.value, task: own.value.task };
   const draft = own.value.dbrps.length === 0 ? { ...own.value, dbrps: deployed?.dbrps ?? [] } : own.value;
-  return ok({ ...rangeOf(command), draft, deployed, project: resolve(command.script) });
+  return ok({ ...range, draft, deployed, project: resolve(command.script) });
 }
 
 /** A task of a project may have its variables in a second file, or come from a template. */
@@ -168,7 +213,7 @@ async function deployedVersion(
 function follow(
   job: BacktestJob | ProjectJob,
   { programs, output, interrupted }: Surroundings,
-  onSent: (figures: HandlerFigures) => void = () => undefined,
+  onProgress: (notice: BacktestNotice & { readonly kind: 'progress' }) => void = () => undefined,
 ): Promise<BacktestReport> {
   let report = emptyReport(job.fromMs);
   return new Promise<BacktestReport>((resolve) => {
@@ -176,7 +221,7 @@ function follow(
       report = withNotice(report, notice);
       for (const change of notice.kind === 'progress' ? notice.changes : [])
         output.event({ event: 'alert', ...change, at: new Date(change.at).toISOString() });
-      for (const figures of notice.kind === 'progress' ? (notice.handlers ?? []) : []) onSent(figures);
+      if (notice.kind === 'progress') onProgress(notice);
       const percent = Math.floor((100 * (report.reachedMs - job.fromMs)) / (job.toMs - job.fromMs));
       showProgress(
         `${percent} %, at ${timeText(report.reachedMs)}, ${report.points.toLocaleString('en')} points. Ctrl C cancels.`,
@@ -185,11 +230,6 @@ function follow(
     });
     void interrupted.then(() => (cancel(), resolve({ ...report, status: 'cancelled' })));
   }).finally(() => showProgress(''));
-}
-
-/** In this computer's time zone, as in `2026-03-02 10:01`. */
-function timeText(at: number): string {
-  return new Date(at - new Date(at).getTimezoneOffset() * minuteMs).toISOString().slice(0, 16).replace('T', ' ');
 }
 
 function reportText(report: BacktestReport, summary: BacktestSummary, isCompared: boolean): string {
@@ -232,15 +272,4 @@ function reportText(report: BacktestReport, summary: BacktestSummary, isCompared
     `${title}${changed.length > listed ? `. The first ${listed}:` : ''}\n${table(rows)}`.trimEnd(),
     ...remarks(report),
   ].join('\n\n');
-}
-
-function headline({ fromMs, reachedMs, points, series }: BacktestReport): string {
-  return `${timeText(fromMs)} to ${timeText(reachedMs)}: ${points.toLocaleString('en')} points from ${series} series. A page is a change to CRITICAL.`;
-}
-
-function remarks({ gaps, warnings }: BacktestReport): readonly string[] {
-  const silent = gaps
-    .slice(0, listed)
-    .map(({ fromMs, toMs }) => `No data from ${timeText(fromMs)} to ${timeText(toMs)}.`);
-  return [...silent, ...warnings];
 }

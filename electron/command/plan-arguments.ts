@@ -1,5 +1,6 @@
 /** Parses `kapacitor-lab plan` and `apply`. Has no side effects. */
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { givenInflux } from '../connections/influx-access.ts';
 import type { PlanOrder } from '../deploy/plan.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { durationMs } from './duration-argument.ts';
@@ -7,6 +8,8 @@ import { durationMs } from './duration-argument.ts';
 export interface PlanCommand extends PlanOrder {
   readonly kind: 'plan' | 'apply';
   readonly cluster: NamedCluster;
+  /** InfluxDB's address, if a flag or a variable gives it. */
+  readonly influx: string | undefined;
   readonly skipVerify: boolean;
   /** How long each member must stay healthy before the next one is changed. */
   readonly watchMs: number;
@@ -43,8 +46,11 @@ export function planCommand(
   if (values.has('markdown') && values.has('json')) return err('choose --markdown or --json, not both');
   const watchMs = pauseOf(values);
   if (!watchMs.ok) return watchMs;
+  const influx = givenInflux(values.get('influx')?.at(-1), environment);
+  if (!influx.ok) return influx;
   return ok({
     kind,
+    influx: influx.value,
     dir,
     cluster: cluster.value,
     environment: values.get('env')?.at(-1) ?? null,

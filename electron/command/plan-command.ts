@@ -23,7 +23,8 @@ import { Rollout } from '../deploy/write/rollout.ts';
 import { refuse, showProgress, type Output } from './output.ts';
 import type { PlanCommand } from './plan-arguments.ts';
 import { targetOf, type Target } from './cluster-target.ts';
-import { fenced, planText, type ShownPlan } from './plan-text.ts';
+import { fenced } from './markdown.ts';
+import { planText, type ShownPlan } from './plan-text.ts';
 import { ask } from './questions.ts';
 
 interface Surroundings {
@@ -97,7 +98,8 @@ async function planFor(
   );
   if (!files.ok) return files;
   const source = { ...files.value, isBlind, away: away.map(({ url }) => url) };
-  const plan = await preparePlan(source, reached, programs, work);
+  const influx = { address: command.influx ?? source.project.influx, variables, skipVerify: command.skipVerify };
+  const plan = await preparePlan(source, reached, programs, work, influx);
   if (!plan.ok) return plan;
   const changes = plan.value.changes.map((change) => ({
     ...change,

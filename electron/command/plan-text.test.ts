@@ -39,3 +39,16 @@ test('keeps scripts and messages text in Markdown', () => {
   expect(text).toContain(String.raw`- Error: \<b\>\*a\*\</b\> \# \_b\_`);
   expect(text).toContain('On all 2 members:\n\n````diff\n-x\n+```\n+# y\n````');
 });
+
+test('sums up the trials that were skipped, with their cause and remedy', () => {
+  const checks = [{ result: 'unknown', text: 'Not tried.', skipped: { cause: 'it rains', remedy: 'Wait.' } }];
+  const changes = ['a', 'b'].map((id) => ({ ...change, id, diffs: [], checks }));
+  const line = 'Not tried on real data: task a, task b, because it rains. Wait.';
+  const summary = 'Plan: 0 to add, 2 to change, 0 to delete.';
+  expect(
+    planText({ ...plan({}), changes }, false)
+      .split('\n')
+      .slice(-2),
+  ).toEqual([line, summary]);
+  expect(planText({ ...plan({}), changes }, true).split('\n\n', 2)).toEqual([`## ${summary}`, line]);
+});

@@ -1,6 +1,14 @@
 /** Writes a plan for a terminal, or as Markdown for a pull request. It has no secrets. Has no side effects. */
 import { structuredPatch } from 'diff';
-import { canRollOut, changeName, effectOf, type DefinitionName, type RolloutChange } from '../contract/connections.ts';
+import {
+  canRollOut,
+  changeName,
+  effectOf,
+  namesOf,
+  type DefinitionName,
+  type RolloutChange,
+} from '../contract/connections.ts';
+import { escaped, fenced } from './markdown.ts';
 
 export interface ShownPlan {
   readonly members: readonly string[];
@@ -32,15 +40,6 @@ const plain: Style = {
   diff: (members, lines) => [`  ${members}`, ...lines.map((line) => `    ${line}`.trimEnd())].join('\n'),
 };
 
-/** Names and messages come from files and members, and must stay text. */
-const escaped = (text: string): string =>
-  text.replace(/[\\`*[\]<>&|~#$@]|(?<![a-z\d])_|_(?![a-z\d])/gi, String.raw`\$&`).replace(/\s*\n\s*/g, ' ');
-
-export function fenced(language: string, text: string): string {
-  const fence = '`'.repeat((text.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length + 1), 3));
-  return `${fence}${language}\n${text}\n${fence}`;
-}
-
 const markdown: Style = {
   heading: (text) => `\n### ${escaped(text)}\n`,
   line: (text) => `${escaped(text)}\n`,
@@ -64,9 +63,9 @@ export function planText(plan: ShownPlan, isMarkdown: boolean): string {
     const fate = extra.spared === null ? '--prune would delete it' : `--prune spares it: ${extra.spared}`;
     return style.item(`${changeName(extra)}, on ${where(extra.members)} (${fate})`);
   });
-  const summary = summaryOf(plan);
+  const [summary, untried] = [summaryOf(plan), untriedLines(changes)];
   return [
-    ...(isMarkdown ? [`## ${summary}\n`] : []),
+    ...(isMarkdown ? [`## ${summary}\n`, ...untried.map(style.line)] : []),
     ...[`Members: ${members.join(', ')}`, ...remarks].map(style.line),
     ...changes.flatMap(changeLines),
     ...(extras.length === 0 ? [] : [style.heading('Only in the cluster, and left as it is:'), ...extraLines]),
@@ -74,8 +73,19 @@ export function planText(plan: ShownPlan, isMarkdown: boolean): string {
       ? []
       : [style.heading("This login can't compare secrets:"), ...uncompared.map(style.item)]),
     ...(left.length === 0 ? [] : [style.heading('Left to do:'), ...left.map(style.item)]),
-    ...(isMarkdown ? [] : ['', summary]),
+    ...(isMarkdown ? [] : ['', ...untried, summary]),
   ].join('\n');
+}
+
+/** One line for each cause. */
+function untriedLines(changes: readonly ShownChange[]): readonly string[] {
+  const byReason = new Map<string, ShownChange[]>();
+  for (const change of changes)
+    for (const { cause, remedy } of change.checks.flatMap(({ skipped }) => skipped ?? [])) {
+      const reason = `${cause}. ${remedy}`;
+      byReason.set(reason, [...(byReason.get(reason) ?? []), change]);
+    }
+  return Array.from(byReason, ([reason, own]) => `Not tried on real data: ${namesOf(own)}, because ${reason}`);
 }
 
 function titleOf(change: ShownChange): string {

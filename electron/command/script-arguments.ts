@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { nearest } from '../../member/config/nearest.ts';
+import { givenInflux } from '../connections/influx-access.ts';
 import { isRuleId, ruleId, type RuleId } from '../contract/shipped-rules.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { durationMs } from './duration-argument.ts';
@@ -18,14 +19,16 @@ export interface BacktestCommand {
   /** A script, or a project's folder. */
   readonly script: string;
   readonly environment?: string | undefined;
-  readonly influx: string;
+  /** Undefined if the environment's file must name it. */
+  readonly influx: string | undefined;
   readonly lastMs: number;
   /** Null for now. */
   readonly untilMs: number | null;
-  /** A file or a cluster. Only the disk can tell which. */
+  /** A folder, a file or a cluster. Only the disk can tell which. */
   readonly against: string | null;
   readonly dbrps: { readonly db: string; readonly rp: string }[];
   readonly skipVerify: boolean;
+  readonly isMarkdown: boolean;
   readonly isJson: boolean;
 }
 
@@ -155,13 +158,13 @@ export function dbrpArgument(text: string): Result<BacktestCommand['dbrps'][numb
 
 function backtestCommand({ values, words: [script] }: Flags, environment: Environment): Result<ScriptCommand, string> {
   const text = (name: string): string | undefined => values.get(name)?.at(-1);
-  const address = text('influx');
-  if (script === undefined || address === undefined)
+  const influx = givenInflux(text('influx'), environment);
+  if (!influx.ok) return influx;
+  if (script === undefined || (influx.value === undefined && !values.has('env')))
     return err(
       'backtest needs a script and InfluxDB, as in kapacitor-lab backtest cpu.tick --influx http://localhost:8086 --last 30d',
     );
-  if (!URL.canParse(address) || !/^https?:/.test(address))
-    return err('--influx must be an http or https URL, as in http://localhost:8086');
+  if (values.has('markdown') && values.has('json')) return err('choose --markdown or --json, not both');
   const last = durationMs('--last', text('last') ?? '7d', { example: '12h or 30d', least: '1s' });
   if (!last.ok) return last;
   const until = text('until');
@@ -170,22 +173,17 @@ function backtestCommand({ values, words: [script] }: Flags, environment: Enviro
   const places = (values.get('dbrp') ?? []).map(dbrpArgument);
   const wrong = places.find((place) => !place.ok);
   if (wrong?.ok === false) return wrong;
-  const influx = new URL(address);
-  const password = environment['INFLUX_TOKEN'] ?? environment['INFLUX_PASSWORD'];
-  if (influx.password === '' && password !== undefined) {
-    influx.username ||= encodeURIComponent(environment['INFLUX_USERNAME'] ?? '');
-    influx.password = encodeURIComponent(password);
-  }
   return ok({
     kind: 'backtest',
     script,
     environment: text('env'),
-    influx: influx.href,
+    influx: influx.value,
     lastMs: last.value,
     untilMs: until === undefined ? null : Date.parse(until),
     against: text('against') ?? null,
     dbrps: places.flatMap((place) => (place.ok ? place.value : [])),
     skipVerify: values.has('skipVerify'),
+    isMarkdown: values.has('markdown'),
     isJson: values.has('json'),
   });
 }

@@ -51,7 +51,7 @@ export const options: Readonly<Record<string, Option>> = {
     'send OK for the open alerts that no task can end after the changes, or after a rollback',
   ),
   'skip-unreachable': option(null, 'go on without the members that do not answer, and say what is left to do'),
-  markdown: option(null, 'write the plan as Markdown, for a pull request'),
+  markdown: option(null, 'write the result as Markdown, for a pull request'),
   yes: option(null, 'ask nothing, and apply changes that have only a warning'),
   task: option('TASK', 'the task to replay the recording into'),
   compare: option('FILE', 'another version of the script: shows which alerts are gained, lost or moved'),
@@ -70,7 +70,10 @@ export const options: Readonly<Record<string, Option>> = {
   influx: option('URL', 'the InfluxDB with the data, as in http://user:password@host:8086'),
   last: option('DURATION', 'how much data to read, such as 12h or 30d (7d)'),
   until: option('TIME', 'where the data ends, as in 2026-03-02T10:00:00Z (now)'),
-  against: option('VERSION', 'the deployed version to compare with: a file, or a CLUSTER'),
+  against: option(
+    'VERSION',
+    'the version to compare with: a file or a CLUSTER for a script, and a folder for a project',
+  ),
   dbrp: option('DB.RP', 'the database to read, if the script names none; may be repeated'),
   browser: option(null, 'use the browser, even if a desktop window is possible'),
   'no-open': option(null, 'in the browser, only print the link'),
@@ -91,6 +94,11 @@ const savedClusterHelp = 'CLUSTER is a saved connection: its name, or one of its
 const loginHelp = [
   'The login comes from KAPACITOR_USERNAME and KAPACITOR_PASSWORD, or from KAPACITOR_TOKEN.',
   'KAPACITOR_CA_CERT, KAPACITOR_CLIENT_CERT and KAPACITOR_CLIENT_KEY hold PEM text, or name a file.',
+];
+
+const influxHelp = [
+  "InfluxDB's address may also be in INFLUX_URL, or in the environment's file.",
+  'Its login may also be in INFLUX_USERNAME and INFLUX_PASSWORD, or in INFLUX_TOKEN.',
 ];
 
 interface CommandUsage extends Omit<CommandHelp, 'options'> {
@@ -301,28 +309,53 @@ export const commands = {
   backtest: {
     words: 'SCRIPT|FOLDER --influx URL',
     text: 'Show how often a script, or each handler of a project, would have paged somebody. It only reads.',
-    options: ['influx', 'last', 'until', 'against', 'env', 'dbrp', 'skipVerify', 'json'],
-    more: ['The login may also be in INFLUX_USERNAME and INFLUX_PASSWORD, or in INFLUX_TOKEN.', clusterHelp],
+    options: ['influx', 'last', 'until', 'against', 'env', 'dbrp', 'markdown', 'skipVerify', 'json'],
+    more: [...influxHelp, clusterHelp],
   },
   plan: {
     words: '[FOLDER] --to CLUSTER',
     text: 'Show what would change on each member if it had the definitions in a folder. It only reads.',
-    options: ['to', 'env', 'prune', 'strict', 'clear-alerts', 'skip-unreachable', 'markdown', 'skipVerify', 'json'],
+    options: [
+      'to',
+      'env',
+      'influx',
+      'prune',
+      'strict',
+      'clear-alerts',
+      'skip-unreachable',
+      'markdown',
+      'skipVerify',
+      'json',
+    ],
     more: [
       'The exit status is 0 for no change, 2 for changes, and 1 for any error or a blocked change.',
       clusterHelp,
       ...loginHelp,
+      ...influxHelp,
     ],
   },
   apply: {
     words: '[FOLDER] --to CLUSTER',
     text: 'Carry out the plan, one member at a time.',
-    options: ['to', 'env', 'prune', 'strict', 'clear-alerts', 'skip-unreachable', 'yes', 'pause', 'skipVerify', 'json'],
+    options: [
+      'to',
+      'env',
+      'influx',
+      'prune',
+      'strict',
+      'clear-alerts',
+      'skip-unreachable',
+      'yes',
+      'pause',
+      'skipVerify',
+      'json',
+    ],
     more: [
       'If one change is blocked, nothing is applied. The exit status is 3 if it did what it could, and something is left to do.',
       'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
       clusterHelp,
       ...loginHelp,
+      ...influxHelp,
     ],
   },
   project: {

@@ -29,7 +29,7 @@ export function withNotice(report: BacktestReport, notice: BacktestNotice): Back
   if (notice.kind === 'started') return { ...report, queries: notice.queries };
   if (notice.kind === 'done') return { ...report, status: 'done', warnings: notice.warnings };
   if (notice.kind === 'failed') return { ...report, status: 'failed', error: notice.message };
-  const { kind: _kind, changes, gaps, handlers: _handlers, ...counts } = notice;
+  const { kind: _kind, changes, gaps, handlers: _handlers, against: _against, ...counts } = notice;
   return { ...report, ...counts, changes: report.changes.concat(changes), gaps: report.gaps.concat(gaps) };
 }
 
@@ -74,7 +74,8 @@ export interface BacktestSummary {
 }
 
 const hourMs = 3_600_000;
-const quietMs = 1_800_000;
+/** An incident ends once its ID has been quiet for this long. */
+export const quietMs = 1_800_000;
 export const flappingPages = 4;
 export const night = { from: 22, to: 7 } as const;
 

@@ -1,5 +1,6 @@
 /** Connections to remote clusters: saved settings and probe results. Contains no secrets. */
 import { z } from 'zod';
+import { skippedTrial } from '../../member/api/trial.ts';
 import { acknowledgementsPath } from '../../member/api/paths.ts';
 
 /** Also used as the name of the connection's tab, so it must differ from the names of all labs. */
@@ -141,6 +142,8 @@ export const rolloutCheck = z.object({
   text: z.string(),
   /** True if there is a reason to doubt the change. The window does not choose such a change by default. */
   isWarning: z.boolean().optional(),
+  /** Set if the change was not tried on real data. */
+  skipped: skippedTrial.optional(),
 });
 
 /** A difference between a lab and the cluster that it was copied from. */

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { ProjectRequest } from '../../member/api/project.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Programs } from '../lab/processes/programs.ts';
+import type { InfluxAccess } from '../connections/influx-access.ts';
 import type { LongWork } from '../connections/read-connection.ts';
 import type { ReachedMember } from '../connections/remote-comparison.ts';
 import { checkedRollout, loadedBy, readMembers, type CheckedRollout, type ReadMember } from './checks/run-checks.ts';
@@ -34,7 +35,7 @@ export async function readPlanSource(
   if (!entries.ok) return entries;
   if (prunes && entries.value.length === 0)
     return err(`${dir} has no tasks, templates or handlers, so --prune would delete everything`);
-  return ok({ project, entries: entries.value, environment, prunes });
+  return ok({ dir, project, entries: entries.value, environment, prunes });
 }
 
 export async function preparePlan(
@@ -42,12 +43,17 @@ export async function preparePlan(
   reached: readonly ReachedMember[],
   programs: Pick<Programs, 'checkScripts' | 'backtest'>,
   work: LongWork | undefined,
+  influx: InfluxAccess,
 ): Promise<Result<Plan, string>> {
   const compared = await comparePlan(source, reached, work);
   if (!compared.ok) return compared;
   const { members, ...plan } = compared.value;
   work?.onProgress('Checking the changes');
-  const checked = await checkedRollout(plan.changes, members, programs);
+  const checked = await checkedRollout(plan.changes, members, programs, {
+    ...influx,
+    project: source.dir,
+    isRequired: source.project.requiresTrial === true,
+  });
   if (!checked.ok) return checked;
   return ok({ ...plan, ...checked.value, remarks: [...plan.remarks, ...(await warningsOf(reached))] });
 }

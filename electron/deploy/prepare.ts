@@ -92,7 +92,8 @@ async function prepareProject(
     const project = { environments, problem: files.error, left: [], remarks: [] };
     return isCommand ? files : ok({ members: [], changes: [], record: async () => ok(undefined), project });
   }
-  const plan = await preparePlan({ ...files.value, isOldRollout }, reached, programs, work);
+  const influx = isTrusted ? { address: files.value.project.influx, variables: process.env } : {};
+  const plan = await preparePlan({ ...files.value, isOldRollout }, reached, programs, work, influx);
   if (!plan.ok) return plan;
   const { members, changes, alerts, remarks, uncompared, extras, left } = plan.value;
   const others = extras.length === 0 ? [] : [`Only in the cluster, and left as it is: ${namesOf(extras)}.`];

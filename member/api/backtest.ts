@@ -26,16 +26,31 @@ export const backtestJob = z.object({
 /** Asks for the data itself instead of the alerts. Only series with these tags are read. */
 export const sampleJob = backtestJob.extend({ tags: z.record(z.string(), z.string()) });
 
-/** Asks what each handler of a project would have sent. */
+/** Asks what each handler of a project would have sent. `against` is the folder of a project to compare with. */
 export const projectJob = backtestJob
   .pick({ influx: true, skipVerify: true, fromMs: true, toMs: true })
-  .extend({ folder: z.string(), environment: z.string().optional() });
+  .extend({ folder: z.string(), environment: z.string().optional(), against: z.string().optional() });
 
 /** `paged` has the messages that are a change to CRITICAL. */
 const handlerFigures = z.object({
   handler: z.string(),
   messages: z.number(),
   paged: z.array(z.object({ at: z.number(), id: z.string() })),
+});
+
+/**
+ * A message about a new level that only the project sends (`gained`), or only the one that it is compared with (`lost`).
+ * The other kinds are sent by both, but to another address, with another message, or with another request.
+ */
+const sentDifference = z.object({
+  kind: z.enum(['lost', 'gained', 'redirected', 'reworded', 'altered']),
+  handler: z.string(),
+  at: z.number(),
+  id: z.string(),
+  level: z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']),
+  /** The alert's tags, as in `host=a,path=/`. */
+  series: z.string(),
+  message: z.string(),
 });
 
 export const backtestSample = z.object({
@@ -76,6 +91,8 @@ const progress = z.object({
   gaps: z.array(z.object({ fromMs: z.number(), toMs: z.number() })),
   /** For a project: what each handler has sent since the previous report. */
   handlers: z.array(handlerFigures).optional(),
+  /** The same for the project that it is compared with. */
+  against: z.object({ handlers: z.array(handlerFigures), differences: z.array(sentDifference) }).optional(),
 });
 
 export const backtestNotice = z.discriminatedUnion('kind', [
@@ -90,6 +107,7 @@ export type BacktestJob = z.infer<typeof backtestJob>;
 export type BacktestEstimate = z.infer<typeof backtestEstimate>;
 export type ProjectJob = z.infer<typeof projectJob>;
 export type HandlerFigures = z.infer<typeof handlerFigures>;
+export type SentDifference = z.infer<typeof sentDifference>;
 export type SampleJob = z.infer<typeof sampleJob>;
 export type BacktestSample = z.infer<typeof backtestSample>;
 export type LevelChange = z.infer<typeof levelChange>;

@@ -73,6 +73,10 @@ export interface Project<File = ProjectFile> {
   readonly prune: readonly string[];
   /** From the project's settings. */
   readonly version: 1 | 2;
+  /** True if a change that a plan could not try on real data is blocked. */
+  readonly requiresTrial?: boolean;
+  /** The address of InfluxDB in the chosen environment. */
+  readonly influx?: string | undefined;
   /** The names of the files in `environments/`, without their endings. */
   readonly environments: readonly string[];
   /** The project's top folder, if a folder inside it was asked for. */

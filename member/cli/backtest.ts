@@ -3,15 +3,16 @@
  * Runs a backtest for `kapacitor-lab` and the window, which don't include the task engine. It reads the job from
  * standard input, so that no password appears in the list of processes, and prints one notice per line. A job with
  * `tags` asks for a sample of the data instead, and `--estimate` for its size. One with `folder` runs a whole project.
- * `--trial` tries a batch task's queries for a plan.
+ * One with `matches` tries a plan's changes on the recent data.
  */
 import { text } from 'node:stream/consumers';
 import type { BacktestJob, ProjectJob, SampleJob } from '../api/backtest.ts';
+import type { TrialJob } from '../api/trial.ts';
 import { errorText } from '../base/error-text.ts';
 import { backtestProject } from '../daemon/project-run/backtest-project.ts';
-import { tryQueries } from '../shell/backtest/query-trial.ts';
 import { backtest, estimate, backtestSample } from '../shell/backtest/backtest.ts';
 import { InfluxReader } from '../shell/backtest/influx-reader.ts';
+import { runTrials } from '../shell/backtest/trial.ts';
 import { systemAuthorities } from '../shell/outgoing/authorities.ts';
 
 function print(value: unknown): void {
@@ -19,11 +20,11 @@ function print(value: unknown): void {
 }
 
 async function main(): Promise<void> {
-  const job = JSON.parse(await text(process.stdin)) as BacktestJob | SampleJob | ProjectJob;
+  const job = JSON.parse(await text(process.stdin)) as BacktestJob | SampleJob | ProjectJob | TrialJob;
   const influx = new InfluxReader(job.influx, () => systemAuthorities.addedTo({ rejectUnauthorized: !job.skipVerify }));
   try {
     if ('folder' in job) for await (const notice of backtestProject(job, influx)) print(notice);
-    else if (process.argv.includes('--trial')) print(await tryQueries(job, influx));
+    else if ('matches' in job) print(await runTrials(job, influx));
     else if ('tags' in job) print(await backtestSample(job, influx));
     else if (process.argv.includes('--estimate')) print(await estimate(job, influx));
     else for await (const notice of backtest(job, influx)) print(notice);

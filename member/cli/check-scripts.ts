@@ -1,7 +1,6 @@
 #!/usr/bin/env node
 /**
- * Compiles scripts and prints the result for each. Reads a list of `ScriptToCheck` from standard input, or `Trials`
- * if it is run with `--trials`, or `MatchTrials` with `--matches`.
+ * Compiles scripts and prints the result for each. Reads a list of `ScriptToCheck` from standard input.
  * With `--for 1.5` or `--for 1.8`, it names how that original differs, and with
  * `--outlets`, which alerts each task can raise. A rollout runs this as a separate program, because the script engine
  * is bundled only with the member code.
@@ -9,19 +8,8 @@
 import { text } from 'node:stream/consumers';
 import { errorText } from '../base/error-text.ts';
 import { checkForOriginal, checkScript, outletsOf, type ScriptToCheck } from '../tasks/script-check.ts';
-import { runTrials, type Trials } from '../tasks/script-trial.ts';
-import { lostByMatches, type MatchTrials } from './match-trials.ts';
 
 async function main(): Promise<void> {
-  if (process.argv.includes('--trials')) {
-    const trials = JSON.parse(await text(process.stdin)) as Trials;
-    const results = runTrials(trials, BigInt(Date.now()) * 1_000_000n, () => performance.now());
-    return void process.stdout.write(`${JSON.stringify(results)}\n`);
-  }
-  if (process.argv.includes('--matches'))
-    return void process.stdout.write(
-      `${JSON.stringify(lostByMatches(JSON.parse(await text(process.stdin)) as MatchTrials))}\n`,
-    );
   const scripts = JSON.parse(await text(process.stdin)) as readonly (ScriptToCheck & { readonly id: string })[];
   if (process.argv.includes('--outlets'))
     return void process.stdout.write(`${JSON.stringify(scripts.map(outletsOf))}\n`);

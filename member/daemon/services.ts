@@ -61,6 +61,7 @@ import { createDataNotices, type DataNotices } from '../shell/intake/data-notice
 import { createAlertPort } from './compose/alert-port.ts';
 import { globalHandlers } from './global-handlers.ts';
 import { createInfluxKeepers, type InfluxKeepers } from '../shell/influx/influx-keepers.ts';
+import { shownInflux } from '../shell/influx/shown-influx.ts';
 import { openInputs } from '../shell/intake/inputs.ts';
 import { Intake, type IntakeWay } from '../shell/intake/intake.ts';
 import { createLanguage } from '../shell/tasks/language.ts';
@@ -525,6 +526,7 @@ function routesOf(parts: Parts): readonly Route[] {
       warnings: () => warningsOf(parts),
       comparison: () => member.setups.comparison(),
       loaded: () => parts.load?.definitions() ?? [],
+      sources: () => ({ influxdb: shownInflux(live.current()) }),
       traffic: () => trafficOf(options.gossip),
       observations: member.observations,
     }),

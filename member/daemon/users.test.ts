@@ -39,6 +39,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/cluster/keys': 'api',
   '/kapacitor/v1/cluster/handler-checks': 'api',
   '/kapacitor/v1/cluster/loaded': 'api',
+  '/kapacitor/v1/cluster/sources': 'api',
   '/kapacitor/v1/cluster/members': 'api',
   '/kapacitor/v1/cluster/members/': 'api',
   '/kapacitor/v1/cluster/observations': 'api',
@@ -117,7 +118,11 @@ const users: Readonly<Record<string, { readonly permissions: string; readonly op
   reader: { permissions: 'KapacitorRead', opens: ['ping', ...reading] },
   planner: {
     permissions: 'KapacitorPlan',
-    opens: ['ping', ...reading, 'GET /kapacitor/v1/cluster/tasks/', 'GET /kapacitor/v1/cluster/handler-checks'],
+    opens: [
+      'ping',
+      ...reading,
+      ...['tasks/', 'handler-checks', 'sources'].map((path) => `GET /kapacitor/v1/cluster/${path}`),
+    ],
   },
   silencer: {
     permissions: 'KapacitorSilence',

@@ -18,7 +18,7 @@ export interface ScriptToCheck {
 export interface ScriptCheck {
   readonly result: 'good' | 'error' | 'unknown' | 'note';
   readonly text: string;
-  /** True if a trial gives a reason to doubt the change, without blocking it. */
+  /** True if there is a reason to doubt the change, without blocking it. */
   readonly isWarning?: true;
 }
 

@@ -12,8 +12,9 @@ export function runChecker<T>(
   answerSchema: z.ZodType<T>,
   args: readonly string[],
   input: unknown,
+  limitMs = compileLimitMs,
 ): Promise<Result<T, string>> {
-  const options = { env: childEnvironment(), maxBuffer: 64 << 20, timeout: compileLimitMs, windowsHide: true };
+  const options = { env: childEnvironment(), maxBuffer: 64 << 20, timeout: limitMs, windowsHide: true };
   return new Promise((resolve) => {
     const child = execFile(process.execPath, args, options, (error, stdout, stderr) =>
       resolve(

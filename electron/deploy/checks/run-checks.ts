@@ -4,13 +4,12 @@ import { loadedList, type LoadedDefinition } from '../../../member/api/loaded.ts
 import { loadedPath } from '../../../member/api/paths.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
-import { matchChecks } from './match-checks.ts';
 import { sendingChecks } from './sending-checks.ts';
-import { influxOf, recentElsewhere } from '../../connections/recent-data.ts';
+import { trialChecks, type TrialOrder } from './trials.ts';
 import { runChecker } from './checker.ts';
 import { OpenAlerts } from './open-alerts.ts';
 import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
-import { affectedTasks, cleaned, isTask } from '../definition.ts';
+import { affectedTasks } from '../definition.ts';
 import { withChecks, withDependentsBlocked, type Change, type Step } from '../change.ts';
 import type { RolloutMember } from '../write/rollout.ts';
 import { healthOf } from '../write/health.ts';
@@ -19,7 +18,6 @@ import { hiddenRefusal, type Definitions } from '../server/definitions.ts';
 import type { Programs } from '../../lab/processes/programs.ts';
 import { readMember, type LongWork } from '../../connections/read-connection.ts';
 import type { ReachedMember } from '../../connections/remote-comparison.ts';
-import { riskOf } from '../write/requests.ts';
 
 export interface CheckedRollout {
   readonly members: readonly RolloutMember[];
@@ -50,8 +48,9 @@ export async function checkedRollout(
   changes: readonly Change[],
   read: readonly ReadMember[],
   programs: Pick<Programs, 'checkScripts' | 'backtest'>,
+  trial: TrialOrder = {},
 ): Promise<Result<CheckedRollout, string>> {
-  const checked = await checkChanges(await withReplacements(changes, read), read, programs);
+  const checked = await checkChanges(await withReplacements(changes, read), read, programs, trial);
   if (!checked.ok) return checked;
   const steps = checked.value.flatMap((change) => change.steps);
   const alerts = new OpenAlerts(read, programs.checkScripts);
@@ -86,6 +85,7 @@ async function checkChanges(
   changes: readonly Change[],
   members: readonly ReadMember[],
   { checkScripts: program, backtest }: Pick<Programs, 'checkScripts' | 'backtest'>,
+  trial: TrialOrder,
 ): Promise<Result<readonly Change[], string>> {
   // The same change can result in a different script or different variables on each member. Compile each distinct
   // version once.
@@ -109,20 +109,16 @@ async function checkChanges(
         ...(differences.value[index] ?? []),
         ...databaseChecks(version, read, received),
       );
-  const tried = await tryOnRecentData(changes, members, program);
-  if (!tried.ok) return tried;
-  const [queried, sending] = [await tryQueries(changes, members, backtest), await sendingChecks(changes, members)];
-  const matched = await matchChecks(changes, members[0]?.api, program);
+  const tried = await trialChecks(changes, members, backtest, trial);
+  const sending = await sendingChecks(changes, members);
   const loaded = new Map(
     await Promise.all(members.map(async (member) => [member.name, await loadedBy(member)] as const)),
   );
   const checked = changes.map((change) =>
     withChecks(change, [
       ...(found.get(change) ?? []),
-      ...(tried.value.get(change) ?? []),
-      ...(queried.get(change) ?? []),
+      ...(tried.get(change) ?? []),
       ...(sending.get(change) ?? []),
-      ...(matched.get(change) ?? []),
       ...loadChecks(change, loaded),
     ]),
   );
@@ -157,63 +153,6 @@ async function releaseOf({ api }: ReadMember): Promise<'1.5' | '1.8' | null> {
   if (!own.ok || own.value.status !== 404) return null;
   const data = await api.read('/debug/vars', z.object({ version: z.string() }));
   return /^v?1\.([6-9]|\d\d)/.test(data?.version ?? '') ? '1.8' : '1.5';
-}
-
-function changedTasks(changes: readonly Change[], type: 'stream' | 'batch') {
-  return changes.flatMap((change) => {
-    const [step] = change.steps;
-    const { had, wanted } = step ?? { had: null, wanted: null };
-    if (step === undefined || !isTask(wanted) || wanted.type !== type || riskOf(step) === 'disables') return [];
-    return [{ change, before: isTask(had) ? cleaned(had) : null, after: cleaned(wanted) }];
-  });
-}
-
-/** Runs the queries of each changed batch task on the cluster's InfluxDB, if that can be read. */
-async function tryQueries(
-  changes: readonly Change[],
-  [first]: readonly ReadMember[],
-  program: string,
-): Promise<ReadonlyMap<Change, readonly RolloutCheck[]>> {
-  const tasks = changedTasks(changes, 'batch');
-  const checks = new Map<Change, readonly RolloutCheck[]>();
-  if (first === undefined || tasks.length === 0) return checks;
-  const [influx, toMs] = [await influxOf(first.api), Date.now()];
-  for (const { change, before, after } of tasks) {
-    const [draft, deployed] = [after, before].map((one) => one && { ...one, task: change.id });
-    const job = { influx: influx.ok && influx.value, skipVerify: false, fromMs: toMs, toMs, draft, deployed };
-    const tried = influx.ok ? await runChecker(answerSchema.element, [program, '--trial'], job) : influx;
-    const text = `It was not tried on the cluster's data, because ${tried.ok ? '' : tried.error}.`;
-    checks.set(change, [{ of: 'data', ...(tried.ok ? tried.value : { result: 'unknown', text }) }]);
-  }
-  return checks;
-}
-
-const recentSeconds = 120;
-
-/** Tries each changed stream task on the points in the cluster's InfluxDB, if those can be read. */
-async function tryOnRecentData(
-  changes: readonly Change[],
-  [first]: readonly ReadMember[],
-  program: string,
-): Promise<Result<ReadonlyMap<Change, readonly RolloutCheck[]>, string>> {
-  const tasks = changedTasks(changes, 'stream');
-  if (first === undefined || tasks.length === 0) return ok(new Map());
-  const recent = await recentElsewhere(first.api, recentSeconds);
-  if (!recent.ok) {
-    const text = `It was not tried on the cluster's data, because ${recent.error}.`;
-    return ok(new Map(tasks.map(({ change }) => [change, [{ of: 'data', result: 'unknown', text }]])));
-  }
-  const writes = recent.value.map(({ db, rp, lines }) => ({ place: { db, rp }, points: lines }));
-  const results = await runChecker(answerSchema, [program, '--trials'], {
-    writes,
-    trials: tasks.map(({ before, after }) => ({ before, after })),
-  });
-  if (!results.ok) return results;
-  return ok(
-    new Map(
-      tasks.map(({ change }, at) => [change, results.value.slice(at, at + 1).map((one) => ({ of: 'data', ...one }))]),
-    ),
-  );
 }
 
 /** Null if the member doesn't say, like an original. */

@@ -9,6 +9,9 @@ import { asSent, cleaned, definitionsOf, keyOfName, listOf, nameOf, textsIn, typ
 import { withOldMarks } from './kept-secrets.ts';
 import type { ComparedMember, ProjectEntry } from './project-changes.ts';
 
+/** Stands for a text that only the cluster has. */
+export const notShown = '[not shown]';
+
 const withTexts = (one: Definition, map: (text: string) => string): Definition =>
   JSON.parse(JSON.stringify(one), (_, value: unknown) => (typeof value === 'string' ? map(value) : value));
 
@@ -27,7 +30,7 @@ export function comparable(given: readonly ProjectEntry[], members: readonly Com
   );
   // The digest itself is not printed, because it could confirm a guess.
   const revealed = (text: string): string =>
-    text.replace(digests, (whole, digest: string) => known.get(digest) ?? whole.replace(/\[.*/, '[not shown]'));
+    text.replace(digests, (whole, digest: string) => known.get(digest) ?? whole.replace(/\[.*/, notShown));
   const hasSecret = (one: Definition): boolean =>
     textsIn(asSent(one)).some((text) => [...text.matchAll(digests)].some(([, , secret]) => secret !== undefined));
   const theirs = new Set(

@@ -36,6 +36,8 @@ export const newSettings = `version: 2
 ignore: []
 # The IDs that --prune may delete once they have no file, such as "cpu_*".
 prune: []
+# With required, plan and apply block a change that they could not try on the recent data in InfluxDB.
+trial: optional
 `;
 
 const yaml = (value: object): string => stringify(value, { lineWidth: 0 });

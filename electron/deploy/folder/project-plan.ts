@@ -12,6 +12,7 @@ import { extrasOf, readInPart, type Extra } from './extras.ts';
 import { projectChanges, type ComparedMember, type ProjectEntry } from './project-changes.ts';
 
 export interface PlanSource {
+  readonly dir: string;
   readonly project: Project;
   readonly entries: readonly ProjectEntry[];
   readonly environment: string | null;

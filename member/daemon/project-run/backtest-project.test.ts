@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { InfluxReader } from '../../shell/backtest/influx-reader.ts';
-import { tryQueries } from '../../shell/backtest/query-trial.ts';
+import { runTrials } from '../../shell/backtest/trial.ts';
 import { projectFolder } from '../../shell/testing/project-folder.ts';
 import { hasInfluxd, startInfluxd } from '../testing/influxd-process.ts';
 import { backtestProject } from './backtest-project.ts';
@@ -66,6 +66,37 @@ describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twi
     expect(warnings).toEqual([[]]);
   });
 
+  const base = {
+    'tasks/ping.tick': `dbrp "d"."autogen"\nstream|from().measurement('ping').groupBy('host', 'rack')|alert().id('{{ index .Tags "host" }}').message('down').crit(lambda: "loss" > 50.0).stateChangesOnly().topic('hosts')`,
+    'tasks/slow.tick': batch(`${select} WHERE "host" != \\'a\\'`),
+    'handlers/each.yaml': 'topic: hosts\nid: each\nkind: post\noptions: { url: "http://pager/a" }',
+    'handlers/group.yaml': 'topic: hosts\nid: group\nkind: group\noptions: { by: [rack], topic: slow }',
+    'handlers/late.yaml': 'topic: slow\nid: late\nkind: post\noptions: { url: "http://pager/b" }',
+  };
+
+  test.for([
+    ['tasks/ping.tick', '50.0', '60.0', {}],
+    ['tasks/slow.tick', '!=', '=', { 'lost slow/late': 4, 'gained slow/late': 2 }],
+    ['handlers/each.yaml', 'pager/a', 'pager/c', { 'redirected hosts/each': 6 }],
+    ['handlers/each.yaml', 'kind:', `match: '"host" != ''a'''\nkind:`, { 'lost hosts/each': 2 }],
+    ['tasks/ping.tick', "'down'", "'gone'", { 'reworded hosts/each': 6, 'altered slow/late': 2 }],
+  ] as const)('finds the pages that differ if %s has %s replaced by %s', async ([path, from, to, wanted]) => {
+    const [against, folder] = [projectFolder(base), projectFolder({ ...base, [path]: base[path].replace(from, to) })];
+    const counts: Record<string, number> = {};
+    for await (const notice of backtestProject({ fromMs, toMs, folder, against }, influx))
+      for (const { kind, handler, level } of notice.against?.differences ?? [])
+        if (level === 'CRITICAL') counts[`${kind} ${handler}`] = (counts[`${kind} ${handler}`] ?? 0) + 1;
+    expect(counts).toEqual(wanted);
+  });
+
+  test('names a new task that has had no alert, and compares with a project that lacks the environment', async () => {
+    const more = { 'tasks/calm.tick': base['tasks/ping.tick'].replace('50.0', '500.0'), 'environments/prod.yaml': '' };
+    const job = { fromMs, toMs, folder: projectFolder({ ...base, ...more }), against: projectFolder(base) };
+    let warnings;
+    for await (const notice of backtestProject({ ...job, environment: 'prod' }, influx)) ({ warnings } = notice);
+    expect(warnings).toEqual([expect.stringMatching(/only a test can prove them: calm\.$/)]);
+  });
+
   test.for([
     [batch(select), 'Its query was tried', false],
     [batch(select.replace('loss', 'los')), 'has no field or tag "los". Did you mean "loss"?', true],
@@ -74,10 +105,11 @@ describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twi
     [batch(select.replace('ping', 'pong')), 'InfluxDB has no measurement "pong"', true],
     [batch(`${select} WHERE "weight" > 5`), "Its query gives no points. The old version's gives", true],
     [batch(select, 'host', '"w" > 1.0'), 'On the answers to its last queries', true],
-    [batch(select.replace('FROM', 'INTO "x" FROM')), 'Its query was not tried', false],
+    [batch(select.replace('FROM', 'INTO "x" FROM')), 'must not have INTO', false],
+    [batch(`${select} WHERE "weight" > 0 AND "rack" = \\'r2\\'`), `The tag "rack" has the value 'r1'.`, true],
   ] as const)('a plan says of %s: %s', async ([script, text, isWarning]) => {
     const [draft, deployed] = [script, batch(select)].map((one) => ({ task: 't', script: one, dbrps: [], vars: {} }));
-    const check = await tryQueries({ influx: '', skipVerify: false, fromMs: toMs, toMs, draft, deployed }, influx);
-    expect([check.text, check.isWarning === true]).toEqual([expect.stringContaining(text), isWarning]);
+    const [check] = await runTrials({ toMs, tasks: [{ draft, deployed }], matches: [], places: [] }, influx);
+    expect([check.text ?? check.cause, check.isWarning === true]).toEqual([expect.stringContaining(text), isWarning]);
   });
 });

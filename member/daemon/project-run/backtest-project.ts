@@ -1,108 +1,156 @@
-/** Runs a whole project on the data in InfluxDB, and counts what each handler would have sent (backtest.md). */
-import type { BacktestNotice, HandlerFigures, ProjectJob } from '../../api/backtest.ts';
+/**
+ * Runs a whole project on the data in InfluxDB, and counts what each handler would have sent (backtest.md). A second
+ * project to compare with gets the same points, which are read once.
+ */
+import fs from 'node:fs';
+import type { BacktestNotice, ProjectJob } from '../../api/backtest.ts';
+import { errorText } from '../../base/error-text.ts';
+import type { Block } from '../../influx/block.ts';
 import { Gaps, hours } from '../../shell/backtest/backtest.ts';
 import { BatchQueries, streamPieces, streamSources } from '../../shell/backtest/data-pieces.ts';
 import type { InfluxReader } from '../../shell/backtest/influx-reader.ts';
 import { projectOf } from '../../shell/project/project-root.ts';
-import { runnableProject, type RunnableProject } from '../../shell/project/runnable-project.ts';
+import { runnableProject, type RunnableProject, type RunnableTask } from '../../shell/project/runnable-project.ts';
 import { backtestRefusal, inTimeOrder } from '../../tasks/backtest/script-run.ts';
-import { ProjectRun, type Sent } from './project-run.ts';
+import { ProjectRun } from './project-run.ts';
 import { sendingHandlers } from './run-project-test.ts';
+import { differencesOf, SentLog } from './sent-log.ts';
 
-/** @throws if the project can't run or InfluxDB fails. The notices before that remain valid. */
+/** @throws if a project can't run or InfluxDB fails. The notices before that remain valid. */
 export async function* backtestProject(job: ProjectJob, influx: InfluxReader): AsyncGenerator<BacktestNotice> {
-  const project = readOnlyProject(job);
-  const streams = project.tasks.filter(({ definition }) => definition.type === 'stream');
-  const batches = project.tasks
-    .filter((task) => !streams.includes(task))
-    .map((task) => ({ task, queries: new BatchQueries(influx, task, job) }));
-  const sources = await streamSources(influx, streams, {}, JSON.stringify(project.handlers));
-  if (batches.length === 0 && sources.length === 0)
-    throw new Error("InfluxDB has none of the measurements that the project's tasks read");
+  const draft = await Version.start(readOnlyProject(job.folder, job.environment), job, influx);
+  const base = job.against === undefined ? undefined : await startBase(job.against, job, influx);
+  const versions = base === undefined ? [draft] : [draft, base];
+  const streams = versions.flatMap(({ project }) => project.tasks).filter((task) => !isBatch(task));
+  const sources = await streamSources(influx, streams, {}, JSON.stringify(versions.map((one) => one.project.handlers)));
   const statements = [
     ...sources.map(({ query }) => `${query}time … GROUP BY *`),
-    ...batches.flatMap(({ queries }) => queries.statements),
+    ...versions.flatMap(({ batches }) => batches).flatMap(({ queries }) => queries.statements),
   ];
+  // A comparison says so in its result, because a cluster without data yet must not fail every pull request.
+  if (statements.length === 0 && base === undefined)
+    throw new Error("InfluxDB has none of the measurements that the project's tasks read");
   yield { kind: 'started', queries: [...new Set(statements)] };
-  const [counts, gaps] = [new Counts(sendingHandlers(project)), new Gaps(job.fromMs)];
-  let [points, events, batchSeries] = [0, 0, 0];
-  const run = await ProjectRun.start(project, job.fromMs, {
-    onSent: (sent) => counts.add(sent),
-    onPublished: () => void events++,
-  });
+  const gaps = new Gaps(job.fromMs);
+  let points = 0;
   for await (const { toMs, blocks } of sources.length > 0 ? streamPieces(influx, sources, job) : hours(job)) {
-    for (const { task, queries } of batches)
-      for await (const { query, stopNs, batches: answers } of queries.until(toMs)) {
-        for (const batch of answers) run.answer(task, query, Number(stopNs / 1_000_000n), batch);
-        points += answers.reduce((sum, { timesNs }) => sum + timesNs.length, 0);
-        batchSeries = Math.max(batchSeries, answers.length);
-      }
-    for (const { atNs, body } of inTimeOrder(blocks, true)) {
-      const { database: db = '', retentionPolicy: rp = '' } = body.blocks[0] ?? {};
-      run.write(Number(atNs / 1_000_000n), { db, rp }, body);
-      points += body.rowCount;
-    }
     const isLast = toMs === job.toMs;
-    run.lone.advanceTo(isLast ? toMs : toMs - 1);
-    const series = Math.max(
-      batchSeries,
-      sources.reduce((sum, { columns }) => sum + columns.tagTable.size, 0),
-    );
-    const silent = sources.length === 0 ? [] : gaps.in(blocks, isLast ? toMs : null);
+    for (const version of versions) await version.play(blocks, toMs, isLast);
+    points += blocks.reduce((sum, { length }) => sum + length, 0);
+    const streamed = sources.reduce((sum, { columns }) => sum + columns.tagTable.size, 0);
+    const [own, other] = [draft.log.take(), base?.log.take()];
     yield {
       kind: 'progress',
       reachedMs: toMs,
-      points,
-      series,
-      events,
+      points: points + Math.max(...versions.map(({ batchPoints }) => batchPoints)),
+      series: Math.max(streamed, ...versions.map(({ batchSeries }) => batchSeries)),
+      events: draft.events,
       changes: [],
-      gaps: silent,
-      handlers: counts.take(),
+      gaps: sources.length === 0 ? [] : gaps.in(blocks, isLast ? toMs : null),
+      handlers: own.figures,
+      ...(other && { against: { handlers: other.figures, differences: differencesOf(other.changes, own.changes) } }),
     };
   }
-  const empty = points === 0 ? ['InfluxDB has no points for this project in this time.'] : [];
+  const isEmpty = points === 0 && versions.every(({ batchPoints }) => batchPoints === 0);
+  const troubles = draft.troubles();
+  const earlier = (base?.troubles() ?? []).filter((text) => !troubles.includes(text));
   yield {
     kind: 'done',
-    warnings: [...empty, ...[...project.warnings, ...run.failures()].map((text) => `Warning: ${text}`)],
+    warnings: [
+      ...(isEmpty ? ['InfluxDB has no points for this project in this time.'] : []),
+      ...troubles.map((text) => `Warning: ${text}`),
+      ...earlier.map((text) => `Only before the change: ${text}`),
+      ...(base === undefined || isEmpty ? [] : unproven(draft, base)),
+    ],
   };
 }
 
+const isBatch = ({ definition }: RunnableTask): boolean => definition.type === 'batch';
+
+class Version {
+  readonly project: RunnableProject;
+  readonly batches: readonly { readonly task: RunnableTask; readonly queries: BatchQueries }[];
+  readonly log: SentLog;
+  /** The tasks that have raised an alert. */
+  readonly alerting = new Set<string>();
+  events = 0;
+  batchPoints = 0;
+  batchSeries = 0;
+  #run!: ProjectRun;
+
+  private constructor(project: RunnableProject, job: ProjectJob, influx: InfluxReader) {
+    this.project = project;
+    this.batches = project.tasks
+      .filter(isBatch)
+      .map((task) => ({ task, queries: new BatchQueries(influx, task, job) }));
+    this.log = new SentLog(sendingHandlers(project), job.against !== undefined);
+  }
+
+  static async start(project: RunnableProject, job: ProjectJob, influx: InfluxReader): Promise<Version> {
+    const version = new Version(project, job, influx);
+    version.#run = await ProjectRun.start(project, job.fromMs, {
+      onSent: (sent) => version.log.add(sent),
+      onPublished({ task, level }) {
+        version.events++;
+        if (level !== 'OK') version.alerting.add(task);
+      },
+    });
+    return version;
+  }
+
+  /** Plays one piece of the history, which ends at `toMs`. */
+  async play(blocks: readonly Block[], toMs: number, isLast: boolean): Promise<void> {
+    for (const { task, queries } of this.batches)
+      for await (const { query, stopNs, batches: answers } of queries.until(toMs)) {
+        for (const batch of answers) this.#run.answer(task, query, Number(stopNs / 1_000_000n), batch);
+        this.batchPoints += answers.reduce((sum, { timesNs }) => sum + timesNs.length, 0);
+        this.batchSeries = Math.max(this.batchSeries, answers.length);
+      }
+    for (const { atNs, body } of inTimeOrder(blocks, true)) {
+      const { database: db = '', retentionPolicy: rp = '' } = body.blocks[0] ?? {};
+      this.#run.write(Number(atNs / 1_000_000n), { db, rp }, body);
+    }
+    this.#run.lone.advanceTo(isLast ? toMs : toMs - 1);
+  }
+
+  troubles(): readonly string[] {
+    return [...this.project.warnings, ...this.#run.failures()];
+  }
+}
+
+async function startBase(folder: string, job: ProjectJob, influx: InfluxReader): Promise<Version> {
+  const { dir } = projectOf(folder);
+  // The change may be the one that adds this environment.
+  const isThere = ['yaml', 'yml'].some((ending) => fs.existsSync(`${dir}/environments/${job.environment}.${ending}`));
+  try {
+    return await Version.start(readOnlyProject(dir, isThere ? job.environment : undefined), job, influx);
+  } catch (error) {
+    throw new Error(`the project to compare with can't run: ${errorText(error)}`, { cause: error });
+  }
+}
+
+/** That a changed task loses no page means little if it had no alert to lose. */
+function unproven(draft: Version, base: Version): readonly string[] {
+  const before = new Map(base.project.tasks.map(({ id, source }) => [id, source]));
+  const quiet = draft.project.tasks
+    .filter(({ id, source }) => before.get(id) !== source && !draft.alerting.has(id) && !base.alerting.has(id))
+    .map(({ id }) => id);
+  return quiet.length === 0
+    ? []
+    : [
+        `These new or changed tasks raised no alert in either version, so only a test can prove them: ${quiet.join(', ')}.`,
+      ];
+}
+
 /** Leaves out the tasks whose queries may write. */
-function readOnlyProject({ folder, environment }: ProjectJob): RunnableProject {
+function readOnlyProject(folder: string, environment: string | undefined): RunnableProject {
   const read = runnableProject(projectOf(folder).dir, { environment });
   if (!read.ok) throw new Error(read.error);
-  const { tasks, handlers, warnings } = read.value;
+  const { tasks, warnings } = read.value;
   const left = tasks.flatMap(({ id, definition }) => {
     const refusal = backtestRefusal(definition);
     return refusal === undefined ? [] : [`the task ${id} is left out: ${refusal}`];
   });
   const kept = tasks.filter(({ definition }) => backtestRefusal(definition) === undefined);
-  return { tasks: kept, handlers, warnings: [...warnings, ...left] };
-}
-
-class Counts {
-  readonly #names: readonly string[];
-  readonly #figures = new Map<string, HandlerFigures>();
-
-  constructor(names: readonly string[]) {
-    this.#names = names;
-  }
-
-  add({ handler, atMs, event: { id, level, previousLevel } }: Sent): void {
-    const own = this.#of(handler);
-    this.#figures.set(handler, own);
-    own.messages++;
-    if (level === 'CRITICAL' && previousLevel !== 'CRITICAL') own.paged.push({ at: atMs, id });
-  }
-
-  /** The figures of all handlers since the last call. */
-  take(): HandlerFigures[] {
-    const all = this.#names.map((name) => this.#of(name));
-    this.#figures.clear();
-    return all;
-  }
-
-  #of(handler: string): HandlerFigures {
-    return this.#figures.get(handler) ?? { handler, messages: 0, paged: [] };
-  }
+  return { ...read.value, tasks: kept, warnings: [...warnings, ...left] };
 }

@@ -7,7 +7,7 @@ export interface FailingNode {
 }
 
 /** The first node that has failed for every point that reached it, if any. */
-export function failingNode({ nodes, dot }: PreviewShown): FailingNode | undefined {
+export function failingNode({ nodes, dot }: Pick<PreviewShown, 'nodes' | 'dot'>): FailingNode | undefined {
   for (const node of nodes.filter(({ errors }) => errors > 0)) {
     const parents = nodes.filter(({ name }) => dot.includes(`\n${name} -> ${node.name} `));
     const points = parents.reduce((sum, parent) => sum + pointsFrom(parent), 0);

@@ -17,6 +17,16 @@ export interface RawAnswer {
 /** The answer has exceeded its limit. A query for a shorter time may work. */
 export class AnswerTooLarge extends Error {}
 
+export class LoginRefused extends Error {
+  /** InfluxDB's answer, without the advice that the message adds. */
+  readonly refusal: string;
+
+  constructor(refusal: string) {
+    super(`${refusal}. Give a user and a password, or a token as the password without a user`);
+    this.refusal = refusal;
+  }
+}
+
 const answerLimitBytes = 64 << 20;
 const silenceLimitMs = 120_000;
 const packed = 'application/x-msgpack';
@@ -119,9 +129,8 @@ export class InfluxReader {
       .replace(/[^ -~]+/g, ' ')
       .replace(/^\W*error\W*|["}\s]+$/g, '')
       .slice(0, 300);
-    const advice =
-      response.statusCode === 401 ? '. Give a user and a password, or a token as the password without a user' : '';
-    throw new Error(`InfluxDB at ${this.url.host} answered with status ${response.statusCode}: ${stated}${advice}`);
+    const refusal = `InfluxDB at ${this.url.host} answered with status ${response.statusCode}: ${stated}`;
+    throw response.statusCode === 401 || response.statusCode === 403 ? new LoginRefused(refusal) : new Error(refusal);
   }
 
   /** Without a form, it sends a GET request. */

@@ -1,48 +1,55 @@
 /** Tries the old and the new version of a batch task on InfluxDB, for a plan. It only reads. */
-import type { BacktestJob, ScriptVersion } from '../../api/backtest.ts';
-import { errorText } from '../../base/error-text.ts';
-import { localZone } from '../../base/time-zone.ts';
+import type { ScriptVersion } from '../../api/backtest.ts';
+import type { TaskTrial, TrialResult } from '../../api/trial.ts';
 import { nearest } from '../../config/nearest.ts';
 import { parseSelect } from '../../influx/influxql/parse.ts';
-import { isSubquery, operandsOf, type Expression } from '../../influx/influxql/tree.ts';
+import { printExpression } from '../../influx/influxql/print.ts';
+import { isSubquery, operandsOf, type Expression, type SelectStatement } from '../../influx/influxql/tree.ts';
+import type { Dbrp } from '../../pipeline/definition.ts';
 import { QueryNode } from '../../pipeline/nodes/query/query.ts';
-import { ScriptRun } from '../../tasks/backtest/script-run.ts';
-import type { ScriptCheck } from '../../tasks/script-check.ts';
-import { BatchQueries, nsOf } from './data-pieces.ts';
-import type { InfluxReader } from './influx-reader.ts';
+import type { ScriptRun } from '../../tasks/backtest/script-run.ts';
+import { quoted } from '../../tasks/backtest/stream-query.ts';
+import { parseLambda } from '../../tick/syntax/parser.ts';
+import { ignoredRules } from '../project/source-file.ts';
+import { BatchQueries } from './data-pieces.ts';
+import { emptyFilterReason } from './empty-filter.ts';
+import { seriesOf, type RecentPoints } from './recent-points.ts';
+import { doubt, noRecentData } from './trial-results.ts';
+import type { StartRun } from './stream-trial.ts';
 
-const doubt = (text: string): ScriptCheck => ({ result: 'unknown', text, isWarning: true });
-
-/** Each query runs for the last times at which it was due before `toMs`. */
-export async function tryQueries({ draft, deployed, toMs }: BacktestJob, influx: InfluxReader): Promise<ScriptCheck> {
-  try {
-    const fresh = await tried(draft, toMs, influx);
-    const unknown = await unknownName(fresh.run, influx);
-    if (unknown !== undefined) return doubt(unknown);
-    const [trouble] = fresh.run.troubles();
-    if (trouble !== undefined) return doubt(`On the answers to its last queries, ${trouble}`);
-    // An old version that can't run says nothing about the new one.
-    const before = deployed === null ? null : await tried(deployed, toMs, influx).catch(() => null);
-    const lost = lostSeries(before?.series, fresh.series);
-    if (lost.length > 0 && !/check-ignore:.*\bfewer-series\b/.test(draft.script))
-      return doubt(
-        `Its query no longer gives ${lost.length} series, such as ${lost.slice(0, 3).join(' and ')}. If you mean that, add // check-ignore: fewer-series.`,
-      );
-    if (fresh.points > 0)
-      return { result: 'good', text: `Its query was tried, and gave ${fresh.points} points without errors.` };
-    const old = before?.points ?? 0;
-    return old > 0
-      ? doubt(`Its query gives no points. The old version's gives ${old}.`)
-      : { result: 'unknown', text: 'Its query gives no points now, so the rest could not be tried.' };
-  } catch (error) {
-    return { result: 'unknown', text: `Its query was not tried: ${errorText(error)}` };
-  }
+/** Each query runs for the last times at which it was due. */
+export async function tryQueries(
+  { draft, deployed }: TaskTrial,
+  start: StartRun,
+  recent: RecentPoints,
+): Promise<TrialResult> {
+  const fresh = await tried(draft, start, recent);
+  const unknown = await unknownName(fresh.run, recent);
+  if (unknown !== undefined) return doubt(unknown);
+  const [trouble] = fresh.run.troubles();
+  if (trouble !== undefined) return doubt(`On the answers to its last queries, ${trouble}`);
+  // An old version whose query fails says nothing about the new one.
+  const before =
+    deployed === null || deployed === 'hidden' ? null : await tried(deployed, start, recent).catch(() => null);
+  const lost = lostSeries(before?.series, fresh.series);
+  const ignored = ignoredRules({ text: draft.script });
+  if (lost.length > 0 && !ignored.includes('fewer-series'))
+    return doubt(
+      `Its query no longer gives ${lost.length} series, such as ${lost.slice(0, 3).join(' and ')}. If you mean that, add // check-ignore: fewer-series.`,
+    );
+  if (fresh.points > 0)
+    return { result: 'good', text: `Its query was tried, and gave ${fresh.points} points without errors.` };
+  const old = before?.points ?? 0;
+  const reason =
+    (before === null || old > 0 ? await emptyQueryReason(fresh.run, recent) : undefined) ??
+    (old > 0 ? `Its query gives no points. The old version's gives ${old}.` : undefined);
+  return reason === undefined || ignored.includes('selects-nothing')
+    ? noRecentData('its query gives no points now')
+    : doubt(`${reason} If you mean that, add // check-ignore: selects-nothing.`);
 }
 
-async function tried(version: ScriptVersion, toMs: number, influx: InfluxReader) {
-  const started = ScriptRun.start(version, nsOf(toMs), localZone());
-  if (!started.ok) throw new Error(started.error);
-  const run = started.value;
+async function tried(version: ScriptVersion, start: StartRun, { toMs, influx }: RecentPoints) {
+  const run = start(version, toMs);
   const nodes = run.definition.nodes.filter((node) => node instanceof QueryNode);
   // A cron schedule has no interval, so its query is left to the check of its names.
   const everyMs = Math.max(0, ...nodes.map(({ everyNs, offsetNs }) => Number((2n * everyNs + offsetNs) / 1_000_000n)));
@@ -73,16 +80,33 @@ function lostSeries(before: ReadonlySet<string> | undefined, after: ReadonlySet<
 
 const mostQueries = 20;
 
+interface PlainQuery {
+  readonly node: QueryNode;
+  readonly select: SelectStatement;
+  readonly place: Dbrp;
+  readonly name: string;
+}
+
+/** The queries that read one measurement, which they name. */
+function plainQueries({ definition, dbrps }: ScriptRun): readonly PlainQuery[] {
+  return definition.nodes
+    .filter((one) => one instanceof QueryNode)
+    .flatMap((node) => {
+      const select = parseSelect(node.query);
+      const [source, ...others] = select.ok ? select.value.sources : [];
+      if (!select.ok || source === undefined || others.length > 0 || isSubquery(source) || source.name === '')
+        return [];
+      const place = { db: source.database || (dbrps[0]?.db ?? ''), rp: source.retentionPolicy || (dbrps[0]?.rp ?? '') };
+      return [{ node, select: select.value, place, name: source.name }];
+    });
+}
+
 /** InfluxDB answers a query for a field that doesn't exist with nothing, and without an error. */
-async function unknownName({ definition, dbrps }: ScriptRun, influx: InfluxReader): Promise<string | undefined> {
-  for (const node of definition.nodes.filter((one) => one instanceof QueryNode)) {
-    const select = parseSelect(node.query);
-    const [source, ...others] = select.ok ? select.value.sources : [];
-    if (!select.ok || source === undefined || others.length > 0 || isSubquery(source) || source.name === '') continue;
-    const place = { db: source.database || (dbrps[0]?.db ?? ''), rp: source.retentionPolicy || (dbrps[0]?.rp ?? '') };
-    const [stored] = await influx.measurements(place, [source.name]);
-    if (stored === undefined) return `InfluxDB has no measurement "${source.name}" in ${place.db}.${place.rp}.`;
-    const { fields, condition } = select.value;
+async function unknownName(run: ScriptRun, recent: RecentPoints): Promise<string | undefined> {
+  for (const { node, select, place, name: measurement } of plainQueries(run)) {
+    const [stored] = await recent.described(place, measurement);
+    if (stored === undefined) return `InfluxDB has no measurement "${measurement}" in ${place.db}.${place.rp}.`;
+    const { fields, condition } = select;
     const known = [...stored.fields.keys(), ...stored.tags, 'time'];
     const name = [
       ...[...fields.map(({ expression }) => expression), ...(condition ? [condition] : [])].flatMap(namesIn),
@@ -90,9 +114,41 @@ async function unknownName({ definition, dbrps }: ScriptRun, influx: InfluxReade
     ].find((one) => !known.includes(one));
     if (name === undefined) continue;
     const meant = nearest(name, known);
-    return `The measurement "${source.name}" has no field or tag "${name}".${meant === null ? '' : ` Did you mean "${meant}"?`}`;
+    return `The measurement "${measurement}" has no field or tag "${name}".${meant === null ? '' : ` Did you mean "${meant}"?`}`;
   }
   return undefined;
+}
+
+/** Names the condition on tags that no recent series meets, if there is one. */
+async function emptyQueryReason(run: ScriptRun, recent: RecentPoints): Promise<string | undefined> {
+  for (const { select, place, name } of plainQueries(run))
+    for (const stored of await recent.described(place, name)) {
+      const text = select.condition && tagLambda(select.condition, stored.tags);
+      const condition = text === undefined ? undefined : parseLambda(text);
+      if (condition?.ok !== true) continue;
+      // In a query, a tag that a series lacks is empty.
+      const empty = Object.fromEntries(stored.tags.map((tag) => [tag, '']));
+      const series = seriesOf((await recent.of(stored)).blocks).map(({ tags }) => ({ ...empty, ...tags }));
+      const reason = emptyFilterReason(condition.value, { series, fields: new Set(stored.fields.keys()) });
+      if (reason !== undefined) return reason;
+    }
+  return undefined;
+}
+
+/** What a query's condition demands of the tags, in TICKscript. */
+function tagLambda(condition: Expression, tags: readonly string[]): string | undefined {
+  if (condition.kind === 'paren') return tagLambda(condition.inner, tags);
+  if (condition.kind !== 'binary') return undefined;
+  const { operator, left, right } = condition;
+  if (operator === 'AND' || operator === 'OR') {
+    const sides = [left, right].flatMap((side) => tagLambda(side, tags) ?? []);
+    if (operator === 'AND') return sides.join(' AND ') || undefined;
+    return sides.length === 2 ? `(${sides.join(' OR ')})` : undefined;
+  }
+  const isPlain = right.kind === 'regex' || (right.kind === 'string' && !right.value.includes('\\'));
+  return left.kind === 'reference' && tags.includes(left.name) && isPlain
+    ? `${quoted(left.name)} ${operator === '=' ? '==' : operator} ${printExpression(right)}`
+    : undefined;
 }
 
 function namesIn(expression: Expression): readonly string[] {

@@ -16,6 +16,10 @@ const optional = <T extends z.ZodType>(schema: T, empty: z.output<T>) =>
 const values = optional(z.record(z.string(), z.custom<WireValue>(), 'must be names with their values'), {});
 const version = z.literal(1, 'must be the number 1, or be left out').optional();
 
+const influxAddress = z
+  .url({ protocol: /^https?$/, error: 'must be an http or https URL, as in http://influxdb:8086', abort: true })
+  .refine((text) => new URL(text).password === '', 'must have no password; set INFLUX_PASSWORD or INFLUX_TOKEN');
+
 export const memberPatterns = patterns.min(1, 'must name at least one member');
 
 const settings = z.strictObject({
@@ -23,10 +27,14 @@ const settings = z.strictObject({
   version: z.literal([1, 2], 'must be the number 1 or 2, or be left out').default(1),
   ignore: optional(patterns, []),
   prune: optional(patterns, []),
+  /** `required` blocks a change that a plan could not try on real data. */
+  trial: optional(z.enum(['optional', 'required'], 'must be optional or required'), 'optional'),
 });
 
 const environment = z.strictObject({
   version,
+  /** The InfluxDB for a plan's trial and for backtests. */
+  influx: influxAddress.optional(),
   /** For every task whose script has such a variable. */
   vars: values,
   tasks: optional(z.record(z.string(), z.strictObject({ vars: values, members: memberPatterns.optional() })), {}),
@@ -37,7 +45,7 @@ const environment = z.strictObject({
 export type ProjectSettings = z.infer<typeof settings>;
 export type Environment = z.infer<typeof environment>;
 
-export const noSettings: ProjectSettings = { version: 1, ignore: [], prune: [] };
+export const noSettings: ProjectSettings = { version: 1, ignore: [], prune: [], trial: 'optional' };
 export const noEnvironment: Environment = { vars: {}, tasks: {}, handlers: {} };
 
 export const readSettings = (source: Source) => read(source, 'projectSettings', settings);

@@ -96,6 +96,8 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     prune,
     version,
     environments: names,
+    requiresTrial: settings.trial === 'required',
+    influx: environment.influx,
   };
 }
 

@@ -16,6 +16,8 @@ export interface RunnableTask {
   readonly dbrps: readonly Dbrp[];
   readonly definition: PipelineDefinition;
   readonly sideload: SideloadFolders;
+  /** Differs if the script or a var does. */
+  readonly source: string;
 }
 
 export interface RunnableProject {
@@ -59,7 +61,9 @@ export function runnableProject(
     }
     const sideload = projectSideload(dir, script, vars);
     warnings.push(...sideload.warnings);
-    return [{ id, dbrps, definition: defined.value, sideload: sideload.folders }];
+    return [
+      { id, dbrps, definition: defined.value, sideload: sideload.folders, source: script + JSON.stringify(vars) },
+    ];
   });
   const handlers = (bodies('handler') as readonly HandlerSpec[]).map(withExampleValues);
   return ok({ tasks, handlers, warnings: [...new Set(warnings)] });

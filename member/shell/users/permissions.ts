@@ -9,6 +9,7 @@ import {
   loginPath,
   sendAgainPath,
   silencesPath,
+  sourcesPath,
   wholeTasksPath,
 } from '../../api/paths.ts';
 import { writePaths } from '../network/write-target.ts';
@@ -94,12 +95,13 @@ const readablePaths = [
   '/templates',
   '/templates/',
 ];
+/** A plan asks whether a task can be replaced without deleting it, whether a handler can send, and where the data is. */
+const planningPaths = [`${wholeTasksPath}/`, handlerChecksPath, sourcesPath];
 /** The route of `sendAgainPath` lets such a user send only what a handler has refused. */
 const silencingPaths = [sendAgainPath, ...[silencesPath, acknowledgementsPath].flatMap((path) => [path, `${path}/`])];
 
 function isWithinLimits(user: User, method: string, path: string): boolean {
-  // A plan asks one route whether a task can be replaced without deleting it, and the other whether a handler can send.
-  const paths = seesDigests(user) ? [...readablePaths, `${wholeTasksPath}/`, handlerChecksPath] : readablePaths;
+  const paths = seesDigests(user) ? [...readablePaths, ...planningPaths] : readablePaths;
   if (method === 'GET') return isLimited(user) && isAmong(path, paths);
   return has(user, 'KapacitorSilence', '') && isAmong(path, silencingPaths);
 }

@@ -11,6 +11,7 @@ import type { QueriedBatch } from '../../influx/queried-batch.ts';
 import { plainError } from '../../pipeline/check/plain-error.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import type { Dbrp, PipelineDefinition } from '../../pipeline/definition.ts';
+import type { Rows } from '../../pipeline/engine/rows.ts';
 import { lambdasOf, partsOf } from '../../pipeline/graph/node-lambdas.ts';
 import type { PipelineNode } from '../../pipeline/graph/node.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
@@ -20,7 +21,7 @@ import { Bounds } from '../../pipeline/preview/bounds.ts';
 import { Curves } from '../../pipeline/preview/curves.ts';
 import { firedEvents } from '../../pipeline/preview/fired-events.ts';
 import type { SideloadFolders } from '../../pipeline/preview/input.ts';
-import type { PreviewAlert } from '../../pipeline/preview/outcome.ts';
+import type { PreviewAlert, PreviewShown } from '../../pipeline/preview/outcome.ts';
 import { part, sameTimeEnd } from '../../pipeline/preview/sample.ts';
 import { Watcher } from '../../pipeline/preview/watcher.ts';
 import { PreviewWorld } from '../../pipeline/preview/world.ts';
@@ -35,6 +36,9 @@ export interface BacktestScript {
   readonly vars: Readonly<Record<string, unknown>>;
   readonly sideload?: SideloadFolders;
 }
+
+/** Hears of the points that a node passes on. */
+export type RowsListener = (node: string, rows: Rows, selected: Int32Array, count: number) => void;
 
 const limits = { ...testLimits, timeMs: Infinity, work: Infinity, alerts: Infinity };
 const sliceRows = 4_096;
@@ -64,10 +68,12 @@ export class ScriptRun {
     this.isTimed = parts.definition.nodes.some(dependsOnArrival);
   }
 
+  /** Only a run with `onRows` counts what its nodes pass on, because that costs time. */
   static start(
     { task, script, dbrps: given, vars: json, sideload }: BacktestScript,
     startNs: bigint,
     zone: TimeZone,
+    onRows?: RowsListener,
   ): Result<ScriptRun, string> {
     const vars = jsonVars(json as WireValue);
     if (!vars.ok) return vars;
@@ -100,7 +106,15 @@ export class ScriptRun {
     const environmentOf = (node: string) => ({ ...world.environmentOf(node), lambdaBackEnd: 'generated' as const });
     const run = definition.start(environmentOf(''), {
       dbrps,
-      watch: { environmentOf, rows: () => {}, batch: () => {} },
+      watch: {
+        environmentOf,
+        rows(of, rows, selected, count) {
+          if (onRows === undefined) return;
+          watcher.rows(of, rows, selected, count);
+          onRows(of.name, rows, selected, count);
+        },
+        batch: (of, batch) => onRows && watcher.batch(of, batch),
+      },
     });
     return run.ok ? ok(new ScriptRun({ definition, dbrps }, world, watcher, run.value)) : run;
   }
@@ -135,12 +149,15 @@ export class ScriptRun {
     return error === null ? ok(changes) : err(`the task stopped: ${error}`);
   }
 
+  shown(): Pick<PreviewShown, 'nodes' | 'dot' | 'taskError'> {
+    const nodes = this.run.stats().nodes.map((stats) => this.watcher.nodeOf(stats));
+    return { nodes, dot: this.run.dot('attributes'), taskError: this.run.error() };
+  }
+
   /** Describes the nodes that have failed for some points. */
   troubles(): readonly string[] {
-    return this.run
-      .stats()
-      .nodes.map((stats) => this.watcher.nodeOf(stats))
-      .filter(({ errors }) => errors > 0)
+    return this.shown()
+      .nodes.filter(({ errors }) => errors > 0)
       .map(({ name, errors, lastError }) => `${name} failed for ${errors} points: ${lastError ?? 'reason unknown'}`);
   }
 

@@ -51,7 +51,6 @@ export function streamQuery(
   const named = all.filter((field) =>
     readers.some(({ nodes, otherTexts = '' }) => usesField(nodes, field) || otherTexts.includes(field)),
   );
-  const fields = (named.length === 0 ? all : named).map((field) => `${quoted(field)}::field`);
   const filters = sources.map((source) => seriesFilter(source, stored));
   const conditions = [
     ...(filters.includes(null) ? [] : [`(${[...new Set(filters)].join(' OR ')})`]),
@@ -59,8 +58,13 @@ export function streamQuery(
       stored.tags.includes(tag) ? [`${quoted(tag)}::tag = ${text(value)}`] : [],
     ),
   ];
+  return wholeQuery(stored, named.length === 0 ? all : named) + conditions.map((one) => `${one} AND `).join('');
+}
+
+/** The start of a query for every series of a measurement, up to its time range. */
+export function wholeQuery(stored: StoredMeasurement, fields = [...stored.fields.keys()]): string {
   const place = [stored.db, stored.rp, stored.name].map(quoted).join('.');
-  return `SELECT ${fields.join(', ')} FROM ${place} WHERE ${conditions.map((condition) => `${condition} AND `).join('')}`;
+  return `SELECT ${fields.map((field) => `${quoted(field)}::field`).join(', ')} FROM ${place} WHERE `;
 }
 
 /** These nodes react to a point even if it has none of the fields that the script names. */

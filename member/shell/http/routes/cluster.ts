@@ -3,10 +3,11 @@ import type { ServerResponse } from 'node:http';
 import { crc32 } from 'node:zlib';
 import type { ClusterComparison, ClusterTopics, ClusterTraffic, ClusterView } from '../../../api/cluster-routes.ts';
 import type { LoadedDefinition } from '../../../api/loaded.ts';
+import type { MemberSources } from '../../../api/sources.ts';
 import type { StampedObservation } from '../../../base/observation.ts';
 import type { Result } from '../../../base/result.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath, loadedPath } from '../../../api/paths.ts';
+import { basePath, loadedPath, sourcesPath } from '../../../api/paths.ts';
 import { failure, json, noContent, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import type { GoJson } from '../../json/go-json.ts';
@@ -49,6 +50,7 @@ export interface ClusterApi {
   comparison(): ClusterComparison | null;
   traffic(): ClusterTraffic;
   loaded(): readonly LoadedDefinition[];
+  sources(): MemberSources;
   readonly observations: {
     after(seq: number): readonly StampedObservation[];
     subscribe(listener: (observation: StampedObservation) => void): () => void;
@@ -99,6 +101,7 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
     },
     { method: 'GET', pattern: `${cluster}/removed`, handle: async () => json({ removed: await api.setAside() }) },
     { method: 'GET', pattern: basePath + loadedPath, handle: () => json({ loaded: api.loaded() }) },
+    { method: 'GET', pattern: basePath + sourcesPath, handle: () => json(api.sources()) },
     { method: 'GET', pattern: `${cluster}/traffic`, handle: () => json({ ...api.traffic() }) },
     { method: 'GET', pattern: `${cluster}/topics`, handle: () => json(topicsJson(api.topics())) },
     {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { lostByMatches } from './match-trials.ts';
+import { lostSeries } from './match-trial.ts';
 
 test('names the series that a narrower match no longer selects', () => {
-  const points = ['db-01', 'db-02', 'web-01'].map((host) => `disk,host=${host},path=/a\\ b used=1 1\n`).join('');
+  const series = ['db-01', 'db-02', 'web-01'].map((host) => ({ name: 'disk', tags: { host, path: '/a b' } }));
   const [all, one] = ['level() == CRITICAL AND "host" =~ /^db-/', 'level() == CRITICAL AND "host" =~ /^db-01/'];
   const matches = [
     [all, one],
@@ -11,5 +11,5 @@ test('names the series that a narrower match no longer selects', () => {
     ['', '"used" > 5.0'],
     ['', 'level() == CRITICAL'],
   ] as const;
-  expect(lostByMatches({ points, matches })).toEqual([['host=db-02'], [], ['host=web-01'], [], []]);
+  expect(matches.map((pair) => lostSeries(pair, series))).toEqual([['host=db-02'], [], ['host=web-01'], [], []]);
 });

@@ -1,0 +1,57 @@
+/** Finds the address and the login of the InfluxDB that has a cluster's data. */
+import { sourcesPath } from '../../member/api/paths.ts';
+import { memberSources, type MemberSources } from '../../member/api/sources.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { readSections } from '../deploy/server/overrides.ts';
+
+type Variables = Readonly<Record<string, string | undefined>>;
+
+export interface InfluxAccess {
+  /** Without it, the members are asked. */
+  readonly address?: string | undefined;
+  /** The environment variables that may have a login. */
+  readonly variables?: Variables;
+  readonly skipVerify?: boolean;
+}
+
+/** The address in `--influx`, or else in `INFLUX_URL`. In CI, a variable that is not set is often empty. */
+export function givenInflux(flag: string | undefined, variables: Variables): Result<string | undefined, string> {
+  const address = flag ?? (variables['INFLUX_URL'] || undefined);
+  if (address === undefined || (URL.canParse(address) && /^https?:/.test(address))) return ok(address);
+  return err(
+    `${flag === undefined ? 'INFLUX_URL' : '--influx'} must be an http or https URL, as in http://localhost:8086`,
+  );
+}
+
+/** A login in the address wins. A token is a password without a user. */
+export function withInfluxLogin(address: string, variables: Variables): string {
+  const url = new URL(address);
+  const password = variables['INFLUX_TOKEN'] || variables['INFLUX_PASSWORD'] || '';
+  if (url.password === '' && password !== '') {
+    url.username ||= encodeURIComponent(variables['INFLUX_USERNAME'] ?? '');
+    url.password = encodeURIComponent(password);
+  }
+  return url.href;
+}
+
+/** The InfluxDB that a member uses. Null if it has none, or doesn't tell this login. */
+export async function influxOf(api: KapacitorApi): Promise<MemberSources['influxdb']> {
+  const used = (await api.read(sourcesPath, memberSources))?.influxdb ?? (await configured(api));
+  if (used === null || !URL.canParse(used.url)) return null;
+  const url = new URL(used.url);
+  // In the member's configuration, `localhost` means the member's machine, not ours, so use the member's host name.
+  if (/^(localhost|127\.[\d.]+|\[::1\])$/.test(url.hostname)) url.hostname = new URL(api.shown).hostname;
+  return { ...used, url: url.href };
+}
+
+/** For originals and members before 0.5.0. It needs the permission `KapacitorConfigAPI`. */
+async function configured(api: KapacitorApi): Promise<MemberSources['influxdb']> {
+  const answer = await api.call('GET', '/config');
+  const shown = answer.ok && answer.value.body.ok ? readSections(answer.value.body.value) : null;
+  const databases = (shown?.['influxdb'] ?? []).filter(({ enabled }) => enabled === true);
+  const { urls, token, username = '' } = databases.find((options) => options['default'] === true) ?? databases[0] ?? {};
+  const url = Array.isArray(urls) ? urls[0] : undefined;
+  // A secret is shown only as true or false.
+  return typeof url === 'string' ? { url, 'needs-login': token === true || username !== '' } : null;
+}

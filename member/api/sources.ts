@@ -1,0 +1,9 @@
+/** `GET /cluster/sources`: where a member's tasks get their data. It has no secret, so that a plan may read it. */
+import { z } from 'zod';
+
+export const memberSources = z.object({
+  /** The default InfluxDB. Null if there is none. */
+  influxdb: z.object({ url: z.string(), 'needs-login': z.boolean() }).nullable(),
+});
+
+export type MemberSources = z.infer<typeof memberSources>;
