@@ -6,8 +6,9 @@ const packedFile = `kapacitor-lab-${version.product}.tgz`;
 /** A build from a clone doesn't know where its release is, so the user must set the variable. */
 const orThisRelease = version.downloads === '' ? '' : ` || '${version.downloads}/${packedFile}'`;
 
-const install = `      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+const checkout = '      - uses: actions/checkout@v5';
+
+const install = `      - uses: actions/setup-node@v5
         with:
           node-version: 22
       # The packed file is already built, and these commands need no Electron.
@@ -17,6 +18,11 @@ const install = `      - uses: actions/checkout@v5
 const login = `          KAPACITOR_URL: \${{ vars.KAPACITOR_URL }}
           KAPACITOR_USERNAME: \${{ vars.KAPACITOR_USERNAME }}
           KAPACITOR_PASSWORD: \${{ secrets.KAPACITOR_PASSWORD }}`;
+
+const influxLogin = `          INFLUX_URL: \${{ vars.INFLUX_URL }}
+          INFLUX_USERNAME: \${{ vars.INFLUX_USERNAME }}
+          INFLUX_PASSWORD: \${{ secrets.INFLUX_PASSWORD }}
+          INFLUX_TOKEN: \${{ secrets.INFLUX_TOKEN }}`;
 
 /** The shipped rules that a new project has. Telegraf reports their data without any setting. */
 export const initRules: readonly RuleId[] = ['disk_full', 'memory_full', 'host_silent'];
@@ -35,7 +41,7 @@ export const initFiles: Readonly<Record<string, string>> = {
     kapacitor-lab rules
     kapacitor-lab rules add cpu_busy
     kapacitor-lab check . --cluster
-    kapacitor-lab test . --env prod --coverage
+    kapacitor-lab test . --env prod --strict --coverage
     export ALERT_URL=https://pager.example.com/hook
     kapacitor-lab plan . --env staging --to http://localhost:9092
     kapacitor-lab apply . --env staging --to http://localhost:9092
@@ -121,7 +127,7 @@ handlers:
       headers: { X-Environment: prod }
 `,
 
-  '.github/workflows/alerts.yml': `# Checks, tests and plans each pull request, and applies main. It never deletes: --prune is left to a person.
+  '.github/workflows/alerts.yml': `# Checks, tests, plans and backtests each pull request, and applies main. It never deletes: --prune is left to a person.
 #
 # The jobs install a release's ${packedFile}. Unless the line KAPACITOR_LAB below has its URL, set that variable
 # in the repository's settings.
@@ -129,9 +135,16 @@ handlers:
 #
 # - staging and prod: limit them to the branch main. Their logins need the permission KapacitorAPI. Add the secret ALERT_URL.
 # - staging-plan and prod-plan: every branch can use these, so give their logins only the permission KapacitorPlan.
-#   The original Kapacitor has no such permission. For one, delete the job plan.
+#   The original Kapacitor has no such permission. For one, delete the step Plan.
 #
-# The runner must be able to reach every member.
+# To try each change on real data, give all four the variable INFLUX_URL, and a login that may only read: the variable
+# INFLUX_USERNAME and the secret INFLUX_PASSWORD, or the secret INFLUX_TOKEN. Then set trial: required in kapacitor-lab.yaml.
+#
+# On GitHub's free plan, a private repository has no environments, and every branch can read all of its secrets. There,
+# delete the job deploy and the plan's line environment, keep one entry in its matrix, and set its variables and secrets
+# for the whole repository. Run the command of the step Apply on a machine that holds the stronger login.
+#
+# The runner must be able to reach every member, and InfluxDB.
 name: Alert rules
 
 on:
@@ -160,11 +173,12 @@ jobs:
   check:
     runs-on: ubuntu-latest
     steps:
+${checkout}
 ${install}
       - name: Check
         run: kapacitor-lab check . --cluster
       - name: Test
-        run: kapacitor-lab test . --env staging && kapacitor-lab test . --env prod --coverage
+        run: kapacitor-lab test . --env staging --strict && kapacitor-lab test . --env prod --strict --coverage
 
   plan:
     needs: check
@@ -177,6 +191,9 @@ ${install}
         environment: [staging-plan, prod-plan]
     environment: \${{ matrix.environment }}
     steps:
+${checkout}
+        with:
+          fetch-depth: 2
 ${install}
       # The exit status 2 means that there are changes.
       - name: Plan
@@ -184,6 +201,24 @@ ${install}
         env:
           ENVIRONMENT: \${{ matrix.environment }}
 ${login}
+${influxLogin}
+      # GitHub checks out a merge whose first parent is the base branch. Lost pages may be meant, so they only warn.
+      - name: Backtest
+        if: \${{ !cancelled() }}
+        run: |
+          if [ -z "$INFLUX_URL" ]; then
+            echo '## No backtest, because the variable INFLUX_URL is not set' >> "$GITHUB_STEP_SUMMARY"
+            exit 0
+          fi
+          base=$(mktemp -d)
+          git worktree add --quiet --detach "$base" HEAD^
+          kapacitor-lab backtest . --against "$base" --env "\${ENVIRONMENT%-plan}" --last 7d --markdown >> "$GITHUB_STEP_SUMMARY"
+          if grep -q '^### Lost pages' "$GITHUB_STEP_SUMMARY"; then
+            echo "::warning::In the last week, this change would have lost pages in \${ENVIRONMENT%-plan}. The summary lists them."
+          fi
+        env:
+          ENVIRONMENT: \${{ matrix.environment }}
+${influxLogin}
 
   deploy:
     needs: check
@@ -195,6 +230,7 @@ ${login}
         environment: [staging, prod]
     environment: \${{ matrix.environment }}
     steps:
+${checkout}
 ${install}
       - name: Apply
         run: kapacitor-lab apply . --env "$ENVIRONMENT" --strict --clear-alerts="\${CLEAR_ALERTS:-false}" --yes
@@ -202,6 +238,7 @@ ${install}
           ENVIRONMENT: \${{ matrix.environment }}
           CLEAR_ALERTS: \${{ inputs.clear-alerts }}
 ${login}
+${influxLogin}
           ALERT_URL: \${{ secrets.ALERT_URL }}
 `,
 };
