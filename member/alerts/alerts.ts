@@ -87,6 +87,8 @@ import { expireRecovered } from './topics/expiry.ts';
 import { updateEvent } from './topics/topics.ts';
 
 const pruneIntervalMs = 60_000;
+/** Pruning only frees memory and disk space, and a test may let months pass. */
+const sealedPruneIntervalMs = 3_600_000;
 
 export interface Alerts extends Core<AlertsEvent, AlertsOutput> {
   /** For `queries.ts` and the other functions that only read. Use it only between steps. */
@@ -267,7 +269,7 @@ function runTimer(context: StepContext<AlertsState>, task: TimerTask | QueueTime
     case 'history':
       return tendHistory(context, (change) => shownAlert(state, change));
     case 'prune':
-      state.timers.set('prune', state.nowMs + pruneIntervalMs, task);
+      state.timers.set('prune', state.nowMs + (state.options.isSealed ? sealedPruneIntervalMs : pruneIntervalMs), task);
       pruneOutbox(state, context.out, state.options.retentionMs);
       pruneCompleted(context);
       pruneDisclaimed(state);

@@ -17,6 +17,8 @@ export interface LiveTask {
   /** Whether the member shares its topics with others. */
   isClustered(): boolean;
   isRunning(task: string): boolean;
+  /** An alert node has got input, so its opinions may change even if it publishes nothing. */
+  noteInput(): void;
   /** Compare it with an entry of `since` (rule D7). */
   clusterVersion(): number;
   /** `[alert] delay-per-member`. */
@@ -69,6 +71,10 @@ export interface AttachedAlert {
   /** See `Publication`. */
   readonly node: number;
   opinion(question: Question): Opinion;
+  /** When the node can no longer end this group's alert, unless more data arrives. */
+  absentMs(group: string): Millis;
+  /** When the next of its alerts that inhibit others goes stale, unless more data arrives. */
+  inhibitsUntilMs(nowMs: Millis): Millis;
   /** Says what becomes of an event whose silence has ended. `told` is the level that its handlers were last told. */
   judgeHeld(held: Publication, told: Level): HeldJudgement;
   /** Call this when the member may have learned of open alerts that the node has not seen. */

@@ -25,6 +25,11 @@ export class FirstWait {
     return this.#sinceMs + this.#waitMs - this.#earlierMs;
   }
 
+  /** When a paused count starts anew. `never` unless it is paused. */
+  get forgottenMs(): Millis {
+    return this.#sinceMs === never && this.#earlierMs > 0 ? this.#endedMs + this.#forgetMs : never;
+  }
+
   get hasBegun(): boolean {
     return this.#sinceMs !== never || this.#earlierMs > 0;
   }
@@ -41,7 +46,7 @@ export class FirstWait {
       this.#endedMs = nowMs;
     }
     this.#sinceMs = never;
-    if (nowMs - this.#endedMs >= this.#forgetMs) this.reset();
+    if (nowMs >= this.#endedMs + this.#forgetMs) this.reset();
   }
 
   reset(): void {

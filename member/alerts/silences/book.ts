@@ -1,4 +1,5 @@
 /** Keeps the silences and acknowledgements, passes changes on to the other members, and finds those that apply. */
+import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { MatchIndex } from '../matchers/matching.ts';
 import { unpackMatch } from '../matchers/packed-match.ts';
@@ -70,6 +71,12 @@ export function expireAcknowledgements(context: StepContext<SilencesState>): voi
 export function armCheck(state: SilencesState, afterMs: number): void {
   state.silences.isCheckDue = true;
   state.timers.set('silenced', state.nowMs + afterMs, { kind: 'silenced' });
+}
+
+/** When to look whether a silence has started or ended. */
+export function nextSilenceCheckMs(state: SilencesState): Millis {
+  const leftMs = activeSilences(state, state.wallMs).endMs - state.wallMs;
+  return state.nowMs + (state.options.isSealed || leftMs === never ? leftMs : Math.min(leftMs, checkMs));
 }
 
 /** Makes sure that the next look at the held events includes this one, even if no silence has changed. */
@@ -201,8 +208,9 @@ export function noteSilencesKnown({ silences }: SilencesState): void {
 }
 
 /** Makes the next look at the held events include all of them. */
-export function recheckHeld({ silences }: SilencesState): void {
-  silences.checked = null;
+export function recheckHeld(state: SilencesState): void {
+  state.silences.checked = null;
+  if (state.options.isSealed && !state.silences.isCheckDue) armCheck(state, checkMs);
 }
 
 /** `named` is empty if the inline topic's alert node publishes to no other topic. */

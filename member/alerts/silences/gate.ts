@@ -3,6 +3,7 @@
  * that would publish them, so the published state of an alert is always what its handlers were last told. The topic
  * shows the held level meanwhile (see `topics/held.ts`).
  */
+import { never } from '../../base/deadline.ts';
 import { personText } from '../../base/history-words.ts';
 import { recordHeld } from '../history/recording.ts';
 import { isSameSource, type Held, type Origin, type Unsent } from '../model/copy.ts';
@@ -18,7 +19,17 @@ import type { StepContext, StepState } from '../step/state.ts';
 import { allHeld, dropHeld, findHeld, storeHeld } from '../topics/held.ts';
 import type { TopicsState } from '../topics/state.ts';
 import { ensureTopic } from '../topics/topics.ts';
-import { acknowledgementsOf, activeSilences, armCheck, checkMs, checkSoon, endRecord, silenceOf } from './book.ts';
+import {
+  acknowledgementsOf,
+  activeSilences,
+  armCheck,
+  checkMs,
+  checkSoon,
+  endRecord,
+  nextSilenceCheckMs,
+  recheckHeld,
+  silenceOf,
+} from './book.ts';
 import { hold, isAhead, isShared } from './sharing.ts';
 import type { SilencesState } from './state.ts';
 
@@ -184,7 +195,9 @@ export function checkHeld({ state, out }: StepContext<SilencesState>): void {
       if (held.isSilenced && holderOf(state, held.publication) === undefined) out.now({ kind: 'unsilenced', held });
   }
   silences.isCheckDue = false;
-  if (state.held.size > 0) armCheck(state, checkMs);
+  if (state.held.size === 0) return;
+  if (!state.options.isSealed) armCheck(state, checkMs);
+  else if (active.endMs !== never) state.timers.set('silenced', nextSilenceCheckMs(state), { kind: 'silenced' });
 }
 
 /** Returns the event to publish, if there is one. */
@@ -197,7 +210,7 @@ export function releaseHeld(
   const { state } = context;
   const { publication, origin } = held;
   if (findHeld(state, publication) !== held || holderOf(state, publication) !== undefined) {
-    state.silences.checked = null;
+    recheckHeld(state);
     return null;
   }
   const isNews = publication.level !== levelTold(state, publication);

@@ -22,6 +22,8 @@ import type { PeerAnswer, PeerRequest } from '../wire/messages.ts';
 export interface AlertsOptions {
   readonly self: MemberId;
   readonly prepareHandler: PrepareHandler;
+  /** True for a test's member. Nobody joins it and its wall clock never jumps, so it need not watch for either. */
+  readonly isSealed?: boolean;
   /** `[alert] persist-topics`. If false, a standalone member keeps topic state in memory only. */
   readonly persistTopics: boolean;
   /** `[alert] handler-retry-for` (rule D18). If 0, failed attempts are never retried, as in Kapacitor 1.5.4. */

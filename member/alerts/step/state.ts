@@ -53,6 +53,7 @@ const aloneView: MembersView = {
 };
 
 const defaultOptions = {
+  isSealed: false,
   keepRecoveredMs: 7 * 86_400_000,
   retentionMs: 3_600_000,
   outboxLimit: 100_000,

@@ -35,6 +35,8 @@ export interface AlertsLinkOptions {
   readonly onSynced: () => void;
   readonly onJoined: () => void;
   readonly onRegroup: () => void;
+  /** The core's state may have changed. */
+  readonly onActivity: () => void;
   readonly onCleared: (cleared: AlertsOutput & { readonly kind: 'cleared' }) => void;
   readonly onUnsilenced: (held: Held) => void;
   /** Returns the name under which to save this member's topic state when it joins or is removed (rules D9 and D11). */
@@ -78,7 +80,10 @@ export class AlertsLink {
     this.#core = createAlerts(options.core, restored, (table, key) => options.store.row(table, key));
     const steps = new OutputQueue<readonly AlertsOutput[]>((outputs) => this.#perform(outputs, 0));
     this.#driver = new CoreDriver(this.#core, options.clock, (outputs) => {
-      if (outputs.length > 0) steps.push([withSetAside(outputs, options.setAsideName)]);
+      if (outputs.length > 0) {
+        options.onActivity();
+        steps.push([withSetAside(outputs, options.setAsideName)]);
+      }
       if (this.#onMayStop !== undefined && mayStop(this.#core.state)) this.#onMayStop();
     });
   }
@@ -89,6 +94,7 @@ export class AlertsLink {
   }
 
   step(event: AlertsEvent): void {
+    if (event.kind !== 'wake') this.#options.onActivity();
     this.#driver.step(event);
   }
 

@@ -5,10 +5,11 @@ import type { MemberId } from '../../base/ids.ts';
 import type { PreparedHandler } from '../../alerts/model/event.ts';
 import { forecasts, type Forecast } from '../../alerts/groups/forecast.ts';
 import { canGroupEnd, groupHandlers } from '../../alerts/groups/group-handlers.ts';
-import { Grouping, type Standing } from '../../alerts/groups/grouping.ts';
+import { Grouping, type Review, type Standing } from '../../alerts/groups/grouping.ts';
 import { sourceKey, type OpenAlert } from '../../alerts/groups/open-alerts.ts';
 import { isOwner } from '../../alerts/groups/turn.ts';
 import type { Opinion, Question, Witness } from '../../alerts/publishing/opinions.ts';
+import { nextSilenceCheckMs } from '../../alerts/silences/book.ts';
 import { questionAbout } from './alert-outlooks.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import type { OpinionPeers } from './opinion-peers.ts';
@@ -20,10 +21,16 @@ export interface GroupsLinkOptions {
   readonly clock: ClockPort;
   readonly peers: OpinionPeers;
   readonly opinionOf: (question: Question) => Opinion;
+  /** See `Standing`. */
+  readonly absentMs: (question: Question) => Millis;
+  /** When the next inhibiting alert of this member goes stale. */
+  readonly inhibitsUntilMs: () => Millis;
 }
 
-/** Silences end and alerts go stale without any event, so the groups are also reviewed this often. */
+/** Alerts go stale and inhibitors change without any event, so the groups are also reviewed this often, unless all is quiet. */
 const pollMs = 1_000;
+/** A vanished alert leaves its group after days (`keep-recovered`). A quiet member notices that this much later. */
+const longestRestMs = 3_600_000;
 /** The pause between two reviews. It grows with the open alerts, so that reviews take a small share of the time. */
 const [shortestPauseMs, pausePerAlertMs] = [50, 0.2];
 /** The other members are asked before each event, and this often in between. */
@@ -35,6 +42,9 @@ export class GroupsLink {
   #groupings = new Map<PreparedHandler, Grouping>();
   #timer: { readonly atMs: Millis; cancel(): void } | undefined;
   #pausedUntilMs: Millis = 0;
+  /** The time of the last review, as long as polls are skipped. */
+  #restingSinceMs: Millis = never;
+  #unchangedUntilMs: Millis = 0;
   #askedMs: Millis = Number.NEGATIVE_INFINITY;
   #status: 'idle' | 'asking' | 'stopped' = 'idle';
   /** What the other members have said about the alerts that this one can't end, by `sourceKey`. Null for no answer. */
@@ -51,6 +61,11 @@ export class GroupsLink {
     this.#reviewAt(this.#options.clock.nowMs());
   }
 
+  /** Call this when anything may have changed in the topics or the alert nodes. It resumes the polls. */
+  noteActivity(): void {
+    if (this.#restingSinceMs !== never) this.#reviewAt(this.#endRest() + pollMs);
+  }
+
   /** What the groups will still send about these alerts. */
   forecasts(alerts: Parameters<typeof forecasts>[1]): readonly Forecast[] {
     return forecasts(this.#options.alerts.state, alerts, (alert) => this.#standingOf(alert, new Map()));
@@ -59,6 +74,14 @@ export class GroupsLink {
   stop(): void {
     this.#status = 'stopped';
     this.#timer?.cancel();
+  }
+
+  /** Returns the time of the last poll that was skipped. It would have found what the last review did. */
+  #endRest(): Millis {
+    const skipped = Math.max(0, Math.ceil((this.#options.clock.nowMs() - this.#restingSinceMs) / pollMs) - 1);
+    this.#unchangedUntilMs = this.#restingSinceMs + skipped * pollMs;
+    this.#restingSinceMs = never;
+    return this.#unchangedUntilMs;
   }
 
   #reviewAt(wantedMs: Millis): void {
@@ -73,6 +96,7 @@ export class GroupsLink {
   #review(hasAsked: boolean): void {
     const { alerts, peers } = this.#options;
     this.#timer = undefined;
+    if (this.#restingSinceMs !== never) this.#endRest();
     // This brings the core's clocks up to date, and lets it notice that the member was frozen.
     alerts.step({ kind: 'wake' });
     const { nowMs } = alerts.state;
@@ -81,6 +105,7 @@ export class GroupsLink {
     const evidence = {
       standingOf: (alert: OpenAlert) => this.#standingOf(alert, questions),
       witnesses: currentWitnesses(alerts.state, this.#witnesses, peers.list()),
+      unchangedUntilMs: this.#unchangedUntilMs,
     };
     const reviews = Array.from(this.#groupings.values(), (grouping) => ({ grouping, ...grouping.review(evidence) }));
     const size = reviews.reduce((sum, review) => sum + review.size, 0);
@@ -93,7 +118,23 @@ export class GroupsLink {
         alerts.step({ kind: 'publish', publication });
         grouping.notePublished(publication);
       }
-    this.#reviewAt(Math.min(nowMs + pollMs, ...reviews.map(({ nextMs }) => nextMs)));
+    this.#planReview(nowMs, reviews);
+  }
+
+  /** Only a member without peers can rest, because the others' opinions change without notice. */
+  #planReview(nowMs: Millis, reviews: readonly Review[]): void {
+    const { state } = this.#options.alerts;
+    const dueMs = Math.min(...reviews.map(({ nextMs }) => nextMs));
+    if (state.peers.size > 0 || reviews.some(({ due }) => due.length > 0))
+      return this.#reviewAt(Math.min(dueMs, nowMs + pollMs));
+    const inhibitedMs = reviews.some(({ size }) => size > 0) ? this.#options.inhibitsUntilMs() : never;
+    const validMs = Math.min(
+      inhibitedMs,
+      nextSilenceCheckMs(state),
+      ...reviews.map(({ validUntilMs }) => validUntilMs),
+    );
+    this.#restingSinceMs = nowMs;
+    this.#reviewAt(Math.min(dueMs, validMs, nowMs + longestRestMs));
   }
 
   /** A changed handler starts anew from the topics. Returns false if there is no `group` handler at all. */
@@ -114,10 +155,10 @@ export class GroupsLink {
   #standingOf(alert: OpenAlert, questions: Map<string, Question>): Standing {
     const { topic, id, seen } = alert;
     const { origin } = seen;
-    const { alerts, peers, opinionOf } = this.#options;
+    const { alerts, peers, opinionOf, absentMs } = this.#options;
     if (origin === null || origin.roster) {
       const canEnd = !origin?.roster || canGroupEnd(alerts.state, origin.via ?? topic, origin.roster);
-      return { canEnd, isHeard: canEnd, isInhibited: false, isRunning: true };
+      return { canEnd, absentMs: never, isHeard: canEnd, isInhibited: false, isRunning: true };
     }
     const question = questionAbout(topic, id, origin);
     const own = opinionOf(question);
@@ -128,6 +169,7 @@ export class GroupsLink {
     const haveAllSaid = all.length > alerts.state.peers.size && !all.includes(null);
     return {
       canEnd: all.some((one) => one?.canEnd === true) || (all.includes(null) ? null : false),
+      absentMs: own.canEnd ? absentMs(question) : never,
       isHeard: all.some((one) => one !== null && isHeard(one)),
       isInhibited: all.some((one) => one?.isInhibited === true),
       isRunning: all.some((one) => one !== null && (one.isRunning || one.canEnd)) || (haveAllSaid ? false : null),

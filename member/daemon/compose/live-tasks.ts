@@ -1,4 +1,5 @@
 /** Connects the member's running tasks to its store, its topics and the same tasks on other members. */
+import { never, type Millis } from '../../base/deadline.ts';
 import type { StoreWrite } from '../../base/store.ts';
 import { joinKey } from '../../alerts/model/event-key.ts';
 import { canGroupEnd } from '../../alerts/groups/group-handlers.ts';
@@ -90,7 +91,12 @@ export class LiveTasks implements TasksApi {
         return this.#runs.has(of.task);
       },
     });
-    this.groups = new GroupsLink({ ...options, opinionOf: (question) => this.#opinionOf(question) });
+    this.groups = new GroupsLink({
+      ...options,
+      opinionOf: (question) => this.#opinionOf(question),
+      absentMs: (question) => this.#alertOf(question)?.absentMs(question.group) ?? never,
+      inhibitsUntilMs: () => this.#inhibitsUntilMs(),
+    });
   }
 
   liveOf(task: string, act: Act): LiveTask {
@@ -100,6 +106,7 @@ export class LiveTasks implements TasksApi {
       attach: (run) => this.#attach(task, run, act),
       isClustered: () => alerts.state.peers.size > 0,
       isRunning: (other) => this.#runs.has(other),
+      noteInput: () => this.groups.noteActivity(),
       clusterVersion: () => alerts.state.view.version,
       delayMs: () => alerts.state.view.delayPerMemberMs,
       head: (of, ownLevel) => headForNode(alerts.state, of, ownLevel),
@@ -222,9 +229,11 @@ export class LiveTasks implements TasksApi {
     this.#options.alerts.step({ kind: 'task-started' });
     for (const deadman of run.deadmen)
       if (!deadman.hasPast && !this.#deleted.has(task)) this.#watched.fetch(task, deadman);
-    const unwatch = run.sources.map((source) => this.#gaps.watch(source));
+    const { isSealed } = this.#options.alerts.state.options;
+    const unwatch = isSealed ? [] : run.sources.map((source) => this.#gaps.watch(source));
     return () => {
       this.#runs.delete(task);
+      this.groups.noteActivity();
       for (const one of unwatch) one();
     };
   }
@@ -239,6 +248,12 @@ export class LiveTasks implements TasksApi {
     const opinion = this.#alertOf(question)?.opinion(question) ?? noOpinion;
     const isBlind = this.#runs.get(question.task)?.run.sources.some((source) => this.#gaps.isBlind(source));
     return isBlind === true ? { ...opinion, isRunning: false } : opinion;
+  }
+
+  #inhibitsUntilMs(): Millis {
+    const nowMs = this.#options.clock.nowMs();
+    const alerts = [...this.#runs.values()].flatMap(({ run }) => run.alerts);
+    return alerts.reduce((min, alert) => Math.min(min, alert.inhibitsUntilMs(nowMs)), never);
   }
 
   /** When the other members have last evaluated a group. */
@@ -260,6 +275,7 @@ export class LiveTasks implements TasksApi {
       if (publishedState(this.#options.alerts.state, topic, event)?.origin?.isCleared !== true) continue;
       const alert = this.#alertOf({ ...origin, topic });
       this.#runs.get(origin.task)?.act(() => alert?.forget(event));
+      this.groups.noteActivity();
     }
   }
 

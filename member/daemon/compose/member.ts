@@ -30,6 +30,8 @@ export interface MemberOptions extends Omit<
   readonly handlerRetryForMs: Millis;
   readonly persistTopics: boolean;
   readonly keepRecoveredMs: Millis;
+  /** See `AlertsOptions`. */
+  readonly isSealed?: boolean;
   /** Limits for the alerts core's memory and history. Default: the core's own limits. */
   readonly alertLimits?: Pick<
     AlertsOptions,

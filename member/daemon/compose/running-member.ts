@@ -278,8 +278,17 @@ export class RunningMember implements Member {
 
   #linkAlerts(): AlertsLink {
     const { persistTopics, handlerRetryForMs, keepRecoveredMs, prepareHandler, alertLimits } = this.#options;
+    const { isSealed = false } = this.#options;
     return new AlertsLink({
-      core: { self: this.memberId, persistTopics, handlerRetryForMs, keepRecoveredMs, prepareHandler, ...alertLimits },
+      core: {
+        self: this.memberId,
+        isSealed,
+        persistTopics,
+        handlerRetryForMs,
+        keepRecoveredMs,
+        prepareHandler,
+        ...alertLimits,
+      },
       clock: this.#ports.clock,
       store: this.#store,
       handlers: this.#ports.handlers,
@@ -293,6 +302,7 @@ export class RunningMember implements Member {
         this.#onSynced?.();
       },
       onRegroup: () => this.tasks.groups.noteChange(),
+      onActivity: () => this.tasks.groups.noteActivity(),
       onUnsilenced: (held) => this.tasks.releases.noteUnsilenced(held),
       onCleared: (cleared) => this.tasks.noteCleared(cleared),
       onJoined: () => this.tasks.noteJoined(),

@@ -1,4 +1,5 @@
 /** An alert node's groups: where each one's level comes from when the task starts, and what is remembered of it. */
+import { never, type Millis } from '../../../base/deadline.ts';
 import { ownOf } from '../../../base/own-members.ts';
 import { levelOfRank } from '../../../alerts/model/level.ts';
 import type { EventOrigin } from '../../../alerts/model/register.ts';
@@ -101,6 +102,15 @@ export class AlertGroups {
         this.addInhibitors(id, origin.tags, () => live.isFiring(topic, id, 0n)),
       );
     }
+  }
+
+  /** When the next inhibiting alert goes stale, unless more data arrives. */
+  inhibitsUntilMs(nowMs: Millis): Millis {
+    let untilMs = never;
+    if (this.node.inhibits.length === 0) return untilMs;
+    for (const state of this.states.values())
+      if (state.isInhibiting && state.isAlive(nowMs)) untilMs = Math.min(untilMs, state.absentMs);
+    return untilMs;
   }
 
   /** Whether this node has published the event, on this member or another one. */

@@ -2,7 +2,7 @@ import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import { levelOfRank } from '../../../alerts/model/level.ts';
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
-import type { Millis } from '../../../base/deadline.ts';
+import { never, type Millis } from '../../../base/deadline.ts';
 import { timeNs } from '../../../influx/block.ts';
 import type { Batch } from '../../engine/batch.ts';
 import type { Group } from '../../engine/groups.ts';
@@ -99,6 +99,7 @@ export class AlertMachine extends Machine<AlertNode> {
     const { states } = this.groups;
     const { clock, live } = this.context.environment;
     const nowMs = clock.monotonicMs();
+    live?.noteInput();
     const isShared = this.topics.topic !== '' && live?.isClustered() === true;
     if (this.statsNode !== undefined) this.endNameless(rows, selected[0] ?? 0);
     levels.begin(rows, selected, count);
@@ -126,6 +127,7 @@ export class AlertMachine extends Machine<AlertNode> {
 
   override onBatch(batch: Batch): void {
     if (this.context.ignoresInput) return;
+    this.context.environment.live?.noteInput();
     const { name, group, tags, seconds, nanos } = batch.header;
     const state = this.groups.states.get(group.number) ?? this.begin(group, name, tags.toRecord());
     if (batch.count === 0) return;
@@ -142,11 +144,13 @@ export class AlertMachine extends Machine<AlertNode> {
   }
 
   override onBarrier(barrier: Barrier): void {
+    this.context.environment.live?.noteInput();
     if (this.groups.states.get(barrier.group.number) === undefined) this.begin(barrier.group, barrier.name, {});
     this.emitBarrier(barrier);
   }
 
   override onDeleteGroup(group: Group): void {
+    this.context.environment.live?.noteInput();
     if (this.groups.delete(group)) this.emitDeleteGroup(group);
   }
 
@@ -166,6 +170,8 @@ export class AlertMachine extends Machine<AlertNode> {
       ...this.topics,
       opinion: (question) =>
         opinionOf(context, groups, question, { isDeadman: this.statsNode !== undefined, category: this.node.category }),
+      absentMs: (group) => groups.find(group)?.absentMs ?? never,
+      inhibitsUntilMs: (nowMs) => groups.inhibitsUntilMs(nowMs),
       judgeHeld: (held, told) => this.events.judgeHeld(groups.find(held.group), held, told),
       borrowInhibitors: () => groups.borrowInhibitors(),
       noteJoined: () => {

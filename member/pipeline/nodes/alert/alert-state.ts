@@ -175,8 +175,12 @@ export class AlertState {
 
   /** Whether data of the group still arrives, and can be judged. Otherwise this member can't end its alert (rule D35). */
   isAlive(nowMs: Millis): boolean {
-    const longestPauseMs = Math.max(shortestAbsenceMs, missedIntervals * 1000 * this.interval);
-    return this.failures < mostFailures && nowMs - this.heardMs < longestPauseMs;
+    return this.failures < mostFailures && nowMs < this.absentMs;
+  }
+
+  /** When the group counts as absent, unless more of its data arrives. */
+  get absentMs(): Millis {
+    return this.heardMs + Math.max(shortestAbsenceMs, missedIntervals * 1000 * this.interval);
   }
 
   get keepsId(): boolean {
