@@ -9,7 +9,7 @@ import type { Dbrp } from '../../pipeline/definition.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { ScheduledQueryNode } from '../../pipeline/nodes/query/scheduled-query.ts';
 import { readRecorded } from '../../pipeline/preview/sample.ts';
-import { readSilence } from '../../shell/http/routes/silence-request.ts';
+import { readSilence } from '../../shell/silences/silence-request.ts';
 import type { RunnableProject } from '../../shell/project/runnable-project.ts';
 import type { ProjectTestContent, RunProjectTest } from '../../shell/script-tests/test-folder.ts';
 import {

@@ -8,7 +8,7 @@ import { digest } from '../../../base/digest.ts';
 import { ownOf } from '../../../base/own-members.ts';
 import { alertDigest } from '../../../base/page-link.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
-import { lengthOf, readSilence } from '../routes/silence-request.ts';
+import { lengthOf, readSilence } from '../../silences/silence-request.ts';
 import { matchedOf, type AlertFacts, type ClusterFacts } from './facts.ts';
 import type { PageApi, Visitor } from './page-api.ts';
 

@@ -19,7 +19,7 @@ import { withoutSecrets } from '../../users/without-secrets.ts';
 import { failure, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
-import { authorCheck, exactly, lengthOf, optional } from './silence-request.ts';
+import { authorCheck, exactly, lengthOf, optional } from '../../silences/silence-request.ts';
 
 export interface HistoryRoutesApi {
   wallMs(): number;

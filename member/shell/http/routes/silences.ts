@@ -13,7 +13,7 @@ import { withoutSecrets } from '../../users/without-secrets.ts';
 import { failure, personOf, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
-import { authorCheck, exactly, lengthOf, optional, readSilence } from './silence-request.ts';
+import { authorCheck, exactly, lengthOf, optional, readSilence } from '../../silences/silence-request.ts';
 
 type Alerts = readonly { readonly topic: string; readonly id: string }[];
 

@@ -1,8 +1,8 @@
 /** Refuses a new silence whose match could mean something else than its author thinks. */
-import { pattern, type Match, type Matched } from '../../../alerts/matchers/matching.ts';
-import { listsTag } from '../../../alerts/matchers/packed-match.ts';
-import { tagTermsOf, type TagTerm } from '../../../alerts/matchers/tag-terms.ts';
-import { ownOf } from '../../../base/own-members.ts';
+import { pattern, type Match, type Matched } from '../../alerts/matchers/matching.ts';
+import { listsTag } from '../../alerts/matchers/packed-match.ts';
+import { tagTermsOf, type TagTerm } from '../../alerts/matchers/tag-terms.ts';
+import { ownOf } from '../../base/own-members.ts';
 
 /** What regular expressions and shells treat as special. `.*` counts only where no name has a dot, unlike in `10.0.*`. */
 const foreignSyntax = /[|?[{]|^[~=^!]|\$$|(?:^|[-_])\.[*+]|\\[d.w]/;

@@ -1,13 +1,13 @@
 /** Checks the request for a new silence. A misspelled field is refused, because ignoring it would silence too much. */
-import type { Matched } from '../../../alerts/matchers/matching.ts';
-import { packMatch } from '../../../alerts/matchers/packed-match.ts';
-import type { Silence } from '../../../alerts/model/silence.ts';
-import { isZone, minutesOf, weekDays, windowAt, type Schedule, type Weekly } from '../../../alerts/model/schedule.ts';
-import type { SilenceRequest } from '../../../api/silences.ts';
-import { parseGoDuration } from '../../../base/duration.ts';
-import { err, ok, type Result } from '../../../base/result.ts';
-import { parseRfc3339 } from '../../../base/rfc3339.ts';
-import { isObject, list, matching, record, shape, text, type Check } from '../../../base/shape.ts';
+import type { Matched } from '../../alerts/matchers/matching.ts';
+import { packMatch } from '../../alerts/matchers/packed-match.ts';
+import type { Silence } from '../../alerts/model/silence.ts';
+import { isZone, minutesOf, weekDays, windowAt, type Schedule, type Weekly } from '../../alerts/model/schedule.ts';
+import type { SilenceRequest } from '../../api/silences.ts';
+import { parseGoDuration } from '../../base/duration.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import { parseRfc3339 } from '../../base/rfc3339.ts';
+import { isObject, list, matching, record, shape, text, type Check } from '../../base/shape.ts';
 import { matchProblem } from './silence-match.ts';
 
 const mostCharacters = 4_000;
