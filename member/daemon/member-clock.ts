@@ -11,7 +11,8 @@ export function memberClock(gossip: GossipSockets): ClockPort {
     nowMs: systemClock.nowMs,
     wallMs: systemClock.wallMs,
     startTimer(delayMs, run) {
-      const timer = setTimeout(run, delayMs);
+      // Node 24 warns of a negative delay.
+      const timer = setTimeout(run, Math.max(0, delayMs));
       return { cancel: () => clearTimeout(timer) };
     },
     afterPendingIo: (run) => gossip.afterPendingPackets(run),

@@ -45,6 +45,7 @@ export interface ClockPort {
   nowMs(): Millis;
   /** Milliseconds since 1970. May jump. */
   wallMs(): number;
+  /** A negative delay counts as none. */
   startTimer(delayMs: Millis, run: () => void): Timer;
   /**
    * Calls `run` once all data that has already arrived on sockets has been processed (`setImmediate` after a poll).

@@ -46,7 +46,7 @@ export class RpcClient {
     const fail = (failure: RpcFailure): void => end(err(failure));
     // If a simulated fault has cut the link, the call is held back before it reaches gRPC, so gRPC's own deadline never
     // starts. This timer covers that case.
-    const timer = setTimeout(() => fail({ kind: 'timeout' }), call.timeoutMs);
+    const timer = setTimeout(() => fail({ kind: 'timeout' }), Math.max(0, call.timeoutMs));
     this.#pending.add(fail);
     if (this.#isClosed) {
       setImmediate(() => fail({ kind: 'unreachable', reason: 'this member is stopping' }));
