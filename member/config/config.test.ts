@@ -109,7 +109,12 @@ describe('the configuration that a member uses', () => {
     );
     // An unset protocol is printed as the original's default.
     const influxdb = [{ ...config.influxdb[0], 'subscription-protocol': 'http' }];
-    expect(loaded(printConfig(config))).toEqual({ config: { ...config, influxdb }, hasHostname: true, warnings: [] });
+    expect(loaded(printConfig(config))).toEqual({
+      config: { ...config, influxdb },
+      hasHostname: true,
+      hasInfluxdb: true,
+      warnings: [],
+    });
   });
 });
 

@@ -39,6 +39,8 @@ export interface LoadedConfig {
   readonly config: MemberConfig;
   /** False if `hostname` only has its default. */
   readonly hasHostname: boolean;
+  /** False if the file has no `[[influxdb]]`, so that the built-in one applies. */
+  readonly hasInfluxdb: boolean;
   readonly warnings: readonly string[];
 }
 
@@ -47,7 +49,8 @@ export function loadConfig(sources: ConfigSources): Result<LoadedConfig, string>
   if (!parsed.ok) return parsed;
   // A file with no settings is treated as if there were no file.
   const hasSettings = !isEmpty(parsed.value);
-  const file = withBuiltInElements(hasSettings ? inKnownCase(parsed.value) : withoutFile(sources.dataDirWithoutFile));
+  const given = hasSettings ? inKnownCase(parsed.value) : withoutFile(sources.dataDirWithoutFile);
+  const file = withBuiltInElements(given);
   const raw = withEnvironment(file, licenseVariables(sources.environment));
   if (!raw.ok) return raw;
   applyFlags(raw.value.config, sources.flags);
@@ -57,7 +60,8 @@ export function loadConfig(sources: ConfigSources): Result<LoadedConfig, string>
   warnings.push(...unknownFunctionKeys(config.value), ...unknownLevel(config.value));
   const conflict = elementProblem(config.value) ?? listProblem(config.value) ?? fileProblem(config.value);
   const hasHostname = raw.value.config['hostname'] !== undefined;
-  return conflict === null ? ok({ config: config.value, hasHostname, warnings }) : err(conflict);
+  const hasInfluxdb = hasSettings && given['influxdb'] !== undefined;
+  return conflict === null ? ok({ config: config.value, hasHostname, hasInfluxdb, warnings }) : err(conflict);
 }
 
 function withoutFile(dataDir: string): RawConfig {

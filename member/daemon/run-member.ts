@@ -38,6 +38,7 @@ export interface RunOptions {
   readonly isLabMember: boolean;
   /** See `LoadedConfig`. */
   readonly hasHostname: boolean;
+  readonly hasInfluxdb: boolean;
   /** The faults that a lab has set on this member's links before it started. */
   readonly links?: MemberLinks | undefined;
   readonly faults?: MemberFaults | undefined;

@@ -119,6 +119,7 @@ export interface ServicesOptions {
   readonly gossip: GossipSockets;
   readonly rpc: RpcService;
   readonly addresses: { readonly api: string; readonly rpc: string; readonly gossip: string };
+  readonly hasInfluxdb: boolean;
   readonly isReachableFromOutside: boolean;
   readonly apiPort: number;
   readonly api: Pick<ApiServer, 'warnings' | 'certificateExpiresMs'>;
@@ -232,10 +233,10 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   }
   await running.tasks.startEnabled();
   const keepers = createInfluxKeepers({
+    ...options,
     clusters,
     config: () => live.current(),
     member,
-    apiPort: options.apiPort,
     tokens: admitting.value?.tokens,
     logger: log,
     udp: inputOptions,

@@ -397,13 +397,15 @@ export const auth = {
   }),
 } as const;
 
+export const builtInInfluxUrl = 'http://localhost:8086';
+
 export const influxdb = {
   enabled: bool('Connects to this InfluxDB: for subscriptions, queries and writing results.'),
   default: bool('Tasks use this InfluxDB if their script does not specify one.'),
   name: text('The name that scripts use for this InfluxDB.', 'default', {
     check: (name) => (/^[-._\p{L}0-9]+$/u.test(name) ? null : 'letters, digits, ".", "-" and "_"'),
   }),
-  urls: list('The addresses of its servers. The first one that answers is used.', ['http://localhost:8086'], {
+  urls: list('The addresses of its servers. The first one that answers is used.', [builtInInfluxUrl], {
     check: (urls) =>
       urls.length > 0 && urls.every((url) => webAddress(url) === null) ? null : 'a list of at least one URL',
   }),

@@ -41,6 +41,8 @@ export interface InfluxClient {
   ): void;
   /** Returns the server's version. */
   ping(timeoutMs: number): Promise<Result<string, string>>;
+  /** Any answer will do, because a token for one database may not be allowed to ping. */
+  reach(timeoutMs: number): Promise<Result<void, string>>;
 }
 
 export function createInfluxClient(settings: InfluxSettings, sender: HttpSender): Result<InfluxClient, string> {
@@ -105,13 +107,24 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
         done(isDone ? null : { message: errorOf(status, body), isTransient: isUnable(status) });
       });
     },
+    ...pinging(request),
+  });
+}
+
+function pinging(request: (asked: Asked) => Promise<OutgoingOutcome>): Pick<InfluxClient, 'ping' | 'reach'> {
+  const ping = (timeoutMs: number) => request({ method: 'GET', path: '/ping', body: '', timeoutMs });
+  return {
     async ping(timeoutMs) {
-      const outcome = await request({ method: 'GET', path: '/ping', body: '', timeoutMs });
+      const outcome = await ping(timeoutMs);
       if (outcome.kind === 'failed') return err(outcome.reason);
       if (outcome.status !== 204 && outcome.status !== 200) return err(errorOf(outcome.status, outcome.body));
       return ok(outcome.headers['x-influxdb-version'] ?? 'unknown');
     },
-  });
+    async reach(timeoutMs) {
+      const outcome = await ping(timeoutMs);
+      return outcome.kind === 'failed' ? err(outcome.reason) : ok(undefined);
+    },
+  };
 }
 
 /**

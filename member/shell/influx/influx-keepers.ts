@@ -5,9 +5,11 @@
 import { timerMs } from '../../base/duration.ts';
 import type { Result } from '../../base/result.ts';
 import type { MemberConfig } from '../../config/config.ts';
+import { builtInInfluxUrl } from '../../config/schema/core.ts';
 import type { InfluxClusters } from '../outgoing/outgoing-ports.ts';
 import { formatHostPort, isLoopback } from '../network/listen-address.ts';
 import { subscriber } from '../users/credentials.ts';
+import { watchReachability, type ReachabilityWatch } from './reachability.ts';
 import { startSubscriptionKeeper, type SubscriptionKeeper } from './subscription-keeper.ts';
 import { placeKey, type Wanted } from './subscription-plan.ts';
 import type { Logger } from '../log/log.ts';
@@ -21,6 +23,8 @@ export interface KeepersOptions {
   readonly clusters: InfluxClusters;
   readonly config: () => MemberConfig;
   readonly member: { readonly memberId: string; clusterId(): string };
+  /** See `LoadedConfig`. */
+  readonly hasInfluxdb: boolean;
   /** The API's port, once it is bound. */
   readonly apiPort: number;
   /**
@@ -45,10 +49,11 @@ export interface InfluxKeepers {
 
 export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
   const keepers = new Map<string, SubscriptionKeeper>();
+  const watches: ReachabilityWatch[] = [];
   const listeners = new Map<string, Promise<Result<PointListener, string>>>();
 
   const close = (): void => {
-    for (const keeper of keepers.values()) keeper.close();
+    for (const one of [...keepers.values(), ...watches.splice(0)]) one.close();
     keepers.clear();
     for (const listener of listeners.values())
       void listener.then((opened) => (opened.ok ? opened.value.close() : undefined));
@@ -61,6 +66,8 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
       logger.error('cannot use this InfluxDB', ['err', client.error]);
       return;
     }
+    if (isConfigured(element, options)) watches.push(watchReachability(element.name, client.value));
+    if (element['disable-subscriptions']) return;
     const ports = new Map<string, number>();
     const keeper = startSubscriptionKeeper({
       client: client.value,
@@ -95,14 +102,14 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
       close();
       options.clusters.reset();
       for (const element of options.config().influxdb) {
-        if (element.enabled && !element['disable-subscriptions']) start(element);
+        if (element.enabled) start(element);
       }
     },
     async sync() {
       await Promise.all([...keepers.values()].map((keeper) => keeper.sync()));
     },
     count: () => [...keepers.values()].reduce((sum, keeper) => sum + keeper.count(), 0),
-    warnings: () => [...plainToTls(options), ...[...keepers.values()].flatMap((keeper) => keeper.warnings())],
+    warnings: () => [...plainToTls(options), ...[...watches, ...keepers.values()].flatMap((one) => one.warnings())],
     close,
   };
 }
@@ -120,6 +127,11 @@ async function openAgain(
   if (opened.ok || port === 0) return opened;
   options.logger.error('the UDP port from the last run is not available; using another one', ['err', opened.error]);
   return openUdpListener({ host, port: 0 }, options);
+}
+
+/** The API can give the built-in element another address. */
+function isConfigured({ urls }: Element, { hasInfluxdb }: KeepersOptions): boolean {
+  return hasInfluxdb || urls.join() !== builtInInfluxUrl;
 }
 
 /** Returns the port of a UDP destination, or 0 if it has none. */
