@@ -80,6 +80,7 @@ import { pruneLeaps, setClocks } from './step/age.ts';
 import type { AlertsEvent, AlertsOptions, AlertsOutput, RestoredTables } from './step/alerts-io.ts';
 import { Outgoing } from './step/outgoing.ts';
 import type { StepContext, TimerTask } from './step/state.ts';
+import { armSentAlone, reconcileSentAlone } from './sync/sent-alone.ts';
 import { syncDue } from './sync/sync.ts';
 import { deleteTopic } from './topics/deleting.ts';
 import { limitMemory } from './topics/eviction.ts';
@@ -149,6 +150,7 @@ function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): 
   // The recoveries that have followed such old events may have expired.
   if (isFirst && state.options.keepRecoveredMs > 0) pruneOutbox(state, out, state.options.keepRecoveredMs);
   if (isFirst && state.held.size > 0) armCheck(state, firstCheckMs);
+  if (isFirst && state.sentAlone.length > 0) armSentAlone(state);
   if (isFirst && state.silences.expiring.size > 0) armExpiry(state, 0);
   return !isFirst && state.view.isInitialized && Math.max(nowMs - state.expectedByMs, slept) > stallLimitMs(state);
 }
@@ -264,6 +266,8 @@ function runTimer(context: StepContext<AlertsState>, task: TimerTask | QueueTime
       return checkHeld(context);
     case 'acknowledged':
       return expireAcknowledgements(context);
+    case 'sent-alone':
+      return reconcileSentAlone(context);
     case 'late':
       return reportMissedChanges(context);
     case 'history':

@@ -7,9 +7,10 @@ import { restoreCompleted, restorePending } from './ownership/restoring.ts';
 import { noteAnnounced } from './ownership/seen.ts';
 import { restoreOutbox } from './publishing/restoring.ts';
 import { placeRecord } from './silences/book.ts';
-import type { SilencesState } from './silences/state.ts';
 import { restoreLeaps } from './step/age.ts';
 import type { AlertsTable, RestoredTables } from './step/alerts-io.ts';
+import { restoreSentAlone } from './sync/sent-alone.ts';
+import type { SyncState } from './sync/state.ts';
 import { placeHeld } from './topics/held.ts';
 import { restoreDeletion, restoreExpiry, restoreRegister } from './topics/restoring.ts';
 import { fromWireHeld } from './wire/events.ts';
@@ -24,7 +25,7 @@ import {
   isStoredSilence,
 } from './wire/message-reader.ts';
 
-export function restoreTables(state: SilencesState, tables: RestoredTables): void {
+export function restoreTables(state: SyncState, tables: RestoredTables): void {
   restoreLeaps(state, [...rows(tables, 'alert-leaps', areStoredLeaps)].flat());
   for (const table of ['alert-registers', 'alert-inline'] as const)
     for (const [key, row] of tables[table] ?? [])
@@ -40,6 +41,7 @@ export function restoreTables(state: SilencesState, tables: RestoredTables): voi
   for (const row of rows(tables, 'alert-announced', isStoredRegister)) noteAnnounced(state, null, row);
   for (const row of rows(tables, 'alert-silences', isStoredSilence)) placeRecord(state, row);
   for (const row of rows(tables, 'alert-held', isStoredHeld)) placeHeld(state, fromWireHeld({ ...row, copy: row }));
+  for (const row of rows(tables, 'alert-sent-alone', isStoredRegister)) restoreSentAlone(state, row);
   restoreOldRetries(state, tables['alert-retries'] ?? []);
 }
 

@@ -29,6 +29,8 @@ export const since = {
   /** A call names the versions that its caller accepts. */
   versionsInCalls: 6,
   releaseNames: 6,
+  /** A member is called at the IP address in its record, and refuses a call that is meant for another one. */
+  directCalls: 6,
   /** A group doesn't remind of alerts that are acknowledged. */
   acknowledgedInGroups: 6,
 } as const;

@@ -11,6 +11,8 @@ export type CallPurpose =
   | { readonly kind: 'discovering'; readonly address: string }
   | { readonly kind: 'looking-for-namesake' }
   | { readonly kind: 'asking-whether-over'; readonly member: MemberId }
+  /** Goes to a peer's name, while its IP address is in doubt. */
+  | { readonly kind: 'finding'; readonly peer: MemberId }
   | { readonly kind: 'settling'; readonly member: MemberId }
   | { readonly kind: 'checking-address'; readonly member: MemberId }
   | { readonly kind: 'comparing-clocks'; readonly member: MemberId; readonly askedWallMs: Millis }
@@ -27,7 +29,7 @@ export type CallPurpose =
       readonly rest: readonly HandlerEntry[];
       readonly changing: HandlerChanging | null;
     }
-  | { readonly kind: 'draining'; readonly removing: Removing }
+  | { readonly kind: 'draining'; readonly removing: Removing; readonly member: MemberId }
   | { readonly kind: 'telling'; readonly member: MemberId }
   | { readonly kind: 'farewell'; readonly removing: Removing; readonly member: MemberId }
   | { readonly kind: 'probing'; readonly changing: HandlerChanging; readonly member: MemberId };

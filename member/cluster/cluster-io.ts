@@ -45,6 +45,8 @@ export interface ClusterOptions {
   readonly mac: (key: string, text: string) => string;
   /** True if the service listens on a non-loopback address. In that case an empty join secret warrants a warning. */
   readonly isReachableFromOutside: boolean;
+  /** See `MemberProfile`. Default: none. */
+  readonly ip?: string;
   /** The release that this member runs. */
   readonly release: string;
   /** The cluster version that a handler needs, and what in it does. Null if any will do. */

@@ -9,6 +9,7 @@ import { randomFloat } from '../base/random.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { HandlerReplication } from './handler-replication.ts';
+import { atIp } from './host-port.ts';
 import type { KeyRotation } from './key-rotation.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
 import type { Remover } from './removing.ts';
@@ -29,6 +30,8 @@ interface Contact {
   readonly addresses: string;
   readonly sync: Retry;
   readonly dial: Retry;
+  /** Calls to the peer's name, while its IP address has not answered. Both may have moved while they were apart. */
+  readonly find: Retry;
   /** The latest version of this member's membership data that the peer is known to have. */
   syncedGeneration: number;
 }
@@ -78,7 +81,7 @@ export class Contacts {
   /** Call this when a request arrives from the peer, which means that it may be reachable again. */
   heardFrom(member: MemberId): void {
     const contact = this.#contacts.get(member);
-    if (contact !== undefined && contact.sync.backoffMs > firstBackoffMs) hurry(contact.sync, this.#context.nowMs);
+    if (contact !== undefined && isFailing(contact.sync)) hurry(contact.sync, this.#context.nowMs);
   }
 
   settleSoon(): void {
@@ -96,6 +99,7 @@ export class Contacts {
     let deadline = never;
     for (const [member, contact] of this.#contacts) {
       if (!contact.sync.isUnderWay) deadline = earliest(deadline, contact.sync.nextAtMs);
+      if (this.#needsFinding(member, contact)) deadline = earliest(deadline, contact.find.nextAtMs);
       if (!contact.dial.isUnderWay && this.#needsDial(member)) deadline = earliest(deadline, contact.dial.nextAtMs);
     }
     for (const [member, settling] of this.#settlings)
@@ -110,6 +114,7 @@ export class Contacts {
       const contact = this.#contacts.get(peer.id);
       if (contact === undefined) continue;
       this.#syncWhenDue(peer.id, peer.rpc, contact);
+      this.#findWhenDue(peer.id, peer.rpc, contact);
       this.#dialWhenDue(peer.id, peer.gossip, contact);
     }
     for (const invitation of this.#context.invitations.values()) this.#settleWhenDue(invitation);
@@ -128,12 +133,27 @@ export class Contacts {
       this.#handlers.compareWith(member, handlersDigest);
     } else {
       if (contact !== undefined) failed(contact.sync, this.#context.nowMs);
-      if (!result.ok && result.error.kind === 'refused') this.#keeper.refused(member, result.error.refusal);
-      const record = this.#context.membership.get(member);
-      if (!result.ok && result.error.kind === 'untrusted' && record !== undefined)
-        this.#keeper.askWhetherOver(member, record.rpc);
+      this.#readFailure(member, result);
     }
     this.#remover.peerDone(member, result.ok ? generation : null);
+  }
+
+  found(member: MemberId, result: CallResult): void {
+    const context = this.#context;
+    const contact = this.#contacts.get(member);
+    if (contact !== undefined) failed(contact.find, context.nowMs);
+    if (!result.ok || result.value.kind !== 'sync-members') return this.#readFailure(member, result);
+    const ip = context.ipOf(member);
+    this.#keeper.take(result.value.membership);
+    if (contact !== undefined && isFailing(contact.sync) && ip !== '' && context.ipOf(member) === ip)
+      context.uselessIps.set(member, ip);
+  }
+
+  #readFailure(member: MemberId, result: CallResult): void {
+    if (result.ok) return;
+    if (result.error.kind === 'refused') this.#keeper.refused(member, result.error.refusal);
+    const record = this.#context.membership.get(member);
+    if (result.error.kind === 'untrusted' && record !== undefined) this.#keeper.askWhetherOver(member, record.rpc);
   }
 
   dialled(member: MemberId, isReached: boolean): void {
@@ -172,10 +192,9 @@ export class Contacts {
     for (const id of this.#contacts.keys()) if (!ids.has(id)) this.#contacts.delete(id);
     for (const { id, rpc, gossip } of peers) {
       const contact = this.#contacts.get(id);
-      const addresses = `${rpc} ${gossip}`;
-      if (contact?.addresses !== addresses)
-        this.#contacts.set(id, { addresses, sync: freshRetry(nowMs), dial: freshRetry(nowMs), syncedGeneration: -1 });
-      else if (contact.syncedGeneration !== membership.generation && contact.sync.backoffMs === firstBackoffMs)
+      const addresses = `${rpc} ${gossip} ${this.#context.ipOf(id)}`;
+      if (contact?.addresses !== addresses) this.#contacts.set(id, freshContact(addresses, nowMs));
+      else if (contact.syncedGeneration !== membership.generation && !isFailing(contact.sync))
         contact.sync.nextAtMs = Math.min(contact.sync.nextAtMs, nowMs);
     }
     for (const id of this.#settlings.keys()) if (!this.#context.invitations.has(id)) this.#settlings.delete(id);
@@ -191,6 +210,18 @@ export class Contacts {
     this.#context.call(purpose, rpc, this.#context.syncRequest(), syncTimeoutMs);
   }
 
+  #needsFinding(member: MemberId, { sync, find, syncedGeneration }: Contact): boolean {
+    return !find.isUnderWay && (syncedGeneration < 0 || isFailing(sync)) && this.#context.ipOf(member) !== '';
+  }
+
+  #findWhenDue(peer: MemberId, rpc: string, contact: Contact): void {
+    const context = this.#context;
+    if (context.nowMs < contact.find.nextAtMs || !this.#needsFinding(peer, contact)) return;
+    contact.find.isUnderWay = true;
+    const credentials = { ...context.credentials(), callee: peer };
+    context.call({ kind: 'finding', peer }, rpc, context.syncRequest(), syncTimeoutMs, credentials);
+  }
+
   #needsDial(member: MemberId): boolean {
     const { isInGossip, status } = this.#context.statuses.of(member);
     return !isInGossip || status === 'dead' || status === 'left';
@@ -199,7 +230,8 @@ export class Contacts {
   #dialWhenDue(member: MemberId, address: string, { dial }: Contact): void {
     if (dial.isUnderWay || this.#context.nowMs < dial.nextAtMs || !this.#needsDial(member)) return;
     dial.isUnderWay = true;
-    this.#context.emit({ kind: 'join-gossip', member, address });
+    const ip = this.#context.ipOf(member);
+    this.#context.emit({ kind: 'join-gossip', member, address: ip === '' ? address : atIp(address, ip) });
   }
 
   #settleWhenDue({ member, address, epoch }: Invitation): void {
@@ -216,6 +248,14 @@ export class Contacts {
     const request = { kind: 'settle-invitation', member, clusterId, epoch } as const;
     this.#context.callNewcomer({ kind: 'settling', member }, address, request, syncTimeoutMs);
   }
+}
+
+function freshContact(addresses: string, nowMs: Millis): Contact {
+  return { addresses, sync: freshRetry(nowMs), dial: freshRetry(nowMs), find: freshRetry(nowMs), syncedGeneration: -1 };
+}
+
+function isFailing({ backoffMs }: Retry): boolean {
+  return backoffMs > firstBackoffMs;
 }
 
 function freshRetry(nowMs: Millis): Retry {

@@ -226,3 +226,34 @@ describe('D37: joining', () => {
       expect(box.up.warnings()).toContainEqual(expect.stringContaining('belongs to another cluster'));
   });
 });
+
+describe('D2: IP addresses', () => {
+  /** Each member announces the address 10.0.0.N, and `at` says who really has it. */
+  function announced(at: Record<string, string>) {
+    const world = new CoreWorld();
+    const calls: string[] = [];
+    world.resolve = (_from, address) => at[address] ?? address;
+    world.fate = (from, _to, { address, request }) => {
+      if (from.name === 'a' && request.kind === 'probe') calls.push(address);
+      return 'deliver';
+    };
+    const boxes = three.map((name, index) => world.start(name, { ...seeking(three), ip: `10.0.0.${index + 1}` }));
+    world.runFor(60_000);
+    calls.length = 0;
+    world.runFor(120_000);
+    return { boxes, called: [...new Set(calls)].toSorted() };
+  }
+  const right = { '10.0.0.1:9091': 'a:9091', '10.0.0.2:9091': 'b:9091', '10.0.0.3:9091': 'c:9091' };
+
+  test('members are called at the addresses that they announce', () => {
+    expect(announced(right).called).toEqual(['10.0.0.2:9091', '10.0.0.3:9091']);
+  });
+
+  test.for(['nobody:9091', 'c:9091', 'a:9091'])('a member whose address leads to %s is called by name', (other) => {
+    const { boxes, called } = announced({ ...right, '10.0.0.2:9091': other });
+    expect([called, sizes(boxes)]).toEqual([
+      ['10.0.0.3:9091', 'b:9091'],
+      [3, 3, 3],
+    ]);
+  });
+});

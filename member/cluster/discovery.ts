@@ -8,6 +8,7 @@ import type { Adder } from './adding.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import { founderCount, inFoundingOrder, memberToAdd, type Found } from './founding.ts';
+import { atIp } from './host-port.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
 import type { HelloRequest } from './messages.ts';
 import { describeVersionMismatch, findVersionMismatch, isOlder, type VersionMismatch } from './versions.ts';
@@ -34,8 +35,10 @@ const seekingIntervalMs = 500;
 const watchingIntervalMs = 60_000;
 /** How long a new member waits for silent addresses before it founds a cluster without them. */
 const patienceMs = 10_000;
-/** How long it looks for a cluster before it begins to work alone, and warns. */
+/** How long it goes without an answer from its cluster before it begins to work alone, and warns. */
 const aloneAfterMs = 15_000;
+/** How long a new member waits to be added by a cluster that answers. */
+const addedWithinMs = 120_000;
 /** DNS caches may give older and newer answers in turn, so an address stays listed for this long. */
 const listedForMs = 60_000;
 
@@ -48,6 +51,9 @@ export class Discovery {
   /** When DNS last gave each address. */
   readonly #resolved = new Map<string, Millis>();
   #hasLogged = false;
+  /** When this member's cluster has first and last answered, while the member was outside it. */
+  #answeredMs: { readonly first: Millis; readonly last: Millis } | undefined;
+  #isWaiting = false;
 
   constructor(context: ClusterContext, keeper: MembershipKeeper, adder: Adder) {
     this.#context = context;
@@ -65,7 +71,7 @@ export class Discovery {
   }
 
   #lookUp(): void {
-    const { options, nowMs, isSeeking } = this.#context;
+    const { options, nowMs, isSeeking, isInitialized } = this.#context;
     if (options.lookUpJoinName === undefined || nowMs < this.#lookUpAtMs) return;
     const addresses = options.lookUpJoinName();
     for (const [address, atMs] of this.#resolved) if (nowMs - atMs >= listedForMs) this.#resolved.delete(address);
@@ -73,7 +79,7 @@ export class Discovery {
     if (addresses.length > 1) for (const address of addresses) this.#resolved.set(address, nowMs);
     // While this member founds a cluster, it must go on naming the founders that allowed it to.
     if (!isSeeking || !this.#adder.isBusy) this.#list(this.#resolved.size > 0 ? [...this.#resolved.keys()] : addresses);
-    this.#lookUpAtMs = nowMs + (isSeeking || this.#places.length === 0 ? seekingIntervalMs : watchingIntervalMs);
+    this.#lookUpAtMs = nowMs + (!isInitialized || this.#places.length === 0 ? seekingIntervalMs : watchingIntervalMs);
   }
 
   get founders(): readonly string[] {
@@ -89,12 +95,32 @@ export class Discovery {
 
   /** True if this member has no cluster, and its list may name others. */
   get isLooking(): boolean {
-    return this.#context.isSeeking && (this.#called().length > 0 || this.#places.length === 0);
+    return this.#context.isSeeking && this.#mayNameOthers;
+  }
+
+  get #mayNameOthers(): boolean {
+    const isUnresolved = this.#places.length === 0 && this.#context.options.lookUpJoinName !== undefined;
+    return isUnresolved || this.#called().length > 0;
   }
 
   /** While this is true, the member takes no data, because alone it would repeat the alerts that the others send. */
   get isAboutToJoin(): boolean {
     return this.isLooking && this.#context.upMs < aloneAfterMs;
+  }
+
+  /** While this is true, the member holds its alerts back, because its cluster sends them. */
+  get isWaiting(): boolean {
+    return this.#isWaiting;
+  }
+
+  /** Call this before the others hear of this member's state, so that a restart lets no alert slip out. */
+  reviewWaiting(): void {
+    const { nowMs, startedMs, isRemoved } = this.#context;
+    const { first, last } = this.#answeredMs ?? { first: startedMs, last: startedMs };
+    const isOutside = isRemoved ? this.#mayNameOthers : this.isLooking && nowMs < first + addedWithinMs;
+    const isWaiting = isOutside && nowMs < last + aloneAfterMs;
+    if (isWaiting !== this.#isWaiting) this.#context.membersChanged();
+    this.#isWaiting = isWaiting;
   }
 
   nextDeadline(): Millis {
@@ -105,27 +131,34 @@ export class Discovery {
   progress(): void {
     const context = this.#context;
     this.#lookUp();
+    this.reviewWaiting();
     for (const place of this.#called()) {
       if (context.nowMs < place.nextAtMs) continue;
       place.nextAtMs = never;
-      const hello = { ...context.hello(), isSeeking: context.isSeeking };
+      const hello = { ...context.hello(), isSeeking: context.isSeeking, ip: context.options.ip ?? '' };
       context.callNewcomer({ kind: 'discovering', address: place.address }, place.address, hello, callTimeoutMs);
     }
     this.#removePredecessor();
   }
 
   /** Call this for a `hello` whose caller has proved that it knows the join secret. */
-  greeted({ isSeeking, rpc }: HelloRequest): void {
+  greeted({ isSeeking, rpc, ip = '' }: HelloRequest): void {
     const { isInitialized, options } = this.#context;
-    if (isSeeking && isInitialized && options.joinSecret !== '') this.#adder.addSeeker(rpc);
+    if (!isSeeking || !isInitialized || options.joinSecret === '') return;
+    // DNS may not know the new member yet, or may be the only way to it.
+    if (ip !== '') this.#adder.addSeeker(atIp(rpc, ip));
+    this.#adder.addSeeker(rpc);
   }
 
   answered(address: string, result: CallResult): void {
     const context = this.#context;
     const place = this.#places.find((one) => one.address === address);
     if (place === undefined) return;
-    const nextAtMs = context.nowMs + (context.isSeeking ? seekingIntervalMs : watchingIntervalMs);
+    const nextAtMs = context.nowMs + (context.isInitialized ? watchingIntervalMs : seekingIntervalMs);
     Object.assign(place, { mismatch: undefined }, this.#read(result), { nextAtMs });
+    if (this.#isOwnCluster(place))
+      this.#answeredMs = { first: this.#answeredMs?.first ?? context.nowMs, last: context.nowMs };
+    this.reviewWaiting();
     if (!context.isSeeking) return;
     const found = this.#places.map((one) => one.found);
     const other = this.#places[memberToAdd(found, context.upMs >= patienceMs) ?? -1];
@@ -136,6 +169,11 @@ export class Discovery {
     context.observe({ kind: 'health-warning', reason });
   }
 
+  #isOwnCluster({ clusterId }: Place): boolean {
+    const { isSeeking, isRemoved, departed } = this.#context;
+    return clusterId !== undefined && (isSeeking || (isRemoved && departed.has(clusterId)));
+  }
+
   warnings(): readonly string[] {
     const { isInitialized, isSeeking, identity, options } = this.#context;
     const others = this.#places.filter(({ found }) => found !== 'self');
@@ -144,10 +182,12 @@ export class Discovery {
       return others
         .filter(({ clusterId }) => clusterId !== undefined && clusterId !== identity.clusterId)
         .map(({ address }) => describeSecondCluster(address));
+    if (this.#isWaiting)
+      return isSeeking ? [] : [`this member sends no alerts to topics' handlers, because ${removed}`];
     if (!isSeeking)
       return [`this member ignores [rpc] join-addresses, because ${options.clusteringRefusal ?? removed}`];
     const notes = others.map((one) => `${one.address}: ${this.#disagrees(one) ? otherAnswers : one.note}`).join('; ');
-    return this.isAboutToJoin ? [] : [`this member has not found its cluster, and sends its alerts alone (${notes})`];
+    return [`this member has not found its cluster, and sends its alerts alone (${notes})`];
   }
 
   /** Not empty if the cluster keeps this member out, because it is too old (rule D7). */
@@ -162,11 +202,13 @@ export class Discovery {
   /** Call this when the member has left its cluster, which also ends the calls under way. */
   clear(): void {
     for (const place of this.#places) Object.assign(place, { clusterId: undefined, nextAtMs: 0 });
+    const { nowMs } = this.#context;
+    this.#answeredMs = { first: nowMs, last: nowMs };
   }
 
   #called(): readonly Place[] {
-    const { isSeeking, isInitialized } = this.#context;
-    return isSeeking || isInitialized ? this.#places.filter(({ found }) => found !== 'self') : [];
+    const { isSeeking, isInitialized, isRemoved } = this.#context;
+    return isSeeking || isInitialized || isRemoved ? this.#places.filter(({ found }) => found !== 'self') : [];
   }
 
   #read(result: CallResult): Pick<Place, 'found' | 'note' | 'clusterId'> & Partial<Place> {

@@ -5,3 +5,8 @@ export function isHostPort(text: string): boolean {
   const port = Number(match[1]);
   return port >= 1 && port <= 65_535;
 }
+
+/** The same port at an IP address. */
+export function atIp(address: string, ip: string): string {
+  return `${ip.includes(':') ? `[${ip}]` : ip}${address.slice(address.lastIndexOf(':'))}`;
+}

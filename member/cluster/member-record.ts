@@ -12,6 +12,8 @@ export interface MemberProfile {
   readonly versions: VersionRanges;
   /** Members before 0.5.0 name none, and drop it from the records that they pass on. It is not gossiped. */
   readonly release?: string;
+  /** The IP address that the name in `gossip` and `rpc` has on the member itself. Empty if they have none. Passed on like `release`. */
+  readonly ip?: string;
   /** The member's own settings. The effective values are calculated from all members' settings (rule D6). */
   readonly redundancy: number;
   readonly delayPerMemberMs: number;

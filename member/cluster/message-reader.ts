@@ -55,6 +55,7 @@ const text = (limit: number): Check =>
   matching((value) => value.length <= limit, `text of at most ${limit} characters`);
 /** The caller's own RPC address. May be empty, because members running earlier versions don't fill it in. */
 const callerAddress = text(512);
+const ip = matching((value) => /^[\d.:a-fA-F]{0,45}$/.test(value), 'an IP address, or nothing');
 const epoch = integer(0, maxEpoch);
 const range = message<VersionRange>({ min: [1, integer(0, 255)], max: [2, integer(0, 255)] });
 const versions = message<VersionRanges>({ rpc: [1, range], metadata: [2, range], store: [3, range] });
@@ -73,6 +74,7 @@ const memberRecord = message<MemberRecord>({
   mayOwn: [11, flag],
   addedBy: [12, uuid],
   release: [13, added(text(64))],
+  ip: [14, added(ip)],
 });
 const removedRecord = message<RemovedRecord>({
   id: [1, uuid],
@@ -139,6 +141,7 @@ export const clusterRequests = messages<ClusterRequest>({
     versions: [3, versions],
     rpc: [4, callerAddress],
     isSeeking: [5, flag],
+    ip: [6, added(ip)],
   },
   // Don't reuse field numbers 3 and 5: protocol version 1 used them for the cluster key and the join secret.
   invite: {

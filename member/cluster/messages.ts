@@ -17,6 +17,8 @@ export interface HelloRequest {
   readonly versions: VersionRanges;
   /** True if the caller asks to be added to the called member's cluster (rule D37). */
   readonly isSeeking: boolean;
+  /** See `MemberProfile`. Only a caller that asks to be added gives it. */
+  readonly ip?: string;
 }
 
 export interface HelloReply {

@@ -19,11 +19,11 @@ function hideOriginals(world: CoreWorld): void {
 describe('two members with the same member ID', () => {
   test('the copy stays out and says why, while the original warns and stays in the cluster', () => {
     const { world, a, b, a2 } = withCopy();
-    const before = b.up.rpcAddress(a.id);
+    const before = b.up.wayTo(a.id)?.address;
     world.runFor(1_000);
     expect(a2.stayedOut).toContain('the member at a:9091 is running and has the same member ID');
     expect(a.up.warnings()).toEqual([expect.stringContaining('the member at a2:9091 has the same member ID')]);
-    expect(b.up.rpcAddress(a.id)).toBe(before);
+    expect(b.up.wayTo(a.id)?.address).toBe(before);
     expect(b.list().toSorted()).toEqual(['a alive', 'b alive']);
   });
 
@@ -44,7 +44,7 @@ describe('two members with the same member ID', () => {
     world.start('a2');
     world.runFor(10_000);
     expect(a2.stayedOut).toBeUndefined();
-    expect(b.up.rpcAddress(a2.id)).toBe(a2.rpc);
+    expect(b.up.wayTo(a2.id)?.address).toBe(a2.rpc);
   });
 
   test('if both were started recently, only the later one stays out', () => {

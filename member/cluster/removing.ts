@@ -115,7 +115,8 @@ export class Remover {
     const context = this.#context;
     removing.askAtMs = never;
     if (removing.member === context.self) return this.drained(removing, this.#drainer.drain());
-    context.call({ kind: 'draining', removing }, removing.rpc, { kind: 'drain' }, answerWithinMs);
+    const { member, rpc } = removing;
+    context.call({ kind: 'draining', removing, member }, rpc, { kind: 'drain' }, answerWithinMs);
   }
 
   #remove(removing: Removing): void {

@@ -1,4 +1,5 @@
 /** Which addresses a member listens on, and which it advertises to others (rule D2). */
+import { isIP } from 'node:net';
 import type { MemberConfig } from '../config/config.ts';
 import { formatHostPort, isLoopback, parseListenAddress, type ListenAddress } from '../shell/network/listen-address.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -65,6 +66,20 @@ export function advertised(address: ServiceAddress, boundPort: number): string {
 export function listening(address: ServiceAddress, boundPort: number): string {
   const { host } = isOpen(address.bind.host) ? address.advertise : address.bind;
   return formatHostPort(host, boundPort);
+}
+
+/**
+ * The IP address at which the others can call this member without DNS. They need it for gossip anyway, so it serves for
+ * calls too if both services have one name. Empty otherwise.
+ */
+export function directIp(
+  { rpc, gossip }: MemberAddresses,
+  ips: { readonly gossip: string; readonly rpc: string },
+): string {
+  const { host } = rpc.advertise;
+  const isNamed = host === gossip.advertise.host && isIP(host) === 0;
+  const isListening = [ips.gossip, '::', ...(isIP(ips.gossip) === 4 ? ['0.0.0.0'] : [])].includes(ips.rpc);
+  return isNamed && isListening && !isLoopback(ips.gossip) && !ips.gossip.includes('%') ? ips.gossip : '';
 }
 
 function isOpen(host: string): boolean {

@@ -16,7 +16,7 @@ const largestAlertBytesLimit = 256e6;
 /** The options that do not come from the configuration. */
 type MemberParts = Pick<
   MemberOptions,
-  'addresses' | 'isReachableFromOutside' | 'belongings' | 'prepareHandler' | 'onFatal' | 'onStayOut'
+  'addresses' | 'ip' | 'isReachableFromOutside' | 'belongings' | 'prepareHandler' | 'onFatal' | 'onStayOut'
 >;
 
 export function memberOptions(

@@ -23,7 +23,14 @@ import { refusingWrites } from '../shell/http/routes/write.ts';
 import type { Log } from '../shell/log/log.ts';
 import { tableBytesLimit } from '../shell/memory/heap.ts';
 import { openStore, type DurableStore } from '../shell/store/lmdb-store.ts';
-import { advertised, isLocalOnly, listening, memberAddresses, type MemberAddresses } from './member-addresses.ts';
+import {
+  advertised,
+  directIp,
+  isLocalOnly,
+  listening,
+  memberAddresses,
+  type MemberAddresses,
+} from './member-addresses.ts';
 import { readOwnCertificates } from './own-certificates.ts';
 import { createSystemRandom } from '../shell/crypto/system-random.ts';
 import { setClockAhead, systemClock } from '../shell/time/system-clock.ts';
@@ -103,6 +110,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
     ...opened.value,
     ...options,
     addresses: told,
+    ip: directIp(addresses.value, { gossip: opened.value.gossip.advertise.host, rpc: opened.value.rpc.ip }),
     isReachableFromOutside: !isLocalOnly(addresses.value.rpc),
     apiPort: opened.value.api.address.port,
     parser: new LineProtocolParser({ seriesBytesLimit: tableBytesLimit() }),

@@ -119,6 +119,7 @@ export interface ServicesOptions {
   readonly gossip: GossipSockets;
   readonly rpc: RpcService;
   readonly addresses: { readonly api: string; readonly rpc: string; readonly gossip: string };
+  readonly ip: string;
   readonly hasInfluxdb: boolean;
   readonly isReachableFromOutside: boolean;
   readonly apiPort: number;

@@ -14,6 +14,7 @@ import {
 } from '../peers/contact.ts';
 import { queueNote } from '../peers/queues.ts';
 import { emptyOutbox, reassignOutbox, unacknowledgedBy } from '../publishing/outbox.ts';
+import { recheckHeld } from '../silences/book.ts';
 import type { MembersView } from '../step/alerts-io.ts';
 import { setView, type StepContext } from '../step/state.ts';
 import type { SyncState } from '../sync/state.ts';
@@ -42,6 +43,7 @@ function followMembers(context: StepContext<SyncState>, view: MembersView): void
   const { state } = context;
   const before = state.view;
   setView(state, view);
+  if (before.isWaiting && !view.isWaiting) recheckHeld(state);
   if (!view.isInitialized) {
     if (before.isInitialized) setAside(context);
     return;

@@ -25,6 +25,7 @@ import { shownAlert } from '../ownership/seen.ts';
 import { holdInhibited, passGate, toldOf } from '../silences/gate.ts';
 import type { SilencesState } from '../silences/state.ts';
 import type { StepContext } from '../step/state.ts';
+import { loneSendOf } from '../sync/sent-alone.ts';
 import { countCollected, ensureTopic, localRegister, setLocalState } from '../topics/topics.ts';
 
 /** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
@@ -70,14 +71,14 @@ function handleHere(
   const followers = localFollowers(state, publication, origin, last);
   const key = eventKey(publication, trail.ordinal);
   // In a cluster, events from a replay do not change the shared state (rule D22).
-  if (publication.replay === null || topic.isInline || !state.view.isInitialized)
-    setLocalState(
-      state,
-      out,
-      topic,
-      publication.event,
-      localRegister(state, publication, previousLevel, originOf(state, publication, trail), followers),
-    );
+  if (publication.replay === null || topic.isInline || !state.view.isInitialized) {
+    const ownSend = topic.isInline ? null : loneSendOf(state, publication, last);
+    const register = localRegister(state, publication, previousLevel, originOf(state, publication, trail), {
+      followers,
+      ownSend,
+    });
+    setLocalState(state, out, topic, publication.event, register);
+  }
   countCollected(topic);
   const ref = eventRef(key, publication);
   const { topic: id, event, level, eventTime } = ref;

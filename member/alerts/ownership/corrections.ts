@@ -91,7 +91,7 @@ export function renewCorrection(context: StepContext<OwnershipState>, { publicat
  * Makes an event that says the current level again: that of the newest pending event, or else the stored one. The stored state keeps
  * no data, so the correction has only the overtaken event's tags.
  */
-function correct(
+export function correct(
   context: StepContext<OwnershipState>,
   { topic, event }: { readonly topic: string; readonly event: string },
   overtaken: Omit<OwnSend, 'sends'>,

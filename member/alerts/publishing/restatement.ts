@@ -7,7 +7,11 @@ type Source = Pick<
 >;
 
 /** An event that says an alert's level again, in the same place. A stored state keeps no data, so it has no fields. */
-export function restatement(kind: 'correction' | 'resent', current: PlacedState, source: Source): Publication {
+export function restatement(
+  kind: 'correction' | 'resent' | 'change',
+  current: PlacedState,
+  source: Source,
+): Publication {
   const { level, timeNs, placeNs, durationNs, message, details } = current;
   const { name, tags, recoverable } = source;
   return {

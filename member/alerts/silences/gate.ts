@@ -30,7 +30,7 @@ import {
   recheckHeld,
   silenceOf,
 } from './book.ts';
-import { hold, isAhead, isShared } from './sharing.ts';
+import { hold, isAhead, isShareable, isShared } from './sharing.ts';
 import type { SilencesState } from './state.ts';
 
 /** Returns the event to publish, or null if it is held back. */
@@ -40,8 +40,7 @@ export function passGate(
   origin: Origin | null,
 ): Publication | null {
   const { state } = context;
-  const isUnsure = state.nowMs < state.silences.unknownUntilMs;
-  if (state.silences.records.size === 0 && state.held.size === 0 && !isUnsure) return publication;
+  if (state.silences.records.size === 0 && state.held.size === 0 && !isOutsider(state)) return publication;
   // A correction repeats what the handlers should already have.
   if (publication.replay !== null || origin?.trail.corrects !== undefined) return publication;
   endAcknowledgements(context, publication);
@@ -54,7 +53,9 @@ export function passGate(
     if (!state.silences.isCheckDue) armCheck(state, checkMs);
     return null;
   }
-  if (isUnsure && publication.level !== 'OK' && !publication.isStateOnly && isShared(state, { publication, origin })) {
+  const isForOthers =
+    isOutsider(state) && (state.view.isWaiting ? isShareable : isShared)(state, { publication, origin });
+  if (isForOthers && publication.level !== 'OK' && !publication.isStateOnly) {
     hold(context, { publication, origin }, true);
     checkSoon(state, { publication, isSilenced: true });
     return null;
@@ -65,8 +66,14 @@ export function passGate(
   // Nobody needs the recovery of an alert that was never sent. It is published all the same, so that it overrules what
   // other members hold, and the owner sends it if it knows better (see `judgeMatch`).
   const wasHeld = held !== undefined && (held.isSilenced || isShared(state, held));
-  const isQuiet = wasHeld || silenceOf(state, publication, state.wallMs) !== undefined;
+  const isQuiet =
+    wasHeld || (isForOthers && state.view.isWaiting) || silenceOf(state, publication, state.wallMs) !== undefined;
   return isQuiet && levelTold(state, publication) === 'OK' ? { ...publication, isStateOnly: true } : publication;
+}
+
+/** Whether this member waits for its cluster (rule D37), or has just joined it and doesn't know its silences yet. */
+function isOutsider({ view, silences, nowMs }: SilencesState): boolean {
+  return view.isWaiting || nowMs < silences.unknownUntilMs;
 }
 
 /** The silence or the acknowledgement that holds this event back. */
@@ -189,7 +196,7 @@ export function reclaimHeld(
 export function checkHeld({ state, out }: StepContext<SilencesState>): void {
   const { silences } = state;
   const active = activeSilences(state, state.wallMs);
-  if (silences.checked !== active && state.nowMs >= silences.unknownUntilMs) {
+  if (silences.checked !== active && !isOutsider(state)) {
     silences.checked = active;
     for (const held of allHeld(state))
       if (held.isSilenced && holderOf(state, held.publication) === undefined) out.now({ kind: 'unsilenced', held });

@@ -14,10 +14,14 @@ import { deletedWallMs, headsOf } from '../topics/topics.ts';
 import { checkSoon } from './book.ts';
 import type { SilencesState } from './state.ts';
 
+export function isShared(state: TopicsState, unsent: Unsent): boolean {
+  return state.view.isInitialized && allKnowPlaces(state.view) && isShareable(state, unsent);
+}
+
 /** A group's own event is not shared, because its next review makes it again. */
-export function isShared({ view, topics }: TopicsState, { publication: { topic, roster }, origin }: Unsent): boolean {
+export function isShareable({ topics }: TopicsState, { publication: { topic, roster }, origin }: Unsent): boolean {
   const isInline = topic.startsWith('main:') || topics.get(topic)?.isInline === true;
-  return view.isInitialized && allKnowPlaces(view) && !isInline && !(roster && origin === null);
+  return !isInline && !(roster && origin === null);
 }
 
 /** Whether another member has held back a later event than this one. This member is lagging then. */

@@ -65,6 +65,7 @@ export type AlertsTable =
   | 'alert-deliveries'
   | 'alert-announced'
   | 'alert-held'
+  | 'alert-sent-alone'
   | 'alert-silences'
   /** Only older store formats leave rows in this table. */
   | 'alert-retries'
@@ -78,6 +79,8 @@ export type AlertsTable =
 
 export interface MembersView extends Versions {
   readonly isInitialized: boolean;
+  /** True while this member is outside a cluster that sends the same alerts (rule D37). */
+  readonly isWaiting: boolean;
   /** Every member that has not been removed, including dead ones and this one. */
   readonly members: readonly MemberSeen[];
   /**

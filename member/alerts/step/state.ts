@@ -40,10 +40,12 @@ export type TimerTask =
   | { readonly kind: 'acknowledged' }
   | { readonly kind: 'history' }
   | { readonly kind: 'late' }
+  | { readonly kind: 'sent-alone' }
   | { readonly kind: 'prune' };
 
 const aloneView: MembersView = {
   isInitialized: false,
+  isWaiting: false,
   members: [],
   version: ownVersion,
   ownersVersion: 0,

@@ -1,4 +1,5 @@
 /** How far the syncs with each peer have come. Only this folder changes it. */
+import type { Register } from '../model/register.ts';
 import type { Peer } from '../peers/state.ts';
 import type { SilencesState } from '../silences/state.ts';
 import type { Completion, SyncPosition, SyncRequest, WireHeld, WireRegister } from '../wire/messages.ts';
@@ -6,6 +7,15 @@ import type { Completion, SyncPosition, SyncRequest, WireHeld, WireRegister } fr
 export interface SyncState extends SilencesState {
   /** An entry goes with its peer. */
   readonly syncs: WeakMap<Peer, PeerSync>;
+  /** What `sent-alone.ts` has yet to compare with the result of the first sync. */
+  readonly sentAlone: SentAlone[];
+}
+
+/** An alert's state from before this member has joined. */
+export interface SentAlone {
+  readonly topic: string;
+  readonly event: string;
+  readonly register: Register;
 }
 
 export type SyncEntry = SyncPosition & { readonly value: WireRegister | WireHeld | Completion };
@@ -40,5 +50,5 @@ export function isFetchingFrom({ syncs }: SyncState, peer: Peer): boolean {
 }
 
 export function noSyncs(): Omit<SyncState, keyof SilencesState> {
-  return { syncs: new WeakMap() };
+  return { syncs: new WeakMap(), sentAlone: [] };
 }

@@ -165,6 +165,7 @@ export function view(
 ): MembersView {
   return {
     isInitialized: true,
+    isWaiting: false,
     members: [A, B, C].map((id) => ({ id, status: statuses[id] ?? 'alive', mayOwn: true })),
     version: ownVersion,
     ownersVersion: 1,

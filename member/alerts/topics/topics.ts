@@ -255,7 +255,7 @@ export function localRegister(
   given: PlacedState,
   previousLevel: Level,
   origin: EventOrigin | null,
-  followers = noFollowers,
+  { followers, ownSend }: Pick<Register, 'followers' | 'ownSend'> = { followers: noFollowers, ownSend: null },
 ): Register {
   return registerOf(given, {
     member: state.options.self,
@@ -268,7 +268,7 @@ export function localRegister(
     origin,
     followers,
     sends: noSends,
-    ownSend: null,
+    ownSend,
   });
 }
 

@@ -54,6 +54,7 @@ const tables: readonly AlertsTable[] = [
   'alert-deliveries',
   'alert-announced',
   'alert-held',
+  'alert-sent-alone',
   'alert-silences',
   'alert-retries',
   'alert-leaps',

@@ -148,6 +148,7 @@ export class RunningMember implements Member {
 
   lacks(): readonly string[] {
     if (this.#cluster.core.isLooking) return ['this member has not found its cluster'];
+    if (this.#cluster.core.isWaiting) return ['this member was removed from its cluster'];
     return [...(this.isBehind() ? [behind] : []), ...this.tasks.lacks(), ...this.tasks.warmUpWarnings()];
   }
 
@@ -432,9 +433,9 @@ export class RunningMember implements Member {
     timeoutMs: number,
     done: (result: MemberResponse | 'rejected' | null) => void,
   ): void {
-    const address = this.#cluster.core.rpcAddress(to);
-    if (address === undefined) return done(null);
-    this.#ports.rpc.call({ address, request, credentials: this.#cluster.core.credentials(), timeoutMs }, (result) => {
+    const way = this.#cluster.core.wayTo(to);
+    if (way === undefined) return done(null);
+    this.#ports.rpc.call({ address: way.address, credentials: way.credentials, request, timeoutMs }, (result) => {
       if (result.ok) return done(result.value);
       if (result.error.kind === 'refused')
         this.#cluster.step({ kind: 'refused', member: to, refusal: result.error.refusal });

@@ -40,7 +40,8 @@ export interface RpcServiceOptions {
 }
 
 export interface RpcService {
-  /** The port that was bound. */
+  /** The IP address and the port that were bound. */
+  readonly ip: string;
   readonly port: number;
   readonly calls: MemberCalls;
   /** Sets the simulated faults of this member's links (rule D30). */
@@ -74,7 +75,7 @@ class GrpcService implements RpcService {
   readonly #client: RpcClient;
   readonly #onError: (text: string) => void;
   #serve: CallHandler<MemberRequest, MemberResponse> | undefined;
-  #port = 0;
+  #bound = { address: '', port: 0 };
   #address = '';
   #closing: Promise<void> | undefined;
 
@@ -113,13 +114,17 @@ class GrpcService implements RpcService {
     }
   }
 
+  get ip(): string {
+    return this.#bound.address;
+  }
+
   get port(): number {
-    return this.#port;
+    return this.#bound.port;
   }
 
   async listen({ host, port }: { readonly host: string; readonly port: number }): Promise<void> {
-    this.#port = await this.#listener.listen(host === '' ? '0.0.0.0' : host, port);
-    this.#address = `${host}:${this.#port}`;
+    this.#bound = await this.#listener.listen(host === '' ? '0.0.0.0' : host, port);
+    this.#address = `${host}:${this.port}`;
   }
 
   setLinkFaults(outgoing: readonly LinkFault[], incoming: readonly LinkFault[] = []): void {

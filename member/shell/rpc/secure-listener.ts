@@ -47,10 +47,10 @@ export class SecureListener {
     this.#server = createServer((socket) => this.#connected(socket, tls));
   }
 
-  /** Resolves with the bound port. Rejects with the system's error. */
-  async listen(host: string, port: number): Promise<number> {
+  /** Resolves with the bound address. Rejects with the system's error. */
+  async listen(host: string, port: number): Promise<AddressInfo> {
     await once(this.#server.listen({ host, port }), 'listening');
-    return (this.#server.address() as AddressInfo).port;
+    return this.#server.address() as AddressInfo;
   }
 
   /** Stops accepting connections. */
