@@ -83,7 +83,7 @@ export class SimGossipNetwork {
       case 'abort-stream':
         return this.#close(own, output.stream, 'reset');
       case 'resolve-host': {
-        const { query, host } = output;
+        const [{ query }, host] = [output, this.#network.resolve(output.host)];
         return own.process.later(1, () => own.receive?.({ kind: 'host-resolved', query, hosts: [host], error: null }));
       }
     }

@@ -28,6 +28,9 @@ export class SimNetwork {
   readonly #lastArrival = new Map<string, number>();
   /** Data that is queued, in order, until a cut link heals. */
   readonly #held = new Map<string, { readonly from: string; readonly to: string; readonly waiting: (() => void)[] }>();
+  /** What DNS says. */
+  readonly #names = new Map<string, string>();
+  readonly #vanished = new Set<string>();
   quality: LinkQuality = goodLink;
   /** The fraction of calls and streams that are interrupted partway through. */
   breakRate = 0;
@@ -51,6 +54,21 @@ export class SimNetwork {
     this.#release();
   }
 
+  /** DNS gives this answer once its caches have expired. */
+  point(name: string, host: string, afterMs: number): void {
+    if (this.#names.has(name)) this.#scheduler.after(afterMs, () => this.#names.set(name, host));
+    else this.#names.set(name, host);
+  }
+
+  resolve(nameOrHost: string): string {
+    return this.#names.get(nameOrHost) ?? nameOrHost;
+  }
+
+  /** Nobody has this IP address any more, so not even a refusal comes back. */
+  vanish(host: string): void {
+    this.#vanished.add(host);
+  }
+
   isCut(from: string, to: string): boolean {
     return this.#cuts.has(linkName(from, to));
   }
@@ -69,6 +87,7 @@ export class SimNetwork {
 
   /** Sends bytes over a connection. They are held while the link is cut, and always arrive in order. */
   inOrder(from: string, to: string, arrive: () => void): void {
+    if (this.#vanished.has(to)) return;
     const link = linkName(from, to);
     if (this.#cuts.has(link)) {
       const held = this.#held.get(link) ?? { from, to, waiting: [] };

@@ -100,7 +100,7 @@ export class SimRpc {
       done(result);
     };
     const timer = own.process.clock().startTimer(call.timeoutMs, () => end(err({ kind: 'timeout' })));
-    const to = call.address.slice(0, call.address.lastIndexOf(':'));
+    const to = this.#network.resolve(call.address.slice(0, call.address.lastIndexOf(':')));
     const back = (result: Result<MemberResponse, RpcFailure>): void => {
       this.#network.inOrder(to, own.host, () => own.process.deliver(incarnation, () => end(result)));
     };

@@ -37,11 +37,13 @@ export interface WorldSettings {
   readonly alertLimits?: Required<MemberOptions>['alertLimits'];
   readonly keptTombstones?: number;
   readonly keepRecoveredMs?: number;
+  /** If set, members have names, and get a new IP address with each start. DNS gives the old one for this long. */
+  readonly dnsCacheMs?: number | undefined;
 }
 
 export interface SimMember {
   readonly name: string;
-  readonly host: string;
+  host: string;
   readonly process: SimProcess;
   readonly store: SimStore;
   /** Undefined while the member is down. */
@@ -51,6 +53,8 @@ export interface SimMember {
   /** The handlers that this member's configuration doesn't allow, as `topic/id`. */
   readonly unprepared: Set<string>;
   readonly rpcVersion: number;
+  /** See `ClusterOptions`. */
+  readonly joinAddresses: readonly string[];
 }
 
 export interface Witness extends ReceiverWitness {
@@ -71,6 +75,7 @@ export class SimWorld {
   readonly #gossip: SimGossipNetwork;
   readonly #rpc: SimRpc;
   readonly #witness: Witness;
+  #hostCount = 0;
   #outstanding = 0;
   /** A new member copies the history with promises that nobody tracks. */
   #hasSearched = false;
@@ -97,27 +102,44 @@ export class SimWorld {
   }
 
   /** Creates a member with an empty disk and starts it. */
-  create(name: string, skew: ClockSkew = { rate: 1, wallOffsetMs: 0 }, rpcVersion = ownVersion): SimMember {
-    const host = `10.0.0.${this.members.size + 1}`;
+  create(
+    name: string,
+    skew: ClockSkew = { rate: 1, wallOffsetMs: 0 },
+    rpcVersion = ownVersion,
+    joinAddresses: readonly string[] = [],
+  ): SimMember {
     const process = new SimProcess(this.scheduler, skew);
     const created: SimMember = {
       name,
-      host,
+      host: '',
       process,
       member: undefined,
       id: '',
       unprepared: new Set(),
       rpcVersion,
+      joinAddresses,
       store: new SimStore(this.random, (write) => this.#witness.onDurable?.(name, write)),
     };
     this.members.set(name, created);
-    this.#gossip.addHost(host, process);
-    this.#rpc.addHost(host, process);
     this.start(created);
     return created;
   }
 
+  /** A new machine, such as `m1+`, takes over the name of the one that it replaces. */
+  hostname({ name, host }: SimMember): string {
+    return this.settings.dnsCacheMs === undefined ? host : `${name.replace(/\++$/, '')}.test`;
+  }
+
+  #move(target: SimMember): void {
+    this.network.vanish(target.host);
+    target.host = `10.0.0.${++this.#hostCount}`;
+    this.#gossip.addHost(target.host, target.process);
+    this.#rpc.addHost(target.host, target.process);
+    this.network.point(this.hostname(target), target.host, this.settings.dnsCacheMs ?? 0);
+  }
+
   start(target: SimMember): Member {
+    if (target.host === '' || this.settings.dnsCacheMs !== undefined) this.#move(target);
     const { process, store, host } = target;
     process.boot();
     const started = startMember(this.#options(target), {
@@ -233,9 +255,11 @@ export class SimWorld {
   }
 
   #options(target: SimMember): MemberOptions {
-    const { host } = target;
+    const host = this.hostname(target);
     return {
       addresses: { gossip: `${host}:9090`, rpc: `${host}:9091`, api: `${host}:9092` },
+      ip: host === target.host ? '' : target.host,
+      joinAddresses: target.joinAddresses,
       roles: ['worker'],
       versions: { ...ownVersionRanges, rpc: { ...ownVersionRanges.rpc, max: target.rpcVersion } },
       keepRecoveredMs: 7 * 86_400_000,
@@ -244,7 +268,7 @@ export class SimWorld {
       alertLimits: { wholeRecoveries: 0, ...this.settings.alertLimits },
       handlerRetryForMs: 86_400_000,
       persistTopics: true,
-      joinSecret: '',
+      joinSecret: this.settings.dnsCacheMs === undefined ? '' : 'sesame',
       isReachableFromOutside: false,
       belongings: () => null,
       clusteringRefusal: null,

@@ -1,4 +1,5 @@
 /** Simulated members that run real tasks. Their alerts go to the topic `alerts`, whose one handler is recorded. */
+import type { HandlerSpec } from '../alerts/model/event.ts';
 import { present } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import type { Publication } from '../alerts/model/publication.ts';
@@ -9,6 +10,8 @@ import { SimTasks } from './sim-tasks.ts';
 import { SimWorld, type SimMember, type WorldSettings } from './sim-world.ts';
 
 export const delayPerMemberMs = 2_000;
+
+const post: HandlerSpec = { topic: 'alerts', id: 'post', kind: 'post', options: null, match: '' };
 
 export class TaskCluster {
   readonly world: SimWorld;
@@ -50,9 +53,7 @@ export class TaskCluster {
     const cluster = new TaskCluster(seed, count, settings);
     const first = cluster.member(0);
     for (const { host } of cluster.#members.slice(1)) await cluster.finish(first.addMember(`${host}:9091`));
-    await cluster.finish(
-      first.handlers.create({ topic: 'alerts', id: 'post', kind: 'post', options: null, match: '' }),
-    );
+    await cluster.finish(first.handlers.create(post));
     await cluster.world.run(1_000);
     for (const index of cluster.#members.keys()) cluster.#startTasks(index);
     return cluster;
@@ -152,9 +153,12 @@ export class TaskCluster {
   async boot(index: number): Promise<void> {
     const target = this.#target(index);
     await this.world.run(10_000, () => target.member === undefined);
-    const member = this.world.start(target);
+    this.#startOnceSettled(index, this.world.start(target));
+  }
+
+  #startOnceSettled(index: number, member: Member): void {
     this.world.track(member.settled, () => {
-      if (target.member === member) this.#startTasks(index);
+      if (this.#target(index).member === member) this.#startTasks(index);
     });
   }
 
@@ -173,6 +177,17 @@ export class TaskCluster {
     const old = this.#target(index);
     this.#members[index] = this.world.create(`${old.name}+`);
     return old.id;
+  }
+
+  /** Like `install`, but the machine finds its cluster by itself. It has handlers of its own, as from a load folder. */
+  installSeeker(index: number, handlers: readonly HandlerSpec[]): SimMember {
+    const addresses = this.#members.map((one) => `${this.world.hostname(one)}:9091`);
+    const fresh = this.world.create(`${this.#target(index).name}+`, undefined, undefined, addresses);
+    this.#members[index] = fresh;
+    const member = this.member(index);
+    for (const spec of [post, ...handlers]) this.world.track(member.handlers.create(spec), () => undefined);
+    this.#startOnceSettled(index, member);
+    return fresh;
   }
 
   /** Starts the tasks of a new machine before it has joined. */

@@ -29,10 +29,26 @@ export function drawFleetPlan(seed: number): Plan {
     actions: withResends(dice, base),
   };
   const withData = { ...plan, points: withSparseData(dice, plan) };
-  return base.faultLevel === 'any-fault' && dice.chance(0.1) ? withPause(withData) : withData;
+  if (base.faultLevel === 'any-fault' && dice.chance(0.1)) return withPause(withData);
+  const podDice = new Dice(seed + 17 * 2 ** 24);
+  return base.faultLevel !== 'lag' && !base.isStarved && podDice.chance(0.3) ? inPods(podDice, withData) : withData;
 }
 
-function drawMachineFaults(dice: Dice, { faults, faultLevel, good, members }: Plan): readonly Fault[] {
+/** Names resolve late, and one member may lose its volume for so long that its successor takes data before it has joined. */
+function inPods(dice: Dice, plan: Plan): Plan {
+  const { faults, faultLevel, members, good } = plan;
+  const named = { ...plan, dnsCacheMs: dice.pick([5_000, 30_000]) };
+  if (dice.chance(0.3)) return named;
+  const member = dice.pick(members.filter((one) => one !== good));
+  const from = dice.between(storm.from, storm.to - 25);
+  const to = Math.min(storm.to, from + dice.between(20, 45));
+  const disk = faultLevel === 'any-fault' && dice.chance(0.7) ? 'alone' : 'waiting';
+  const others = faults.filter((one) => one.member !== member);
+  return { ...named, faults: withoutClashes([{ kind: 'crash', member, from, to, disk }, ...others], plan) };
+}
+
+function drawMachineFaults(dice: Dice, plan: Plan): readonly Fault[] {
+  const { faults, faultLevel, good } = plan;
   const drawn = faults.map((fault): Fault => {
     if (faultLevel === 'lag' || fault.member === good || dice.chance(0.6)) return fault;
     const disk = dice.pick(['empty', 'installed', dice.between(2, fault.from)] as const);
@@ -40,7 +56,11 @@ function drawMachineFaults(dice: Dice, { faults, faultLevel, good, members }: Pl
       ? { ...fault, kind: 'clock', stepMs: dice.pick(clockStepsMs) }
       : { ...fault, kind: 'crash', disk };
   });
-  // An event is only safe while one of its owners keeps its disk, and machines are replaced one at a time.
+  return withoutClashes(drawn, plan);
+}
+
+/** An event is only safe while one of its owners keeps its disk, and machines are replaced one at a time. */
+function withoutClashes(drawn: readonly Fault[], { faultLevel, members }: Plan): readonly Fault[] {
   const isDown = ({ kind }: Fault): boolean => kind === 'stop' || kind === 'crash';
   const isAlone = (one: Fault): boolean => one.disk !== undefined || (members.length > 3 && faultLevel !== 'any-fault');
   const clash = (a: Fault, b: Fault): boolean =>

@@ -1,17 +1,22 @@
 /** Takes the machines of a plan down, and brings them back, restores them or replaces them. */
+import type { HandlerSpec } from '../../alerts/model/event.ts';
+import { isolate } from '../silence-run.ts';
 import type { TaskCluster } from '../task-cluster.ts';
-import type { Fault } from './plan.ts';
+import { handlersOf } from './handlers.ts';
+import type { Fault, Plan } from './plan.ts';
 
 export class Machines {
   readonly #cluster: TaskCluster;
   /** The member on which people act. */
   readonly #good: number;
+  readonly #handlers: readonly HandlerSpec[];
   /** What is left to do when a fault ends. */
   readonly #endings = new Map<Fault, () => void>();
 
-  constructor(cluster: TaskCluster, good: number) {
+  constructor(cluster: TaskCluster, plan: Plan) {
     this.#cluster = cluster;
-    this.#good = good;
+    this.#good = plan.good;
+    this.#handlers = handlersOf(plan);
   }
 
   async play(fault: Fault, second: number): Promise<void> {
@@ -20,6 +25,7 @@ export class Machines {
     if (kind === 'clock' && (second === from || second === to))
       cluster.process(member).jumpWallClock(second === from ? stepMs : -stepMs);
     if (kind !== 'stop' && kind !== 'crash') return;
+    if (disk === 'waiting' || disk === 'alone') return this.#seek(fault, second);
     if (second === disk) this.#endings.set(fault, cluster.backup(member));
     if (second === from && disk === 'installed') this.#retire(fault);
     else if (second === from) cluster[kind](member);
@@ -32,6 +38,20 @@ export class Machines {
     if (disk === 'installed' && ending === undefined) this.#endings.set(fault, () => undefined);
     ending?.();
     if (disk !== 'installed') await cluster.boot(member);
+  }
+
+  #seek(fault: Fault, second: number): void {
+    const cluster = this.#cluster;
+    const { world } = cluster;
+    const { member, from, to, disk } = fault;
+    if (second === from) {
+      cluster.crash(member);
+      const fresh = cluster.installSeeker(member, this.#handlers);
+      world.hangRpc(fresh, disk === 'waiting');
+      this.#endings.set(fault, () => (disk === 'alone' ? world.network.healAll() : world.hangRpc(fresh, false)));
+    }
+    if (disk === 'alone' && from <= second && second < to) isolate(cluster, member);
+    if (second === to) this.#endings.get(fault)?.();
   }
 
   /** The new machine is added when the fault ends, or at once if the removal has taken longer than that. */

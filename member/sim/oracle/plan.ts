@@ -31,9 +31,10 @@ export interface Fault {
   /**
    * What a member has after a crash, if not its own disk. A number is the second of a backup. With `empty`, a new machine
    * is added and the old one removed. With `installed`, the old one is removed while it runs, and the new one has run
-   * the tasks alone before it is added.
+   * the tasks alone before it is added. The last two are new machines that start at once, with the same handlers, and look
+   * for their cluster. It answers the `waiting` one, but can't call it yet. The one that is `alone` is cut off, and lags.
    */
-  readonly disk?: number | 'empty' | 'installed';
+  readonly disk?: number | 'empty' | 'installed' | 'waiting' | 'alone';
   /** How wrong the member's wall clock is meanwhile. */
   readonly stepMs?: number;
   readonly member: number;
@@ -71,6 +72,8 @@ export interface Plan {
   readonly hasPager: boolean;
   /** Just before this second, all members are switched off for hours. One of them returns later than the others. */
   readonly pauseAt: number | null;
+  /** See `WorldSettings`. */
+  readonly dnsCacheMs?: number;
 }
 
 /** Values change, faults occur and people act only during the storm. Afterwards, the longest window fills again. */

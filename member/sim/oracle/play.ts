@@ -36,6 +36,7 @@ const pauseSeconds = 3 * 3_600;
 export async function play(plan: Plan, who: 'cluster' | 'reference'): Promise<Outcome> {
   const cluster = await TaskCluster.open(who === 'cluster' ? plan.members.length : 1, plan.seed, {
     redundancy: plan.redundancy,
+    dnsCacheMs: plan.dnsCacheMs,
   });
   for (const spec of handlersOf(plan)) await cluster.finish(cluster.member(0).handlers.create(spec));
   await cluster.world.run(startMs - cluster.world.nowMs);
@@ -65,7 +66,7 @@ class Player {
     this.#plan = plan;
     this.#members = plan.members;
     this.#backlogs = plan.members.map(() => []);
-    this.#machines = new Machines(cluster, plan.good);
+    this.#machines = new Machines(cluster, plan);
     this.#firstSeconds = cluster.wallSeconds - (plan.stride - 1) * plan.points.length;
     cluster.answerQuery = () => this.#answer();
   }
@@ -165,7 +166,9 @@ class Player {
     if (fault === 'gap' || (fault === 'crash' && !cluster.isReady(member))) return;
     if (fault === 'swap') backlog.unshift(...written);
     else backlog.push(...(fault === 'ahead' ? this.#withClockAhead(member, written) : written));
-    const isKept = fault === 'swap' ? cluster.world.chance(0.4) : fault === 'lag' || fault === 'freeze';
+    const isAlone = fault === 'crash' && this.#plan.faults.some((one) => one.member === member && one.disk === 'alone');
+    const isKept =
+      fault === 'swap' || isAlone ? cluster.world.chance(isAlone ? 0.8 : 0.4) : fault === 'lag' || fault === 'freeze';
     if (isKept || fault === 'stop' || !cluster.isReady(member)) return;
     const afterMs = backlog.length > written.length ? 2 * writeJitterMs : cluster.world.between(0, writeJitterMs);
     const lines = this.#takeBacklog(member);

@@ -295,8 +295,8 @@ export const fleetBugs: readonly PlantedBug[] = [
   {
     name: 'a held event stays on the member that has held it',
     file: 'alerts/silences/sharing.ts',
-    right: 'view.isInitialized && allKnowPlaces(view) && !isInline',
-    wrong: 'origin === null && view.isInitialized && !isInline',
+    right: 'return !isInline &&',
+    wrong: 'return origin === null && !isInline &&',
     seed: 20,
   },
   {
@@ -305,6 +305,20 @@ export const fleetBugs: readonly PlantedBug[] = [
     right: 'forgetEvent(out, topic, event);',
     wrong: '',
     seed: 183,
+  },
+  {
+    name: 'a newcomer sends alone while its cluster answers',
+    file: 'cluster/discovery.ts',
+    right: 'if (this.#isOwnCluster(place))',
+    wrong: 'if (false)',
+    seed: 17,
+  },
+  {
+    name: 'what a newcomer has sent alone is never corrected',
+    file: 'alerts/sync/sent-alone.ts',
+    right: 'reconcile(context, one);',
+    wrong: '',
+    seed: 66,
   },
   {
     name: 'only the first owner sums events up',
