@@ -35,6 +35,7 @@ export const initFiles: Readonly<Record<string, string>> = {
 |---|---|
 | \`tasks/\` | rules: a script, and perhaps a file that sets its vars. The file's name is the task's ID |
 | \`handlers/\` | who is told |
+| \`silences/\` | maintenance windows, if you have any |
 | \`tests/\` | data, and the alerts that it must raise or the messages that the handlers must send |
 | \`environments/\` | what differs between your clusters |
 

@@ -11,12 +11,13 @@ import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import { reachAllMembers, type AllMembers } from '../connections/all-members.ts';
 import { changeLog } from '../connections/change-log.ts';
-import { asSent } from '../deploy/definition.ts';
+import { compareSideloads } from '../deploy/checks/sideload-checks.ts';
 import type { Change } from '../deploy/change.ts';
 import type { PlanSource } from '../deploy/folder/project-plan.ts';
 import { comparePlan, preparePlan, readPlanSource, type Plan } from '../deploy/plan.ts';
 import { onlyPlans, onlyReads } from '../deploy/server/definitions.ts';
-import { shownChange } from '../deploy/review.ts';
+import { silenceGroups, takeSilenceStep } from '../deploy/silences/silence-calls.ts';
+import { silencePlan, type SilencePlan } from '../deploy/silences/silence-plan.ts';
 import type { LongWork } from '../connections/read-connection.ts';
 import { handlerNeeds } from '../deploy/write/hold-back.ts';
 import { Rollout } from '../deploy/write/rollout.ts';
@@ -24,8 +25,9 @@ import { refuse, showProgress, type Output } from './output.ts';
 import type { PlanCommand } from './plan-arguments.ts';
 import { targetOf, type Target } from './cluster-target.ts';
 import { fenced } from './markdown.ts';
-import { planText, type ShownPlan } from './plan-text.ts';
+import { planText } from './plan-text.ts';
 import { ask } from './questions.ts';
+import { shownPlan } from './shown-plan.ts';
 
 interface Surroundings {
   readonly home: string;
@@ -62,8 +64,9 @@ export async function runPlan(command: PlanCommand, surroundings: Surroundings):
     showProgress('');
     if (interruption.signal.aborted) return fail('interrupted; nothing was changed');
     if (!planned.ok) return fail(planned.error);
-    const { changes, left, doubts } = planned.value.plan;
-    const shown = shownPlan(planned.value.plan);
+    const { doubts } = planned.value.plan;
+    const shown = shownPlan(planned.value.plan, planned.value.silences);
+    const { changes, left } = shown;
     output.event({ event: 'plan', ...shown });
     output.text(planText(shown, command.isMarkdown));
     const blocked = changes.filter((change) => !canRollOut(change));
@@ -110,7 +113,19 @@ async function planFor(
     "A handler can't be changed while an owner of its topic is away. It is then held back, with the tasks that need it.";
   const remarks = [...plan.value.remarks, ...(mayWait ? [waiting] : [])];
   const left = [...plan.value.left, ...away.map(({ problem }) => `Apply again once every member is back. ${problem}`)];
-  return ok({ plan: { ...plan.value, changes, remarks, left }, source, cluster });
+  const silences = await planSilences(source, cluster);
+  if (!silences.ok) return silences;
+  return ok({ plan: { ...plan.value, changes, remarks, left }, silences: silences.value, source, cluster });
+}
+
+async function planSilences(
+  { project, prunes }: PlanSource,
+  cluster: AllMembers,
+): Promise<Result<SilencePlan, string>> {
+  const groups = await silenceGroups(cluster.reached, cluster.isCluster);
+  if (groups.ok) return ok(silencePlan(project, prunes, groups.value, Date.now()));
+  const needsThem = prunes || project.files.some(({ kind }) => kind === 'silence');
+  return needsThem ? groups : ok({ steps: [], extras: [], idle: [`Silences were not compared: ${groups.error}`] });
 }
 
 const noAudit: Audit = async () => async () => undefined;
@@ -143,27 +158,6 @@ function unfinished(left: readonly string[], output: Output): number {
   return 3;
 }
 
-function shownPlan({ members, changes, extras, remarks, left, uncompared }: Plan): ShownPlan {
-  return {
-    members: members.map(({ name }) => name),
-    remarks,
-    left,
-    uncompared,
-    changes: changes
-      .map((change) => shownChange(withoutTemplateText(change)))
-      .map(({ kind, id, topic, state, risk, diffs, checks }) => ({ kind, id, topic, state, risk, diffs, checks })),
-    extras: extras.map(({ held, ...extra }) => ({ ...extra, members: held.map(({ member }) => member) })),
-  };
-}
-
-/** A task that is added or deleted is shown without its template's script, which may be that of a thousand others. */
-function withoutTemplateText(change: Change): Change {
-  const steps = change.steps.map((step) =>
-    step.had === null || step.wanted === null ? { ...step, had: asSent(step.had), wanted: asSent(step.wanted) } : step,
-  );
-  return { ...change, steps };
-}
-
 async function isAgreed({ settings: { name, isProduction } }: Target): Promise<boolean> {
   const question = isProduction ? `${name} is a production cluster. Type its name` : 'Type yes';
   return (await ask(`\n${question} to apply this plan: `)).trim() === (isProduction ? name : 'yes');
@@ -171,19 +165,44 @@ async function isAgreed({ settings: { name, isProduction } }: Target): Promise<b
 
 interface Planned {
   readonly plan: Plan;
+  readonly silences: SilencePlan;
   readonly source: PlanSource;
   readonly cluster: AllMembers;
 }
 
-async function apply(
+/** Silences come last, so that a rollback has none to take back. */
+async function apply(command: PlanCommand, planned: Planned, surroundings: Surroundings): Promise<number> {
+  const { output } = surroundings;
+  const { plan, silences, source, cluster } = planned;
+  const rolled = plan.changes.length === 0 ? ok([]) : await rollOut(command, planned, surroundings);
+  if (!rolled.ok) return refuse(rolled.error, output);
+  for (const step of silences.steps) {
+    const taken = await takeSilenceStep(step, cluster.reached);
+    if (!taken.ok)
+      return refuse(`it stopped at the silence ${step.name}, and keeps what came before: ${taken.error}`, output);
+    const text = `${step.wanted === null ? 'Ended' : 'Made'} the silence ${step.name} on ${step.members.join(', ')}.`;
+    output.event({ event: 'rollout', at: Date.now(), text });
+    output.text(text);
+  }
+  // A task that has just started has read its files anew.
+  const sideload = await compareSideloads(source.project.sideloads ?? [], cluster.reached);
+  const left = [...plan.left, ...rolled.value, ...sideload.left];
+  if (left.length > 0) return unfinished(left, output);
+  const caveats = [...silences.idle, ...sideload.unchecked];
+  output.text(`Applied. ${caveats.length === 0 ? 'Every member has what the files define.' : caveats.join(' ')}`);
+  return 0;
+}
+
+/** Changes the tasks, templates and handlers. Returns what is left to do. */
+async function rollOut(
   { dir, watchMs, clearsAlerts }: PlanCommand,
   planned: Planned,
   { output, interrupted, programs }: Surroundings,
-) {
+): Promise<Result<readonly string[], string>> {
   const { plan, cluster } = planned;
   const isPartial = cluster.isCluster && cluster.away.length > 0;
   const needs = isPartial ? await handlerNeeds(plan.changes, plan.members, programs.checkScripts) : ok(undefined);
-  if (!needs.ok) return refuse(`${needs.error}; nothing was changed`, output);
+  if (!needs.ok) return err(`${needs.error}; nothing was changed`);
   let told = 0;
   const rollout = new Rollout({
     ...plan,
@@ -211,20 +230,16 @@ async function apply(
   for (const file of oldFiles)
     if (file.text !== null) output.text(`The old version, without secrets (${oldFileName(file)}):\n${file.text}`);
   if (status !== 'done')
-    return refuse(
+    return err(
       `${status === 'stuck' ? 'the rollback is incomplete' : `${rollout.keepsSome ? 'the rest' : 'everything'} was rolled back`}. ${reason}`,
-      output,
     );
   const doubt = await unappliedPart(planned, rollout.held);
-  if (doubt !== null) return refuse(`the plan was applied, but ${doubt}`, output);
+  if (doubt !== null) return err(`the plan was applied, but ${doubt}`);
   const held =
     rollout.held.length === 0
       ? []
       : [`Held back, because an owner of a topic is away: ${namesOf(rollout.held, Infinity)}.`];
-  const left = [...plan.left, ...held, ...rollout.left];
-  if (left.length > 0) return unfinished(left, output);
-  output.text('Applied. Every member has what the files define.');
-  return 0;
+  return ok([...held, ...rollout.left]);
 }
 
 /** How long a handler may take to reach the other members. */

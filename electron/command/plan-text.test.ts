@@ -7,6 +7,7 @@ const plan = (part) => ({
   remarks: [],
   left: [],
   uncompared: [],
+  caveats: [],
   extras: [],
   changes: [{ ...change, ...part }],
 });

@@ -5,8 +5,8 @@ import {
   changeName,
   effectOf,
   namesOf,
-  type DefinitionName,
   type RolloutChange,
+  type ShownName,
 } from '../contract/connections.ts';
 import { escaped, fenced } from './markdown.ts';
 
@@ -16,9 +16,11 @@ export interface ShownPlan {
   /** How the cluster will still differ from the files afterwards. */
   readonly left: readonly string[];
   readonly uncompared: readonly string[];
-  readonly changes: readonly Pick<RolloutChange, keyof DefinitionName | 'state' | 'risk' | 'diffs' | 'checks'>[];
+  /** The files of which it is unknown whether they are in force, or that are rightly not. */
+  readonly caveats: readonly string[];
+  readonly changes: readonly (ShownName & Pick<RolloutChange, 'state' | 'risk' | 'diffs' | 'checks'>)[];
   /** `spared` says why `--prune` leaves it alone, and is null if it doesn't. */
-  readonly extras: readonly (DefinitionName & {
+  readonly extras: readonly (ShownName & {
     readonly members: readonly string[];
     readonly spared: string | null;
   })[];
@@ -66,7 +68,7 @@ export function planText(plan: ShownPlan, isMarkdown: boolean): string {
   const [summary, untried] = [summaryOf(plan), untriedLines(changes)];
   return [
     ...(isMarkdown ? [`## ${summary}\n`, ...untried.map(style.line)] : []),
-    ...[`Members: ${members.join(', ')}`, ...remarks].map(style.line),
+    ...[`Members: ${members.join(', ')}`, ...remarks, ...plan.caveats].map(style.line),
     ...changes.flatMap(changeLines),
     ...(extras.length === 0 ? [] : [style.heading('Only in the cluster, and left as it is:'), ...extraLines]),
     ...(uncompared.length === 0
@@ -106,9 +108,11 @@ function diffLines({ kind }: ShownChange, before: string, after: string): readon
   return hunks.flatMap(({ lines }, index) => (index === 0 ? lines : [' …', ...lines]));
 }
 
-function summaryOf({ changes, left, uncompared }: ShownPlan): string {
+function summaryOf({ changes, left, uncompared, caveats }: ShownPlan): string {
   if (changes.length === 0 && left.length > 0) return 'No changes can be made, but something is left to do.';
   if (changes.length === 0 && uncompared.length > 0) return 'No changes in what was compared.';
+  if (changes.length === 0 && caveats.length > 0)
+    return 'No changes. Some files were not compared, or are not in force.';
   if (changes.length === 0) return 'No changes. Every member has what the files define.';
   const count = (wanted: ShownChange['state']): number => changes.filter(({ state }) => state === wanted).length;
   const blocked = changes.filter((change) => !canRollOut(change)).length;

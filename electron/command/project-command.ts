@@ -4,7 +4,11 @@ import type { Answer, LabBridge } from '../contract/bridge.ts';
 import type { ExportResult, ProjectState } from '../contract/project.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import { exportProject } from '../deploy/folder/export-project.ts';
-import { readConnection } from '../connections/read-connection.ts';
+import { readDefinitions } from '../deploy/server/definitions.ts';
+import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
+import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { withSilences } from '../deploy/silences/silence-calls.ts';
+import { fromAnyMember } from '../connections/read-connection.ts';
 import { labDir, type ClientSurroundings } from './clients.ts';
 import { refuse, type Output } from './output.ts';
 import { ownTargetOf, targetOf } from './cluster-target.ts';
@@ -20,7 +24,7 @@ export async function runProject(command: ProjectCommand, surroundings: ClientSu
     const target = await (connection === null
       ? targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home)
       : ownTargetOf(cluster, false, home));
-    const definitions = target.ok ? await readConnection(target.value.settings, target.value.secrets) : target;
+    const definitions = target.ok ? await fromAnyMember(target.value.settings, target.value.secrets, readAll) : target;
     return tellExport(
       definitions.ok ? await exportProject(definitions.value, folder ?? '', null) : definitions,
       output,
@@ -47,6 +51,8 @@ export async function runProject(command: ProjectCommand, surroundings: ClientSu
     client.close();
   }
 }
+
+const readAll = async (api: KapacitorApi) => withSilences(await withFluxTasks(await readDefinitions(api), api), api);
 
 function plain<T>(answer: Answer<T>): Result<T, string> {
   return answer.ok ? answer : err(answer.error.message);

@@ -6,6 +6,7 @@ import { table } from './human.ts';
 export function fileText({ kind, error, refusal, definedOn, keepsEarlier }: ProjectState['files'][number]): string {
   const problem = error ?? refusal;
   if (problem !== null) return `error: ${problem}${keepsEarlier ? ' (the last good version keeps running)' : ''}`;
+  if (kind === 'silence') return 'silence, for tests and apply';
   return kind === 'test' || kind === 'settings'
     ? kind
     : `on ${definedOn.length} ${definedOn.length === 1 ? 'member' : 'members'}`;

@@ -215,11 +215,14 @@ export function effectOf({ state, risk }: Pick<RolloutChange, 'state' | 'risk'>)
   return risk === null ? state : words[risk];
 }
 
-export function changeName({ kind, id, topic }: DefinitionName): string {
+/** A plan also names silences. */
+export type ShownName = Omit<DefinitionName, 'kind'> & { readonly kind: DefinitionName['kind'] | 'silence' };
+
+export function changeName({ kind, id, topic }: ShownName): string {
   return `${kind} ${topic === null ? '' : `${topic}/`}${id}`;
 }
 
-export function namesOf(names: readonly DefinitionName[], most = 10): string {
+export function namesOf(names: readonly ShownName[], most = 10): string {
   const more = names.length > most ? ` and ${names.length - most} more` : '';
   return `${names.slice(0, most).map(changeName).join(', ')}${more}`;
 }

@@ -7,6 +7,7 @@ import type { InfluxAccess } from '../connections/influx-access.ts';
 import type { LongWork } from '../connections/read-connection.ts';
 import type { ReachedMember } from '../connections/remote-comparison.ts';
 import { checkedRollout, loadedBy, readMembers, type CheckedRollout, type ReadMember } from './checks/run-checks.ts';
+import { compareSideloads, type SideloadComparison } from './checks/sideload-checks.ts';
 import { projectEntries } from './folder/project-changes.ts';
 import { projectPlan, type PlanSource, type ProjectPlan } from './folder/project-plan.ts';
 import { readProjectOnce } from './folder/project-reader.ts';
@@ -19,7 +20,7 @@ export interface PlanOrder {
   readonly prunes: boolean;
 }
 
-export type Plan = ProjectPlan & CheckedRollout;
+export type Plan = ProjectPlan & CheckedRollout & { readonly sideload: SideloadComparison };
 
 export async function readPlanSource(
   { dir, environment, prunes }: PlanOrder,
@@ -55,7 +56,8 @@ export async function preparePlan(
     isRequired: source.project.requiresTrial === true,
   });
   if (!checked.ok) return checked;
-  return ok({ ...plan, ...checked.value, remarks: [...plan.remarks, ...(await warningsOf(reached))] });
+  const sideload = await compareSideloads(source.project.sideloads ?? [], reached);
+  return ok({ ...plan, ...checked.value, sideload, remarks: [...plan.remarks, ...(await warningsOf(reached))] });
 }
 
 /** A plan without its checks. */

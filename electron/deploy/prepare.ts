@@ -95,7 +95,10 @@ async function prepareProject(
   const influx = isTrusted ? { address: files.value.project.influx, variables: process.env } : {};
   const plan = await preparePlan({ ...files.value, isOldRollout }, reached, programs, work, influx);
   if (!plan.ok) return plan;
-  const { members, changes, alerts, remarks, uncompared, extras, left } = plan.value;
+  const { members, changes, alerts, remarks, uncompared, extras, sideload } = plan.value;
+  const hasSilences = files.value.project.files.some(({ kind }) => kind === 'silence');
+  const windows = hasSilences ? ['A rollout leaves out the files in silences/. kapacitor-lab apply deploys them.'] : [];
+  const left = [...plan.value.left, ...sideload.left];
   const others = extras.length === 0 ? [] : [`Only in the cluster, and left as it is: ${namesOf(extras)}.`];
   return ok({
     members,
@@ -104,7 +107,12 @@ async function prepareProject(
     record: async (done) =>
       ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members))),
     ignored: ignoredLines(files.value.project.ignored),
-    project: { environments, problem: null, left, remarks: [...remarks, ...uncompared, ...others] },
+    project: {
+      environments,
+      problem: null,
+      left,
+      remarks: [...remarks, ...uncompared, ...sideload.unchecked, ...windows, ...others],
+    },
   });
 }
 

@@ -1,5 +1,6 @@
 /** What the program that reads a project folder reports about it (projects.md). */
 import { z } from 'zod';
+import { silenceView } from './silences.ts';
 
 const definitionName = z.object({
   kind: z.enum(['template', 'task', 'handler']),
@@ -10,14 +11,23 @@ const definitionName = z.object({
 /** A task, template or handler as the members' API has it. A task with a template also has the template's script. */
 const definition = z.object({ name: definitionName, body: z.record(z.string(), z.unknown()) });
 
+/** A maintenance window. `start` is null for a weekly one that applies at once. */
+const projectSilence = silenceView
+  .pick({ match: true, end: true, weekly: true, reason: true })
+  .extend({ name: z.string(), start: z.string().nullable() });
+
 export const projectFile = z.object({
   /** Relative to the project's folder, with `/` on every system. */
   path: z.string(),
-  kind: z.enum(['template', 'task', 'handler', 'test', 'settings']),
+  kind: z.enum(['template', 'task', 'handler', 'silence', 'test', 'settings']),
   text: z.string(),
   /** Null for a test, or if this file or one that it needs has an error. */
   definition: definition.nullable(),
   error: z.string().nullable(),
+  /** For a file in `silences/` that has no error. */
+  silence: projectSilence.optional(),
+  /** For such a file: true if its last window is over. */
+  isExpired: z.boolean().optional(),
   /** For a test: the paths of its script and data, relative to the project's folder. */
   uses: z.array(z.string()),
   /** True for a test of the whole project. It uses no script, only data. */
@@ -59,7 +69,7 @@ export interface ProjectRequest {
   readonly leavesUnset?: boolean;
   /** If true, only the files in the layout of `[load]` and the scripts at the top are loaded. */
   readonly isFlat?: boolean;
-  /** Asks for the project's `findings`. */
+  /** Asks for the project's `findings` and `sideloads`. */
   readonly check?: { readonly isCluster: boolean };
 }
 
@@ -82,6 +92,19 @@ export interface Project<File = ProjectFile> {
   /** The project's top folder, if a folder inside it was asked for. */
   readonly top?: string;
   readonly findings?: readonly ProjectFinding[];
+  readonly sideloads?: readonly SideloadCopy[];
+}
+
+/** The project's copy of a folder that `sideload` nodes read on the members. */
+export interface SideloadCopy {
+  /** As the scripts name it. */
+  readonly source: string;
+  /** The copy's path in the project. */
+  readonly copy: string;
+  /** A digest for each file. */
+  readonly files: Readonly<Record<string, string>>;
+  /** Why a member would refuse the files. */
+  readonly error?: string;
 }
 
 export interface ProjectFinding {
@@ -95,5 +118,6 @@ export interface ProjectFinding {
 }
 
 export type IgnoredFile = z.infer<typeof ignoredFile>;
+export type ProjectSilence = z.infer<typeof projectSilence>;
 export type ProjectFile = z.infer<typeof projectFile>;
 export type ProjectDefinition = z.infer<typeof definition>;

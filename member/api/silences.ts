@@ -30,7 +30,7 @@ export interface SilenceRequest {
   readonly replaces?: string | undefined;
 }
 
-const silenceView = z.object({
+export const silenceView = z.object({
   id: z.string(),
   status: z.enum(['active', 'upcoming', 'ended']),
   match,

@@ -28,6 +28,11 @@ export function loadFolderOf(path: string): (typeof loadFolders)[number] | undef
     .at(-1);
 }
 
+/** Whether a document with this path is a maintenance window. A folder of that name in `handlers/` holds handlers. */
+export function isSilencePath(path: string): boolean {
+  return foldersOf(path).includes('silences') && loadFolderOf(path) === undefined;
+}
+
 /** The folder on this path whose definitions are never loaded, if there is one. */
 export function unloadedFolderOf(path: string): string | undefined {
   return foldersOf(path).find((folder) => /^(\..*|disabled|tests|environments)$/.test(folder));

@@ -109,3 +109,12 @@ test('names the tasks with handlers in their scripts, on one member and on sever
   ]);
   expect(findInlineTasks(members, false)).toEqual([copied]);
 });
+
+test('compares sideload files among the members that have loaded them', () => {
+  const loading = (id, digest) => ({
+    ...member(id, []),
+    setup: { tasks: [], options: [], sideloads: [{ source: 'file:///limits', digest }] },
+  });
+  expect(subjects([loading('k1', 'x'), loading('k2', 'x'), member('k3', [])])).toEqual([]);
+  expect(subjects([loading('k1', 'x'), loading('k2', 'y')])).toEqual(['sideload: file:///limits']);
+});

@@ -62,6 +62,7 @@ export function findDifferences({ members, redundancy, uses }: Comparison): read
       'define and reload the same version everywhere, or give each version a list of members',
     ]),
     ...aboutServices(members, uses),
+    ...aboutSideloads(members),
   ];
 }
 
@@ -165,6 +166,19 @@ function aboutServices(members: readonly ComparedMember[], uses: readonly Servic
         subjects: found.map(({ name }) => `${place} ${name}`),
       }),
     );
+  });
+}
+
+/** Only the members on which a task reads the folder are compared. */
+function aboutSideloads(members: readonly ComparedMember[]): readonly Difference[] {
+  const copies = members.flatMap(({ api, setup }) => setup?.sideloads?.map((one) => ({ ...one, api })) ?? []);
+  return [...grouped(copies, ({ source }) => source)].flatMap(([source, own]) => {
+    const where = camps(own);
+    if (where === null) return [];
+    const text =
+      `members have loaded different sideload files: ${source} (${where}); copy the same files to each and reload ` +
+      'them, or list "sideload" in [cluster] intended-differences';
+    return [{ text, subjects: [`sideload: ${source}`] }];
   });
 }
 

@@ -1,5 +1,5 @@
 /** A member's setup: the tasks and the settings that it should have in common with the other members (rule D41). */
-import { list, message, messages, text, written } from '../base/shape.ts';
+import { added, list, message, messages, text, written } from '../base/shape.ts';
 
 /** A running task that feeds a shared topic. */
 export type SetupTask = {
@@ -19,11 +19,16 @@ export type SetupOption = {
   readonly digest: string;
 };
 
+/** The values in a folder that `sideload` nodes read. */
+type SetupSideload = { readonly source: string; readonly digest: string };
+
 export type Setup = {
   readonly tasks: readonly SetupTask[];
   readonly options: readonly SetupOption[];
   /** The running tasks that have handlers in their scripts, and no list of members. Members of 0.3.0 report none. */
   readonly inline?: readonly string[];
+  /** Members before 0.5.0 report none. */
+  readonly sideloads?: readonly SetupSideload[];
 };
 
 export type SetupRequest = {
@@ -48,5 +53,6 @@ export const setupAnswer = messages<SetupAnswer>({
       list(message<SetupOption>({ section: [1, text], element: [2, text], option: [3, text], digest: [4, text] })),
     ],
     inline: [4, written({ list: 'text' }, (value, at) => (value === undefined ? null : list(text)(value, at)))],
+    sideloads: [5, added(list(message<SetupSideload>({ source: [1, text], digest: [2, text] })))],
   },
 }).setup;

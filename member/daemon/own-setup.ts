@@ -8,6 +8,8 @@ import type { Setup, SetupOption, SetupTask } from '../cluster/setup.ts';
 import { elementsOf, isSectionName, type MemberConfig } from '../config/config.ts';
 import { alertServices, handlerKind } from '../handlers/registry.ts';
 import { readParameters } from '../pipeline/graph/parameters.ts';
+import { folderDigest } from '../shell/sideload/file-digests.ts';
+import type { SideloadSources } from '../shell/sideload/sideload-sources.ts';
 import type { TaskService } from '../shell/tasks/task-service.ts';
 import type { Task } from '../tasks/task.ts';
 import type { TaskVar } from '../tasks/task-vars.ts';
@@ -24,6 +26,7 @@ const entryOptions: Readonly<Record<string, string>> = { mqtt: 'broker-name', ka
 /** The digests are not keyed yet, so they must not leave this process as they are. */
 export function setupSource(
   tasks: Pick<TaskService, 'catalog' | 'feeding' | 'sendingInline'>,
+  folders: Pick<SideloadSources, 'loaded'>,
   config: () => MemberConfig,
 ): SetupSource {
   const digests = new WeakMap<Task, string>();
@@ -41,9 +44,11 @@ export function setupSource(
     own() {
       const runs = tasks.feeding();
       const inline = tasks.sendingInline().filter((id) => (tasks.catalog().tasks.get(id)?.members ?? []).length === 0);
-      const inputs = [config(), tasks.catalog(), inline.join(), runs.length, ...runs];
+      const loaded = matchesAny(config().cluster['intended-differences'], ['sideload']) ? [] : folders.loaded();
+      const sideloads = loaded.map(({ source, files }) => ({ source, digest: folderDigest(files) }));
+      const inputs = [config(), tasks.catalog(), inline.join(), textOf(sideloads), runs.length, ...runs];
       if (last?.inputs.every((input, index) => input === inputs[index]) === true) return last.setup;
-      const setup = { tasks: runs.map(setupOf), options: optionsOf(config()), inline };
+      const setup = { tasks: runs.map(setupOf), options: optionsOf(config()), inline, sideloads };
       last = { inputs, setup: last !== undefined && textOf(last.setup) === textOf(setup) ? last.setup : setup };
       return last.setup;
     },

@@ -61,7 +61,6 @@ import { createDataNotices, type DataNotices } from '../shell/intake/data-notice
 import { createAlertPort } from './compose/alert-port.ts';
 import { globalHandlers } from './global-handlers.ts';
 import { createInfluxKeepers, type InfluxKeepers } from '../shell/influx/influx-keepers.ts';
-import { shownInflux } from '../shell/influx/shown-influx.ts';
 import { openInputs } from '../shell/intake/inputs.ts';
 import { Intake, type IntakeWay } from '../shell/intake/intake.ts';
 import { createLanguage } from '../shell/tasks/language.ts';
@@ -69,6 +68,7 @@ import { LiveConfig } from '../shell/config/live-config.ts';
 import { belongingsOf } from './belongings.ts';
 import { debugVars, healthApi, writtenStatistics } from './monitored.ts';
 import { setupSource } from './own-setup.ts';
+import { sourcesOf } from './own-sources.ts';
 import { memberOptions } from './member-options.ts';
 import { memberPorts } from './member-ports.ts';
 import {
@@ -249,7 +249,7 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   for (const { text } of lastingWarnings({ ...base, ...running, keepers })) clusterLog.warn(text);
   const services = servicesOf({ ...base, ...running, keepers, inputs: inputs.value, admitting: admitting.value });
   await running.load?.load();
-  member.setups.start(setupSource(running.tasks, () => live.current()));
+  member.setups.start(setupSource(running.tasks, running.sideloads, () => live.current()));
   return ok(services);
 }
 
@@ -528,7 +528,7 @@ function routesOf(parts: Parts): readonly Route[] {
       warnings: () => warningsOf(parts),
       comparison: () => member.setups.comparison(),
       loaded: () => parts.load?.definitions() ?? [],
-      sources: () => ({ influxdb: shownInflux(live.current()) }),
+      sources: () => sourcesOf(live.current(), parts.sideloads),
       traffic: () => trafficOf(options.gossip),
       observations: member.observations,
     }),

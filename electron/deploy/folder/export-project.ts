@@ -5,14 +5,17 @@ import { dirname, join, posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { parseDocument, stringify } from 'yaml';
 import type { ProjectFile } from '../../../member/api/project.ts';
+import type { SilenceView } from '../../../member/api/silences.ts';
 import { errorText } from '../../../member/base/error-text.ts';
 import { settingsFile, testEnding } from '../../../member/base/project-files.ts';
+import { projectNameOf } from '../../../member/base/project-silence.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
 import { hiddenRefusal, type Definitions, type TaskDefinition } from '../server/definitions.ts';
 import { declaresDatabases } from '../definition.ts';
 import { valueWithoutSecrets } from '../../../member/base/find-secrets.ts';
 import { withoutSecrets } from '../secrets.ts';
+import { silenceText, withoutPastStart } from '../silences/silence-file.ts';
 import { withMark } from './kept-secrets.ts';
 import { fullPath, placeIn } from './project-folder.ts';
 
@@ -63,6 +66,15 @@ function addTask(files: Files, task: TaskDefinition, notes: string[]): void {
   if (template === '' && Object.keys(values).length > 0) files.set(`${folder}/${id}.yaml`, yaml(values));
 }
 
+/** A silence that was made by hand gets no file, because `apply` would then add a second one. */
+function addSilences(files: Files, silences: readonly SilenceView[], notes: string[]): void {
+  for (const one of silences.filter(({ status }) => status !== 'ended')) {
+    const name = projectNameOf(one.author);
+    if (name !== undefined) files.set(`silences/${name}.yaml`, silenceText(withoutPastStart(one, Date.now())));
+    else if (one.weekly !== null) notes.push(`The weekly silence ${one.id} was made by hand, so it was left out.`);
+  }
+}
+
 function freePath(files: Files, stem: string, ending: string): string {
   const taken = new Set([...files.keys()].map((path) => path.toLowerCase()));
   let path = stem + ending;
@@ -109,7 +121,7 @@ async function addTests(files: Files, tests: ExportedTests, onSecret: (place: st
 
 /** Never overwrites anything. The folder may exist, as a new git checkout does, but must not have a project yet. */
 export async function exportProject(
-  all: Definitions,
+  all: Definitions & { readonly silences?: readonly SilenceView[] },
   wanted: string,
   tests: ExportedTests | null,
 ): Promise<Result<ExportResult, string>> {
@@ -128,6 +140,7 @@ export async function exportProject(
       yaml({ topic, id, kind, ...(match === '' ? {} : { match }), ...(options === null ? {} : { options }) }),
     );
   }
+  addSilences(files, all.silences ?? [], notes);
   // IDs come from a server, which may be anybody's.
   const odd = [...files.keys()].find((path) => !/^\w+\/[\p{L}\p{N}_.-]+$/u.test(path));
   if (odd !== undefined) return err(`${JSON.stringify(odd)} can't be the name of a file, so nothing was exported`);

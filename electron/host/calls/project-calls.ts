@@ -6,6 +6,7 @@ import { loadFolders } from '../../../member/base/project-files.ts';
 import type { Result } from '../../../member/base/result.ts';
 import type { ExportResult, ProjectState } from '../../contract/project.ts';
 import { readDefinitions } from '../../deploy/server/definitions.ts';
+import { withSilences } from '../../deploy/silences/silence-calls.ts';
 import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
 import { ownerUrl, runningMembers } from '../../lab/lab-context.ts';
 import type { Lab } from '../../lab/lab.ts';
@@ -59,7 +60,8 @@ export async function exportFrom(
   tests: ExportedTests | null,
 ): Promise<ExportResult> {
   if (api === undefined) throw new HostFailure('unreachable', 'no member is responding, so nothing was exported');
-  return accepted(await exportProject(accepted(await readDefinitions(api, AbortSignal.timeout(120_000))), dir, tests));
+  const read = await withSilences(await readDefinitions(api, AbortSignal.timeout(120_000)), api);
+  return accepted(await exportProject(accepted(read), dir, tests));
 }
 
 /** A lab without a project keeps its tests in the folder `tests`, which is read like a project. */

@@ -23,3 +23,19 @@ test.for(['first', 'last'])(
     expect(told).toMatchObject([{ id: old.id, endedMs: wallMs + 30_000 }]);
   },
 );
+
+test.for([
+  ['project: backup', 'ada', true],
+  ['project: backup', 'ci (project: backup)', false],
+  ['ada', 'ada', false],
+] as const)('a weekly silence of %s that %s ended long ago is kept: %s', ([author, endedBy, isKept]) => {
+  const bench = new Bench();
+  bench.join();
+  const endedMs = bench.state.wallMs - 31 * 86_400_000;
+  const weekly = { days: [0], from: 0, to: 60, zone: 'UTC' };
+  const silence = { match: { topic: 't', id: '', task: '', tags: {} }, startMs: 0, endMs: null, weekly, reason: 'r' };
+  const record = { id: 'abcdef012345', author, createdMs: 0, endedMs, endedBy, silence, acknowledgement: null };
+  const message = { kind: 'completions', completions: [], progress: [], silences: [record] };
+  bench.step({ kind: 'request', from: B, token: 1, message });
+  expect(bench.state.silences.records.has(record.id)).toBe(isKept);
+});

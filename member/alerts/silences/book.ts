@@ -1,6 +1,7 @@
 /** Keeps the silences and acknowledgements, passes changes on to the other members, and finds those that apply. */
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
+import { isEndedByProject, projectNameOf } from '../../base/project-silence.ts';
 import { MatchIndex } from '../matchers/matching.ts';
 import { unpackMatch } from '../matchers/packed-match.ts';
 import type { Held } from '../model/copy.ts';
@@ -34,7 +35,7 @@ export function mergeRecords(
   const { state, out } = context;
   for (const record of records) {
     const known = state.silences.records.get(record.id);
-    if ((known !== undefined && !supersedes(record, known)) || state.wallMs - overMs(record) > keptMs) continue;
+    if ((known !== undefined && !supersedes(record, known)) || isForgotten(record, state.wallMs)) continue;
     placeRecord(state, record);
     out.write('alert-silences', record.id, record);
     if (state.silences.expiring.has(record.id)) armExpiry(state, 0);
@@ -42,6 +43,13 @@ export function mergeRecords(
     // Everybody passes it on, because the sender may not reach all members.
     for (const id of state.peers.keys()) if (id !== from) queueSilence(state, id, record.id);
   }
+}
+
+/** A project's window that a person has ended is kept until it expires, or the next `apply` would bring it back. */
+function isForgotten(record: SilenceRecord, wallMs: number): boolean {
+  const { author, endedBy } = record;
+  const isKept = record.silence !== null && projectNameOf(author) !== undefined && !isEndedByProject(author, endedBy);
+  return wallMs - overMs(isKept ? { ...record, endedMs: null } : record) > keptMs;
 }
 
 /** The earlier end wins. Of two copies that have not ended, one may have lost its expiry on a member of 0.3.0. */
@@ -133,7 +141,7 @@ export function shareRecords(state: SilencesState, to: MemberId): void {
 export function pruneRecords(context: StepContext<SilencesState>): void {
   const { state, out } = context;
   for (const record of state.silences.records.values()) {
-    if (state.wallMs - overMs(record) > keptMs) {
+    if (isForgotten(record, state.wallMs)) {
       state.silences.records.delete(record.id);
       out.write('alert-silences', record.id, null);
     } else if (isOrphan(state, record)) endRecord(context, record);

@@ -106,13 +106,14 @@ export class SetupExchange {
     return peer;
   }
 
-  #keyed({ tasks, options, inline = [] }: Setup, key: string): Setup {
+  #keyed({ tasks, options, inline = [], sideloads = [] }: Setup, key: string): Setup {
     const mac = (name: string, digest: string): string =>
       digest === '' ? '' : this.#options.mac(key, `${name}\n${digest}`).slice(0, digestLength);
     return {
       tasks: tasks.map((task) => ({ ...task, digest: mac(task.id, task.digest) })),
       options: options.map((one) => ({ ...one, digest: mac(`${one.section}.${one.option}`, one.digest) })),
       inline,
+      sideloads: sideloads.map(({ source, digest }) => ({ source, digest: mac(source, digest) })),
     };
   }
 }

@@ -89,6 +89,20 @@ describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twi
     expect(counts).toEqual(wanted);
   });
 
+  test('loses the pages in a window that has become too wide', async () => {
+    const window = (to: string) => ({
+      ...base,
+      'silences/backup.yaml': `match: { topic: hosts, id: a }\nweekly: { days: [mon], from: '00:00', to: '${to}', zone: UTC }\nreason: backup`,
+      'silences/old.yaml': "match: { id: '*' }\nstart: 2020-01-01T00:00:00Z\nfor: 1h\nreason: long ago",
+    });
+    const job = { fromMs, toMs, folder: projectFolder(window('12:00')), against: projectFolder(window('02:00')) };
+    const found = [];
+    for await (const { against } of backtestProject(job, influx)) found.push(...(against?.differences ?? []));
+    expect(found.filter(({ handler, level }) => handler === 'hosts/each' && level === 'CRITICAL')).toMatchObject([
+      { kind: 'lost', id: 'a', at: expect.closeTo(fromMs + 600 * minuteMs, -3) },
+    ]);
+  });
+
   test('names a new task that has had no alert, and compares with a project that lacks the environment', async () => {
     const more = { 'tasks/calm.tick': base['tasks/ping.tick'].replace('50.0', '500.0'), 'environments/prod.yaml': '' };
     const job = { fromMs, toMs, folder: projectFolder({ ...base, ...more }), against: projectFolder(base) };

@@ -95,6 +95,10 @@ export class ProjectRun {
       const made = await lone.finish(lone.member.handlers.create(spec));
       if (!made.ok) throw new Error(`the handler ${nameOfHandler(spec)}: ${made.error.message}`);
     }
+    for (const { silence, author } of project.silences) {
+      const made = await lone.finish(lone.member.silences.add(silence, { login: '', author }));
+      if (!made.ok) throw new Error(made.error.message);
+    }
     lone.at(startMs, () => {
       for (const task of project.tasks) {
         const started = run.#tasks.start(task, task.definition, run.#effectsOf(task));

@@ -1,7 +1,9 @@
 /** Tries a plan's changes on the recent data in InfluxDB (deploy.md#the-trial). It only reads. */
+import type { ScriptVersion } from '../../api/backtest.ts';
 import type { SkippedTrial, TaskTrial, TrialJob, TrialResult } from '../../api/trial.ts';
 import { errorText } from '../../base/error-text.ts';
 import { localZone } from '../../base/time-zone.ts';
+import type { SideloadFolders } from '../../pipeline/preview/input.ts';
 import { ScriptRun } from '../../tasks/backtest/script-run.ts';
 import { projectOf } from '../project/project-root.ts';
 import { projectSideload } from '../project/project-sideload.ts';
@@ -17,8 +19,12 @@ class CannotRun extends Error {}
 export async function runTrials(job: TrialJob, influx: InfluxReader): Promise<readonly TrialResult[]> {
   const recent = new RecentPoints(influx, job.toMs);
   const start: StartRun = (version, startMs, onRows) => {
-    const sideload = projectSideload(job.project && projectOf(job.project).dir, version.script, version.vars).folders;
-    const run = ScriptRun.start({ ...version, sideload }, nsOf(startMs), localZone(), onRows);
+    const run = ScriptRun.start(
+      { ...version, sideload: sideloadOf(version, job.project) },
+      nsOf(startMs),
+      localZone(),
+      onRows,
+    );
     if (run.ok) return run.value;
     throw new CannotRun(run.error);
   };
@@ -33,6 +39,14 @@ export async function runTrials(job: TrialJob, influx: InfluxReader): Promise<re
   for (const task of job.tasks) results.push(await tryTask(task).catch(skipped));
   for (const match of job.matches) results.push(await tryMatch(match, job.places, recent).catch(skipped));
   return results;
+}
+
+function sideloadOf({ script, vars }: ScriptVersion, project: string | undefined): SideloadFolders {
+  try {
+    return projectSideload(project && projectOf(project).dir, script, vars).folders;
+  } catch (error) {
+    throw new CannotRun(errorText(error));
+  }
 }
 
 function skipped(error: unknown): SkippedTrial {

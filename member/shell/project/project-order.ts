@@ -8,6 +8,9 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { placeOf } from '../../pipeline/check/script-text.ts';
 import { checkFiles, filesBelow, namedFile } from './check-files.ts';
 import { projectOf } from './project-root.ts';
+import { ignoreTest } from './project-settings.ts';
+import { sideloadCopies } from './project-sideload.ts';
+import { projectSources } from './project-sources.ts';
 import { readProject } from './read-project.ts';
 import { partlyRead, type CheckedFile, type FileFinding } from './source-file.ts';
 
@@ -44,7 +47,12 @@ function readFolder(order: ProjectOrder & { readonly dir: string }): Project<Che
       .map((file) => (isInside ? { ...moved(file), uses: file.uses.map(near) } : file)),
     ignored: project.ignored.filter(isBelow).map(moved),
     ...(isInside ? { top: top.dir } : {}),
-    ...(order.check === undefined ? {} : { findings: allFindings(order.dir, own.map(moved), order.check) }),
+    ...(order.check === undefined
+      ? {}
+      : {
+          findings: allFindings(order.dir, own.map(moved), order.check),
+          sideloads: sideloadCopies(dir, own, ignoreTest(projectSources(dir, {}).settings)),
+        }),
   };
 }
 

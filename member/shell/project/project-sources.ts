@@ -7,6 +7,7 @@ import {
   isInside,
   isLeftOver,
   isProjectPath,
+  isSilencePath,
   loadFolderOf,
   pathsBelow,
   queryDataEnding,
@@ -136,6 +137,7 @@ function kindOf(path: string, text: string, scripts: ReadonlySet<string>): Sourc
   const folder = loadFolderOf(path);
   if (isScript({ path })) return folder === 'templates' ? 'template' : folder === 'handlers' ? undefined : 'task';
   if (!isProjectPath(path) || /(^|\/)sideload\//.test(path)) return undefined;
+  if (isSilencePath(path)) return 'silence';
   if (folder === 'tasks' || folder === 'handlers') return folder === 'tasks' ? 'task' : 'handler';
   const has = (key: string): boolean =>
     new RegExp(`^(?:${key}|\\s*\\{?\\s*"${key}")\\s*:|, *"${key}" *:`, 'im').test(text);
@@ -163,7 +165,7 @@ function skipReason(
 
 function definedBy(path: string, text: string, kind: Source['kind'] | undefined): IgnoredFile['defines'] {
   const id = idOf(path).replace(/\.(tick|ya?ml|json)$/i, '');
-  if (kind === 'test' || kind === 'settings') return null;
+  if (kind === 'test' || kind === 'settings' || kind === 'silence') return null;
   if (kind !== 'handler' && loadFolderOf(path) !== 'handlers') return { isHandler: false, id };
   const document = documentOf({ path, text });
   const handler = document.ok ? handlerDefinition(document.value) : document;

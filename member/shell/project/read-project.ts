@@ -11,6 +11,7 @@ import { isProjectTest, readProjectTest } from '../../tasks/script-tests/project
 import { readScriptTest } from '../../tasks/script-tests/script-test.ts';
 import { noEnvironment, readEnvironment, type Environment } from './project-settings.ts';
 import { projectSources, type ListOptions } from './project-sources.ts';
+import { readSilenceFile } from './read-silence.ts';
 import { readHandler, withUnhandledTargets } from './read-handler.ts';
 import { RouteTraps, withForeignSecrets } from './route-traps.ts';
 import { alertsOf, declaredBy, environmentVars, readTask, readTemplate, Scripts, unknownVar } from './read-task.ts';
@@ -77,6 +78,7 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
       .filter(isWanted)
       .map((source) => routes.withTaskTraps(readTask(source, scripts, environment, checkOf(source)))),
     ...handlers.map((file) => (isWanted(file) ? checkHandler(file) : file)),
+    ...of('silence').filter(isWanted).map(readSilenceFile),
     ...tests,
     ...(chosen.length > 0 ? chosen : environments)
       .filter(isWanted)
@@ -238,7 +240,8 @@ function withoutDuplicates(files: readonly CheckedFile[], includesScripts: boole
   return files.map((file) => {
     const { kind, path, definition } = file;
     // A broken script keeps its ID, so that a typo doesn't let an old copy take its place.
-    const name = kind === 'task' || kind === 'template' ? { topic: null, id: idOf(path) } : definition?.name;
+    const name =
+      kind === 'task' || kind === 'template' || kind === 'silence' ? { topic: null, id: idOf(path) } : definition?.name;
     if (name === undefined || (kind !== 'handler' && !includesScripts)) return file;
     const key = JSON.stringify([kind, name.topic, name.id]);
     const earlier = taken.get(key) ?? [];

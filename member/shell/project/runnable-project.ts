@@ -7,9 +7,11 @@ import { definePipeline } from '../../pipeline/define.ts';
 import type { Dbrp, PipelineDefinition } from '../../pipeline/definition.ts';
 import type { SideloadFolders } from '../../pipeline/preview/input.ts';
 import { jsonVars } from '../../tasks/json-vars.ts';
+import type { NewSilence } from '../silences/silence-request.ts';
 import { projectSideload } from './project-sideload.ts';
 import { withExampleValues } from './read-handler.ts';
 import { readProject, type ReadOptions } from './read-project.ts';
+import { asSilence } from './read-silence.ts';
 
 export interface RunnableTask {
   readonly id: string;
@@ -25,6 +27,7 @@ export interface RunnableProject {
   readonly tasks: readonly RunnableTask[];
   /** `${NAME}` stays as it is written wherever a handler can have that. */
   readonly handlers: readonly HandlerSpec[];
+  readonly silences: readonly NewSilence[];
   readonly warnings: readonly string[];
 }
 
@@ -66,5 +69,7 @@ export function runnableProject(
     ];
   });
   const handlers = (bodies('handler') as readonly HandlerSpec[]).map(withExampleValues);
-  return ok({ tasks, handlers, warnings: [...new Set(warnings)] });
+  const windows = files.flatMap(({ silence }) => (silence === undefined ? [] : [asSilence(silence)]));
+  const silences = windows.flatMap((read) => (read.ok ? [read.value] : []));
+  return ok({ tasks, handlers, silences, warnings: [...new Set(warnings)] });
 }

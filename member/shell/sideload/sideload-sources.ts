@@ -21,11 +21,14 @@ import { createWebSources, isWebSource, type WebAccess } from './web-sources.ts'
 export interface SideloadSources extends SideloadPort {
   /** Reloads all open sources. The error names the first source that failed. */
   reload(): Promise<Result<void, string>>;
+  /** The folders that running tasks read, as they were last read. `source` is as a script names the folder. */
+  loaded(): readonly { readonly source: string; readonly files: SideloadFiles }[];
 }
 
 interface Shared {
   files: SideloadFiles;
   users: number;
+  readonly urls: Set<string>;
 }
 
 export function createSideloadSources(logger: Logger, access: WebAccess): SideloadSources {
@@ -42,12 +45,14 @@ export function createSideloadSources(logger: Logger, access: WebAccess): Sidelo
       if (shared === undefined) {
         const files = readFolder(folder, logger);
         if (!files.ok) return files;
-        shared = { files: files.value, users: 0 };
+        shared = { files: files.value, users: 0, urls: new Set() };
         open.set(folder, shared);
       }
       shared.users++;
+      shared.urls.add(url);
       return ok(sourceOf(shared, () => open.delete(folder)));
     },
+    loaded: () => [...open.values()].flatMap(({ urls, files }) => Array.from(urls, (source) => ({ source, files }))),
     async reload() {
       let [failure] = await web.reload();
       for (const [folder, shared] of open) {

@@ -90,7 +90,7 @@ function stateOf(
   if (draft !== undefined) return { kind: 'unsaved', text: 'unsaved', icon: CircleDot, ink: 'text-focus' };
   if (file.error !== null || (file.refusal !== null && file.definedOn.length === 0))
     return { kind: 'error', text: 'has an error', icon: CircleX, ink: 'text-dead' };
-  if (file.kind === 'settings') return fine('settings', Minus);
+  if (file.kind === 'settings' || file.kind === 'silence') return fine(file.kind, Minus);
   if (file.kind === 'test') {
     const result = resultOf(file.path, tests);
     return result === undefined

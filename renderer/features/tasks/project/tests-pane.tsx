@@ -212,7 +212,7 @@ function Unsaved({
           <Icon of={FilePen} size={14} />
           The app writes {file.path}.
         </p>
-        {file.kind !== 'test' && file.kind !== 'settings' && project.isFollowed && (
+        {!['test', 'settings', 'silence'].includes(file.kind) && project.isFollowed && (
           <p className="flex gap-2">
             <Icon of={FlaskConical} size={14} />
             The lab defines it on {counted(members, 'member')}.

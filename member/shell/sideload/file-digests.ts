@@ -1,0 +1,28 @@
+/** Digests of a sideload folder, by which members and projects are compared. Comments and layout don't count. */
+import { createHash } from 'node:crypto';
+import { objectWithoutSecrets } from '../../base/find-secrets.ts';
+import type { SideloadFiles } from '../../pipeline/node-ports.ts';
+
+/** By path. A file without values is left out. So is what looks like a secret, or a digest could confirm a guess. */
+export function fileDigests(files: SideloadFiles): Record<string, string> {
+  return digestsOf(files, objectWithoutSecrets);
+}
+
+const known = new WeakMap<SideloadFiles, string>();
+
+/** It covers the secrets too, so it must be keyed before it leaves this process. */
+export function folderDigest(files: SideloadFiles): string {
+  const digest = known.get(files) ?? digestOf(digestsOf(files, (values) => values));
+  known.set(files, digest);
+  return digest;
+}
+
+function digestsOf(files: SideloadFiles, shown: (values: object) => object): Record<string, string> {
+  const filled = [...files].filter(([, values]) => values.size > 0);
+  return Object.fromEntries(filled.map(([path, values]) => [path, digestOf(shown(Object.fromEntries(values)))]));
+}
+
+function digestOf(values: object): string {
+  const sorted = Object.entries(values).sort(([a], [b]) => (a < b ? -1 : 1));
+  return createHash('sha256').update(JSON.stringify(sorted)).digest('hex').slice(0, 32);
+}
