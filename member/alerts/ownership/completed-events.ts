@@ -108,3 +108,8 @@ export function pruneCompleted(context: StepContext<OwnershipState>): void {
   for (const completion of state.completed.values())
     if (ageMs(state, completion.atWallMs) >= keepMs) forgetCompletion(context, completion);
 }
+
+/** Whether no owner needs a further copy. One that was dropped as unchanged may still become a change (see `owning.ts`). */
+export function isFinal(completion: Completion | undefined): boolean {
+  return completion !== undefined && completion.outcome !== 'no-change';
+}

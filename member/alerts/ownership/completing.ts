@@ -19,7 +19,7 @@ import type { TopicsState } from '../topics/state.ts';
 import { countCollected, deletedWallMs, ensureTopic, findHead } from '../topics/topics.ts';
 import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
-import { rememberCompletion } from './completed-events.ts';
+import { isFinal, rememberCompletion } from './completed-events.ts';
 import { checkOwnSend, mergeComplete, ownSendOf, passOnSends, renewCorrection } from './corrections.ts';
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
@@ -124,7 +124,7 @@ function arrivalOf(state: TopicsState, { publication, source, updatedWallMs }: P
 
 function remember(context: StepContext<OwnershipState>, completion: Completion): void {
   rememberCompletion(context, completion);
-  forgetPublished(context.state, context.out, completion.key);
+  if (isFinal(completion)) forgetPublished(context.state, context.out, completion.key);
 }
 
 /**
@@ -152,7 +152,7 @@ export function receiveCompletion(
   }
   const self = state.options.self;
   if (pending === undefined && !completion.owners.includes(self) && !currentOwners(state, topic).includes(self))
-    return forgetPublished(state, out, key);
+    return isFinal(completion) ? forgetPublished(state, out, key) : undefined;
   const ref = pending?.ref ?? eventRef(key, { ...completion, timeNs: BigInt(completion.timeNs) });
   out.observe({ kind: 'completion-received', ...ref, by: completion.by });
   if (pending === undefined) return remember(context, completion);

@@ -4,7 +4,7 @@
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { EventCopy, Trail } from '../model/copy.ts';
-import { eventRef } from '../model/event-key.ts';
+import { eventRef, sourceOf } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import { isKnownDead, isNewOwner, possibleHolders } from '../peers/reachability.ts';
 import { acknowledged, datedCopy, newCopy, nextOwn, noteHeldBy, sendToOwners } from '../publishing/outbox.ts';
@@ -13,9 +13,10 @@ import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../step/state.ts';
 import { deletedWallMs } from '../topics/topics.ts';
 import { ask, awaitAnswers, settle, untilTurnMs } from './asking.ts';
-import { widenCompletion } from './completed-events.ts';
+import { isFinal, widenCompletion } from './completed-events.ts';
 import { workingTowards } from './headway.ts';
 import { hasRoom, holdPending, newPending, wakePending } from './pending.ts';
+import { seenHead } from './seen.ts';
 import { queueForHandlers } from './shared-deliveries.ts';
 import type { AskReason, OwnershipState, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
@@ -38,6 +39,8 @@ export function receiveCopy(
   if (done !== undefined) {
     out.observe({ kind: 'duplicate-dropped', ...eventRef(key, publication), from, reason: 'already-complete' });
     widenCompletion(context, done, copy.owners);
+    if (done.outcome === 'no-change' && hasBecomeChange(state, publication))
+      publishShared(context, publication, { ...copy.trail, ordinal: `${copy.trail.ordinal}*` });
     return true;
   }
   const held = state.pending.get(key);
@@ -65,6 +68,17 @@ export function receiveCopy(
   return true;
 }
 
+/**
+ * A member that has missed a short recovery repeats the level before it, and that is dropped. If the recovery comes in
+ * afterwards, from a member that has had it, that member's twin of the dropped event is a change after all.
+ */
+function hasBecomeChange(state: OwnershipState, publication: Publication): boolean {
+  const { kind, event, level, placeNs } = publication;
+  const topic = kind === 'change' ? state.topics.get(publication.topic) : undefined;
+  const head = topic && seenHead(state, topic, event, sourceOf(publication));
+  return head !== undefined && head.level !== level && head.placeNs < placeNs;
+}
+
 /** Sends an event to its topic's owners, which may include this member. */
 export function publishShared(
   context: StepContext<OwnershipState>,
@@ -73,7 +87,8 @@ export function publishShared(
 ): void {
   const { state, out } = context;
   const copy = newCopy(state, out, publication, trail);
-  if (sendToOwners(state, out, copy, { hasRoom: hasRoom(state), isComplete: state.completed.has(copy.key) }))
+  const isComplete = isFinal(state.completed.get(copy.key));
+  if (sendToOwners(state, out, copy, { hasRoom: hasRoom(state), isComplete }))
     receiveCopy(context, copy, state.options.self, state.wallMs);
 }
 

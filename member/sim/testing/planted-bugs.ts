@@ -91,6 +91,13 @@ export const plantedBugs: readonly PlantedBug[] = [
 
 export const rareBugs: readonly RareBug[] = [
   {
+    name: 'an event that was dropped as unchanged blocks its twin for ever',
+    file: 'alerts/ownership/owning.ts',
+    right: "done.outcome === 'no-change' && hasBecomeChange(state, publication)",
+    wrong: 'false',
+    plan: 'twin-of-unchanged-event',
+  },
+  {
     name: 'a 403 is final before the other owners have tried',
     file: 'alerts/ownership/turns.ts',
     right: 'if ([...pending.union].some(mayStillTry)) return false;',
