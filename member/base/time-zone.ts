@@ -19,18 +19,7 @@ const stepSeconds = 900;
  */
 export function localZone(readNames: () => ReadonlyMap<number, string> = () => new Map()): TimeZone {
   let names: ReadonlyMap<number, string> | undefined;
-  let from = 0;
-  let until = 0;
-  let kept = 0;
-  const look = (seconds: number): number => {
-    const day = Math.floor(seconds / daySeconds) * daySeconds;
-    const hasChange = systemOffset(day) !== systemOffset(day + daySeconds);
-    from = hasChange ? Math.floor(seconds / stepSeconds) * stepSeconds : day;
-    until = from + (hasChange ? stepSeconds : daySeconds);
-    kept = systemOffset(from);
-    return kept;
-  };
-  const offset = (seconds: number): number => (seconds >= from && seconds < until ? kept : look(seconds));
+  const offset = cached(systemOffset);
   return {
     offset,
     name(seconds) {
@@ -40,15 +29,61 @@ export function localZone(readNames: () => ReadonlyMap<number, string> = () => n
   };
 }
 
+/** A zone such as `Europe/Berlin`, which the runtime must know. */
+export function namedZone(zone: string): TimeZone {
+  return {
+    offset: cached((seconds) => offsetMs(zone, seconds * 1000) / 1000),
+    name: (seconds) => runtimeName(seconds, zone),
+  };
+}
+
+function cached(offsetAt: TimeZone['offset']): TimeZone['offset'] {
+  let from = 0;
+  let until = 0;
+  let kept = 0;
+  const look = (seconds: number): number => {
+    const day = Math.floor(seconds / daySeconds) * daySeconds;
+    const hasChange = offsetAt(day) !== offsetAt(day + daySeconds);
+    from = hasChange ? Math.floor(seconds / stepSeconds) * stepSeconds : day;
+    until = from + (hasChange ? stepSeconds : daySeconds);
+    kept = offsetAt(from);
+    return kept;
+  };
+  return (seconds) => (seconds >= from && seconds < until ? kept : look(seconds));
+}
+
 function systemOffset(seconds: number): number {
   return -Math.round(60 * new Date(seconds * 1000).getTimezoneOffset());
 }
 
-function runtimeName(seconds: number): string {
+function runtimeName(seconds: number, timeZone?: string): string {
   for (const locale of ['en-US', 'en-GB']) {
-    const parts = new Intl.DateTimeFormat(locale, { timeZoneName: 'short' }).formatToParts(seconds * 1000);
+    const parts = new Intl.DateTimeFormat(locale, { timeZone, timeZoneName: 'short' }).formatToParts(seconds * 1000);
     const name = parts.find(({ type }) => type === 'timeZoneName')?.value ?? '';
     if (/^[A-Z]+$/.test(name)) return name;
   }
   return '';
+}
+
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+function formatOf(timeZone: string): Intl.DateTimeFormat {
+  const format = formats.get(timeZone) ?? new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
+  formats.set(timeZone, format);
+  return format;
+}
+
+export function offsetMs(zone: string, atMs: number): number {
+  const [, sign, hours = '0', minutes = '0'] = /GMT([+-])(\d+):(\d+)/.exec(formatOf(zone).format(atMs)) ?? [];
+  return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+}
+
+export function isZone(zone: string): boolean {
+  try {
+    formatOf(zone);
+    return true;
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
 }

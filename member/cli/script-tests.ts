@@ -29,8 +29,8 @@ import {
   type FinishedTest,
   type TestOptions,
 } from '../shell/script-tests/test-folder.ts';
-import { withSentMessages } from '../tasks/script-tests/project-test.ts';
-import { withExpectedAlerts, type TestAlert } from '../tasks/script-tests/script-test.ts';
+import type { TestAlert } from '../tasks/script-tests/script-test.ts';
+import { withExpectedAlerts, withSentMessages } from '../tasks/script-tests/update-test.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 
 const { values, positionals } = parseArgs({
@@ -89,7 +89,8 @@ async function runAll(current: CurrentScripts): Promise<number> {
 /** Prints what has changed, makes the test expect the present results, and runs it again. */
 async function update(test: FinishedTest, options: TestOptions): Promise<FinishedTest> {
   const { name, file, result, isOfProject } = test;
-  if (!result.ok || hasPassed(result)) return test;
+  // A link may lead out of the project.
+  if (!result.ok || hasPassed(result) || fs.lstatSync(file).isSymbolicLink()) return test;
   const before = readTextFile(fs, file, { syntax: 'yaml' }).text;
   const after = (isOfProject ? withSentMessages : withExpectedAlerts)(before, result.value);
   await writeFile(`${file}.part`, after, { mode: fs.statSync(file).mode });
@@ -104,17 +105,22 @@ async function update(test: FinishedTest, options: TestOptions): Promise<Finishe
 function printCoverage(tests: readonly FinishedTest[]): boolean {
   const project = runnableProject(projectAround(folder, folder), { environment: values.env });
   if (!project.ok) throw new Error(project.error);
-  const passed = tests.flatMap(({ result, exercised }) => (hasPassed(result) && exercised ? [exercised] : []));
-  const { neverFire, neverRecover, handlers } = untested(project.value, passed);
-  const lines = [
-    ...neverFire.map((task) => `No passing test makes the rule ${task} fire.`),
-    ...neverRecover.map((task) => `No passing test makes the rule ${task} recover.`),
-    ...handlers.map((handler) => `No passing test expects a message from the handler ${handler}.`),
+  const found = untested(
+    project.value,
+    tests.flatMap(({ exercised }) => exercised ?? []),
+  );
+  const gaps = [
+    ...found.neverFire.map((rule) => `No passing test makes the rule ${rule} fire and expects its alert.`),
+    ...found.neverRecover.map((rule) => `No passing test makes the rule ${rule} recover and expects its OK.`),
+    ...found.handlers.map((handler) => `No passing test expects a message from the handler ${handler}.`),
   ];
-  const event = { event: 'coverage', time: new Date().toISOString(), neverFire, neverRecover, handlers };
-  const words = lines.join('\n') || 'Every rule fires and recovers in a test, and every handler sends in one.';
-  print(process.stdout, `${values.json === true ? JSON.stringify(event) : words}\n`);
-  return lines.length === 0;
+  const words = [
+    ...found.disabled.map((task) => `The rule ${task} is disabled, so it pages nobody and is not counted.`),
+    gaps.join('\n') || 'Every rule fires and recovers in a test, and every handler sends in one.',
+  ];
+  const event = { event: 'coverage', time: new Date().toISOString(), ...found };
+  print(process.stdout, `${values.json === true ? JSON.stringify(event) : words.join('\n')}\n`);
+  return gaps.length === 0;
 }
 
 /** The data is sent to the window in one message. */

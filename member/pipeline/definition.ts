@@ -16,6 +16,9 @@ import type { PipelineNode } from './graph/node.ts';
 
 export type TaskType = 'stream' | 'batch';
 
+/** What a project's task reads if nothing names a database. A lab's sample data goes there. */
+export const defaultPlace: Dbrp = { db: 'telegraf', rp: 'autogen' };
+
 export interface Dbrp {
   readonly db: string;
   readonly rp: string;

@@ -68,7 +68,7 @@ test('all their tests pass, and make every rule fire and recover', async () => {
   const [failed, recovered] = [[], []];
   for await (const { name, result, warnings, exercised } of runTestsIn(folder, expect.unreachable)) {
     if (!hasPassed(result) || warnings.length > 0) failed.push(name);
-    recovered.push(...(exercised?.recovered ?? []));
+    recovered.push(...(exercised?.recovered ?? []).map((node) => node.split('/')[0]));
   }
   expect(failed).toEqual([]);
   expect(new Set(recovered)).toEqual(new Set(ruleId.options));

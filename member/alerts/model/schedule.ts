@@ -1,4 +1,5 @@
 /** Works out when a silence holds alerts back. All times are wall-clock milliseconds. */
+import { isZone, offsetMs } from '../../base/time-zone.ts';
 
 export type Weekly = {
   /** The days on which the window starts. Monday is 0. */
@@ -67,29 +68,6 @@ function instantOf(zone: string, clockMs: number): number {
   const isAfterChange =
     before !== after && offsetMs(zone, clockMs - before) !== before && offsetMs(zone, clockMs - after) === after;
   return clockMs - (isAfterChange ? after : before);
-}
-
-const formats = new Map<string, Intl.DateTimeFormat>();
-
-function formatOf(timeZone: string): Intl.DateTimeFormat {
-  const format = formats.get(timeZone) ?? new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
-  formats.set(timeZone, format);
-  return format;
-}
-
-function offsetMs(zone: string, atMs: number): number {
-  const [, sign, hours = '0', minutes = '0'] = /GMT([+-])(\d+):(\d+)/.exec(formatOf(zone).format(atMs)) ?? [];
-  return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * minuteMs;
-}
-
-export function isZone(zone: string): boolean {
-  try {
-    formatOf(zone);
-    return true;
-  } catch (error) {
-    if (error instanceof RangeError) return false;
-    throw error;
-  }
 }
 
 /** Parses `01:30`. */

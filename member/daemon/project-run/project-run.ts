@@ -6,7 +6,7 @@ import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/model
 import type { AttemptFailure } from '../../alerts/model/handler-port.ts';
 import type { Publication } from '../../alerts/model/publication.ts';
 import { ok } from '../../base/result.ts';
-import { localZone } from '../../base/time-zone.ts';
+import { localZone, type TimeZone } from '../../base/time-zone.ts';
 import { assumedEnvironment } from '../../handlers/assumed-services.ts';
 import type { HandlerEnvironment } from '../../handlers/environment.ts';
 import { prepareForCore, Preparation } from '../../handlers/handlers.ts';
@@ -18,6 +18,7 @@ import type { Dbrp } from '../../pipeline/definition.ts';
 import { ScheduledQueryNode } from '../../pipeline/nodes/query/scheduled-query.ts';
 import { effectPorts, type EffectPorts } from '../../pipeline/preview/effects.ts';
 import type { RunnableProject, RunnableTask } from '../../shell/project/runnable-project.ts';
+import type { NodeCounts } from '../../tasks/script-tests/node-doubts.ts';
 import { createAlertPort } from '../compose/alert-port.ts';
 import { LoneMember } from '../compose/virtual/lone-member.ts';
 import { VirtualTasks } from '../compose/virtual/virtual-tasks.ts';
@@ -47,12 +48,13 @@ export class ProjectRun {
   readonly #project: RunnableProject;
   readonly #witness: RunWitness;
   readonly #tasks: VirtualTasks;
-  readonly #zone = localZone();
+  readonly #zone: TimeZone;
   readonly #preparations = new WeakMap<HandlerSpec, Preparation>();
   /** The first failure of each task and handler. */
   readonly #failures = new Map<string, string>();
 
-  private constructor(project: RunnableProject, startMs: number, witness: RunWitness) {
+  private constructor(project: RunnableProject, startMs: number, witness: RunWitness, zone: TimeZone) {
+    this.#zone = zone;
     this.#project = project;
     this.#witness = witness;
     const prepare: PrepareHandler = (spec) => {
@@ -87,8 +89,13 @@ export class ProjectRun {
   }
 
   /** @throws if a member would refuse a handler, or a task can't start. */
-  static async start(project: RunnableProject, startMs: number, witness: RunWitness): Promise<ProjectRun> {
-    const run = new ProjectRun(project, startMs, witness);
+  static async start(
+    project: RunnableProject,
+    startMs: number,
+    witness: RunWitness,
+    zone = localZone(),
+  ): Promise<ProjectRun> {
+    const run = new ProjectRun(project, startMs, witness, zone);
     const { lone } = run;
     await lone.finish(lone.member.settled);
     for (const spec of project.handlers) {
@@ -133,6 +140,22 @@ export class ProjectRun {
       return node === undefined ? [] : [`in the task ${id}, ${node.name} failed for every point: ${node.error}`];
     });
     return [...Array.from(this.#failures, ([what, error]) => `${what}: ${error}`), ...failing];
+  }
+
+  nodeCounts(): readonly NodeCounts[] {
+    return this.#project.tasks.flatMap(({ id, definition }) =>
+      (this.#tasks.runner.stats(id)?.nodes ?? []).map(({ name, kind, values, lastError }) => {
+        const { collected = 0, emitted = 0, errors = 0 } = values;
+        const isQuiet = definition.nodes.some((node) => node.name === name && node.isQuiet);
+        const error = isQuiet || lastError === undefined ? null : `${lastError.message}: ${lastError.error}`;
+        return { name: `${name} of the task ${id}`, kind, collected, emitted, errors, lastError: error };
+      }),
+    );
+  }
+
+  /** Only the handlers go on from here. */
+  pauseTasks(): void {
+    this.#tasks.pause();
   }
 
   #fail(what: string, error: string): void {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { runnableProject } from '../../shell/project/runnable-project.ts';
 import { runTestsIn } from '../../shell/script-tests/test-folder.ts';
-import { withSentMessages } from '../../tasks/script-tests/project-test.ts';
+import { withSentMessages } from '../../tasks/script-tests/update-test.ts';
 import { projectFolder } from '../../shell/testing/project-folder.ts';
 import { untested } from './coverage.ts';
 import { runProjectTest } from './run-project-test.ts';
@@ -252,5 +252,6 @@ test('coverage names the rules that never fire or recover, and the handlers that
     neverFire: ['idle'],
     neverRecover: ['stuck'],
     handlers: ['t/chat'],
+    disabled: [],
   });
 });

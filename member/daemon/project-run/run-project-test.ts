@@ -1,9 +1,7 @@
 /** Plays the data of a project's test, and compares what each handler sends with what the test expects (project-tests.md). */
 import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import { formatRfc3339 } from '../../base/rfc3339.ts';
 import { nearest } from '../../config/nearest.ts';
-import { describeRequest } from '../../handlers/describe-request.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
@@ -12,20 +10,16 @@ import { readRecorded } from '../../pipeline/preview/sample.ts';
 import { readSilence } from '../../shell/silences/silence-request.ts';
 import type { RunnableProject } from '../../shell/project/runnable-project.ts';
 import type { ProjectTestContent, RunProjectTest } from '../../shell/script-tests/test-folder.ts';
-import {
-  isSameSecond,
-  pairUp,
-  type ExpectedMessage,
-  type ProjectTest,
-  type SentMessage,
-} from '../../tasks/script-tests/project-test.ts';
-import { testLimits, type Exercised, type TestResult } from '../../tasks/script-tests/run-test.ts';
+import { nodeDoubts } from '../../tasks/script-tests/node-doubts.ts';
+import type { ProjectTest } from '../../tasks/script-tests/project-test.ts';
+import { testLimits } from '../../tasks/script-tests/run-test.ts';
 import type { TestAlert } from '../../tasks/script-tests/script-test.ts';
-import { timedWrites } from '../../tasks/script-tests/timed-writes.ts';
-import { nameOfHandler, ProjectRun, type Sent } from './project-run.ts';
+import { timedWrites, type TimedWrite } from '../../tasks/script-tests/timed-writes.ts';
+import { brokenJson, compare, messageOf, type Message } from './compare-messages.ts';
+import { pendingMessages } from './pending-messages.ts';
+import { nameOfHandler, ProjectRun, type RunWitness } from './project-run.ts';
+import { SeenAlerts, type SeenAlert } from './seen-alerts.ts';
 import { whyNotSent } from './why-not-sent.ts';
-
-export type Message = SentMessage & { readonly shown: () => string };
 
 export const runProjectTest: RunProjectTest = async (test, content) => {
   const { project } = content;
@@ -33,7 +27,7 @@ export const runProjectTest: RunProjectTest = async (test, content) => {
   if (problem !== undefined) return err(problem);
   const played = await playProject(test, content);
   if (!played.ok) return played;
-  const { run, sent, exercised } = played.value;
+  const { run, sent, seen, doubts } = played.value;
   const [failure] = run.failures();
   if (failure !== undefined) return err(failure);
   const isNew = Object.keys(test.handlers).length === 0;
@@ -49,13 +43,31 @@ export const runProjectTest: RunProjectTest = async (test, content) => {
     }),
   );
   const checked = sent.filter(({ handler }) => names.includes(handler));
+  const unexpected = compared.flatMap((one) => one.unexpected);
+  const told = checked.flatMap((one) => seen.get(one) ?? []);
+  const nodesOf = (isOk: boolean): readonly string[] => [
+    ...new Set(told.flatMap(({ level, node }) => ((level === 'OK') === isOk ? [node] : []))),
+  ];
+  const handlers = [...new Set(checked.map(({ handler }) => handler))];
+  const ofNodes = nodeDoubts(run.nodeCounts(), sent.length > 0);
+  const pending = missing.length + unexpected.length > 0 ? [] : await pendingMessages(run, sent);
+  const late = pending.filter(({ handler }) => names.includes(handler));
+  const isNewLevel = (one: Message): boolean =>
+    checked.findLast(({ handler, id }) => handler === one.handler && id === one.id)?.level !== one.level;
+  const unheard = late.find(isNewLevel);
+  if (unheard !== undefined) return err(endsEarly(unheard));
   return ok({
     fired: checked.length,
     missing,
-    unexpected: compared.flatMap(({ unexpected }) => unexpected),
-    exercised: { ...exercised, handlers: [...new Set(checked.map(({ handler }) => handler))] },
-  } satisfies TestResult);
+    unexpected,
+    exercised: { fired: nodesOf(false), recovered: nodesOf(true), handlers },
+    doubts: [...(checked.length === 0 ? doubts : []), ...ofNodes, ...late.slice(0, 1).map(endsEarly)],
+  });
 };
+
+function endsEarly({ handler, level, id, time }: Message): string {
+  return `the test ends while a message is waiting: ${handler} sends ${level} for ${id} at ${time}. Let the clock run on with rest`;
+}
 
 /** The handlers that send to a receiver, by the names that tests use. */
 export function sendingHandlers({ handlers, tasks }: RunnableProject): readonly string[] {
@@ -75,13 +87,16 @@ function unknownHandler({ handlers }: ProjectTest, project: RunnableProject): st
   if (project.handlers.some((one) => nameOfHandler(one) === name))
     return `${name} only passes alerts on to another topic. Expect something of that topic's handlers`;
   const meant = known.find((one) => one.endsWith(`/${name.split('/').at(-1) ?? ''}`)) ?? nearest(name, known);
-  return `the project has no handler ${name}. ${meant === undefined ? 'Write it as topic/id' : `Did you mean ${meant}?`}`;
+  return `the project has no handler ${name}. ${meant === null ? 'Write it as topic/id' : `Did you mean ${meant}?`}`;
 }
 
 interface Played {
   readonly run: ProjectRun;
   readonly sent: readonly Message[];
-  readonly exercised: Exercised;
+  /** The alerts that each message tells of. */
+  readonly seen: ReadonlyMap<Message, readonly SeenAlert[]>;
+  /** They matter if the test expects no message. */
+  readonly doubts: readonly string[];
 }
 
 /** @throws if a member would refuse a handler, or a task can't start. */
@@ -94,14 +109,19 @@ export async function playProject(test: ProjectTest, content: ProjectTestContent
   const startMs = answers.value.reduce((min, { stopMs }) => Math.min(min, stopMs), writes.value[0]?.atMs ?? Infinity);
   if (startMs === Infinity)
     return err('the test has no points and no answers. Name a file under data, or describe series');
-  const [sent, fired, recovered] = [[] as Message[], new Set<string>(), new Set<string>()];
-  const run = await ProjectRun.start(project, startMs, {
-    onSent: (one) => void sent.push(messageOf(one)),
-    onPublished({ task, level }) {
-      if (level !== 'OK') fired.add(task);
-      else if (fired.has(task)) recovered.add(task);
+  const [sent, seen, alerts] = [[] as Message[], new Map<Message, readonly SeenAlert[]>(), new SeenAlerts(project)];
+  let unreadable: string | undefined;
+  const witness: RunWitness = {
+    onPublished: (publication) => alerts.notePublished(publication),
+    onSent(one) {
+      const [message, body] = [messageOf(one), brokenJson(one)];
+      sent.push(message);
+      seen.set(message, alerts.behind(one.event, run.lone.member.topics));
+      if (body !== undefined)
+        unreadable ??= `the handler ${one.handler} sends a request that is not valid JSON:\n${body}`;
     },
-  });
+  };
+  const run = await ProjectRun.start(project, startMs, witness, content.zone);
   const { lone } = run;
   for (const given of test.silences) {
     const read = readSilence({ reason: 'declared in the test', author: 'the test', ...given }, startMs, () => []);
@@ -126,7 +146,9 @@ export async function playProject(test: ProjectTest, content: ProjectTestContent
   lone.advanceTo(endMs + Number(test.restNs / 1_000_000n) + lastMomentMs);
   if (!isFed(writes.value, project) && answers.value.length === 0)
     return err('no point reaches a task, because the data lacks their measurements or is in another database');
-  return ok({ run, sent, exercised: { fired: [...fired], recovered: [...recovered], handlers: [] } });
+  return unreadable === undefined
+    ? ok({ run, sent, seen, doubts: misspeltMeasurements(writes.value, project) })
+    : err(unreadable);
 }
 
 const lastMomentMs = 900;
@@ -142,6 +164,27 @@ function isFed(writes: readonly { place: Dbrp; lines: readonly string[] }[], { t
       return dbrps.some(({ db, rp }) => db === place.db && rp === place.rp) && lines.some(isRead);
     }),
   );
+}
+
+/** Data need not be for any task. But a name that resembles one for which a task is waiting in vain is suspect. */
+function misspeltMeasurements(writes: readonly TimedWrite[], { tasks }: RunnableProject): readonly string[] {
+  const given = new Set<string>();
+  for (const { lines } of writes) {
+    let start = '\n';
+    for (const line of lines) {
+      if (line.startsWith(start)) continue;
+      start = /^(?:[^\\, ]|\\.)*./.exec(line)?.[0] ?? line;
+      given.add(start.slice(0, -1).replace(/\\([, ])/g, '$1'));
+    }
+  }
+  const read = tasks.flatMap(({ definition }) => definition.measurements);
+  const unfed = read.filter((name) => !given.has(name));
+  return [...given].flatMap((name) => {
+    const meant = read.includes(name) ? null : nearest(name, unfed);
+    // Telegraf has both mem and net, and both disk and diskio.
+    const isAlike = meant !== null && meant.length > 3 && Math.abs(meant.length - name.length) < 2;
+    return isAlike ? [`no task reads the measurement ${name}. Did you mean ${meant}?`] : [];
+  });
 }
 
 /** It is not guessed among several, so that a misspelt database in one script shows. */
@@ -166,73 +209,4 @@ function answersOf({ answers, project }: ProjectTestContent) {
       if (load.kind === 'batch') all.push({ task, ...load, stopMs: Number(timeNs / 1_000_000n) });
   }
   return ok(all);
-}
-
-function messageOf({ handler, atMs, event: { level, id, message }, delivery }: Sent): Message {
-  const shown = (): string => {
-    const secrets = delivery.secrets.filter((one) => !one.includes('${'));
-    const { line, url, headers, body } = describeRequest(delivery.request, secrets);
-    const first = url === null ? line : `${line.split(' ', 1).join('')} ${url}`;
-    const own = headers.filter(([name]) => !/^(Host|User-Agent|Content-Length)$/.test(name));
-    // A header that takes its secret from a variable has nothing to hide here.
-    const written = new Map(
-      delivery.request.port === 'http' ? delivery.request.headers.filter(([, value]) => value.includes('${')) : [],
-    );
-    return [first, ...own.map(([name, value]) => `${name}: ${written.get(name) ?? value}`), body.trimEnd()].join('\n');
-  };
-  const time = formatRfc3339(BigInt(Math.floor(atMs / 1_000)) * 1_000_000_000n);
-  return {
-    handler,
-    time,
-    level,
-    id,
-    message,
-    shown,
-    hasPart: (part) => readings(shown()).some((one) => one.includes(part)),
-  };
-}
-
-/** A text counts as it is sent, and as a receiver reads it from JSON or from a form. */
-function readings(request: string): readonly string[] {
-  const fromJson = request.replace(/\\(?:u[\da-f]{4}|["\\/bfnrt])/g, (escape) => String(JSON.parse(`"${escape}"`)));
-  const fromForm = [...new URLSearchParams(request)].map((pair) => pair.join('=')).join('&');
-  return [request, fromJson, fromForm];
-}
-
-const shownLength = 1_000;
-
-interface Missing {
-  readonly wanted: ExpectedMessage;
-  readonly index: number;
-  readonly reason: string | undefined;
-}
-
-function compare(name: string, expected: readonly ExpectedMessage[], all: readonly Message[]) {
-  const sent = all.filter(({ handler }) => handler === name);
-  const pairs = pairUp(expected, sent);
-  const paired = new Set(pairs);
-  const left = sent.flatMap((one, index) => (paired.has(index) ? [] : [{ one, index, request: [] as string[] }]));
-  const unclaimed = new Set(left);
-  const missing = expected.flatMap((wanted, index): Missing[] => {
-    if (pairs[index] !== -1) return [];
-    const alike = [...unclaimed].filter(({ one }) => one.level === wanted.level && (wanted.id ?? one.id) === one.id);
-    const other = alike.find(({ one }) => wanted.time !== null && isSameSecond(one.time, wanted.time)) ?? alike[0];
-    if (other === undefined) return [{ wanted, index, reason: undefined }];
-    unclaimed.delete(other);
-    other.request.push(...wanted.request.filter(other.one.hasPart));
-    return [{ wanted, index, reason: difference(wanted, other.one) }];
-  });
-  const unexpected = left.map(({ one: { time, level, id, message }, index, request }): TestAlert => {
-    return { time, level, id, message, handler: name, index, ...(request.length > 0 && { request }) };
-  });
-  return { name, missing, unexpected };
-}
-
-function difference({ time, message, request }: ExpectedMessage, sent: Message): string {
-  const lacking = request.find((part) => !sent.hasPart(part));
-  if (time !== null && !isSameSecond(time, sent.time)) return `it was sent at ${sent.time}`;
-  if (message !== null && message !== sent.message) return 'it was sent with another message';
-  if (lacking === undefined) return 'it was sent in another order';
-  const shown = sent.shown();
-  return `its request lacks ${JSON.stringify(lacking)}:\n${shown.slice(0, shownLength)}${shown.length > shownLength ? ' …' : ''}`;
 }

@@ -56,7 +56,7 @@ export function whyNotSent(
 }
 
 /** The topic, and those whose handlers feed it. */
-function topicsBefore(topic: string, handlers: readonly HandlerSpec[]): ReadonlySet<string> {
+export function topicsBefore(topic: string, handlers: readonly HandlerSpec[]): ReadonlySet<string> {
   const topics = new Set([topic]);
   for (const later of topics) for (const one of handlers) if (fedTopics(one).includes(later)) topics.add(one.topic);
   return topics;

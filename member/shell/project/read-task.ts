@@ -8,7 +8,7 @@ import { findProblems } from '../../pipeline/check/check-script.ts';
 import type { CheckOptions } from '../../pipeline/check/finding.ts';
 import { offsetOf } from '../../pipeline/check/script-text.ts';
 import { definePipeline } from '../../pipeline/define.ts';
-import type { Dbrp, PipelineDefinition } from '../../pipeline/definition.ts';
+import { defaultPlace, type Dbrp, type PipelineDefinition } from '../../pipeline/definition.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { inlineSpecs } from '../../pipeline/nodes/alert/inline-handlers.ts';
 import { queriedPlaces } from '../../pipeline/nodes/query/queried-places.ts';
@@ -34,9 +34,6 @@ import {
   type Source,
 } from './source-file.ts';
 import { valueTraps, varTraps } from './value-traps.ts';
-
-/** Where a lab's sample data goes. A script that names no database reads this one. */
-const defaultPlace: Dbrp = { db: 'telegraf', rp: 'autogen' };
 
 const emptyMember = { tasks: new Map(), templates: new Map() };
 const context = { language: { ...varCompiler, define: definePipeline }, nowNs: 0n, newId: () => '' };

@@ -25,6 +25,8 @@ export interface RunnableTask {
 export interface RunnableProject {
   /** Only those that are enabled. */
   readonly tasks: readonly RunnableTask[];
+  /** The IDs of the others. */
+  readonly disabled: readonly string[];
   /** `${NAME}` stays as it is written wherever a handler can have that. */
   readonly handlers: readonly HandlerSpec[];
   readonly silences: readonly NewSilence[];
@@ -54,6 +56,9 @@ export function runnableProject(
   const bodies = (kind: string): readonly unknown[] =>
     files.flatMap(({ definition }) => (definition?.name.kind === kind ? [definition.body] : []));
   const enabled = (bodies('task') as readonly TaskBody[]).filter(({ status }) => status === 'enabled');
+  const disabled = (bodies('task') as readonly TaskBody[])
+    .filter((body) => !enabled.includes(body))
+    .map(({ id }) => id);
   const warnings: string[] = [];
   const tasks = [...new Map(enabled.map((body) => [body.id, body])).values()].flatMap(({ id, script, vars, dbrps }) => {
     const values = jsonVars(vars as WireValue);
@@ -71,5 +76,5 @@ export function runnableProject(
   const handlers = (bodies('handler') as readonly HandlerSpec[]).map(withExampleValues);
   const windows = files.flatMap(({ silence }) => (silence === undefined ? [] : [asSilence(silence)]));
   const silences = windows.flatMap((read) => (read.ok ? [read.value] : []));
-  return ok({ tasks, handlers, silences, warnings: [...new Set(warnings)] });
+  return ok({ tasks, disabled: [...new Set(disabled)], handlers, silences, warnings: [...new Set(warnings)] });
 }

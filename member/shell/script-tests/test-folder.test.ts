@@ -132,6 +132,7 @@ test.each([
     stream|from().where(lambda: "data centre" == 'a' AND hour("time") > 1)|window().period(1s)
     |eval(lambda: "v" * 2.0, lambda: "w").as('w', 'x')|alert().crit(lambda: "x" > 9)`,
   );
+  change('cpu_high.test.yml', (text) => `${text}zone: UTC\n`);
   change('web-03-runs-hot.lp', () => `${header}\n1772445600,${values}\n`);
   expect((await run(folder))[0]?.warnings).toEqual(
     names.map((name) => expect.stringContaining(`the script reads "${name}", but the CSV has no such column`)),

@@ -8,13 +8,32 @@ import { isSeries } from '../../base/series/read-series.ts';
 import { seriesToLines } from '../../base/series/series-points.ts';
 import { sizeLimits } from '../../base/size-limits.ts';
 import { readTextFile, type TextOptions } from '../../base/text-file.ts';
-import { isProjectTest, readProjectTest, type ProjectTest } from '../../tasks/script-tests/project-test.ts';
-import { runScriptTest, type Exercised, type TestContent, type TestResult } from '../../tasks/script-tests/run-test.ts';
-import { ignoredAlertKeys, readScriptTest, type ScriptTest } from '../../tasks/script-tests/script-test.ts';
-import { dataMistakes, readTestData } from '../../tasks/script-tests/test-data.ts';
+import type { TimeZone } from '../../base/time-zone.ts';
+import {
+  isProjectTest,
+  looksLikeTest,
+  readProjectTest,
+  type ProjectTest,
+} from '../../tasks/script-tests/project-test.ts';
+import {
+  runScriptTest,
+  type Exercised,
+  type Judged,
+  type TestContent,
+  type TestResult,
+} from '../../tasks/script-tests/run-test.ts';
+import {
+  emptyKeys,
+  ignoredAlertKeys,
+  readScriptTest,
+  type CommonSettings,
+  type ScriptTest,
+} from '../../tasks/script-tests/script-test.ts';
+import { coarseTime, dataMistakes, readTestData } from '../../tasks/script-tests/test-data.ts';
+import { TestZone } from '../../tasks/script-tests/test-zone.ts';
 import { readRecording } from '../recordings/feed.ts';
 import { RecordingFiles } from '../recordings/recording-files.ts';
-import { isLeftOver, settingsFile, testEnding } from '../../base/project-files.ts';
+import { isLeftOver, loadFolderOf, settingsFile, testEnding } from '../../base/project-files.ts';
 import { conflictIn } from '../../base/text-checks.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import { csvToLines, isCsv } from '../../tasks/script-tests/csv-data.ts';
@@ -23,7 +42,6 @@ import { foldersNearFile } from '../project/check-files.ts';
 import { projectOf } from '../project/project-root.ts';
 import { projectSideload } from '../project/project-sideload.ts';
 import { onIgnoreList, projectSources } from '../project/project-sources.ts';
-import { idOf } from '../project/source-file.ts';
 import { declaredBy, unknownVar } from '../project/read-task.ts';
 import { readProject } from '../project/read-project.ts';
 import { runnableProject, type RunnableProject } from '../project/runnable-project.ts';
@@ -40,7 +58,7 @@ export interface FinishedTest {
   readonly warnings: readonly string[];
   readonly file: string;
   readonly isOfProject: boolean;
-  /** Missing if the test could not run. */
+  /** Missing unless the test has passed. */
   readonly exercised?: Exercised | undefined;
 }
 
@@ -50,10 +68,11 @@ export interface ProjectTestContent {
   readonly writes: TestContent['writes'];
   /** For each batch task, the recorded batches of each query. */
   readonly answers: Readonly<Record<string, readonly string[]>>;
+  readonly zone?: TimeZone;
 }
 
 /** It needs a whole member, which this layer doesn't know. */
-export type RunProjectTest = (test: ProjectTest, content: ProjectTestContent) => Promise<Result<TestResult, string>>;
+export type RunProjectTest = (test: ProjectTest, content: ProjectTestContent) => Promise<Result<Judged, string>>;
 
 export interface TestOptions extends CurrentScripts {
   /** The name of a file in the project's `environments/`. */
@@ -62,8 +81,6 @@ export interface TestOptions extends CurrentScripts {
   readonly isStrict?: boolean | undefined;
   readonly runProjectTest?: RunProjectTest;
 }
-
-type Ran = Pick<FinishedTest, 'result' | 'exercised'>;
 
 type TaskParts = Pick<ScriptTest, 'script' | 'vars'>;
 
@@ -88,19 +105,53 @@ export async function* runTestsIn(
   const ignored = ignoredIn(folder);
   for (const file of await filesIn(folder)) {
     if (only?.some((path) => resolve(folder, path) === resolve(file)) === false) continue;
-    if (testEnding.test(file) && ignored.has(resolve(file))) onSkipped(relative(folder, file), onIgnoreList);
-    else if (testEnding.test(file)) {
+    const path = relative(folder, file);
+    const name = path.replace(testEnding, '').replaceAll(sep, '/');
+    if (ignored.has(resolve(file))) {
+      if (testEnding.test(file)) onSkipped(path, onIgnoreList);
+    } else if (testEnding.test(file)) {
       const files = new TestFiles(unsaved, folder, environment);
-      const ran = await runTest(file, files, options).catch((error: unknown): Ran => ({
-        result: err(errorText(error)),
-      }));
-      const warnings = [...new Set(hasPassed(ran.result) ? files.warnings : [...files.warnings, ...files.mistakes])];
-      const name = relative(folder, file).replace(testEnding, '').replaceAll(sep, '/');
-      const isInDoubt = options.isStrict === true && hasPassed(ran.result) && warnings.length > 0;
-      const result = isInDoubt ? err('it has a warning, which --strict does not allow') : ran.result;
-      yield { name, ...ran, result, warnings, file, isOfProject: files.isOfProject };
-    } else if (nearMiss.test(file)) onSkipped(relative(folder, file), 'its name does not end with .test.yml');
+      const judged = await runTest(file, files, options).catch((error: unknown) => err(errorText(error)));
+      yield { name, file, isOfProject: files.isOfProject, ...verdictOn(judged, files, options.isStrict === true) };
+    } else {
+      const isNearMiss = nearMiss.test(file) && loadFolderOf(name) === undefined;
+      if (isMisnamedTest(file) || (isNearMiss && options.isStrict === true))
+        yield { name, file, isOfProject: false, result: err(`it is not run, because ${misnamed}`), warnings: [] };
+      else if (isNearMiss) onSkipped(path, misnamed);
+    }
   }
+}
+
+const misnamed = 'its name does not end with .test.yml';
+
+function isMisnamedTest(file: string): boolean {
+  if (!/\.ya?ml(?:\.txt)?$|\.tests?$/i.test(file)) return false;
+  try {
+    return looksLikeTest(readTextFile(fs, file, { syntax: 'yaml' }).text);
+  } catch {
+    // The folder may have any other files, and a test would be readable.
+    return false;
+  }
+}
+
+function verdictOn(
+  judged: Result<Judged, string>,
+  files: TestFiles,
+  isStrict: boolean,
+): Pick<FinishedTest, 'result' | 'warnings' | 'exercised'> {
+  const withHints = (): readonly string[] => [
+    ...new Set([...files.warnings, ...files.mistakes, ...files.zone.hints()]),
+  ];
+  if (!judged.ok) return { result: judged, warnings: withHints() };
+  const { exercised, doubts, ...compared } = judged.value;
+  files.warnings.push(...doubts);
+  if (!hasPassed(judged)) return { result: ok(compared), warnings: withHints() };
+  const warnings = [...new Set(files.warnings)];
+  if (files.hasCoarseTimes && compared.fired === 0)
+    return { result: err('it expects nothing, but no time passes in its data'), warnings };
+  if (isStrict && files.settings.strict !== false && warnings.length > 0)
+    return { result: err('it has a warning, which --strict does not allow'), warnings };
+  return { result: ok(compared), warnings, exercised };
 }
 
 /** The full paths of the files on the project's ignore list. */
@@ -133,31 +184,36 @@ async function filesIn(folder: string): Promise<readonly string[]> {
   for (const entry of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
     const path = join(folder, entry.name);
     if (entry.isDirectory() && !/^\.|^node_modules$/.test(entry.name)) found.push(...(await filesIn(path)));
-    else if (entry.isFile() && !isLeftOver(entry.name)) found.push(path);
+    else if (!isLeftOver(entry.name) && (entry.isFile() || (entry.isSymbolicLink() && testEnding.test(path))))
+      found.push(path);
   }
   return found;
 }
 
-async function runTest(file: string, files: TestFiles, { tasks = {}, runProjectTest }: TestOptions): Promise<Ran> {
+async function runTest(
+  file: string,
+  files: TestFiles,
+  { tasks = {}, runProjectTest }: TestOptions,
+): Promise<Result<Judged, string>> {
   const text = files.text(file, { syntax: 'yaml' });
   files.isOfProject = isProjectTest(text);
+  const begin = (settings: CommonSettings): TimeZone => {
+    files.warnings.push(...about(file, emptyKeys(text)));
+    files.settings = settings;
+    return (files.zone = new TestZone(settings.zone));
+  };
   if (files.isOfProject) {
     const test = readProjectTest(text);
-    if (!test.ok) return { result: test };
+    if (!test.ok) return test;
     const content = await files.ofProject(file, test.value);
-    if (!content.ok) return { result: content };
-    const result = (await runProjectTest?.(test.value, content.value)) ?? err('only kapacitor-lab test runs this test');
-    if (!result.ok) return { result };
-    const { exercised, ...value } = result.value;
-    return { result: ok(value), exercised };
+    if (!content.ok) return content;
+    if (runProjectTest === undefined) return err('only kapacitor-lab test runs this test');
+    return runProjectTest(test.value, { ...content.value, zone: begin(test.value) });
   }
   const read = await readTest(file, files, new Map(Object.entries(tasks)));
-  if (!read.ok) return { result: read };
+  if (!read.ok) return read;
   const { test, content } = read.value;
-  const ifAny = (isOk: boolean): readonly string[] =>
-    test.alerts.some(({ level }) => (level === 'OK') === isOk) ? [idOf(test.script)] : [];
-  const exercised = { fired: ifAny(false), recovered: ifAny(true), handlers: [] };
-  return { result: runScriptTest(test, content, () => performance.now()), exercised };
+  return runScriptTest(test, { ...content, zone: begin(test) }, () => performance.now());
 }
 
 /** Reads a test with its script and data. Throws if one of the files can't be read. */
@@ -194,6 +250,9 @@ class TestFiles {
   /** The folder that the user has named. */
   readonly folder: string | undefined;
   isOfProject = false;
+  hasCoarseTimes = false;
+  settings: CommonSettings = {};
+  zone = new TestZone(undefined);
   private readonly drafts: ReadonlyMap<string, string>;
   private readonly environment: string | undefined;
 
@@ -298,6 +357,9 @@ class TestFiles {
     }
     if (kind.toLowerCase() === '.series' || isSeries(text)) return { writes: describedIn(file, text), queries: [] };
     this.mistakes.push(...about(file, dataMistakes(text)));
+    const coarse = coarseTime(text);
+    this.hasCoarseTimes ||= coarse !== undefined;
+    if (coarse !== undefined) this.warnings.push(...about(file, [coarse]));
     return { writes: readTestData(text), queries: [] };
   }
 }

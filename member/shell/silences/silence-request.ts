@@ -2,12 +2,13 @@
 import type { Matched } from '../../alerts/matchers/matching.ts';
 import { packMatch } from '../../alerts/matchers/packed-match.ts';
 import type { Silence } from '../../alerts/model/silence.ts';
-import { isZone, minutesOf, weekDays, windowAt, type Schedule, type Weekly } from '../../alerts/model/schedule.ts';
+import { minutesOf, weekDays, windowAt, type Schedule, type Weekly } from '../../alerts/model/schedule.ts';
 import type { SilenceRequest } from '../../api/silences.ts';
 import { parseGoDuration } from '../../base/duration.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
 import { isObject, list, matching, record, shape, text, type Check } from '../../base/shape.ts';
+import { isZone } from '../../base/time-zone.ts';
 import { matchProblem } from './silence-match.ts';
 
 const mostCharacters = 4_000;

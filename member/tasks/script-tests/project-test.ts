@@ -1,5 +1,5 @@
 /** A test of a whole project, as read from its `NAME.test.yml` file (project-tests.md). */
-import { isMap, isSeq, parse, parseDocument, YAMLMap, YAMLSeq } from 'yaml';
+import { parse } from 'yaml';
 import { newerFile } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
@@ -7,9 +7,17 @@ import { isObject, list, record, text, type Check } from '../../base/shape.ts';
 import { parseYamlWith } from '../../base/text-checks.ts';
 import { parseDuration } from '../../influx/influxql/duration.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
-import { readPlace, seriesIn, testChecks, withOnly, type TestAlert } from './script-test.ts';
+import {
+  commonSettings,
+  readPlace,
+  seriesIn,
+  testChecks,
+  withOnly,
+  type CommonSettings,
+  type TestAlert,
+} from './script-test.ts';
 
-export interface ProjectTest {
+export interface ProjectTest extends CommonSettings {
   /** Files with points. All paths are relative to the test's own folder. */
   readonly data: readonly string[];
   /** Data that the test describes itself (series.md). */
@@ -43,7 +51,7 @@ export interface SentMessage extends TestAlert {
   readonly hasPart: (part: string) => boolean;
 }
 
-const { optional, version, instant, duration, place, object, files, series, level } = testChecks;
+const { common, optional, version, instant, duration, place, object, files, series, level } = testChecks;
 const parts: Check = (value, at) =>
   [value].flat().every((one) => typeof one === 'string' && one !== '')
     ? null
@@ -69,13 +77,14 @@ const check = withOnly({
   dbrp: optional(place),
   env: optional(text),
   rest: optional(duration),
+  ...common,
   silences: optional(list(object)),
   handlers: optional(record(messages)),
 });
 
 type OneOrMore = string | readonly string[];
 
-interface Written {
+interface Written extends CommonSettings {
   readonly data?: OneOrMore | null;
   readonly series?: string;
   readonly answers?: Readonly<Record<string, OneOrMore>> | null;
@@ -93,6 +102,14 @@ type WrittenMessage = Partial<Omit<ExpectedMessage, 'request'>> &
 export function isProjectTest(content: string): boolean {
   const read = parseYamlWith(parse, content);
   return read.ok && isObject(read.value) && 'handlers' in read.value && !('script' in read.value);
+}
+
+/** Whether a file has the keys of a test of either kind, whatever its name is. */
+export function looksLikeTest(content: string): boolean {
+  const read = /\b(?:alerts|handlers)\b/.test(content) ? parseYamlWith(parse, content) : undefined;
+  const keys = read?.ok === true && isObject(read.value) ? Object.keys(read.value) : [];
+  const isExpecting = keys.includes('handlers') || (keys.includes('script') && keys.includes('alerts'));
+  return isExpecting && keys.some((key) => /^(data|series|answers)$/.test(key));
 }
 
 export function readProjectTest(content: string): Result<ProjectTest, string> {
@@ -116,6 +133,7 @@ export function readProjectTest(content: string): Result<ProjectTest, string> {
   return ok({
     data: [data ?? []].flat(),
     ...described.value,
+    ...commonSettings(written),
     answers: mapped(answers ?? {}, (one) => [one].flat()),
     dbrp: typeof dbrp === 'string' ? readPlace(dbrp) : null,
     environment: env ?? null,
@@ -140,55 +158,28 @@ function fits({ time, level: wanted, id, message, request }: ExpectedMessage, se
 }
 
 /**
- * For each expected message, the index of the sent one that it stands for, or -1. Messages without a time must come in
- * the order in which they are listed for their ID.
+ * For each expected message, the index of the sent one that it stands for, or -1. The messages of one alert must come in
+ * the order in which they are listed, unless their times say otherwise. So must those that name no ID.
  */
 export function pairUp(wanted: readonly ExpectedMessage[], sent: readonly SentMessage[]): readonly number[] {
-  const pairs = wanted.map(() => -1);
+  const isAsListed = sent.length === wanted.length && sent.every((one, at) => wanted[at] && fits(wanted[at], one));
+  if (isAsListed) return wanted.map((_, at) => at);
+  const pairs = new Map<number, number>();
   const taken = new Set<number>();
-  // One that accepts any ID must not take the message that another one names.
-  for (const hasId of [true, false]) {
-    const last = new Map<string | null, number>();
-    for (const [at, one] of wanted.entries()) {
-      if ((one.id !== null) !== hasId) continue;
-      const after = one.time === null ? (last.get(one.id) ?? -1) : -1;
-      const found = sent.findIndex((other, index) => index > after && !taken.has(index) && fits(one, other));
-      if (found < 0) continue;
-      pairs[at] = found;
-      taken.add(found);
-      last.set(one.id, found);
-    }
+  const isInOrder = (one: ExpectedMessage, at: number, index: number): boolean =>
+    [...pairs].every(([otherAt, otherIndex]) => {
+      const other = wanted[otherAt];
+      if (other === undefined || otherAt < at === otherIndex < index) return true;
+      const isOtherTime = one.time !== null && other.time !== null && !isSameSecond(one.time, other.time);
+      return isOtherTime || (sent[index]?.id !== sent[otherIndex]?.id && (one.id ?? other.id) !== null);
+    });
+  // One that accepts any ID or time must not take the message that another one names.
+  const vagueness = ({ id, time }: ExpectedMessage): number => 2 * Number(id === null) + Number(time === null);
+  for (const [at, one] of [...wanted.entries()].sort(([, a], [, b]) => vagueness(a) - vagueness(b))) {
+    const found = sent.findIndex((other, index) => !taken.has(index) && fits(one, other) && isInOrder(one, at, index));
+    if (found < 0) continue;
+    pairs.set(at, found);
+    taken.add(found);
   }
-  return pairs;
-}
-
-type Differing = Pick<TestAlert, 'time' | 'id' | 'message' | 'handler' | 'index' | 'request'> & {
-  readonly level: string;
-};
-
-/** Changes a test, so that it expects what the handlers have sent. The messages that were right stay as they are written. */
-export function withSentMessages(
-  content: string,
-  { missing, unexpected }: Readonly<Record<'missing' | 'unexpected', readonly Differing[]>>,
-): string {
-  const document = parseDocument(content);
-  const given: unknown = document.get('handlers');
-  const handlers = isMap(given) && given.items.length > 0 ? given : new YAMLMap();
-  if (handlers !== given) document.set('handlers', handlers);
-  for (const name of new Set([...missing, ...unexpected].map(({ handler }) => handler))) {
-    const before: unknown = handlers.get(name);
-    const items = isSeq(before) ? before : new YAMLSeq();
-    items.items = items.items.filter((_, at) => !missing.some((one) => one.handler === name && one.index === at));
-    for (const { time, level: sent, id, message, request = [], index } of unexpected.filter(
-      (one) => one.handler === name,
-    )) {
-      const asked = request.length === 0 ? {} : { request: request.length === 1 ? request[0] : request };
-      const item = document.createNode({ time, level: sent, id, message, ...asked }, { flow: true });
-      items.items.splice(index ?? items.items.length, 0, item);
-    }
-    items.flow = items.items.length === 0;
-    if (items !== before) handlers.set(name, items);
-  }
-  const written = document.toString({ lineWidth: 0 });
-  return content.includes('\r\n') ? written.replace(/\r?\n/g, '\r\n') : written;
+  return wanted.map((_, at) => pairs.get(at) ?? -1);
 }

@@ -5,15 +5,19 @@
 import type { Millis } from '../../base/deadline.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { formatRfc3339, parseRfc3339 } from '../../base/rfc3339.ts';
+import type { TimeZone } from '../../base/time-zone.ts';
 import type { WireValue } from '../../base/wire-value.ts';
 import { definePipeline } from '../../pipeline/define.ts';
+import { defaultPlace, type Dbrp, type PipelineDefinition } from '../../pipeline/definition.ts';
+import { queriedPlaces } from '../../pipeline/nodes/query/queried-places.ts';
 import { failingNode } from '../../pipeline/preview/failing-node.ts';
 import { firedEvents } from '../../pipeline/preview/fired-events.ts';
 import type { PreviewLimits, SideloadFolders } from '../../pipeline/preview/input.ts';
 import type { PreviewOutcome, PreviewShown } from '../../pipeline/preview/outcome.ts';
 import { preview } from '../../pipeline/preview/preview.ts';
 import { jsonVars } from '../json-vars.ts';
-import type { ScriptTest, TestAlert } from './script-test.ts';
+import { nodeDoubts } from './node-doubts.ts';
+import { idOfScript, type ScriptTest, type TestAlert } from './script-test.ts';
 import type { TestWrite } from './test-data.ts';
 
 /** The content of the test's files. */
@@ -23,6 +27,7 @@ export interface TestContent {
   /** For a batch script: the recorded batches for each query. */
   readonly queries: readonly string[];
   readonly sideload?: SideloadFolders;
+  readonly zone?: TimeZone;
 }
 
 export interface TestResult {
@@ -30,12 +35,22 @@ export interface TestResult {
   readonly fired: number;
   readonly missing: readonly TestAlert[];
   readonly unexpected: readonly TestAlert[];
-  /** Only a project's test says this itself. */
-  readonly exercised?: Exercised;
 }
 
-/** The tasks that have raised an alert and that have ended one, and the handlers whose messages a test has checked. */
+/** A result, and how much it proves. */
+export interface Judged extends TestResult {
+  readonly exercised: Exercised;
+  /** Why a pass may mean less than it seems to. */
+  readonly doubts: readonly string[];
+}
+
+/**
+ * The alert nodes whose alert, and whose recovery, an expectation has seen (see `alertNodeKey`), and the handlers whose
+ * messages a test has checked.
+ */
 export type Exercised = Readonly<Record<'fired' | 'recovered' | 'handlers', readonly string[]>>;
+
+export const alertNodeKey = (task: string, node: string): string => `${task}/${node}`;
 
 /** The limits for tests. They are much higher than the defaults, which are meant for interactive use. */
 export const testLimits: PreviewLimits = {
@@ -53,25 +68,54 @@ export const testLimits: PreviewLimits = {
 /** Runs the test. Returns an error with the reason if the script or its data can't be used. */
 export function runScriptTest(
   test: ScriptTest,
-  { script, writes, queries, sideload }: TestContent,
+  { script, writes, queries, sideload, zone }: TestContent,
   nowMs: () => Millis,
-): Result<TestResult, string> {
+): Result<Judged, string> {
   const vars = jsonVars(test.vars as WireValue);
   if (!vars.ok) return vars;
-  const input = { script, type: null, dbrps: test.dbrps, vars: vars.value, taskId: test.task, restNs: test.restNs };
+  const defined = definePipeline(script, { vars: vars.value });
+  const dbrps = defined.ok ? placesOf(test, defined.value, writes) : test.dbrps;
+  const input = { script, type: null, dbrps, vars: vars.value, taskId: test.task, restNs: test.restNs };
   const data = {
     writes: writes.map(({ place, lines }) => ({ ...(place === null ? {} : { place }), points: lines })),
     ...(queries.length === 0 ? {} : { recorded: queries }),
   };
-  const defined = definePipeline(script, { vars: vars.value });
   const type = defined.ok ? defined.value.type : null;
   if (type === 'batch' && writes.length > 0)
     return err('a batch script needs the answers to its queries as .json or .brpl, but the data has points');
   if (type === 'stream' && queries.length > 0)
     return err('a stream script needs points as line protocol, CSV or .srpl, but the data has answers to queries');
-  // A test must give the same result whenever it runs, so `now()` always returns a time in 1970.
-  const fired = provenAlerts(preview({ ...input, ...data, sideload, wallNs: 0n, limits: testLimits }, nowMs));
-  return fired.ok ? ok(compareAlerts(test.alerts, fired.value)) : fired;
+  // A test must give the same result whenever it runs, so the clock is in 1970 until the data sets it.
+  const outcome = preview({ ...input, ...data, sideload, wallNs: 0n, limits: testLimits }, nowMs, zone);
+  if (outcome.kind === 'refused') return err(outcome.message);
+  const fired = provenAlerts(outcome);
+  if (!fired.ok) return fired;
+  const events = firedEvents(outcome);
+  const nodesOf = (isOk: boolean): readonly string[] => [
+    ...new Set(
+      events.flatMap(({ level, node }) =>
+        (level === 'OK') === isOk ? [alertNodeKey(idOfScript(test.script), node)] : [],
+      ),
+    ),
+  ];
+  const counts = outcome.nodes.map((node) => ({ ...node, collected: node.stats['collected'] ?? 0 }));
+  return ok({
+    ...compareAlerts(test.alerts, fired.value),
+    exercised: { fired: nodesOf(false), recovered: nodesOf(true), handlers: [] },
+    doubts: [...nodeDoubts(counts, events.length > 0), ...unseenAlerts(outcome)],
+  });
+}
+
+function unseenAlerts({ alerts, nodes }: PreviewShown): readonly string[] {
+  const firing = alerts.length > 0 ? [] : nodes.filter(({ stats }) => (stats['alerts_triggered'] ?? 0) > 0);
+  return firing.map(({ name }) => `${name} has fired, but it has no topic and no handler, so the test sees nothing`);
+}
+
+/** If nothing names a database, the task reads those of the data, or else the one that `apply` would give it. */
+function placesOf(test: ScriptTest, definition: PipelineDefinition, writes: TestContent['writes']): readonly Dbrp[] {
+  if (definition.dbrps.length + test.dbrps.length > 0) return test.dbrps;
+  const places = [...queriedPlaces(definition.nodes), ...writes.map(({ place }) => place ?? defaultPlace)];
+  return [...new Map(places.map((place) => [`${place.db}\n${place.rp}`, place])).values()];
 }
 
 /** Like `alertsIn`, but also fails if the script was only silent because it could not work on this data. */
@@ -109,7 +153,9 @@ export function alertsIn(outcome: PreviewOutcome): Result<readonly TestAlert[], 
 /** The order of alerts does not matter, because branches of a script are independent. */
 function compareAlerts(expected: readonly TestAlert[], fired: readonly TestAlert[]): TestResult {
   const unexpected = [...fired];
-  const missing = expected.filter((alert) => {
+  // One that accepts any message must not take the alert that another one names.
+  const inTurn = expected.toSorted((a, b) => Number(a.message === null) - Number(b.message === null));
+  const missing = inTurn.filter((alert) => {
     const index = unexpected.findIndex((candidate) => isExpected(candidate, alert));
     if (index >= 0) unexpected.splice(index, 1);
     return index < 0;

@@ -1,5 +1,5 @@
 /** A script test, as read from its `NAME.test.yml` file (script-tests.md). */
-import { parse, parseDocument, stringify } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { formatVersions, newerFile } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
@@ -7,11 +7,20 @@ import { readBoundedSeries } from '../../base/series/series-points.ts';
 import { problemInFile } from '../../base/series/series-problem.ts';
 import { isObject, list, matching, shape, text, words, type Check } from '../../base/shape.ts';
 import { parseYamlWith } from '../../base/text-checks.ts';
+import { isZone } from '../../base/time-zone.ts';
 import { parseDuration } from '../../influx/influxql/duration.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
 import type { PreviewAlert } from '../../pipeline/preview/outcome.ts';
 
-export interface ScriptTest {
+/** The settings that both kinds of test have. */
+export interface CommonSettings {
+  /** The members' time zone. Default: the computer's. */
+  readonly zone?: string;
+  /** False if the test may have warnings even with `--strict`. */
+  readonly strict?: boolean;
+}
+
+export interface ScriptTest extends CommonSettings {
   /** The script file. All paths are relative to the test's own folder. */
   readonly script: string;
   /** The data files. There is usually one, but recorded batches may have one file per query. */
@@ -71,8 +80,19 @@ const series: Check = (value, at) =>
 const version = optional((value, at) => (value === formatVersions.scriptTest ? null : `${at}: expected 1`));
 const level = words('OK', 'INFO', 'WARNING', 'CRITICAL');
 
+const zone = matching(isZone, 'a time zone such as Europe/Berlin');
+const common: Readonly<Record<keyof CommonSettings, Check>> = {
+  zone: (value, at) => (value === undefined ? null : zone(value, at)),
+  strict: (value, at) => (value === undefined || typeof value === 'boolean' ? null : `${at}: expected true or false`),
+};
+
+/** Leaves out the settings that are not given. */
+export function commonSettings({ zone: name, strict }: CommonSettings): CommonSettings {
+  return { ...(name !== undefined && { zone: name }), ...(strict !== undefined && { strict }) };
+}
+
 /** The checks that both kinds of test use. */
-export const testChecks = { optional, version, instant, duration, place, object, files, series, level };
+export const testChecks = { common, optional, version, instant, duration, place, object, files, series, level };
 
 /** The test's own series, if it has any. `content` is the test's file, so that an error can name its line. */
 export function seriesIn(content: string, given: string | undefined): Result<{ series?: string }, string> {
@@ -99,10 +119,11 @@ const keys: Readonly<Record<string, Check>> = {
   dbrps: optional(list(place)),
   vars: optional(object),
   rest: optional(duration),
+  ...common,
   alerts: list(shape({ time: instant, level, id: text, message: optional(text) })),
 };
 
-interface Written {
+interface Written extends CommonSettings {
   readonly version?: number;
   readonly script: string;
   readonly data?: string | readonly string[] | null;
@@ -133,7 +154,8 @@ export function readScriptTest(content: string): Result<ScriptTest, string> {
     script,
     data: [data ?? []].flat(),
     ...described.value,
-    task: task ?? nameOfScript(script),
+    ...commonSettings(written),
+    task: task ?? idOfScript(script),
     dbrps: (dbrps ?? []).map(readPlace),
     vars: vars ?? {},
     restNs: parseDuration(rest ?? '0s') ?? 0n,
@@ -148,12 +170,20 @@ export function ignoredAlertKeys({ alerts }: ScriptTest): readonly string[] {
   return [...unknown].map((key) => `the key ${JSON.stringify(key)} is ignored: an alert has only ${known.join(', ')}`);
 }
 
+/** Warns about keys of expectations that have no value. YAML reads `message: #1 is down` like that. */
+export function emptyKeys(content: string): readonly string[] {
+  const { alerts, handlers } = parse(content) as { alerts?: object[]; handlers?: Record<string, object[]> | null };
+  const entries = (alerts ?? Object.values(handlers ?? {}).flat()).flatMap((one) => Object.entries(one));
+  const empty = entries.filter(([, value]) => value === null || (Array.isArray(value) && value.length === 0));
+  return [...new Set(empty.map(([key]) => `a key ${JSON.stringify(key)} has no value, so it accepts anything`))];
+}
+
 export function readPlace(value: string): Dbrp {
   const dot = value.indexOf('.');
   return { db: value.slice(0, dot), rp: value.slice(dot + 1) };
 }
 
-function nameOfScript(file: string): string {
+export function idOfScript(file: string): string {
   return file.slice(file.lastIndexOf('/') + 1).replace(/\.(tick|ya?ml|json)$/i, '');
 }
 
@@ -163,29 +193,10 @@ export function writeScriptTest({ script, data, task, dbrps, vars, alerts }: Omi
     version: formatVersions.scriptTest,
     script,
     data: data.length === 1 ? (data[0] ?? '') : data,
-    ...(task === nameOfScript(script) ? {} : { task }),
+    ...(task === idOfScript(script) ? {} : { task }),
     ...(dbrps.length === 0 ? {} : { dbrps: dbrps.map(({ db, rp }) => `${db}.${rp}`) }),
     ...(Object.keys(vars).length === 0 ? {} : { vars }),
     alerts: alerts.map(({ message, ...alert }) => (message === null ? alert : { ...alert, message })),
   };
   return `# Run it with: kapacitor-lab test\n${stringify(written, { lineWidth: 0 })}`;
-}
-
-type Differences = Readonly<
-  Record<'missing' | 'unexpected', readonly (Omit<TestAlert, 'level'> & { readonly level: string })[]>
->;
-
-/** Changes a test, so that it expects what the script has raised. Its other settings and comments stay. */
-export function withExpectedAlerts(content: string, { missing, unexpected }: Differences): string {
-  const test = readScriptTest(content);
-  if (!test.ok) return content;
-  const isMissing = (alert: TestAlert): boolean =>
-    missing.some(({ time, id, ...one }) => alert.time === time && alert.level === one.level && alert.id === id);
-  const alerts = [...test.value.alerts.filter((alert) => !isMissing(alert)), ...unexpected]
-    .toSorted((a, b) => Number((parseRfc3339(a.time) ?? 0n) - (parseRfc3339(b.time) ?? 0n)))
-    .map(({ message, ...alert }) => (message === null ? alert : { ...alert, message }));
-  const document = parseDocument(content);
-  document.set('alerts', alerts);
-  const written = document.toString({ lineWidth: 0 });
-  return content.includes('\r\n') ? written.replace(/\r?\n/g, '\r\n') : written;
 }

@@ -63,13 +63,13 @@ alerts:
     ],
   ]);
   expect(files.get('too-high.lp')).toBe(`# CONTEXT-DATABASE: telegraf\n# CONTEXT-RETENTION-POLICY: autogen\n${lines}`);
-  expect(run(files)).toEqual({ ok: true, value: { fired: 2, missing: [], unexpected: [] } });
+  expect(run(files)).toMatchObject({ ok: true, value: { fired: 2, missing: [], unexpected: [] } });
 });
 
 test('a changed script shows which alerts are missing and which are new', () => {
   const changed = script.replace('"v" > limit', '"v" < 2.0');
   const files = new Map([...filesOf(), ['my_task.tick', changed]]);
-  expect(run(files)).toEqual({
+  expect(run(files)).toMatchObject({
     ok: true,
     value: {
       fired: 2,

@@ -62,9 +62,20 @@ export function dataMistakes(content: string): readonly string[] {
   if (/\t[^\t=]+=/.test(line)) return said('line protocol separates its parts with spaces, not tabs');
   if (/[,;\t]/.test(line) && !line.includes('='))
     return said('this looks like CSV, but its first line names no column "time"');
-  const digits = / (\d+)\s*$/.exec(line)?.[1]?.length ?? 0;
-  const unit = { 10: 'seconds', 13: 'milliseconds', 16: 'microseconds' }[digits];
-  return unit === undefined
-    ? []
-    : said(`times must be in nanoseconds. If this one is in ${unit}, add ${19 - digits} zeros`);
+  return [];
+}
+
+const units: Readonly<Record<number, string>> = { 10: 'seconds', 13: 'milliseconds', 16: 'microseconds' };
+
+/** Names the first time that is of this century only in a coarser unit. Such points all fall into an instant of 1970. */
+export function coarseTime(content: string): string | undefined {
+  for (const { 1: time = '', index } of content.matchAll(/ ([1-3]\d{9}(?:\d{3}){0,2})[ \t\r]*$/gm)) {
+    const before = content.slice(0, index);
+    // Handwritten data may count round nanoseconds from 1970.
+    const isRound = time.endsWith('0'.repeat(time.length === 16 ? 9 : 7));
+    if (isRound || content.startsWith('#', before.lastIndexOf('\n') + 1)) continue;
+    const advice = `If this one is in ${units[time.length] ?? ''}, add ${19 - time.length} zeros`;
+    return `line ${before.split('\n').length}: times must be in nanoseconds. ${advice}`;
+  }
+  return undefined;
 }

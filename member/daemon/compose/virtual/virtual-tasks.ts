@@ -70,6 +70,11 @@ export class VirtualTasks {
     for (const failure of this.runner.takeFailures()) this.#host.onFailure(failure);
   }
 
+  /** From now on, no task is woken by the clock. */
+  pause(): void {
+    this.#driver.stop();
+  }
+
   wallNs(): bigint {
     return BigInt(this.#host.process.wallMs()) * 1_000_000n;
   }

@@ -1,0 +1,32 @@
+/** Reads from the nodes' counts whether a test's data has really tried a script. */
+
+export interface NodeCounts {
+  /** For people, such as `window2`. */
+  readonly name: string;
+  readonly kind: string;
+  readonly collected: number;
+  readonly emitted: number;
+  readonly errors: number;
+  /** Null for a node with `quiet()`. */
+  readonly lastError: string | null;
+}
+
+/** These pass nothing on until enough time has gone by, or all their parents have data. */
+const holding = new Set(['window', 'join', 'union', 'derivative']);
+
+/** `hasFired` is true if any alert was raised. */
+export function nodeDoubts(nodes: readonly NodeCounts[], hasFired: boolean): readonly string[] {
+  // Real data often lacks a field in some of its points.
+  const failing = nodes.filter(
+    ({ errors, collected, lastError }) =>
+      errors > 0 && lastError !== null && (collected === 1 || !/\bmissing\b|not found/.test(lastError)),
+  );
+  const isJudged = hasFired || nodes.some(({ kind, collected }) => kind === 'alert' && collected > 0);
+  const stuck = nodes.find(({ kind, collected, emitted }) => holding.has(kind) && collected > 0 && emitted === 0);
+  return [
+    ...failing.map(({ name, lastError }) => `${name} has failed for some of the data: ${lastError ?? ''}`),
+    ...(isJudged || stuck === undefined
+      ? []
+      : [`no point reaches an alert node, because ${stuck.name} has passed nothing on. The test needs more data`]),
+  ];
+}
