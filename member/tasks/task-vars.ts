@@ -38,7 +38,8 @@ export function readVars(wire: WireValue | undefined): Result<TaskVars, string> 
 }
 
 function readVar(wire: WireValue, isItem: boolean): Result<TaskVar, string> {
-  if (!isWireObject(wire)) return err('expected an object with type and value');
+  const advice = isItem ? ' for each item of the list, such as {"type": "string", "value": "host"}' : '';
+  if (!isWireObject(wire)) return err(`expected an object with type and value${advice}`);
   const { type, value } = wire;
   const description = typeof wire['description'] === 'string' ? wire['description'] : '';
   if (type === undefined && !isItem) return err('unsupported Var type: no type is given');

@@ -80,7 +80,7 @@ class DerivativeMachine extends PointwiseMachine<DerivativeNode, Previous> {
     const column = fieldOf(rows, this.node.field);
     const type = column !== undefined && isPresent(column, row) ? column.type : undefined;
     if (column === undefined || (type !== 'float' && type !== 'int')) {
-      const text = 'field is the wrong type';
+      const text = `field is the wrong type${type === undefined ? `: "${this.node.field}" is missing value` : ''}`;
       const found = type === undefined ? '<nil>' : goTypeOfCell(type);
       this.report('cannot perform derivative', text, ['field', this.node.field], ['type', found]);
       return false;

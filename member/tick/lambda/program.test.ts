@@ -212,7 +212,10 @@ describe('a block', () => {
     const selection = Int32Array.from(all);
     const kept = program.forColumns(columns).filter(columns, selection, 4, selection, run);
     expect([...selection.subarray(0, kept)]).toEqual([3]);
-    expect(run.errors).toEqual(['invalid math operator - for type missing', 'runtime error: integer divide by zero']);
+    expect(run.errors).toEqual([
+      'invalid math operator - for type missing: "v" is missing value',
+      'runtime error: integer divide by zero',
+    ]);
   });
 
   it('map switches its column to bigint at the first integer beyond 2^53', () => {

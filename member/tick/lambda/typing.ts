@@ -79,7 +79,11 @@ class Typing {
         const right = this.typeOf(expression.right);
         if (!right.ok) return right;
         const result = resultOf(left.value, expression.operator, right.value);
-        return result === 'invalid' ? err(mismatch(left.value, expression.operator, right.value)) : ok(result);
+        if (result !== 'invalid') return ok(result);
+        return err(
+          mismatch(left.value, expression.operator, right.value) +
+            ([left.value, right.value].includes('missing') ? this.missingIn(expression) : ''),
+        );
       }
       case 'call': {
         const type = this.callType(expression);
@@ -89,6 +93,15 @@ class Typing {
       case 'literal':
         return ok(expression.type);
     }
+  }
+
+  /** Names an operand that is missing. The messages of 1.5.4 do so only for a comparison with a plain reference. */
+  private missingIn(expression: Expression): string {
+    if (expression.kind === 'binary') return this.missingIn(expression.left) || this.missingIn(expression.right);
+    if (expression.kind === 'unary') return this.missingIn(expression.operand);
+    if (expression.kind === 'lambda') return this.missingIn(expression.inner);
+    const isMissing = expression.kind === 'reference' && this.referenceType(expression.name) === 'missing';
+    return isMissing ? `: "${expression.name}" is missing value` : '';
   }
 
   /** The type of an `if()` whose branches agree on it, or of which only one has a value. */
@@ -203,8 +216,10 @@ class Typing {
     const isNonZero = right.kind === 'literal' && right.value !== 0;
     const [l, r] = [leftType.value, rightType.value];
     const kernel = l === 'invalid' || r === 'invalid' ? undefined : operationOf(l, operator, r, isNonZero);
-    if (kernel === undefined || l === 'invalid' || r === 'invalid')
-      return fail(wanted, prefix + sidesRefused(expression, l, r));
+    if (kernel === undefined || l === 'invalid' || r === 'invalid') {
+      const refusal = sidesRefused(expression, l, r);
+      return fail(wanted, prefix + refusal + (refusal.startsWith('expected') ? this.missingIn(expression) : ''));
+    }
     const sides = [this.build(left, l, prefix), this.build(right, r, prefix)] as const;
     const typed: Typed =
       operator === 'AND' || operator === 'OR'

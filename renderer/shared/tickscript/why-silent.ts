@@ -153,9 +153,7 @@ class Reasons {
     const { lastError } = this.node;
     if (lastError === null) return null;
     const [, missing] =
-      /reference value "(.+)" is missing value/.exec(lastError) ??
-      /field "(.+)" missing from point/.exec(lastError) ??
-      [];
+      /"([^"]+)" is missing value/.exec(lastError) ?? /field "(.+)" missing from point/.exec(lastError) ?? [];
     if (missing !== undefined) {
       if (this.points.some(({ tags, fields }) => [...Object.values(tags), ...Object.values(fields)].includes(missing)))
         return `fails: "${missing}" in double quotes is a field or tag. For text, write '${missing}'.`;
