@@ -5,7 +5,6 @@ import { LanguageClient, TransportKind } from 'vscode-languageclient/node';
 let client: LanguageClient | undefined;
 
 export async function activate(context: ExtensionContext): Promise<void> {
-  const definitions = workspace.createFileSystemWatcher('**/*.{yaml,yml,json,lp}');
   const start = async (): Promise<void> => {
     await deactivate();
     const settings = workspace.getConfiguration('tickscript');
@@ -15,12 +14,13 @@ export async function activate(context: ExtensionContext): Promise<void> {
       ...(settings.get('cluster') === true ? ['--cluster'] : []),
     ];
     const server = { module: context.asAbsolutePath('server.js'), args, transport: TransportKind.stdio };
-    const options = { documentSelector: [{ language: 'tickscript' }], synchronize: { fileEvents: definitions } };
+    // The server asks for the project's other files itself.
+    const options = { documentSelector: [{ language: 'tickscript' }] };
     client = new LanguageClient('tickscript', 'TICKscript', server, options);
     await client.start();
   };
   const settings = workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('tickscript') && start());
-  context.subscriptions.push(definitions, settings);
+  context.subscriptions.push(settings);
   await start();
 }
 

@@ -1,3 +1,4 @@
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { pathToFileURL } from 'node:url';
@@ -11,14 +12,13 @@ import {
 import { projectFolder } from '../testing/project-folder.ts';
 import { serveLanguage } from './language-server.ts';
 
-async function editor() {
+async function editor(capabilities: object = { workspace: { didChangeWatchedFiles: { dynamicRegistration: true } } }) {
   const [up, down] = [new PassThrough(), new PassThrough()];
   serveLanguage(createConnection(new StreamMessageReader(up), new StreamMessageWriter(down)), {});
   const client = createMessageConnection(new StreamMessageReader(down), new StreamMessageWriter(up));
   onTestFinished(() => client.dispose());
   const registered = new Promise((resolve) => client.onRequest('client/registerCapability', (asked) => resolve(asked)));
   client.listen();
-  const capabilities = { workspace: { didChangeWatchedFiles: { dynamicRegistration: true } } };
   await client.sendRequest('initialize', { processId: null, rootUri: null, capabilities });
   await client.sendNotification('initialized', {});
   const rulesIn = (uri: string, text: string) =>
@@ -43,6 +43,34 @@ test("checks a handler's unsaved text with the rules of check", async () => {
   const saved = 'topic: t\nid: h\nkind: slack\n';
   const uri = pathToFileURL(join(projectFolder({ 'handlers/h.yaml': saved }), 'handlers/h.yaml')).href;
   expect(await (await editor()).rulesIn(uri, `${saved}match: level() == 'OK'\n`)).toEqual(['never-matches']);
+});
+
+test('asks the editor for the texts of YAML and JSON files', async () => {
+  expect(
+    await (
+      await editor({ textDocument: { synchronization: { dynamicRegistration: true } } })
+    ).registered,
+  ).toMatchObject({
+    registrations: [{ registerOptions: { documentSelector: [{ pattern: '**/*.{yaml,yml,json}' }] } }],
+  });
+});
+
+test.for([
+  ['tests/a.test.yml', 'handlers: {}\nrest: soon\n'],
+  ['environments/prod.yaml', 'tasks: { gone: { vars: { a: 1 } } }\n'],
+  ['tasks/b.yaml', 'template-id: gone\n'],
+  ['kapacitor-lab.yaml', 'version: many\n'],
+])('finds the error in the unsaved text of %s', async ([path, text]) => {
+  const dir = projectFolder({ [path]: '' });
+  expect(await (await editor()).rulesIn(pathToFileURL(join(dir, path)).href, text)).toEqual(['error']);
+});
+
+test("says nothing about another tool's handlers", async () => {
+  const text = '- name: restart nginx\n';
+  const dir = projectFolder({ 'handlers/main.yml': text });
+  rmSync(join(dir, 'kapacitor-lab.yaml'));
+  const uri = pathToFileURL(join(dir, 'handlers/main.yml')).href;
+  expect(await (await editor()).rulesIn(uri, text)).toEqual([]);
 });
 
 test.skipIf(process.platform === 'win32')(

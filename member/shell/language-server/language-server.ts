@@ -1,16 +1,20 @@
 /** A language server for TICKscript (check.md). It only translates: the editor in the window uses the same code. */
-import { existsSync } from 'node:fs';
+import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import {
   CodeActionKind,
   CompletionItemKind,
   DiagnosticSeverity,
+  DidChangeTextDocumentNotification,
   DidChangeWatchedFilesNotification,
+  DidCloseTextDocumentNotification,
+  DidOpenTextDocumentNotification,
   InsertTextFormat,
   MarkupKind,
   TextDocuments,
   TextDocumentSyncKind,
+  type ClientCapabilities,
   type CodeAction,
   type CompletionItem,
   type Connection,
@@ -21,21 +25,22 @@ import {
   type Range,
 } from 'vscode-languageserver';
 import { errorText } from '../../base/error-text.ts';
+import { pathsBelow, settingsFile } from '../../base/project-files.ts';
 import { findProblems } from '../../pipeline/check/check-script.ts';
 import type { CheckOptions, Span } from '../../pipeline/check/finding.ts';
 import { noNames, type DataNames } from '../../pipeline/editing/data-names.ts';
 import { formatScript } from '../../pipeline/editing/format-script.ts';
 import { wordAt, wordsAtEnd, type Word } from '../../pipeline/editing/tick-words.ts';
-import { checkFiles, namedFile, testedNames } from '../project/check-files.ts';
+import { checkFiles, namedFile, testedNames, type FoundFile } from '../project/check-files.ts';
 import { readProject } from '../project/read-project.ts';
-import type { FileFinding } from '../project/source-file.ts';
+import { isScript, type FileFinding } from '../project/source-file.ts';
 
 type Target = Pick<CheckOptions, 'isCluster' | 'original'>;
 
 export function serveLanguage(connection: Connection, target: Target): void {
   const documents = new TextDocuments(TextDocument);
   const findings = new Map<string, readonly FileFinding[]>();
-  let [hasSnippets, canWatch] = [false, false];
+  let client: ClientCapabilities = {};
   const on = <T>(uri: string, answer: (document: TextDocument) => T): T | null => {
     const document = documents.get(uri);
     return document === undefined || isDocument(document) ? null : answer(document);
@@ -47,8 +52,7 @@ export function serveLanguage(connection: Connection, target: Target): void {
     void connection.sendDiagnostics({ uri: document.uri, version: document.version, diagnostics });
   };
   connection.onInitialize(({ capabilities }) => {
-    hasSnippets = capabilities.textDocument?.completion?.completionItem?.snippetSupport === true;
-    canWatch = capabilities.workspace?.didChangeWatchedFiles?.dynamicRegistration === true;
+    client = capabilities;
     return {
       serverInfo: { name: 'kapacitor-lab' },
       capabilities: {
@@ -60,16 +64,7 @@ export function serveLanguage(connection: Connection, target: Target): void {
       },
     };
   });
-  connection.onInitialized(() => {
-    if (!canWatch) return;
-    connection.client
-      .register(DidChangeWatchedFilesNotification.type, {
-        watchers: [{ globPattern: '**/*.{tick,yaml,yml,json,lp,csv}' }],
-      })
-      .catch((error: unknown) =>
-        connection.console.warn(`The editor does not report changed files: ${errorText(error)}`),
-      );
-  });
+  connection.onInitialized(() => askForFiles(connection, client));
   documents.onDidChangeContent(({ document }) => check(document));
   // A saved handler or test changes what is known about the scripts.
   connection.onDidChangeWatchedFiles(() => documents.all().forEach(check));
@@ -78,7 +73,9 @@ export function serveLanguage(connection: Connection, target: Target): void {
     void connection.sendDiagnostics({ uri, diagnostics: [] });
   });
   connection.onCompletion(({ textDocument, position }) =>
-    on(textDocument.uri, (document) => completions(document, position, hasSnippets)),
+    on(textDocument.uri, (document) =>
+      completions(document, position, client.textDocument?.completion?.completionItem?.snippetSupport === true),
+    ),
   );
   connection.onHover(({ textDocument, position }) => on(textDocument.uri, (document) => hover(document, position)));
   connection.onCodeAction(({ textDocument: { uri }, range }) =>
@@ -100,6 +97,24 @@ export function serveLanguage(connection: Connection, target: Target): void {
   connection.listen();
 }
 
+/** Only the texts of documents are asked for, so that the editor doesn't offer this server as their formatter. */
+function askForFiles({ client, console }: Connection, { workspace, textDocument }: ClientCapabilities): void {
+  const ask = (what: string, registration: Promise<unknown>): void =>
+    void registration.catch((error: unknown) =>
+      console.warn(`The editor does not report ${what}: ${errorText(error)}`),
+    );
+  if (workspace?.didChangeWatchedFiles?.dynamicRegistration === true) {
+    const watchers = [{ globPattern: '**/*.{tick,yaml,yml,json,lp,csv,series}' }];
+    ask('changed files', client.register(DidChangeWatchedFilesNotification.type, { watchers }));
+  }
+  if (textDocument?.synchronization?.dynamicRegistration !== true) return;
+  const documentSelector = [{ scheme: 'file', pattern: '**/*.{yaml,yml,json}' }];
+  const syncKind = TextDocumentSyncKind.Incremental;
+  ask('edited documents', client.register(DidChangeTextDocumentNotification.type, { documentSelector, syncKind }));
+  ask('closed documents', client.register(DidCloseTextDocumentNotification.type, { documentSelector }));
+  ask('open documents', client.register(DidOpenTextDocumentNotification.type, { documentSelector }));
+}
+
 /** Null for a text that has not been saved yet, or that is on another computer. */
 function fileOf({ uri }: TextDocument): string | null {
   const url = URL.canParse(uri) ? new URL(uri) : undefined;
@@ -108,7 +123,7 @@ function fileOf({ uri }: TextDocument): string | null {
   const isForeign = url.host !== '' && process.platform !== 'win32';
   if (isForeign && !/^wsl(\.localhost|\$|%24)$/i.test(url.host)) return null;
   const file = fileURLToPath(isForeign ? `file://${url.pathname.replace(/^\/[^/]*/, '')}` : url);
-  return existsSync(file) ? file : null;
+  return fs.existsSync(file) ? file : null;
 }
 
 /** Editors may also send a project's handlers, task files and tests. They only get findings. */
@@ -117,7 +132,14 @@ const isDocument = ({ uri }: TextDocument): boolean => /\.(ya?ml|json)$/i.test(u
 function findingsOf(document: TextDocument, target: Target): readonly FileFinding[] {
   const [file, script] = [fileOf(document), document.getText()];
   if (file === null || script.trim() === '') return isDocument(document) ? [] : findProblems(script, target);
-  return checkFiles([namedFile(file)], target, new Map([[file, script]]))[0]?.findings ?? [];
+  const found = namedFile(file);
+  if (isDocument(document) && !isProject(found)) return [];
+  return checkFiles([found], target, new Map([[file, script]]))[0]?.findings ?? [];
+}
+
+/** Other tools, such as Ansible, have the folders `tasks` and `handlers` too. */
+function isProject({ dir, mostFolders }: FoundFile): boolean {
+  return pathsBelow(fs, dir, mostFolders).some((path) => path === settingsFile || isScript({ path }));
 }
 
 function namesFor(document: TextDocument): DataNames {
