@@ -95,12 +95,29 @@ function matchTraps(spec: HandlerSpec, outcome: MatchOutcome, sources: readonly 
   }
   // A handler with `match: FALSE` is switched off on purpose.
   const isOff = outcome.conditions.length === 1 && outcome.conditions[0]?.node.kind === 'bool';
-  if (isOff || passing(spec, outcome, sources).length > 0) return missing;
+  if (isOff || passing(spec, outcome, sources).length > 0) return [...missing, ...durationTraps(outcome, sources)];
   const reached = levels.filter((level) => sources.some((source) => source.levels.includes(level)));
   const isOfLevels = levels.some((level) => outcome.maySelect(anyAlert, level));
   return never(
     `The match selects no alert.${isOfLevels ? ` The alerts of this topic can only be ${named(reached, 'or')}.` : ''}`,
   );
+}
+
+/** A match is tried only when an event comes. An alert that is not repeated has none while it lasts. */
+function durationTraps(outcome: MatchOutcome, sources: readonly AlertSource[]): readonly HandlerTrap[] {
+  const openLevels = ({ levels: own }: AlertSource) => own.filter((level) => level !== 'OK');
+  const wanted = sources.filter((source) => openLevels(source).some((level) => outcome.maySelect(source, level)));
+  const unmet = wanted.filter((source) => source.isSentOnce === true && outcome.needsDuration(source));
+  if (unmet.length === 0) return [];
+  const isNever = unmet.every((source) => openLevels(source).length === 1);
+  const from = named(
+    unmet.map((source) => source.from),
+    'and',
+  );
+  const message = `The condition on alertDuration() is ${isNever ? 'never met by an open alert' : 'met only at a change of level'} of ${from}, which is not repeated. Give stateChangesOnly() an interval, such as 5m.`;
+  return [
+    { ...warning('never-matches', 'match', message), severity: unmet.length === wanted.length ? 'warning' : 'note' },
+  ];
 }
 
 /** A condition on a name that an alert lacks fails, and the alert is not sent. */

@@ -19,6 +19,8 @@ export interface AlertSource {
   readonly fields: readonly string[] | undefined;
   /** Why no OK gets this far, if none does. */
   readonly noRecovery?: string;
+  /** True if a level is sent only when it changes, and never repeated. */
+  readonly isSentOnce?: boolean;
 }
 
 export const anyAlert: AlertSource = {
@@ -72,6 +74,16 @@ export class MatchOutcome {
     );
   }
 
+  /** Whether it selects an open alert of this source only once that has lasted for a while. */
+  needsDuration(source: AlertSource): boolean {
+    const expression = this.#expression;
+    if (expression === undefined) return false;
+    const selectsAtStart = (level: Level): boolean =>
+      [true, false].some((changed) => this.#value(expression, source, level, changed, true) !== false);
+    const open = source.levels.filter((level) => level !== 'OK');
+    return open.some((level) => this.maySelect(source, level)) && !open.some(selectsAtStart);
+  }
+
   /** The error of a condition that fails for every event, whatever types its tags and fields have. */
   certainError(): string | undefined {
     for (const { references, calls, matcher } of this.conditions) {
@@ -96,10 +108,16 @@ export class MatchOutcome {
   }
 
   /** Undefined if it depends on the event. */
-  valueOf(condition: Condition, source: AlertSource, level: Level, changed = true): boolean | undefined {
+  valueOf(
+    condition: Condition,
+    source: AlertSource,
+    level: Level,
+    changed = true,
+    isAtStart = false,
+  ): boolean | undefined {
     const { references, calls, matcher } = condition;
     const isKnown = (call: string): boolean =>
-      knownCalls.has(call) &&
+      (knownCalls.has(call) || (isAtStart && call === 'alertDuration')) &&
       (call !== 'taskName' || source.task !== undefined) &&
       (call !== 'name' || source.name !== undefined);
     if (!calls.every(isKnown) || !references.every((name) => lacks(source, name))) return undefined;
@@ -121,10 +139,10 @@ export class MatchOutcome {
     });
   }
 
-  #value(node: Node, source: AlertSource, level: Level, changed: boolean): boolean | undefined {
-    const values = logicalOperands(node).map((operand) => this.#value(operand, source, level, changed));
+  #value(node: Node, source: AlertSource, level: Level, changed: boolean, isAtStart = false): boolean | undefined {
+    const values = logicalOperands(node).map((operand) => this.#value(operand, source, level, changed, isAtStart));
     const condition = this.conditions.find((one) => one.node === node);
-    if (condition !== undefined) return this.valueOf(condition, source, level, changed);
+    if (condition !== undefined) return this.valueOf(condition, source, level, changed, isAtStart);
     if (node.kind !== 'binary') return values[0] === undefined ? undefined : !values[0];
     const deciding = node.operator === 'OR';
     return values.includes(deciding) ? deciding : values.includes(undefined) ? undefined : !deciding;

@@ -36,7 +36,7 @@ function madeBy(spec: HandlerSpec, got: readonly AlertSource[]): readonly AlertS
     task: '',
     levels: [...new Set(got.flatMap(({ levels }) => levels))],
   };
-  if (spec.kind === 'aggregate') return [{ ...got[0], ...own, name: '', tags: [], fields: [] }];
+  if (spec.kind === 'aggregate') return [{ ...got[0], ...own, name: '', tags: [], fields: [], isSentOnce: false }];
   // An alert stays in its group until it recovers, whatever its level is then.
   const levels = got.some((source) => source.levels.includes('CRITICAL'))
     ? anyAlert.levels

@@ -31,6 +31,7 @@ export function alertSources(task: string, { nodes }: PipelineDefinition): reado
         tags: isKnown ? groups : undefined,
         fields: isKnown ? [...fields.keys()] : undefined,
         ...(node.hasNoRecoveries && { noRecovery: `Remove noRecoveries() from the task ${task}` }),
+        isSentOnce: node.isStateChangesOnly && node.stateChangesIntervalNs === 0n && !node.usesFlapping,
         topic,
         category,
         inhibits,

@@ -13,6 +13,7 @@ import { preview } from '../preview/preview.ts';
 import { queriedPlaces } from '../nodes/query/queried-places.ts';
 import { QueryNode } from '../nodes/query/query.ts';
 import { alertTraps } from './alert-traps.ts';
+import { databaseTraps } from './database-traps.ts';
 import { refused, type Checked, type CheckOptions, type Finding, type Span } from './finding.ts';
 import { lambdaTraps, quotedFields } from './lambda-traps.ts';
 import { laterCallsIn, originalDifferences } from './original-differences.ts';
@@ -66,6 +67,7 @@ function trapsIn(definition: PipelineDefinition, text: ScriptText, options: Chec
     ...lambdaTraps(checked),
     ...alertTraps(checked),
     ...timingTraps(checked),
+    ...databaseTraps(checked),
     ...(options.original === undefined ? [] : originalDifferences(checked, options.original)),
   ];
 }

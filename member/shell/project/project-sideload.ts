@@ -14,6 +14,7 @@ import { readFolder } from '../sideload/sideload-sources.ts';
 import { sourceFolder } from '../sideload/source-folder.ts';
 
 export interface ProjectSideload {
+  readonly nodes: readonly SideloadNode[];
   readonly folders: SideloadFolders;
   /** One for each source that is not read. */
   readonly warnings: readonly string[];
@@ -40,7 +41,7 @@ export function projectSideload(dir: string | undefined, script: string, json: o
     if (!files.ok) throw new Error(files.error);
     folders.set(source, files.value);
   }
-  return { folders, warnings };
+  return { nodes, folders, warnings };
 }
 
 /** The copies that these files' tasks read. One on the ignore list is only for tests, and is left out. */

@@ -15,6 +15,7 @@ import { readSilenceFile } from './read-silence.ts';
 import { readHandler, withUnhandledTargets } from './read-handler.ts';
 import { RouteTraps, withForeignSecrets } from './route-traps.ts';
 import { alertsOf, declaredBy, environmentVars, readTask, readTemplate, Scripts, unknownVar } from './read-task.ts';
+import { withSideloadTraps } from './sideload-traps.ts';
 import {
   broken,
   fileOf,
@@ -76,7 +77,8 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     ...scripts.templates.filter(isWanted).map((source) => readTemplate(source, checkOf(source))),
     ...scripts.tasks
       .filter(isWanted)
-      .map((source) => routes.withTaskTraps(readTask(source, scripts, environment, checkOf(source)))),
+      .map((source) => routes.withTaskTraps(readTask(source, scripts, environment, checkOf(source))))
+      .map((file) => withSideloadTraps(dir, file)),
     ...handlers.map((file) => (isWanted(file) ? checkHandler(file) : file)),
     ...of('silence').filter(isWanted).map(readSilenceFile),
     ...tests,

@@ -17,6 +17,12 @@ const group = (by: string[]) => handler({ kind: 'group', options: { by, topic: '
 const forward = (match: string, options = {}) =>
   handler({ kind: 'publish', match, options: { topics: ['racks'], ...options } }, 'forward');
 const tested = { 'tests/t.test.yml': 'data: d.lp\nhandlers: {}\n', 'tests/d.lp': 'm,host=a,region=b v=1 1\n' };
+const sideloading = (content: string, path = 'host/a.yml') => ({
+  'tasks/a.tick': script(
+    "|sideload().source('file:///etc/limits').order('host/{{ .host }}.yml').field('limit', 9.0).tag('team', '')",
+  ),
+  [`sideload/limits/${path}`]: content,
+});
 
 function found(files: Record<string, string>): readonly string[] {
   const dir = projectFolder({ 'tasks/a.tick': script(), ...files });
@@ -31,6 +37,28 @@ test.for([
   [matching("level() == 'CRITICAL'"), 'warning never-matches: The match fails for every alert: level() is not a text'],
   [matching("level() == CRITICAL OR level() == 'OK'"), 'warning never-matches: The match fails'],
   [matching('alertDuration() > 300'), 'warning never-matches: The match fails'],
+  [
+    { 'tasks/a.tick': script('', '.stateChangesOnly()'), ...matching('alertDuration() > 15m') },
+    'warning never-matches: The condition on alertDuration() is never met by an open alert of the task a',
+  ],
+  [
+    {
+      'tasks/a.tick': script('', '.warn(lambda: TRUE).stateChangesOnly()'),
+      ...matching('level() == CRITICAL AND alertDuration() >= 1h'),
+    },
+    'warning never-matches: The condition on alertDuration() is met only at a change of level',
+  ],
+  [
+    { 'tasks/a.tick': script(".database('sensors').retentionPolicy('year')").replace(/^dbrp.*/, '') },
+    'warning unread-database: No point gets through this from(), because the task reads only telegraf.autogen. Give the task dbrp "sensors"."year".',
+  ],
+  [{ 'tasks/a.tick': script(".retentionPolicy('week')") }, 'reads only d.r. Give the task dbrp "d"."week".'],
+  [
+    sideloading('limit: 90%'),
+    'warning sideload-value: In the sideload file host/a.yml, "limit" is "90%", but it must be a number.',
+  ],
+  [sideloading('team: [a]'), '"team" is a list, but it must be a text.'],
+  [sideloading('limit: ['), "warning sideload-value: The task can't start with the project's sideload files"],
   [matching("'host' == 'a'"), "warning never-matches: 'host' is a text"],
   [matching('level() == CRITICAL AND level() == OK'), 'warning never-matches: The match selects no alert.'],
   [matching('level() == WARNING'), 'can only be OK or CRITICAL'],
@@ -145,4 +173,15 @@ test('two files with one handler are an error', () => {
   expect(found({ ...handler({}), ...copy })).toEqual([
     expect.stringMatching(/^handlers\/storage.yaml error .*pager.yaml already defines the handler pager/),
   ]);
+});
+
+test.for([
+  { 'tasks/a.tick': script('', '.stateChangesOnly(5m)'), ...matching('alertDuration() > 15m') },
+  { 'tasks/a.tick': script('', '.stateChangesOnly()'), ...matching('level() == OK AND alertDuration() > 15m') },
+  { 'tasks/a.tick': script('', '.stateChangesOnly()'), ...matching('level() == CRITICAL OR alertDuration() > 15m') },
+  { 'tasks/a.tick': script(".database('d').retentionPolicy('r')") },
+  sideloading("limit: '90'\nteam: 7\nother: [a]"),
+  sideloading('limit: high', 'rack/a.yml'),
+])('%j can work', (files) => {
+  expect(found(files)).toEqual([]);
 });
