@@ -14,7 +14,6 @@ import { readFolder } from '../sideload/sideload-sources.ts';
 import { sourceFolder } from '../sideload/source-folder.ts';
 
 export interface ProjectSideload {
-  readonly nodes: readonly SideloadNode[];
   readonly folders: SideloadFolders;
   /** One for each source that is not read. */
   readonly warnings: readonly string[];
@@ -41,7 +40,7 @@ export function projectSideload(dir: string | undefined, script: string, json: o
     if (!files.ok) throw new Error(files.error);
     folders.set(source, files.value);
   }
-  return { nodes, folders, warnings };
+  return { folders, warnings };
 }
 
 /** The copies that these files' tasks read. One on the ignore list is only for tests, and is left out. */
@@ -67,11 +66,14 @@ export function sideloadCopies(
 
 const unlogged = { info: () => undefined, error: () => undefined };
 
-function sourcesIn(script: string, json: object): readonly string[] {
+export function sideloadNodes(script: string, json: object): readonly SideloadNode[] {
   const vars = jsonVars(json as WireValue);
   const defined = vars.ok ? definePipeline(script, { vars: vars.value }) : vars;
-  const nodes = defined.ok ? defined.value.nodes.filter((node) => node instanceof SideloadNode) : [];
-  return [...new Set(nodes.map((node) => node.source))];
+  return defined.ok ? defined.value.nodes.filter((node) => node instanceof SideloadNode) : [];
+}
+
+function sourcesIn(script: string, json: object): readonly string[] {
+  return [...new Set(sideloadNodes(script, json).map((node) => node.source))];
 }
 
 const partsOf = (path: string): readonly string[] => path.split(/[\\/]/).filter((part) => part !== '');

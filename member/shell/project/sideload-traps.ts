@@ -5,8 +5,9 @@ import type { SideloadFiles } from '../../pipeline/node-ports.ts';
 import { converted } from '../../pipeline/nodes/sideload/convert.ts';
 import { cleanPath } from '../../pipeline/nodes/sideload/lookup.ts';
 import type { SideloadNode } from '../../pipeline/nodes/sideload/sideload.ts';
+import type { SideloadFolders } from '../../pipeline/preview/input.ts';
 import type { ValueType } from '../../tick/lambda/column.ts';
-import { projectSideload } from './project-sideload.ts';
+import { projectSideload, sideloadNodes } from './project-sideload.ts';
 import { withFindings, type CheckedFile, type FileFinding } from './source-file.ts';
 
 /** `dir` is the project's folder. */
@@ -29,16 +30,17 @@ interface Problem {
 }
 
 function problemsOf(dir: string, script: string, vars: object): readonly Problem[] {
-  let read;
+  let folders: SideloadFolders;
   try {
-    read = projectSideload(dir, script, vars);
+    ({ folders } = projectSideload(dir, script, vars));
   } catch (error) {
     return [
       { word: 'sideload', message: `The task can't start with the project's sideload files: ${errorText(error)}` },
     ];
   }
-  const { nodes, folders } = read;
-  return nodes.flatMap((node) => [...unusableValues(node, folders.get(node.source) ?? new Map())]);
+  return sideloadNodes(script, vars).flatMap((node) => [
+    ...unusableValues(node, folders.get(node.source) ?? new Map()),
+  ]);
 }
 
 const typeWords: Partial<Record<ValueType, string>> = {
