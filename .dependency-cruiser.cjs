@@ -22,6 +22,7 @@ const alertsFloors = [
   'matchers/',
   'model/',
   'older-members.ts',
+  'unplaced.ts',
   'wire/',
   'step/',
   'peers/',

@@ -18,7 +18,7 @@ import { eventFacts, eventKey, eventRef } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { fitForCluster } from '../model/size.ts';
-import { allKnowPlaces, withoutPlace, wouldBeSentByMistake } from '../older-members.ts';
+import { allKnowPlaces, wouldBeSentByMistake } from '../older-members.ts';
 import { takeCorrections } from '../ownership/corrections.ts';
 import { publishShared } from '../ownership/owning.ts';
 import { shownAlert } from '../ownership/seen.ts';
@@ -27,6 +27,7 @@ import type { SilencesState } from '../silences/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { loneSendOf } from '../sync/sent-alone.ts';
 import { countCollected, ensureTopic, localRegister, setLocalState } from '../topics/topics.ts';
+import { withoutPlace } from '../unplaced.ts';
 
 /** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
 export function publish(context: StepContext<SilencesState>, given: Publication, origin: Origin | null): void {

@@ -28,7 +28,7 @@ import { announce, mergeProgress, noClaim } from './progress.ts';
 import type { AskReason, AskRound, OwnershipState, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release, takeTurn } from './turns.ts';
-import { otherSenders } from './verdict.ts';
+import { otherSenders } from './verdict-facts.ts';
 
 /** The number of owners ranked ahead of this member, excluding those declared dead (rule D18). */
 function turnsBefore(state: PeersState, { union, rank }: Pending): number {

@@ -27,7 +27,7 @@ import { noteLate, noteLateForSome } from './missed-changes.ts';
 import { happenedMs, pendingBefore, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { lastComplete, previousLevelOf, reasonToDrop } from './verdict.ts';
+import { lastComplete, previousLevelOf, verdictFor } from './verdict-facts.ts';
 
 /** Called when this member starts to send an event, or finds that no handler wants it. */
 export function noteSend(state: TopicsState, pending: Pending): void {
@@ -81,7 +81,8 @@ export function complete(context: StepContext<OwnershipState>, pending: Pending)
 
 function outcomeOf(state: OwnershipState, pending: Pending): Completion['outcome'] {
   const { deliveries } = pending;
-  if (deliveries.length === 0) return reasonToDrop(state, pending) ?? 'handled';
+  const verdict = deliveries.length === 0 ? verdictFor(state, pending) : null;
+  if (verdict !== null) return verdict === 'send' ? 'handled' : verdict;
   if (deliveries.some(({ outcome }) => outcome !== 'late' && outcome !== 'no-change')) return 'handled';
   return deliveries.some(({ outcome }) => outcome === 'late') ? 'late' : 'no-change';
 }

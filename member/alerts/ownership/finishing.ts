@@ -10,7 +10,7 @@ import { tellOwners } from './progress.ts';
 import { endDelivery } from './recording.ts';
 import { sendOf, sendsTo } from './sends.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { lastComplete } from './verdict.ts';
+import { lastComplete } from './verdict-facts.ts';
 
 /** Ends a delivery on this member's own decision. `matchError` is set if the handler's `match` has failed. */
 export function finishShared(

@@ -7,7 +7,7 @@ import { followersAfter, follows, judgeMatch, mayNeedCorrection } from '../deliv
 import { newerOf } from '../topics/topics.ts';
 import { isBefore, isDropped, laneOf } from './pending.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { previousLevelOf } from './verdict.ts';
+import { previousLevelOf } from './verdict-facts.ts';
 
 /** Whether the handler must get this event whatever its `match` says. */
 export function isOwedChange(state: OwnershipState, pending: Pending, queue: HandlerQueue): boolean {

@@ -14,7 +14,7 @@ import type { Completion } from '../wire/messages.ts';
 import { happenedMs, isDropped, laterThan } from './pending.ts';
 import { shownAlert } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { lastComplete, previousLevelOf } from './verdict.ts';
+import { lastComplete, previousLevelOf } from './verdict-facts.ts';
 
 /** The completed events have no index by alert, so one pass over them serves all the late events of this time. */
 const gatherMs = 5_000;

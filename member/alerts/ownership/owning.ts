@@ -21,7 +21,7 @@ import { queueForHandlers } from './shared-deliveries.ts';
 import type { AskReason, OwnershipState, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { takeTurn } from './turns.ts';
-import { reasonToDrop } from './verdict.ts';
+import { verdictFor } from './verdict-facts.ts';
 
 /**
  * Accepts a copy of a publication from a peer or from one of this member's tasks. Returns false if this member has no
@@ -135,7 +135,7 @@ export function begin(context: StepContext<OwnershipState>, pending: Pending): v
   wakePending(state, pending, state.nowMs + (waitMs > 0 ? waitMs : state.view.delayPerMemberMs));
   if (waitMs > 0) return out.observe({ kind: 'owner-waiting', ...ref, rank, waitMs });
   const mayBeChange = pending.publication.kind !== 'repeat';
-  if (rank === 0 && mayBeChange && reasonToDrop(state, pending) === 'no-change') pending.askFirst ??= 'same-level';
+  if (rank === 0 && mayBeChange && verdictFor(state, pending) === 'no-change') pending.askFirst ??= 'same-level';
   const mayLackEarlier =
     rank === 0 && (possibleHolders(state).length > 0 || isNewOwner(state, pending.publication.topic));
   if (mayLackEarlier) pending.askFirst ??= 'catching-up';

@@ -13,7 +13,7 @@ import type { StepContext } from '../step/state.ts';
 import { happenedMs, pendingOrNull } from './pending.ts';
 import { shownAlert } from './seen.ts';
 import type { OwnershipState } from './state.ts';
-import { previousLevelOf, reasonToDrop } from './verdict.ts';
+import { previousLevelOf, verdictFor } from './verdict-facts.ts';
 
 function occasionOf(state: OwnershipState, delivery: Delivery): Occasion {
   const { publication, previousLevel, sinceWallMs, isResent } = delivery;
@@ -75,7 +75,7 @@ export function historySnapshot(state: OwnershipState, { match }: Search): LogSn
         const { publication } = delivery;
         const pending = pendingOrNull(delivery);
         if (publication.replay !== null || !isWanted({ ...publication, id: publication.event })) continue;
-        if (pending !== null && reasonToDrop(state, pending) !== null) continue;
+        if (pending !== null && verdictFor(state, pending) !== 'send') continue;
         const occasion = occasionOf(state, delivery);
         const result = { ...resultOf(state, queue, 'waiting'), error: deliveries[0]?.failure?.message ?? null };
         const open = delivery.isResent ? state.history.open.get(publication)?.change : undefined;

@@ -16,7 +16,6 @@ import { isAggregate } from '../delivery/intervals.ts';
 import { judgeMatch } from '../delivery/matching.ts';
 import type { DeliveryState } from '../delivery/state.ts';
 import { levelBeforeChange } from '../history/recording.ts';
-import { isUnplacedChange } from '../older-members.ts';
 import type { StepContext } from '../step/state.ts';
 import { finishStraggler, noteSend } from './completing.ts';
 import { mayHaveArrived, placedIn, sendsBefore } from './finishing.ts';
@@ -26,17 +25,19 @@ import { announce, takeProgress } from './progress.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release } from './turns.ts';
-import { isLateAfter, previousLevelOf, reasonToDrop } from './verdict.ts';
+import { previousLevelOf, verdictFor } from './verdict-facts.ts';
 
 /** Decides whether the handler gets the event. Changes nothing, so the queue may also ask about later events. */
 export function judgeShared(state: OwnershipState, delivery: Delivery): Verdict {
   const pending = pendingOf(delivery);
   const { publication, trail } = pending;
   const { queue } = delivery.line;
-  const reason = delivery.isOvertaken && isLateInLine(state, delivery) ? 'late' : reasonToDrop(state, pending);
+  const overtaker = delivery.isOvertaken ? overtakerOf(state, delivery)?.publication : undefined;
+  // An overtaker that is complete by now is the head, so only the fact that there was one counts.
+  const verdict = verdictFor(state, pending, delivery.isOvertaken ? (overtaker ?? publication) : null);
   // A summary has no order, so it counts what the other handlers have got, even if a newer event is complete by now.
   const isCounted = isAggregate(queue) && pending.deliveries.some(({ outcome }) => outcome === 'accepted');
-  if (reason !== null && !isCounted) return { kind: reason };
+  if (verdict !== 'send' && !isCounted) return { kind: verdict };
   if (delivery.tries > 0) {
     // A new owner may have got the event before this one only after its first attempt.
     const isLikeRepeat = delivery.previousLevel === publication.level && trail.only === undefined;
@@ -52,8 +53,7 @@ export function judgeShared(state: OwnershipState, delivery: Delivery): Verdict 
   // Other topics have recognized the overtaken attempt as a duplicate, so they need no correction.
   if (trail.corrects !== undefined && queue.prepared.effect.kind !== 'send') return { kind: 'unmatched', error: null };
   // The handler has had a newer event, which may still be pending for another one.
-  const overtaker = delivery.isOvertaken && trail.corrects === undefined ? overtakerOf(state, delivery) : undefined;
-  const previousLevel = overtaker?.publication.level ?? previousLevelOf(state, pending);
+  const previousLevel = trail.corrects ?? overtaker?.level ?? previousLevelOf(state, pending);
   const isOwed = previousLevel !== publication.level && isOwedChange(state, pending, queue);
   return judgeMatch(queue, publication, previousLevel, isOwed);
 }
@@ -94,16 +94,6 @@ export function failShared(context: StepContext<OwnershipState>, delivery: Deliv
   const hasStalled = state.stalledMs >= delivery.startedMs;
   if (hasStalled || leavesToOthers(state, pending)) release(state, delivery);
   if (hasStalled) wakePending(state, pending, state.nowMs);
-}
-
-/** For a delivery whose handler has already dealt with a newer event from the same source. */
-function isLateInLine(state: OwnershipState, delivery: Delivery): boolean {
-  const { publication } = delivery;
-  // The newer event may be complete by now, and is then no longer in the lane.
-  const { kind } = publication;
-  if (kind === 'repeat' || kind === 'change' || kind === 'correction' || isUnplacedChange(publication)) return true;
-  const newest = overtakerOf(state, delivery);
-  return newest !== undefined && isLateAfter(state, publication, newest.publication);
 }
 
 function overtakerOf(state: OwnershipState, delivery: Delivery): Pending | undefined {

@@ -9,13 +9,13 @@ import type { Peer, PeersState } from '../peers/state.ts';
 import { noteStopping } from '../step/state.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { release } from './turns.ts';
-import { reasonToDrop } from './verdict.ts';
+import { verdictFor } from './verdict-facts.ts';
 
 export function beginStopping(state: OwnershipState): void {
   noteStopping(state);
   for (const pending of state.pending.values()) {
     // The next owner would send an unchanged level again, because it can't ask this member any more (rule D16).
-    const isLeft = leavesToOthers(state, pending) && reasonToDrop(state, pending) === null;
+    const isLeft = leavesToOthers(state, pending) && verdictFor(state, pending) === 'send';
     for (const delivery of pending.deliveries) {
       if (isLeft) release(state, delivery);
       if (!delivery.isStoredAsSent || delivery.status === 'running') continue;

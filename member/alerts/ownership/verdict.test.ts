@@ -1,70 +1,80 @@
+/** Tries every combination against the table of rule D16, which is read from the manual. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { A, attempts, B, Bench, C, emptySync, handler, sends, topicOwnedBy, view } from '../testing/bench.ts';
-import { publication } from '../testing/publications.ts';
+import { verdictOn } from './verdict.ts';
 
-const topic = topicOwnedBy(A, B);
-const event = (second, level = 'CRITICAL') => ({
-  kind: 'publish',
-  publication: publication({ topic, level, kind: 'change', timeNs: BigInt(second) * 1_000_000_000n }),
-});
-const withoutA = {
-  redundancy: 1,
-  ownersVersion: 2,
-  members: [A, B, C].map((id) => ({ id, status: 'alive', mayOwn: id !== A })),
+const levels = ['OK', 'WARNING', 'CRITICAL'];
+const kinds = {
+  point: ['point'],
+  'passed-on event': ['forwarded', 'cleared', 'carried', 'resent'],
+  summary: ['summary'],
+  correction: ['correction'],
+  change: ['change'],
+  repeat: ['repeat'],
+};
+const either = ({ head, overtaker }, fits) => [head, overtaker].some((one) => one !== null && fits(one));
+const conditions = {
+  'it has waited longer than `keep-recovered`': (c) => c.isExpired,
+  'a twin was sent': (c) => c.isTwinSent,
+  'the head or the overtaker is after it, with another level': (c) =>
+    either(c, (one) => one.placeNs > c.placeNs && one.level !== c.level),
+  'the head or the overtaker is in its place, with a higher level': (c) =>
+    either(c, (one) => one.placeNs === c.placeNs && levels.indexOf(one.level) > levels.indexOf(c.level)),
+  'it is OK': (c) => c.level === 'OK',
+  'the head is after it': (c) => c.head?.placeNs > c.placeNs,
+  'the head is after it or in its place': (c) => c.head?.placeNs >= c.placeNs,
+  'it has an overtaker': (c) => c.overtaker !== null,
+  'a handler has begun with the same change in a later place': (c) => c.isSaidByNext,
+  'it only moves the head': (c) => c.isStateOnly,
+  "it has the head's level": (c) => c.head?.level === c.level,
+  "it doesn't have the head's level": (c) => c.head?.level !== c.level,
+  'no silent owner can have sent another': (c) => !c.mayHaveChanged,
+  'a handler has begun with it': (c) => c.hasBegun,
+  "the head is after its member's previous event": (c) => c.head?.placeNs > c.afterNs,
+  otherwise: () => true,
 };
 
-/** A sends CRITICAL as the only owner. Then B owns the topic, and hands it back. Their sync ends after `syncMs`. */
-function afterHandover(syncMs) {
-  const bench = new Bench(A);
-  bench.step({ kind: 'handlers', specs: [handler(topic, 'h')] });
-  bench.join({ redundancy: 1 });
-  bench.step(event(1));
-  expect(bench.attempts()).toEqual(['h cpu OK>CRITICAL']);
-  bench.endAttempts();
-  const calls = [withoutA, { redundancy: 1, ownersVersion: 3 }].flatMap((changes) =>
-    sends(bench.step({ kind: 'members', view: view(changes) })),
-  );
-  bench.pass(syncMs ?? 0);
-  for (const { to, token, message } of calls)
-    if (message.kind === 'sync' && (to === C || syncMs !== null)) bench.step(emptySync(to, token));
-  bench.nowMs += 100;
-  return bench;
+function readTable() {
+  const manual = readFileSync(new URL('../../../resources/docs/internals/cluster.md', import.meta.url), 'utf8');
+  const lines = manual.slice(manual.indexOf('| the event | if | verdict |')).split(/\r?\n/);
+  return lines.slice(2, lines.indexOf('')).map((line) => {
+    const [events, condition, verdict] = line.slice(2, -2).split(' | ');
+    return {
+      line,
+      kinds: events === 'any' ? Object.values(kinds).flat() : events.split(', ').flatMap((name) => kinds[name]),
+      conditions: condition.split('; and ').map((words) => conditions[words]),
+      verdict: { sent: 'send', late: 'late', 'no change': 'no-change' }[verdict],
+    };
+  });
 }
 
-function killFormerOwner(bench) {
-  bench.step({ kind: 'members', view: view({ redundancy: 1, ownersVersion: 3 }, { [B]: 'dead' }) });
-  bench.nowMs += 100;
-}
-
-test.for([null, 0])('sends the same level once more if a former owner has died, with a sync after %s ms', (syncMs) => {
-  const bench = afterHandover(syncMs);
-  killFormerOwner(bench);
-  expect(attempts(bench.step(event(2)))).toEqual(['h cpu CRITICAL>CRITICAL']);
-  bench.endAttempts();
-  expect(attempts([...bench.step(event(3)), ...bench.pass(5_000)])).toEqual([]);
-});
-
-test('drops the same level if it knows what the former owner has sent', () => {
-  const bench = afterHandover(2_000);
-  killFormerOwner(bench);
-  expect(attempts([...bench.step(event(2)), ...bench.pass(5_000)])).toEqual([]);
-});
-
-test.for([
-  ['OK', 1],
-  ['CRITICAL', 0],
-])('asks a former owner, whose report of %s is still on its way, and sends CRITICAL %i times', ([level, count]) => {
-  const former = new Bench(B);
-  former.step({ kind: 'handlers', specs: [handler(topic, 'h')] });
-  former.join(withoutA);
-  former.step(event(2, level));
-  former.endAttempts();
-
-  const bench = afterHandover(0);
-  const sent = [...bench.step(event(3))];
-  for (const { to, token, message } of sends(sent).filter((call) => call.to === B && call.message.kind === 'ask')) {
-    const answer = former.step({ kind: 'request', from: A, token, message }).find(({ kind }) => kind === 'acknowledge');
-    sent.push(...bench.step({ kind: 'answer', from: to, token, message: answer.message }));
+function* combinations([[name, values], ...rest], given = {}) {
+  for (const value of values) {
+    const next = { ...given, [name]: value };
+    if (rest.length === 0) yield next;
+    else yield* combinations(rest, next);
   }
-  expect(attempts([...sent, ...bench.pass(1_000)])).toEqual(Array(count).fill('h cpu OK>CRITICAL'));
+}
+
+test('the verdict is that of the first row that fits, and each row decides some case', () => {
+  const placed = (places) => [null, ...combinations(Object.entries({ level: levels, placeNs: places }))];
+  const flags = ['isStateOnly', 'isExpired', 'isTwinSent', 'isSaidByNext', 'hasBegun', 'mayHaveChanged'];
+  const choices = {
+    kind: Object.values(kinds).flat(),
+    level: levels,
+    placeNs: [3n],
+    afterNs: [1n],
+    head: placed([1n, 2n, 3n, 4n]),
+    overtaker: placed([3n, 4n]),
+    ...Object.fromEntries(flags.map((flag) => [flag, [false, true]])),
+  };
+  const table = readTable();
+  const [used, wrong] = [new Set(), []];
+  for (const one of combinations(Object.entries(choices))) {
+    const row = table.find((each) => each.kinds.includes(one.kind) && each.conditions.every((holds) => holds(one)));
+    used.add(row);
+    if (verdictOn(one, one.head, one) !== row.verdict) wrong.push({ ...one, row: row.line });
+  }
+  expect(wrong.slice(0, 3)).toEqual([]);
+  expect(table.filter((row) => !used.has(row))).toEqual([]);
 });

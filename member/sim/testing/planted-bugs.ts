@@ -68,9 +68,9 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: 'a change from CRITICAL to WARNING is dropped',
     file: 'alerts/ownership/verdict.ts',
-    right: "if (kind === 'repeat') return head.placeNs",
+    right: "if (kind === 'change') return hasHeadLevel",
     wrong:
-      "if (level === 'WARNING' && head.level === 'CRITICAL') return 'no-change'; if (kind === 'repeat') return head.placeNs",
+      "if (level === 'WARNING' && head?.level === 'CRITICAL') return 'no-change'; if (kind === 'change') return hasHeadLevel",
     seed: 1,
   },
   {
@@ -128,8 +128,8 @@ export const rareBugs: readonly RareBug[] = [
   {
     name: 'a repeat that has overtaken a change reaches only one handler (rule D16)',
     file: 'alerts/ownership/verdict.ts',
-    right: ' && !hasOvertaken',
-    wrong: '',
+    right: 'facts.hasBegun && !hasHeadLevel',
+    wrong: 'false',
     plan: 'repeat-overtakes-change',
   },
   {
@@ -169,7 +169,7 @@ export const rareBugs: readonly RareBug[] = [
   },
   {
     name: 'an owner sends a copy that another one has skipped, so one handler gets neither (rule D16)',
-    file: 'alerts/ownership/verdict.ts',
+    file: 'alerts/ownership/verdict-facts.ts',
     right: " || pending.deliveries.some(({ outcome }) => outcome === 'late')",
     wrong: '',
     plan: 'two-copies-leave-one-handler-out',
@@ -183,7 +183,7 @@ export const rareBugs: readonly RareBug[] = [
   },
   {
     name: 'a new owner forgets the former ones (rule D16)',
-    file: 'alerts/ownership/verdict.ts',
+    file: 'alerts/ownership/verdict-facts.ts',
     right: '[...union, ...former]',
     wrong: '[...union]',
     plan: 'only-owner-replaced',
@@ -216,21 +216,21 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
   {
     name: 'a change before the head is sent',
     file: 'alerts/ownership/verdict.ts',
-    right: "if (placeNs <= head.placeNs) return 'late';",
+    right: ' || (head !== null && head.placeNs >= placeNs)',
     wrong: '',
     seed: 14,
   },
   {
     name: "every member's repeats are sent",
     file: 'alerts/ownership/verdict.ts',
-    right: "head.placeNs > afterNs && !hasOvertaken ? 'no-change' : null",
-    wrong: 'null',
+    right: 'head !== null && head.placeNs > event.afterNs',
+    wrong: 'false',
     seed: 19,
   },
   {
     name: 'twins with different places are both sent',
-    file: 'alerts/ownership/verdict.ts',
-    right: "if (!isQuiet && hasSentTwin(state, key)) return 'late';",
+    file: 'alerts/ownership/verdict-facts.ts',
+    right: ' || (isNodeKind(kind) && hasSentTwin(state, key))',
     wrong: '',
     seed: 5,
   },

@@ -1,0 +1,95 @@
+/** Looks up what `verdict.ts` needs to know about a pending event. It decides nothing. */
+import { never } from '../../base/deadline.ts';
+import type { MemberId } from '../../base/ids.ts';
+import { isNodeKind, type Level } from '../model/publication.ts';
+import type { Register } from '../model/register.ts';
+import { canAnswer, formerOwners } from '../peers/reachability.ts';
+import type { PeersState } from '../peers/state.ts';
+import { hasOutlivedRecoveries } from '../topics/expiry.ts';
+import type { TopicsState } from '../topics/state.ts';
+import { findHead, newerOf } from '../topics/topics.ts';
+import { isUnplaced, verdictOnUnplaced } from '../unplaced.ts';
+import { isBefore, isDropped, laneOf, pendingBefore } from './pending.ts';
+import type { OwnershipState, Pending } from './state.ts';
+import { hasSentTwin } from './twins.ts';
+import { verdictOn, type EventVerdict, type Placed } from './verdict.ts';
+
+type Head = Placed & Pick<Register, 'confirmedMs'>;
+
+export function verdictFor(state: OwnershipState, pending: Pending, overtaker: Placed | null = null): EventVerdict {
+  const { publication, key } = pending;
+  const { kind, level } = publication;
+  const complete = lastComplete(state, pending);
+  const followsPending = kind === 'change' || kind === 'repeat' || kind === 'unplaced';
+  const head = (followsPending ? headBefore(state, pending, complete) : complete) ?? null;
+  const facts = {
+    isExpired: hasOutlivedRecoveries(state, pending.receivedWallMs),
+    overtaker,
+    isTwinSent: complete?.key === key || (isNodeKind(kind) && hasSentTwin(state, key)),
+    isSaidByNext: followsPending && isSaidByNext(state, pending),
+    hasBegun: pending.confirmedMs !== null,
+    mayHaveChanged: followsPending && head?.level === level && mayHaveChanged(state, pending, head),
+  };
+  return (isUnplaced(state.view, publication) ? verdictOnUnplaced : verdictOn)(publication, head, facts);
+}
+
+/** The newest complete event from this event's source, as far as this member and those that it asked know. */
+export function lastComplete(state: TopicsState, { publication, source, told }: Pending): Register | undefined {
+  return newerOf(findHead(state, publication.topic, publication.event, source), told ?? undefined);
+}
+
+function isSaidByNext(state: OwnershipState, pending: Pending): boolean {
+  const { publication, source, confirmedMs } = pending;
+  const lane = laneOf(state, publication);
+  if (lane.at(-1) === pending || confirmedMs !== null) return false;
+  // If another owner has finished it for some handler, it becomes the head, and the later one counts as unchanged.
+  if (pending.deliveries.some(({ outcome }) => outcome !== null && outcome !== 'late')) return false;
+  const next = lane.find(
+    (one) => one.source === source && one.publication.placeNs > publication.placeNs && !isDropped(one),
+  );
+  if (next?.publication.kind !== 'change' || next.publication.level !== publication.level) return false;
+  // The owner that has begun with the later one may be another, which has then found this one late for its handler.
+  return next.confirmedMs !== null || pending.deliveries.some(({ outcome }) => outcome === 'late');
+}
+
+function headBefore(state: OwnershipState, pending: Pending, complete: Register | undefined): Head | undefined {
+  const before = pendingBefore(state, pending, (one) => one.source === pending.source && !isDropped(one));
+  if (before === undefined || (complete !== undefined && before.publication.placeNs < complete.placeNs))
+    return complete;
+  const { level, placeNs } = before.publication;
+  // A copy that was dropped as unchanged is as certain as the event that it repeats.
+  const sent = pendingBefore(
+    state,
+    pending,
+    (one) => one.source === pending.source && (one.confirmedMs !== null || one.publication.level !== level),
+  );
+  const isSameLevel = (sent?.publication ?? complete)?.level === level;
+  return { level, placeNs, confirmedMs: isSameLevel ? ((sent ?? complete)?.confirmedMs ?? null) : null };
+}
+
+function mayHaveChanged(state: PeersState, pending: Pending, { confirmedMs }: Head): boolean {
+  const { unanswered, askedMs } = pending;
+  const silent = unanswered ?? otherSenders(state, pending).filter((id) => !canAnswer(state, id));
+  return silent.some((id) => {
+    const peer = state.peers.get(id);
+    const lostMs = Math.min(peer?.goneMs ?? never, peer?.failing?.sinceMs ?? never, askedMs);
+    return confirmedMs === null || confirmedMs < lostMs;
+  });
+}
+
+/** The peers that may have sent this event or an earlier one: its owners, and its topic's former owners. */
+export function otherSenders(state: PeersState, { union, publication }: Pending): readonly MemberId[] {
+  const former = formerOwners(state, publication.topic).filter((id) => !union.has(id));
+  return [...union, ...former].filter((id) => state.peers.has(id));
+}
+
+/** The level that the alert had before this event, from any source. */
+export function previousLevelOf(state: OwnershipState, pending: Pending): Level {
+  const { publication, key, trail, told } = pending;
+  if (trail.corrects !== undefined) return trail.corrects;
+  const complete = newerOf(state.topics.get(publication.topic)?.events.get(publication.event), told ?? undefined);
+  if (complete?.key === key) return complete.previousLevel;
+  const before = pendingBefore(state, pending, (one) => !isDropped(one));
+  const isPendingNewer = before !== undefined && (complete === undefined || !isBefore(before, complete));
+  return (isPendingNewer ? before.publication : complete)?.level ?? 'OK';
+}
