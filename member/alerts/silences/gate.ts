@@ -12,7 +12,7 @@ import type { Hold } from '../model/notes.ts';
 import type { InhibitingAlert, Level, Publication } from '../model/publication.ts';
 import { hasGrown } from '../model/roster.ts';
 import type { SilenceRecord } from '../model/silence.ts';
-import { seenHead, seenState, shownAlert, shownState, type SeenState } from '../ownership/seen.ts';
+import { seenHead, seenState, shownAlert, type SeenState } from '../ownership/seen.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import type { HeldVerdict } from '../step/alerts-io.ts';
 import type { StepContext, StepState } from '../step/state.ts';
@@ -43,12 +43,16 @@ export function passGate(
   if (state.silences.records.size === 0 && state.held.size === 0 && !isOutsider(state)) return publication;
   // A correction repeats what the handlers should already have.
   if (publication.replay !== null || origin?.trail.corrects !== undefined) return publication;
-  endAcknowledgements(context, publication);
-  const holder = publication.isStateOnly ? undefined : holderOf(state, publication);
+  const [told, shown, held] = [
+    toldOf(state, publication),
+    shownAlert(state, publication),
+    findHeld(state, publication),
+  ];
+  endAcknowledgements(context, publication, shown);
+  const holder = publication.isStateOnly ? undefined : holderOf(state, publication, told);
   if (holder !== undefined) {
-    recordHeld(context, publication, holdOf(holder), shownAlert(state, publication));
-    if (findHeld(state, publication)?.publication.level !== publication.level)
-      observeHeld(context, publication, holder);
+    recordHeld(context, publication, holdOf(holder), shown);
+    if (held?.publication.level !== publication.level) observeHeld(context, publication, holder);
     hold(context, { publication, origin }, true);
     if (!state.silences.isCheckDue) armCheck(state, checkMs);
     return null;
@@ -60,7 +64,6 @@ export function passGate(
     checkSoon(state, { publication, isSilenced: true });
     return null;
   }
-  const held = findHeld(state, publication);
   if (held !== undefined && !isAhead(state, held, publication)) dropHeld(context, held);
   if (publication.level !== 'OK') return publication;
   // Nobody needs the recovery of an alert that was never sent. It is published all the same, so that it overrules what
@@ -68,7 +71,7 @@ export function passGate(
   const wasHeld = held !== undefined && (held.isSilenced || isShared(state, held));
   const isQuiet =
     wasHeld || (isForOthers && state.view.isWaiting) || silenceOf(state, publication, state.wallMs) !== undefined;
-  return isQuiet && levelTold(state, publication) === 'OK' ? { ...publication, isStateOnly: true } : publication;
+  return isQuiet && levelIn(told, publication) === 'OK' ? { ...publication, isStateOnly: true } : publication;
 }
 
 /** Whether this member waits for its cluster (rule D37), or has just joined it and doesn't know its silences yet. */
@@ -77,13 +80,17 @@ function isOutsider({ view, silences, nowMs }: SilencesState): boolean {
 }
 
 /** The silence or the acknowledgement that holds this event back. */
-function holderOf(state: SilencesState, publication: Publication): SilenceRecord | undefined {
+function holderOf(
+  state: SilencesState,
+  publication: Publication,
+  told: SeenState | undefined,
+): SilenceRecord | undefined {
   const { level } = publication;
   if (level === 'OK') return undefined;
   const silence = silenceOf(state, publication, state.wallMs);
   if (silence !== undefined) return state.silences.records.get(silence.id);
   const found = acknowledgementsOf(state, publication).find((one) => one.acknowledgement?.level === level);
-  return found !== undefined && toldOf(state, publication)?.level === level ? found : undefined;
+  return told?.level === level ? found : undefined;
 }
 
 function holdOf({ id, login = '', author, silence }: SilenceRecord): Hold {
@@ -111,7 +118,10 @@ export function toldOf(state: OwnershipState, publication: Publication): SeenSta
 
 /** What the handlers were last told of this source. Another source with the same ID doesn't speak for it. */
 export function levelTold(state: OwnershipState, publication: Publication): Level {
-  const told = toldOf(state, publication);
+  return levelIn(toldOf(state, publication), publication);
+}
+
+function levelIn(told: SeenState | undefined, publication: Publication): Level {
   const isOthers = told?.origin && !isSameSource(told.origin, publication) && !publication.topic.startsWith('main:');
   return told === undefined || isOthers ? 'OK' : told.level;
 }
@@ -120,20 +130,18 @@ export function levelTold(state: OwnershipState, publication: Publication): Leve
  * An acknowledgement ends with the next other level, or if the alert has begun anew without this member noticing. That
  * of a group also ends when an alert joins.
  */
-function endAcknowledgements(context: StepContext<SilencesState>, publication: Publication): void {
-  const { level, timeNs, placeNs, durationNs } = publication;
+function endAcknowledgements(
+  context: StepContext<SilencesState>,
+  publication: Publication,
+  shown: SeenState | undefined,
+): void {
+  const { level, timeNs, placeNs, durationNs, roster } = publication;
+  const before = shown?.origin?.roster;
   for (const record of acknowledgementsOf(context.state, publication)) {
     const atNs = BigInt(record.acknowledgement?.timeNs ?? 0);
-    const isSame = level === record.acknowledgement?.level && !hasGroupGrown(context.state, publication);
+    const isSame = level === record.acknowledgement?.level && !(roster && before && hasGrown(before, roster));
     if ((isSame ? timeNs - durationNs : placeNs) > atNs) endRecord(context, record);
   }
-}
-
-function hasGroupGrown(state: OwnershipState, { topic: id, event, roster }: Publication): boolean {
-  const topic = state.topics.get(id);
-  if (!roster || topic === undefined) return false;
-  const before = shownState(state, topic, event)?.origin?.roster;
-  return before ? hasGrown(before, roster) : false;
 }
 
 /** Keeps an event that its alert node has not published, so that the topic shows it. May return one to publish. */
@@ -199,7 +207,8 @@ export function checkHeld({ state, out }: StepContext<SilencesState>): void {
   if (silences.checked !== active && !isOutsider(state)) {
     silences.checked = active;
     for (const held of allHeld(state))
-      if (held.isSilenced && holderOf(state, held.publication) === undefined) out.now({ kind: 'unsilenced', held });
+      if (held.isSilenced && holderOf(state, held.publication, toldOf(state, held.publication)) === undefined)
+        out.now({ kind: 'unsilenced', held });
   }
   silences.isCheckDue = false;
   if (state.held.size === 0) return;
@@ -216,11 +225,12 @@ export function releaseHeld(
 ): Unsent | null {
   const { state } = context;
   const { publication, origin } = held;
-  if (findHeld(state, publication) !== held || holderOf(state, publication) !== undefined) {
+  const told = toldOf(state, publication);
+  if (findHeld(state, publication) !== held || holderOf(state, publication, told) !== undefined) {
     recheckHeld(state);
     return null;
   }
-  const isNews = publication.level !== levelTold(state, publication);
+  const isNews = publication.level !== levelIn(told, publication);
   if (isNews && verdict === 'inhibited') {
     if (by !== undefined) recordHeld(context, publication, inhibitedBy(by), shownAlert(state, publication));
     storeHeld(context, { ...held, isSilenced: false });
