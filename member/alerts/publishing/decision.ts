@@ -1,5 +1,5 @@
 /**
- * What an alert node does with a level that it has computed. This is the whole of rules D32 and D33: `decide` says
+ * What an alert node does with a level that it has computed. With `head-position.ts`, this is rules D32 and D33: `decide` says
  * whether the node may act alone, and `weigh` says what another member's opinion means if it may not.
  */
 import type { Opinion, Question } from './opinions.ts';

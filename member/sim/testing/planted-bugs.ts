@@ -236,9 +236,9 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
   },
   {
     name: 'a node never overtakes the head',
-    file: 'pipeline/nodes/alert/alert-doubts.ts',
-    right: "isStuck ? 'stuck' : 'apart'",
-    wrong: "'apart'",
+    file: 'alerts/publishing/head-position.ts',
+    right: 'disputedForMs >= delayMs && !isSwapped',
+    wrong: 'false',
     seed: 15,
   },
   {

@@ -1,5 +1,5 @@
 /**
- * Stands between a live alert node's evaluations and its events. It gathers the facts for `decide`, and keeps the
+ * Stands between a live alert node's evaluations and its events. It gathers the facts for `decision.ts` and `head-position.ts`, and keeps the
  * evaluations of a group in order while the other members are asked.
  */
 import type { Question } from '../../../alerts/publishing/opinions.ts';
@@ -7,7 +7,17 @@ import { since } from '../../../base/cluster-version.ts';
 import { never, type Millis } from '../../../base/deadline.ts';
 import { levelRank } from '../../../alerts/model/level.ts';
 import { decide, standingLevel, type Head, type Situation } from '../../../alerts/publishing/decision.ts';
-import { farNs } from '../../../alerts/publishing/place.ts';
+import {
+  compareWithHead,
+  isBehindHead,
+  isEndedByClear,
+  isFuture,
+  isOldData,
+  isStuck,
+  mayJudgeAgain,
+  overrules,
+  type Ranked,
+} from '../../../alerts/publishing/head-position.ts';
 import type { SeenState } from '../../../alerts/ownership/seen.ts';
 import { PartBatch } from '../../engine/batch.ts';
 import type { MachineContext } from '../../engine/machine.ts';
@@ -96,20 +106,21 @@ export class AlertDoubts {
       if (level !== 0 && evaluation.level === level)
         this.options.live.foundAgain({ event, task: context.environment.taskId, name, group: group.id });
     }
-    const isDisputed = situation.head?.position !== 'apart' && situation.head?.level !== evaluation.level;
+    const isDisputed = overrules(evaluation.level, situation.head);
     if (head === undefined || !isDisputed) return events.take(state, evaluation, placeNs, state.isUntold && isDisputed);
     state.passedNs = head.placeNs;
     return events.take(state, evaluation, placeNs > head.placeNs ? placeNs : head.placeNs + 1n, true);
   }
 
-  /** Whether the owners would drop this change, because its place is not after the last event's. */
-  private isLate(state: AlertState, evaluation: Evaluation, placeNs: bigint, head: SeenState | undefined): boolean {
+  private isLate(
+    state: AlertState,
+    { level, confirmedNs }: Evaluation,
+    placeNs: bigint,
+    head: SeenState | undefined,
+  ): boolean {
     const { live, topics } = this.options;
-    const { level, confirmedNs } = evaluation;
-    if (level === state.level || confirmedNs !== undefined || state.isLagging || state.isFlapping) return false;
-    const isBehind =
-      placeNs <= state.placeNs || (head !== undefined && placeNs <= head.placeNs && levelRank(head.level) !== level);
-    return isBehind && topics.topic !== '' && live.isClustered() && live.clusterVersion() >= since.places;
+    if (confirmedNs !== undefined || !isBehindHead(state, { level, placeNs }, head ? ranked(head) : null)) return false;
+    return topics.topic !== '' && live.isClustered() && live.clusterVersion() >= since.places;
   }
 
   /** If every member has had it this late, the data itself is out of order. Otherwise this member lags, or has swapped it. */
@@ -157,10 +168,7 @@ export class AlertDoubts {
     const isLast =
       groups.states.get(state.group.number) === state && state.computed === last.level && state.level === last.level;
     const head = isLast && state.waiting === undefined ? this.headOf(state) : undefined;
-    // If the event is placed after the head, it is only on its way.
-    if (head === undefined || levelRank(head.level) === last.level || head.placeNs < last.timeNs) return;
-    // A member that has not had the head's data may only be lagging, and must not lower the level.
-    if (last.level < levelRank(head.level) && head.placeNs > state.placeNs) return;
+    if (head === undefined || !mayJudgeAgain(state, last, ranked(head))) return;
     this.take(
       state,
       { ...last, isSwapped: false, confirmedNs: null, isAgain: true },
@@ -183,28 +191,34 @@ export class AlertDoubts {
 
   /** Returns false if the clear has ended the group's alert, so that the group must be forgotten. */
   private passClear(state: AlertState, { placeNs }: SeenState): boolean {
-    if (state.sent !== 0 && placeNs >= state.sentNs && placeNs !== state.passedNs) return false;
+    if (isEndedByClear(state, placeNs)) return false;
     state.passedNs = placeNs;
     // Good data would never reach a clear that has followed a wrong clock.
-    if (placeNs > state.placeNs && this.isFuture(placeNs)) state.placeNs = placeNs;
+    if (placeNs > state.placeNs && isFuture(placeNs, this.wallNs)) state.placeNs = placeNs;
     return true;
   }
 
-  private isFuture(placeNs: bigint): boolean {
-    return placeNs > this.options.context.environment.clock.wallNs() + farNs;
+  private get wallNs(): bigint {
+    return this.options.context.environment.clock.wallNs();
   }
 
-  private locate(state: AlertState, evaluation: Evaluation, placeNs: bigint, head: SeenState, nowMs: Millis): Head {
+  private locate(
+    state: AlertState,
+    { level, isSwapped }: Evaluation,
+    placeNs: bigint,
+    seen: SeenState,
+    nowMs: Millis,
+  ): Head {
     const { live } = this.options;
-    const level = levelRank(head.level);
-    // If two members judge the same evaluation differently, the higher level stands.
-    const isBefore = head.placeNs < placeNs || (head.placeNs === placeNs && level <= evaluation.level);
-    const isReached = head.placeNs >= state.sentNs && isBefore && !evaluation.isSwapped;
-    const mayOvertake = head.placeNs !== state.passedNs && !state.isFlapping && live.clusterVersion() >= since.places;
-    const isGap = !isReached && mayOvertake && level !== evaluation.level;
-    state.apartSinceMs = isGap ? Math.min(state.apartSinceMs, nowMs) : never;
-    const isStuck = nowMs - state.apartSinceMs >= live.delayMs() && !evaluation.isSwapped;
-    return { level, position: isReached ? 'reached' : isStuck ? 'stuck' : 'apart' };
+    const head = ranked(seen);
+    const position = compareWithHead(state, { level, placeNs, isSwapped }, head);
+    const isDisputed = position === 'disputed' && live.clusterVersion() >= since.places;
+    state.apartSinceMs = isDisputed ? Math.min(state.apartSinceMs, nowMs) : never;
+    if (position === 'reached') return { level: head.level, position };
+    return {
+      level: head.level,
+      position: isStuck(nowMs - state.apartSinceMs, live.delayMs(), isSwapped) ? 'stuck' : 'apart',
+    };
   }
 
   private situationOf(state: AlertState, { level, timeNs }: Evaluation, head: Head | undefined): Situation {
@@ -218,7 +232,7 @@ export class AlertDoubts {
       isCold: context.warmUp?.isCold(state.group.number, Number(timeNs) / 1e9) === true,
       hasMissedData: hasMissedData(context, state),
       isAdopted: state.isAdopted,
-      isOldData: timeNs < state.placeNs && timeNs + farNs <= state.placeNs && !this.isFuture(state.placeNs),
+      isOldData: timeNs < state.placeNs && isOldData(state, timeNs, this.wallNs),
       isDeadman,
       isStateChangesOnly,
     };
@@ -232,7 +246,7 @@ export class AlertDoubts {
     const doubt = {
       ...this.questionAbout(state),
       // The others may never reach the time of a wrong clock.
-      time: this.isFuture(timeNs) ? 0 : Number(timeNs) / 1e9,
+      time: isFuture(timeNs, this.wallNs) ? 0 : Number(timeNs) / 1e9,
       level,
       isRaising: level > standingLevel(situation),
       isOvertaking: situation.head?.position === 'stuck' || situation.isOldData,
@@ -271,6 +285,10 @@ export class AlertDoubts {
       if (mark !== undefined) emit(evaluation, mark);
     }
   }
+}
+
+function ranked({ level, placeNs }: SeenState): Ranked {
+  return { level: levelRank(level), placeNs };
 }
 
 /** After a join, a topic that has no event of this source has told its handlers nothing. */
