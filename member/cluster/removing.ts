@@ -241,6 +241,8 @@ export class Remover {
       keys: [],
       sendingKey: '',
     } as const;
+    // This step may have acknowledged rows that leaving deletes (invariant 5).
+    context.endTransaction();
     context.membership.remove(removal);
     this.#keeper.leave(removal, record);
     for (const peer of peers) {
