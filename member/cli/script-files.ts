@@ -13,6 +13,7 @@ import { print } from '../base/terminal-text.ts';
 import type { CheckOptions } from '../pipeline/check/finding.ts';
 import { placeOf } from '../pipeline/check/script-text.ts';
 import { formatScript } from '../pipeline/editing/format-script.ts';
+import { replaceNamedFile } from '../shell/files/replace-file.ts';
 import { serveLanguage } from '../shell/language-server/language-server.ts';
 import { checkFiles, filesBelow, type FoundFile } from '../shell/project/check-files.ts';
 import { projectFor } from '../shell/project/project-order.ts';
@@ -89,17 +90,10 @@ async function format(): Promise<number> {
     else if (formatted.value !== script) {
       say(file);
       if (values['check'] === true) code = 1;
-      else replace(fs.realpathSync(file), formatted.value);
+      else await replaceNamedFile(file, formatted.value);
     }
   }
   return code;
-}
-
-/** A running lab may follow this file, and must never see half of it. */
-function replace(file: string, content: string): void {
-  const part = `${file}.${process.pid}.part`;
-  fs.writeFileSync(part, content, { mode: fs.statSync(file).mode });
-  fs.renameSync(part, file);
 }
 
 async function main(): Promise<number | undefined> {

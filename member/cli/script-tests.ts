@@ -7,7 +7,6 @@
  * `script-tests.js TEST --data` prints one test's data instead, for *Try*.
  */
 import fs from 'node:fs';
-import { rename, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -18,6 +17,7 @@ import { print } from '../base/terminal-text.ts';
 import { untested } from '../daemon/project-run/coverage.ts';
 import { runProjectTest } from '../daemon/project-run/run-project-test.ts';
 import { runnableProject } from '../shell/project/runnable-project.ts';
+import { replaceNamedFile } from '../shell/files/replace-file.ts';
 import { junitReport } from '../shell/script-tests/junit-report.ts';
 import {
   folderStamp,
@@ -76,7 +76,7 @@ async function runAll(current: CurrentScripts): Promise<number> {
   if (tests.length === 0 && values.current !== true)
     throw new Error(`there are no tests in ${folder}: test file names must end with .test.yml`);
   const failed = tests.filter(({ result }) => !hasPassed(result)).length;
-  if (values.junit !== undefined) await writeFile(values.junit, junitReport(tests, textOf));
+  if (values.junit !== undefined) await replaceNamedFile(values.junit, junitReport(tests, textOf));
   if (values.json !== true)
     print(
       process.stdout,
@@ -93,8 +93,7 @@ async function update(test: FinishedTest, options: TestOptions): Promise<Finishe
   if (!result.ok || hasPassed(result) || fs.lstatSync(file).isSymbolicLink()) return test;
   const before = readTextFile(fs, file, { syntax: 'yaml' }).text;
   const after = (isOfProject ? withSentMessages : withExpectedAlerts)(before, result.value);
-  await writeFile(`${file}.part`, after, { mode: fs.statSync(file).mode });
-  await rename(`${file}.part`, file);
+  await replaceNamedFile(file, after);
   const told = JSON.stringify({ ...jsonOf(test), event: 'updated' });
   print(process.stdout, values.json === true ? `${told}\n` : textOf(test).replace(/^.*/, () => `updated ${name}`));
   for await (const again of runTestsIn(folder, () => undefined, { ...options, only: [resolve(file)] })) return again;

@@ -1,7 +1,7 @@
 /** A lab's folder and the files in it. Everything a lab writes goes under this folder. */
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { labHomeFolder, labHomeVariable, memberUrlsFile } from '../../../member/api/lab-home.ts';
@@ -98,9 +98,15 @@ export async function savePlan(plan: Plan): Promise<void> {
  */
 export async function writeWhole(file: string, text: string, mode = 0o600): Promise<void> {
   const part = `${file}.${randomBytes(4).toString('hex')}.part`;
-  await writeFile(part, text, { mode });
-  await chmod(part, mode);
-  await rename(part, file);
+  try {
+    await writeFile(part, text, { mode, flush: true });
+    await chmod(part, mode);
+    await rename(part, file);
+  } catch (error) {
+    // The first error says more than a failure to clean up.
+    await rm(part, { force: true }).catch(() => undefined);
+    throw error;
+  }
 }
 
 /**

@@ -1,5 +1,7 @@
-import { writeFileSync } from 'node:fs';
 import { errorText } from '../../base/error-text.ts';
+import { replaceNamedFile } from '../../shell/files/replace-file.ts';
+import { bytesIn, storeDamage } from '../../shell/store/store-damage.ts';
+import { isWholeBolt } from '../../shell/store/store-file.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { refuse } from '../client/connection.ts';
@@ -84,7 +86,7 @@ export const vars: Command = {
 
 export const backup: Command = {
   words: 'FILE',
-  text: "Writes a consistent copy of the member's store to a file.",
+  text: "Writes a consistent copy of the member's store to a file. An old file stays unless the new one is whole.",
   async run(context, args) {
     const [path] = args;
     if (path === undefined) throw failed('no file given');
@@ -93,9 +95,12 @@ export const backup: Command = {
     const announced = Number(reply.headers['content-length'] ?? reply.body.length);
     if (reply.body.length !== announced)
       throw failed(`the backup was interrupted after ${reply.body.length} of ${announced} bytes`);
+    // An original Kapacitor sends a BoltDB file.
+    const damage = isWholeBolt(reply.body) ? undefined : storeDamage(bytesIn(reply.body));
+    if (damage !== undefined) throw failed(`the backup is damaged: ${damage}. Nothing was written to ${path}`);
     try {
       // A backup contains the cluster's key, so only the file's owner may read it.
-      writeFileSync(path, reply.body, { mode: 0o600 });
+      await replaceNamedFile(path, reply.body, 0o600);
     } catch (error) {
       throw failed(`cannot write ${path}: ${errorText(error)}`);
     }

@@ -6,7 +6,7 @@
  */
 import { open, type RootDatabase } from 'lmdb';
 import { randomUUID } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { open as openFile, rm, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -15,6 +15,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../../base/store.ts';
 import { makePrivateFolder, preparePrivateFile } from '../files/private-files.ts';
 import { mendKeyReader } from './key-reader.ts';
+import { checkFile, headerDamage, storeDamage } from './store-damage.ts';
 import { locateStoreFile, type StoreFile } from './store-file.ts';
 import { migrateStore, storeFormat, type StoreFormat } from './store-format.ts';
 import { lockStore, type StoreLock } from './store-lock.ts';
@@ -47,8 +48,8 @@ export interface DurableStore {
 const groupDelayMs = 50;
 
 /**
- * The `configured` argument is the path from `[storage] boltdb`. Fails if another process is using the store, or
- * if a newer version wrote it. An older store is migrated.
+ * The `configured` argument is the path from `[storage] boltdb`. Fails if another process is using the store, if
+ * it is damaged, or if a newer version wrote it. An older store is migrated.
  */
 export function openStore(configured: string, format: StoreFormat = storeFormat): Result<DurableStore, string> {
   try {
@@ -57,6 +58,11 @@ export function openStore(configured: string, format: StoreFormat = storeFormat)
     if (!lock.ok) {
       const holder = `process ${lock.error} already uses the store ${file.path}`;
       return err(`${holder}. Each member needs its own: set [storage] boltdb to another path, or stop that process`);
+    }
+    const early = existsSync(file.path) ? checkFile(file.path, headerDamage) : undefined;
+    if (early !== undefined) {
+      void lock.value.release();
+      return err(damaged(file.path, early));
     }
     preparePrivateFile(file.path);
     preparePrivateFile(`${file.path}-lock`);
@@ -69,7 +75,9 @@ export function openStore(configured: string, format: StoreFormat = storeFormat)
     });
     mendKeyReader(database);
     const store = new LmdbStore(database, file, lock.value);
-    const migrated = store.migrate(format);
+    // After a power failure, LMDB has by now gone back to the last transaction that reached the disk.
+    const damage = checkFile(file.path, storeDamage);
+    const migrated = damage === undefined ? store.migrate(format) : err(damaged(file.path, damage));
     if (!migrated.ok) {
       void store.close();
       return migrated;
@@ -79,6 +87,10 @@ export function openStore(configured: string, format: StoreFormat = storeFormat)
   } catch (error) {
     return err(`cannot open the store ${configured}: ${errorText(error)}`);
   }
+}
+
+function damaged(path: string, damage: string): string {
+  return `the store ${path} is damaged: ${damage}. Copy a backup of this member to that path, or move the file away to start as a new member`;
 }
 
 type Committed = Result<void, string>;

@@ -3,7 +3,7 @@
  * joining member's handlers whose IDs the cluster already uses (rule D9), and a removed member's copy of the shared
  * data (rule D11). The member continues only after the files are on disk.
  */
-import { open, readdir } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { formatVersions } from '../../base/format-version.ts';
@@ -11,7 +11,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { makePrivateFolder, privateFileMode } from '../files/private-files.ts';
-import { rename } from '../files/rename.ts';
+import { replaceFile } from '../files/replace-file.ts';
 
 export function createSetAside(dataDir: string) {
   return {
@@ -27,14 +27,7 @@ async function writeDurably(folder: string, name: string, content: JsonValue): P
     makePrivateFolder(folder);
     const path = join(folder, `${name}.json`);
     const versioned = { version: formatVersions.setAside, ...(isObject(content) ? content : { rows: content }) };
-    const file = await open(`${path}.new`, 'w', privateFileMode);
-    try {
-      await file.writeFile(`${JSON.stringify(versioned, undefined, 2)}\n`);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await rename(`${path}.new`, path);
+    await replaceFile(path, `${JSON.stringify(versioned, undefined, 2)}\n`, { mode: privateFileMode });
     return ok(undefined);
   } catch (error) {
     return err(`cannot set aside ${name}: ${errorText(error)}`);

@@ -27,6 +27,13 @@ export function locateStoreFile(configured: string): StoreFile {
   return isBolt(path) ? { path: `${path}.lmdb`, boltPath: path } : { path, boltPath: undefined };
 }
 
+/** Whether these bytes are a BoltDB file that has as many pages as its header says. */
+export function isWholeBolt(bytes: Buffer): boolean {
+  const [pageBytesOffset, pagesOffset] = [24, 56];
+  if (bytes.length < pagesOffset + 8 || bytes.readUInt32LE(magicOffset) !== boltMagic) return false;
+  return bytes.length >= bytes.readUInt32LE(pageBytesOffset) * Number(bytes.readBigUInt64LE(pagesOffset));
+}
+
 function isBolt(path: string): boolean {
   if (!existsSync(path)) return false;
   const fd = openSync(path, 'r');
