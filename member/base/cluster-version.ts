@@ -33,6 +33,8 @@ export const since = {
   directCalls: 6,
   /** A group doesn't remind of alerts that are acknowledged. */
   acknowledgedInGroups: 6,
+  /** A setup names the member's users and what has ended their access. The page's cookie holds no password. */
+  logins: 6,
 } as const;
 
 const firstReleases: Readonly<Record<number, string>> = { 2: '0.1.0', 3: '0.2.0', 4: '0.3.0', 5: '0.4.0', 6: '0.5.0' };

@@ -41,7 +41,7 @@ export const kapacitordHelp = {
     },
     user: {
       words: 'add NAME | password NAME | remove NAME | list [flags]',
-      text: 'Adds, changes and lists the users of the API.',
+      text: "Adds, changes and lists this member's users. For all members, use kapacitorctl user.",
       more: [
         "They may use this member's API while [http] auth-enabled is on and no meta service is set. The command prompts",
         'for the password, or reads it from standard input. Changes take effect immediately, even in a running member.',

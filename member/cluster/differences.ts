@@ -1,6 +1,7 @@
 /** Compares the members' setups, and says what differs (rule D41). A member whose setup is unknown causes no warning. */
 import { grouped } from '../base/grouped.ts';
 import { belongsAt } from '../base/placement.ts';
+import type { ReportedUser } from './logins.ts';
 import type { Setup, SetupOption, SetupTask } from './setup.ts';
 
 export interface ComparedMember {
@@ -53,16 +54,18 @@ export function findDifferences({ members, redundancy, uses }: Comparison): read
   const scarce = find((own) => lackingMembers(own, members, redundancy || members.length, belongs));
   const unlike = find((own) => unlikeCopies(own, belongs));
   return [
-    ...aboutTasks(scarce, 'too few', ['runs', 'run'], (names, where) => [
+    ...about('task', scarce, 'too few', ['runs', 'run'], (names, where) => [
       `on fewer members than redundancy asks for: ${names} (not running on ${where})`,
       'define and enable each task there, or give it a list of members',
     ]),
-    ...aboutTasks(unlike, 'unlike', ['differs', 'differ'], (names, where) => [
+    ...about('task', unlike, 'unlike', ['differs', 'differ'], (names, where) => [
       `between members: ${names} (${where})`,
       'define and reload the same version everywhere, or give each version a list of members',
     ]),
     ...aboutServices(members, uses),
     ...aboutSideloads(members),
+    ...aboutSources(members),
+    ...aboutUsers(members),
   ];
 }
 
@@ -76,7 +79,8 @@ export function findInlineTasks(members: readonly ComparedMember[], areAllKnown:
   const find = (isMeant: (count: number) => boolean): readonly Finding[] =>
     tasks.filter(([, own]) => isMeant(own.length)).map(([name, own]) => ({ name, where: addresses(own) }));
   const advice = 'publish to a topic, and move the handlers there';
-  const alone = aboutTasks(
+  const alone = about(
+    'task',
     find((count) => count === 1 && areAllKnown),
     'alone',
     ['has', 'have'],
@@ -85,7 +89,8 @@ export function findInlineTasks(members: readonly ComparedMember[], areAllKnown:
       advice,
     ],
   );
-  const copied = aboutTasks(
+  const copied = about(
+    'task',
     find((count) => count > 1),
     'copied',
     ['has', 'have'],
@@ -128,7 +133,8 @@ function unlikeCopies(copies: readonly Copy[], belongs: Belongs): string | null 
   return camps(copies.filter((one) => copies.some((other) => clashes(one, other))));
 }
 
-function aboutTasks(
+function about(
+  noun: 'task' | 'user',
   findings: readonly Finding[],
   kind: string,
   [singular, plural]: readonly [string, string],
@@ -139,11 +145,62 @@ function aboutTasks(
     ([where, own]) => {
       const ids = own.map(({ name }) => name).sort();
       const rest = ids.length > mostNamed ? ` and ${ids.length - mostNamed} more` : '';
-      const count = ids.length === 1 ? `1 task ${singular}` : `${ids.length} tasks ${plural}`;
+      const count = ids.length === 1 ? `1 ${noun} ${singular}` : `${ids.length} ${noun}s ${plural}`;
       const [problem, advice] = say(ids.slice(0, mostNamed).join(', ') + rest, where);
       return { text: `${count} ${problem}; ${advice}`, subjects: ids.map((id) => `${kind}: ${id}`) };
     },
   );
+}
+
+const sourceNames = { file: 'a users file', meta: 'a meta service', none: 'no check of logins' } as const;
+
+function aboutSources(members: readonly ComparedMember[]): readonly Difference[] {
+  const sources = members.flatMap(({ api, setup }) => {
+    const source = setup?.logins?.source ?? 'intended';
+    return source === 'intended' ? [] : [{ api, source: sourceNames[source] }];
+  });
+  const groups = Array.from(
+    grouped(sources, ({ source }) => source),
+    ([source, own]) => `${source} on ${addresses(own)}`,
+  );
+  if (groups.length < 2) return [];
+  const advice = 'give all the same [http] auth-enabled and [auth], or list users in [cluster] intended-differences';
+  return [{ text: `members differ in who may log in: ${groups.sort().join(', ')}; ${advice}`, subjects: ['logins'] }];
+}
+
+/** Each member's hash has its own salt, so passwords are compared only by the command that has set them. */
+function aboutUsers(members: readonly ComparedMember[]): readonly Difference[] {
+  const files = members.flatMap(({ api, setup }) =>
+    setup?.logins?.source === 'file' ? [{ api, ...setup.logins }] : [],
+  );
+  const entries = files.flatMap(({ api, users }) => users.map((user) => ({ ...user, api })));
+  const compared = [...grouped(entries, ({ name }) => name)].filter(([, own]) =>
+    own.every((one) => one.permissions !== ''),
+  );
+  const find = (
+    whereOf: (own: readonly (ReportedUser & { readonly api: string })[]) => string | null,
+  ): readonly Finding[] =>
+    compared.flatMap(([name, own]) => {
+      const where = whereOf(own);
+      return where === null ? [] : [{ name, where }];
+    });
+  const unlike = (field: 'permissions' | 'passwordId'): readonly Finding[] =>
+    find((own) => camps(own.map((one) => ({ api: one.api, digest: one[field] }))));
+  const partial = find((own) => (files.every(({ api }) => own.some((one) => one.api === api)) ? null : addresses(own)));
+  return [
+    ...about('user', partial, 'partial user', ['exists', 'exist'], (names, where) => [
+      `on some members only: ${names} (on ${where})`,
+      'run kapacitorctl user add or kapacitorctl user remove, or list users.NAME in [cluster] intended-differences',
+    ]),
+    ...about('user', unlike('permissions'), 'permissions', ['has', 'have'], (names, where) => [
+      `permissions that differ between members: ${names} (${where})`,
+      'run kapacitorctl user permissions',
+    ]),
+    ...about('user', unlike('passwordId'), 'password', ['has', 'have'], (names, where) => [
+      `a password that was not set on all members at once, and may differ: ${names} (${where})`,
+      'run kapacitorctl user password',
+    ]),
+  ];
 }
 
 function aboutServices(members: readonly ComparedMember[], uses: readonly ServiceUse[]): readonly Difference[] {

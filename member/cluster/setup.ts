@@ -1,5 +1,6 @@
 /** A member's setup: the tasks and the settings that it should have in common with the other members (rule D41). */
-import { added, list, message, messages, text, written } from '../base/shape.ts';
+import { added, list, message, messages, nullable, text, written } from '../base/shape.ts';
+import { endingCheck, loginsCheck, type Ending, type Logins } from './logins.ts';
 
 /** A running task that feeds a shared topic. */
 export type SetupTask = {
@@ -29,6 +30,8 @@ export type Setup = {
   readonly inline?: readonly string[];
   /** Members before 0.5.0 report none. */
   readonly sideloads?: readonly SetupSideload[];
+  /** Members before 0.5.0 report none. */
+  readonly logins?: Logins | null;
 };
 
 export type SetupRequest = {
@@ -37,12 +40,16 @@ export type SetupRequest = {
   readonly version: string;
   /** The key for the digests in the answer. */
   readonly key: string;
+  /** The called member saves these before it answers. */
+  readonly endings?: readonly Ending[];
 };
 
 /** `version` is empty until the member has started its tasks. */
 export type SetupAnswer = Setup & { readonly kind: 'setup'; readonly version: string };
 
-export const setupRequest = messages<SetupRequest>({ setup: { version: [1, text], key: [2, text] } }).setup;
+export const setupRequest = messages<SetupRequest>({
+  setup: { version: [1, text], key: [2, text], endings: [3, added(list(endingCheck))] },
+}).setup;
 
 export const setupAnswer = messages<SetupAnswer>({
   setup: {
@@ -54,5 +61,6 @@ export const setupAnswer = messages<SetupAnswer>({
     ],
     inline: [4, written({ list: 'text' }, (value, at) => (value === undefined ? null : list(text)(value, at)))],
     sideloads: [5, added(list(message<SetupSideload>({ source: [1, text], digest: [2, text] })))],
+    logins: [6, added(nullable(loginsCheck))],
   },
 }).setup;

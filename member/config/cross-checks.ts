@@ -25,7 +25,7 @@ export const listProblem = firstOf(influxdb, uniqueEndpoints, mqtt);
  * These checks run only when the file is read. For example, a section in the file must not mix named and unnamed
  * elements, but changes made through the API may mix them.
  */
-export const fileProblem = firstOf(license, joining, auth, load, deadman, udf, namedElements, workspaces);
+export const fileProblem = firstOf(license, joining, auth, pageProxy, load, deadman, udf, namedElements, workspaces);
 
 function firstOf(...checks: readonly ConfigCheck[]): ConfigCheck {
   return (config) => {
@@ -151,6 +151,13 @@ function auth({ auth }: MemberConfig): string | null {
     auth['users-file'] === '' ? '' : 'users-file',
   ].filter((key) => key !== '');
   return sources.length < 2 ? null : `[auth] ${sources.join(' and ')} are set: only one of them is allowed`;
+}
+
+function pageProxy({ http }: MemberConfig): string | null {
+  const { 'page-proxy-header': header, 'page-proxy-secret': secret } = http;
+  if (header === '') return secret === '' ? null : '[http] page-proxy-header: must be set when page-proxy-secret is';
+  if (secret.length >= 32) return null;
+  return '[http] page-proxy-secret: must be a random text of at least 32 characters when page-proxy-header is set';
 }
 
 function load({ load: { enabled, dir } }: MemberConfig): string | null {

@@ -123,7 +123,8 @@ describe('with logins', () => {
       origin: `http://127.0.0.1:${port}`,
     });
     expect(direct.headers['set-cookie'][0]).toMatch(/; Path=\/on-call\/; Max-Age=604800; HttpOnly; SameSite=Lax$/);
-    expect((await post('', { do: 'logout' })).headers['set-cookie'][0]).toMatch(/^kapacitor-on-call=; .*Max-Age=0;/);
+    const left = await post('', { do: 'logout' }, await logIn('ada'));
+    expect(left.headers['set-cookie'][0]).toMatch(/^kapacitor-on-call=; .*Max-Age=0;/);
   });
 
   test("the cookie opens nothing of the API, and no path below the page's leads there", async () => {
@@ -277,7 +278,7 @@ describe('with logins', () => {
     expect((await tryLogin('ada', 'pw')).status).toBe(303);
     expect(new Set((await Promise.all(flood)).map(({ status }) => status))).toEqual(new Set([401, 429]));
     expect((await tryLogin('nobody', 'x', 'a')).words).toBe((await tryLogin('ada', 'x', 'b')).words);
-    await until(() => /login to the on-call page failed.* host=guesser/.test(member.log()));
+    await until(() => /user=ada .* action="page login" result=refused .* forwarded-for=guesser/.test(member.log()));
     expect(member.log()).not.toContain('guess-');
   });
 

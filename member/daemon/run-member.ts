@@ -20,6 +20,7 @@ import { HttpsCertificate, type CertificateSource } from '../shell/http/https-ce
 import { OwnerGate } from '../shell/http/owner-gate.ts';
 import type { Router } from '../shell/http/router.ts';
 import { refusingWrites } from '../shell/http/routes/write.ts';
+import { AuditLog } from '../shell/log/audit-log.ts';
 import type { Log } from '../shell/log/log.ts';
 import { tableBytesLimit } from '../shell/memory/heap.ts';
 import { openStore, type DurableStore } from '../shell/store/lmdb-store.ts';
@@ -227,6 +228,11 @@ function apiOptions(
     ...routing,
     version: version.compatible,
     logger: options.log.with(['service', 'http']),
+    audit: new AuditLog({
+      write: options.log.always,
+      nowMs: systemClock.nowMs,
+      later: (run, delayMs) => void setTimeout(run, delayMs).unref(),
+    }),
     now: systemClock.wallMs,
     isAccessLogged: http['log-enabled'],
     isPprofEnabled: http['pprof-enabled'],

@@ -82,7 +82,7 @@ import {
   type InfluxClusters,
 } from '../shell/outgoing/outgoing-ports.ts';
 import { sandboxedInflux, sandboxedScaling, sandboxedSideload } from '../shell/outgoing/sandboxed-ports.ts';
-import { openAdmission, userAccountsOf, type Admitting } from '../shell/users/open-admission.ts';
+import { openAdmission, type Access } from '../shell/users/open-admission.ts';
 import { createEnvironments } from '../shell/tasks/environments.ts';
 import { startRecordings, type Recordings } from './recordings.ts';
 import type { Restrictions } from './restrictions.ts';
@@ -104,6 +104,7 @@ import { deadmanOf, openUdfs, timingInterval } from './task-settings.ts';
  * below 9 s, because `member add` gives up after that long.
  */
 const subscriptionsLimitMs = 3_000;
+const usersPollMs = 2_000;
 /** Room for the store's own pages when a member saves its membership. */
 const joiningSpareBytes = 128 * 1024;
 /** How long shutdown waits for tasks to process the points that have already arrived. */
@@ -177,7 +178,7 @@ interface Running {
 
 /** All components that are needed to serve the routes and stop the member. */
 export interface Parts extends Base, Running {
-  readonly admitting: Admitting | undefined;
+  readonly access: Access;
   readonly keepers: InfluxKeepers;
   readonly inputs: readonly PointListener[];
 }
@@ -217,6 +218,7 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   // This member may have been started from a copy of another member's data folder, in which case both have the same ID.
   // Wait for the duplicate ID check, or this member could take over the other's incoming data or subscription.
   await member.settled;
+  const access = admitting.value(member, enduring);
   const outward = { sender, clusters, scaling, handlers, udfs: udfs.value };
   const base: Base = { options, live, ...outward, member, enduring, clusterLog };
   followConfig(base);
@@ -238,7 +240,7 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
     clusters,
     config: () => live.current(),
     member,
-    tokens: admitting.value?.tokens,
+    tokens: access.tokens,
     logger: log,
     udp: inputOptions,
     now: systemClock.nowMs,
@@ -246,10 +248,12 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   keepers.restart();
   followCluster(base, keepers);
   live.onChange('influxdb', { problem: (changed) => influxProblem(changed, sender), apply: () => keepers.restart() });
-  for (const { text } of lastingWarnings({ ...base, ...running, keepers })) clusterLog.warn(text);
-  const services = servicesOf({ ...base, ...running, keepers, inputs: inputs.value, admitting: admitting.value });
+  for (const { text } of lastingWarnings({ ...base, ...running, keepers, access })) clusterLog.warn(text);
+  const services = servicesOf({ ...base, ...running, keepers, inputs: inputs.value, access });
   await running.load?.load();
-  member.setups.start(setupSource(running.tasks, running.sideloads, () => live.current()));
+  member.setups.start({ ...setupSource(running.tasks, running.sideloads, () => live.current()), logins: access.logins });
+  // A member that was away must hear of removals and logouts before it lets anybody in.
+  if (hasRealLogins(config)) await access.logins.share();
   return ok(services);
 }
 
@@ -437,13 +441,16 @@ function servicesOf(parts: Parts): Services {
     const timer = setInterval(() => tasks.saveSnapshots(), snapshotMs);
     stopping.push({ dispose: () => clearInterval(timer) });
   }
+  // A password that was changed in the file must end its logins even if no request comes.
+  const usersTimer = setInterval(() => parts.access.logins.revision(), usersPollMs);
+  stopping.push({ dispose: () => clearInterval(usersTimer) });
   return {
     memberId: member.memberId,
     clusterId: () => member.clusterId(),
     isInCluster: () => member.clusterView().state !== 'uninitialized',
     router: createRouter(routesOf(parts)),
     page: pageOf(parts),
-    admit: parts.admitting?.admit,
+    admit: parts.access.admit,
     fastWrite: fastWriteOf(writes),
     redirectAlerts: (redirect) => parts.live.redirectAlerts(redirect),
     reload: () => void reload(parts),
@@ -479,15 +486,21 @@ async function reload({ options, load, sideloads }: Parts): Promise<void> {
   if (!reloaded.ok) options.log.error('failed to reload sideload sources', ['err', reloaded.error]);
 }
 
-function pageOf({ options: { config, log }, member, admitting }: Parts): OnCallPage | undefined {
+function pageOf({ options: { config }, member, access }: Parts): OnCallPage | undefined {
   const url = pageUrlOf(config);
   if (url === '') return undefined;
+  const { admit, accounts, logins: shared } = access;
+  const users = shared.source();
+  const settings = {
+    usesMetaService: accounts === null,
+    cacheExpirationMs: Number(config.auth['cache-expiration'] / 1_000_000n),
+    lifetimeMs: Number(config.http['page-login-lifetime'] / 1_000_000n),
+  };
   return new OnCallPage({
     api: member,
     url,
-    admit: hasRealLogins(config) ? admitting?.admit : undefined,
-    loginLifetimeMs: Number(config.http['page-login-lifetime'] / 1_000_000n),
-    logger: log.with(['service', 'http']),
+    logins: admit === undefined || users === 'anybody' ? undefined : { admit, users, shared, ...settings },
+    proxy: { header: config.http['page-proxy-header'], secret: config.http['page-proxy-secret'] },
   });
 }
 
@@ -533,7 +546,7 @@ function routesOf(parts: Parts): readonly Route[] {
       observations: member.observations,
     }),
     ...configRoutes(live),
-    ...userRoutes(userAccountsOf(options.config)),
+    ...userRoutes(parts.access),
     ...storageRoutes(options.store),
     ...serviceTestRoutes(createServiceTests(() => live.current(), parts)),
     ...recordingRoutes(parts.recordings.recordings),

@@ -29,6 +29,7 @@ interface WarningParts {
   readonly live: LiveConfig;
   readonly keepers: InfluxKeepers;
   readonly load: LoadService | null;
+  readonly access: { readonly logins: { warnings(): readonly string[] } };
 }
 
 /** A text may change while its warning lasts. Its subjects say what it is about, and stay the same. */
@@ -77,6 +78,7 @@ export function memberWarnings(parts: WarningParts): readonly Warning[] {
     ...parts.intake.future.warnings(),
     ...keepers.warnings(),
     ...options.api.warnings(),
+    ...parts.access.logins.warnings(),
     ...(load?.warnings() ?? []),
   ];
   return texts.map((text) => ({ text, subjects: [subjectOf(text)] }));

@@ -83,10 +83,13 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
   const named = args.find((word) => Object.hasOwn(table.commands, word));
   if (asksForHelp(args, [...clientOptions, ...(table.commands[named ?? '']?.options ?? [])]))
     return named === undefined ? print(process.stderr, `${usage(program)}\n`) : help(program, [named]);
-  // If the common options may stand anywhere, the command's own switches are among them, and are handed back to it.
+  // If the common options may stand anywhere, the command's own options are among them, and are handed back to it.
   const own = program.optionsAnywhere ? (program.commands[named ?? '']?.options ?? []) : [];
   const flags = parseFlags(args, flagsOf([...clientOptions, ...own]), { interleaved: program.optionsAnywhere });
-  const switches = own.filter((one) => flags.bool.has(one.name)).map((one) => `-${one.name}`);
+  const handedBack = own.flatMap(({ name: flag }) => {
+    if (flags.text.has(flag)) return [`-${flag}=${flags.text.get(flag)}`];
+    return flags.bool.has(flag) ? [`-${flag}`] : [];
+  });
   const skipVerify = flags.bool.has('skipVerify') || unsafeSsl();
   const [name, ...rest] = flags.words;
   if (name === undefined) throw new Failure(exit.noCommand, usage(program));
@@ -100,7 +103,7 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
   const interrupt = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => interrupt.abort());
   await command.run({ connection, out: (text) => print(process.stdout, text), interrupted: interrupt.signal }, [
-    ...switches,
+    ...handedBack,
     ...rest,
   ]);
 }

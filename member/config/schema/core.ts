@@ -105,6 +105,19 @@ export const http = {
     check: (value) => (value >= 60_000_000_000n ? null : 'at least 1m'),
     tradeOff: { gain: 'Nobody has to type a password at night.', price: 'A lost phone stays logged in for longer.' },
   }),
+  'page-proxy-header': text(
+    'The header in which a single sign-on proxy names the person who opens the on-call page, such as `X-Forwarded-User`.',
+    '',
+    {
+      ...hiddenUntilSet,
+      check: (value) => (/^[\w-]*$/.test(value) ? null : 'the name of a header, such as "X-Forwarded-User"'),
+    },
+  ),
+  'page-proxy-secret': secret(
+    'The name in `page-proxy-header` counts only if the proxy also sends this text, in the header `X-Kapacitor-Proxy-Secret`.',
+    '',
+    hiddenUntilSet,
+  ),
 } as const;
 
 export const tls = {
@@ -291,7 +304,7 @@ export const cluster = {
   }),
   // Our own options (rule D41).
   'intended-differences': list(
-    'Settings of alert services that are meant to differ on this member, such as `smtp.host`, or `slack` for all of them. `sideload` stands for its sideload files.',
+    'Settings of alert services that are meant to differ on this member, such as `smtp.host`, or `slack` for all of them. `sideload` stands for its sideload files, `users` for its users, and `users.NAME` for one of them.',
     unsetList,
     { ...hiddenUntilSet, check: (patterns) => (patterns.every(isPattern) ? null : 'patterns such as "smtp.host"') },
   ),

@@ -181,6 +181,8 @@ export interface Member {
    */
   readonly settled: Promise<void>;
   clusterId(): ClusterId;
+  /** The lowest RPC version among the members (rule D7). */
+  clusterVersion(): number;
   clusterView(): ClusterView;
   /** Registers a hook to run before this member accepts an invitation to a cluster. */
   beforeJoining(prepare: PrepareJoining): void;

@@ -138,6 +138,10 @@ export class RunningMember implements Member {
     return this.#cluster.core.identity.clusterId;
   }
 
+  clusterVersion(): number {
+    return this.#cluster.core.version();
+  }
+
   clusterView(): ClusterView {
     return clusterView(this.#cluster.core);
   }
@@ -469,7 +473,9 @@ export class RunningMember implements Member {
     // events.
     if (this.#isLeaving) return answer(err({ kind: 'failed', reason: 'this member is stopping' }));
     if (request.service === 'setup')
-      return answer(ok({ service: 'setup', message: this.setups.answer(credentials.member, request.message) }));
+      return this.setups.takeIn(request.message, () =>
+        answer(ok({ service: 'setup', message: this.setups.answer(credentials.member, request.message) })),
+      );
     if (request.service === 'tasks')
       return answer(ok({ service: 'tasks', message: this.tasks.answer(request.message) }));
     if (request.service === 'history')

@@ -3,6 +3,7 @@
  * other's setup, so members make no call while nothing changes.
  */
 import type { MemberId } from '../../base/ids.ts';
+import type { Ending, Logins } from '../../cluster/logins.ts';
 import type { Setup, SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
 
 export interface SetupExchangeOptions {
@@ -11,8 +12,17 @@ export interface SetupExchangeOptions {
   /** Makes this process's versions differ from those of earlier ones. */
   readonly run: string;
   readonly mac: (key: string, text: string) => string;
+  readonly logins?: LoginsSource | undefined;
   /** `done` gets null if the call has failed. */
   readonly call: (to: MemberId, request: SetupRequest, done: (answer: SetupAnswer | null) => void) => void;
+}
+
+/** The part of the setup that is about logins. It is read for each call, so that it is never out of date. */
+export interface LoginsSource {
+  /** Returns the same object until something changes. */
+  own(): Logins;
+  /** Calls `done` once the endings are saved. */
+  takeIn(endings: readonly Ending[], done: () => void): void;
 }
 
 export interface SetupPeer {
@@ -28,13 +38,19 @@ interface Peer {
   isCalling: boolean;
 }
 
+interface Own {
+  readonly plain: Setup;
+  readonly keyed: Setup;
+  readonly version: string;
+}
+
 /** This many hex digits are enough to rule out a chance match. */
 const digestLength = 22;
 
 export class SetupExchange {
   readonly #options: SetupExchangeOptions;
   readonly #peers = new Map<MemberId, Peer>();
-  #own: { readonly plain: Setup; readonly keyed: Setup; readonly version: string } | null = null;
+  #own: Own | null = null;
   #changes = 0;
 
   constructor(options: SetupExchangeOptions) {
@@ -46,10 +62,7 @@ export class SetupExchange {
    * `peers` are the members that can be asked. Returns `own` with keyed digests.
    */
   update(own: Setup, peers: readonly SetupPeer[]): Setup {
-    const { key, run } = this.#options;
-    if (this.#own?.plain !== own)
-      this.#own = { plain: own, keyed: this.#keyed(own, key), version: `${run}.${++this.#changes}` };
-    const { version, keyed } = this.#own;
+    const { version, keyed } = this.#renewed(own);
     for (const id of this.#peers.keys()) if (!peers.some((peer) => peer.id === id)) this.#peers.delete(id);
     for (const { id, isAlive } of peers) {
       const peer = this.#peerOf(id);
@@ -57,6 +70,11 @@ export class SetupExchange {
       if (isAlive && isDue && !peer.isCalling) this.#call(id, peer, version);
     }
     return keyed;
+  }
+
+  /** Calls the peer even if nothing is due. `done` gets true if it has answered with its logins. */
+  callNow(own: Setup, id: MemberId, done: (hasAnswered: boolean) => void): void {
+    this.#call(id, this.#peerOf(id), this.#renewed(own).version, done);
   }
 
   /** Call this instead of `update` while the member is standalone. */
@@ -84,20 +102,36 @@ export class SetupExchange {
   answer(from: MemberId, { version, key }: SetupRequest): SetupAnswer {
     this.#peerOf(from).announced = version;
     if (this.#own === null) return { kind: 'setup', version: '', tasks: [], options: [] };
-    return { kind: 'setup', version: this.#own.version, ...this.#keyed(this.#own.plain, key) };
+    const own = this.#renewed(this.#own.plain);
+    return { kind: 'setup', version: own.version, ...this.#keyed(own.plain, key, own.keyed.logins) };
   }
 
-  #call(id: MemberId, peer: Peer, version: string): void {
+  #renewed(plain: Setup): Own {
+    const { key, run } = this.#options;
+    const logins = this.#options.logins?.own();
+    if (this.#own?.plain !== plain || this.#own.keyed.logins !== logins)
+      this.#own = { plain, keyed: this.#keyed(plain, key, logins), version: `${run}.${++this.#changes}` };
+    return this.#own;
+  }
+
+  #call(id: MemberId, peer: Peer, version: string, done?: (hasAnswered: boolean) => void): void {
+    const { key, logins } = this.#options;
     const { announced } = peer;
     peer.isCalling = true;
-    this.#options.call(id, { kind: 'setup', version, key: this.#options.key }, (answer) => {
-      peer.isCalling = false;
-      if (answer === null || answer.version === '') return;
-      peer.told = version;
-      if (answer.version !== peer.held?.version) peer.held = answer;
-      // An announcement that has arrived meanwhile may be newer than this answer.
-      if (peer.announced === announced) peer.announced = answer.version;
-    });
+    this.#options.call(
+      id,
+      { kind: 'setup', version, key, ...(logins && { endings: logins.own().endings }) },
+      (answer) => {
+        peer.isCalling = false;
+        if (answer === null || answer.version === '') return done?.(false);
+        peer.told = version;
+        if (answer.version !== peer.held?.version) peer.held = answer;
+        // An announcement that has arrived meanwhile may be newer than this answer.
+        if (peer.announced === announced) peer.announced = answer.version;
+        if (logins === undefined || !answer.logins) return done?.(false);
+        return logins.takeIn(answer.logins.endings, () => done?.(true));
+      },
+    );
   }
 
   #peerOf(id: MemberId): Peer {
@@ -106,7 +140,7 @@ export class SetupExchange {
     return peer;
   }
 
-  #keyed({ tasks, options, inline = [], sideloads = [] }: Setup, key: string): Setup {
+  #keyed({ tasks, options, inline = [], sideloads = [] }: Setup, key: string, logins: Setup['logins']): Setup {
     const mac = (name: string, digest: string): string =>
       digest === '' ? '' : this.#options.mac(key, `${name}\n${digest}`).slice(0, digestLength);
     return {
@@ -114,6 +148,7 @@ export class SetupExchange {
       options: options.map((one) => ({ ...one, digest: mac(`${one.section}.${one.option}`, one.digest) })),
       inline,
       sideloads: sideloads.map(({ source, digest }) => ({ source, digest: mac(source, digest) })),
+      ...(logins && { logins }),
     };
   }
 }

@@ -1,4 +1,4 @@
-/** Watches for members whose tasks or services differ, and for how long they have (rule D41). */
+/** Watches for members whose tasks, services or users differ, and for how long they have (rule D41). */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { ClusterComparison } from '../../api/cluster-routes.ts';
 import { neededVersion } from '../../api/handler-versions.ts';
@@ -15,12 +15,13 @@ import {
   type Difference,
   type ServiceUse,
 } from '../../cluster/differences.ts';
+import type { ReportedUser } from '../../cluster/logins.ts';
 import { OldOwners } from '../../cluster/old-owners.ts';
 import type { Setup, SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
 import type { ClockPort, Timer } from './ports.ts';
-import { SetupExchange, type SetupExchangeOptions } from './setup-exchange.ts';
+import { SetupExchange, type LoginsSource, type SetupExchangeOptions } from './setup-exchange.ts';
 
-export interface SetupWatchOptions extends Omit<SetupExchangeOptions, 'key'> {
+export interface SetupWatchOptions extends Omit<SetupExchangeOptions, 'key' | 'logins'> {
   readonly cluster: Pick<Cluster, 'members' | 'settings' | 'handlers'>;
   readonly self: MemberId;
   readonly clock: Pick<ClockPort, 'nowMs' | 'startTimer'>;
@@ -38,9 +39,12 @@ export interface SetupSource {
   own(): Setup;
   /** Null if the handler reads no settings. */
   serviceOf(handler: HandlerSpec): Omit<ServiceUse, 'owners'> | null;
+  readonly logins?: LoginsSource;
 }
 
 const intervalMs = 2_000;
+/** How long a login, a removal or a start waits for a member that doesn't answer. */
+const shareLimitMs = 3_000;
 
 export class SetupWatch {
   readonly #options: SetupWatchOptions;
@@ -60,7 +64,7 @@ export class SetupWatch {
 
   /** Call this once the tasks have started. Until then, the other members keep what they knew of this one. */
   start(source: SetupSource): void {
-    const exchange = new SetupExchange({ ...this.#options, key: source.key });
+    const exchange = new SetupExchange({ ...this.#options, key: source.key, logins: source.logins });
     this.#running = { source, exchange };
     const check = (): void => {
       this.#timer = this.#options.clock.startTimer(intervalMs, check);
@@ -73,11 +77,50 @@ export class SetupWatch {
   /** Call this before the tasks stop, or the other members would take them for missing. */
   stop(): void {
     this.#timer?.cancel();
+    this.#timer = undefined;
   }
 
   /** Call this when the members or the handlers have changed. */
   clusterChanged(): void {
     this.#compared = null;
+  }
+
+  /**
+   * Exchanges the setup with every other member at once, and gives `done` those that have saved this member's endings.
+   * It doesn't wait for a member that is taken for dead, unless all are, as after a start.
+   */
+  share(done: (confirmed: readonly MemberId[]) => void): void {
+    const peers = this.#others().filter(({ record }) => record.versions.rpc.max >= since.logins);
+    if (this.#running === null || this.#timer === undefined || peers.length === 0) return done([]);
+    const { source, exchange } = this.#running;
+    const living = peers.filter(({ seen }) => seen.status === 'alive');
+    const awaited = new Set((living.length > 0 ? living : peers).map(({ record }) => record.id));
+    const confirmed: MemberId[] = [];
+    const finish = (): void => {
+      awaited.clear();
+      limit.cancel();
+      done([...confirmed]);
+    };
+    const limit = this.#options.clock.startTimer(shareLimitMs, finish);
+    const own = source.own();
+    for (const { record } of peers)
+      exchange.callNow(own, record.id, (hasAnswered) => {
+        if (hasAnswered) confirmed.push(record.id);
+        if (awaited.delete(record.id) && awaited.size === 0) finish();
+      });
+  }
+
+  /** The other members' entries for this name, as they last reported them. */
+  usersNamed(name: string): readonly ReportedUser[] {
+    const setups = this.#others().map(({ record }) => this.#running?.exchange.setupOf(record.id));
+    return setups.flatMap((setup) => setup?.logins?.users.filter((user) => user.name === name) ?? []);
+  }
+
+  /** Saves the endings in a request. Call `answer` from `done`. */
+  takeIn({ endings = [] }: SetupRequest, done: () => void): void {
+    const logins = this.#running?.source.logins;
+    if (logins === undefined) done();
+    else logins.takeIn(endings, done);
   }
 
   answer(from: MemberId, request: SetupRequest): SetupAnswer {
@@ -118,6 +161,8 @@ export class SetupWatch {
 
   #whyUnknown({ record, seen }: SeenMember): string | null {
     if (record.versions.rpc.max < since.setups) return 'it runs an older release';
+    const hasUsers = this.#running?.source.logins?.own().source === 'file';
+    if (hasUsers && record.versions.rpc.max < since.logins) return 'it runs an older release, which reports no users';
     if (seen.status !== 'alive') return 'it is not answering';
     const exchange = this.#running?.exchange;
     const isCompared = exchange?.isCurrent(record.id) === true && this.#compared?.includes(exchange.setupOf(record.id));

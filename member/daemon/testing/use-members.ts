@@ -20,7 +20,7 @@ export interface Members {
     environment?: Readonly<Record<string, string>>,
   ): Promise<MemberProcess>;
   /** The same for another build of kapacitord. */
-  startProgram(program: string, folder: MemberFolder): Promise<MemberProcess>;
+  startProgram(program: string, folder: MemberFolder, args?: readonly string[]): Promise<MemberProcess>;
   /** Starts a member in a new folder. */
   startNew(extra?: string): Promise<NewMember>;
   /** Runs a kapacitord command that exits on its own. */

@@ -1,7 +1,7 @@
 /**
  * The member's HTTP API on `node:http`. Every request goes through these steps (http-api.md#every-request): clean the
  * path, check Host and Origin (rule D26), handle CORS and OPTIONS, check credentials, find the route, read the body,
- * respond, write the access log.
+ * respond, write the record of changes and the access log.
  */
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -11,6 +11,7 @@ import { Socket, type AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import type { AuditLog } from '../log/audit-log.ts';
 import { localTime } from '../log/log-text.ts';
 import type { Logger } from '../log/log.ts';
 import { cleanPath, decodePath } from '../network/clean-path.ts';
@@ -27,7 +28,8 @@ import { ownerChallenge, ownerRefusal, type OwnerGate } from './owner-gate.ts';
 import type { OnCallPage } from './page/page.ts';
 import { parseQuery, withoutPassword } from '../network/query.ts';
 import { BodyError, readBody } from './read-body.ts';
-import type { Router } from './router.ts';
+import { isRecorded, RequestRecord } from './request-record.ts';
+import type { Route, Router } from './router.ts';
 import { laterWriteError } from './routes/later-writes.ts';
 import { isCleanTopicPath } from './topic-paths.ts';
 import type { FastWrite } from './write-lane.ts';
@@ -47,6 +49,7 @@ export interface ApiServerOptions {
   readonly ready: Promise<void>;
   readonly version: string;
   readonly logger: Logger;
+  readonly audit?: AuditLog;
   readonly now: () => number;
   readonly isAccessLogged: boolean;
   /**
@@ -103,9 +106,16 @@ export async function openApiServer(
     isReady = true;
   });
   const listener = (request: IncomingMessage, response: ServerResponse): void => {
-    const served = (): Promise<void> => serve(request, response, { streams, limits, options });
-    (isReady ? served() : options.ready.then(served)).catch((error: unknown) =>
-      answerFailure(error, request, response, options),
+    const record = new RequestRecord(options.audit, request.socket.remoteAddress ?? '', (name) =>
+      headerOf(request, name),
+    );
+    const served = (): Promise<void> => serve(request, response, record, { streams, limits, options });
+    (isReady ? served() : options.ready.then(served)).then(
+      () => record.finish(response.statusCode),
+      (error: unknown) => {
+        record.finish(error instanceof BodyError ? error.status : 500);
+        answerFailure(error, request, response, options);
+      },
     );
   };
   const { patienceMs } = limits;
@@ -269,9 +279,15 @@ interface Serving {
 interface Call extends Pick<Exchange, 'method' | 'path' | 'uri' | 'query'> {
   readonly requestId: string;
   readonly headers: string[];
+  readonly record: RequestRecord;
 }
 
-async function serve(request: IncomingMessage, response: ServerResponse, serving: Serving): Promise<void> {
+async function serve(
+  request: IncomingMessage,
+  response: ServerResponse,
+  record: RequestRecord,
+  serving: Serving,
+): Promise<void> {
   const { options } = serving;
   const { url: uri = '/', method = 'GET' } = request;
   const mark = uri.indexOf('?');
@@ -282,12 +298,14 @@ async function serve(request: IncomingMessage, response: ServerResponse, serving
   if (path !== rawPath) return redirect(request, response, encodeURI(path) + (mark < 0 ? '' : `?${queryText}`));
   const requestId = randomUUID();
   const headers = ['Request-Id', requestId];
-  const call: Call = { method, path, uri, query: parseQuery(queryText), requestId, headers };
+  const call: Call = { method, path, uri, query: parseQuery(queryText), requestId, headers, record };
   if (options.isAccessLogged) logWhenDone(request, response, call, options);
   const page = options.page?.();
   const inPage = page?.pathOf(path);
   if (page && inPage !== undefined) return answerPage(page, request, response, { ...call, path: inPage }, serving);
 
+  const found = findRoute(options.router(), method, path);
+  if (found.route !== undefined && isRecorded(found.route)) record.setAction(`${method} ${found.path}`);
   const { host, origin, 'sec-fetch-site': site } = request.headers;
   const refused = refusal(options.origins, { path, host, origin, site: typeof site === 'string' ? site : undefined });
   if (refused !== undefined) {
@@ -300,7 +318,21 @@ async function serve(request: IncomingMessage, response: ServerResponse, serving
     response.writeHead(200, [...headers, 'Content-Length', '0']).end();
     return;
   }
-  await answer(request, response, call, serving);
+  // 1.5.4 handles a fallback from `/v1preview` as a second request, and so sends the version header twice.
+  if (found.path !== path) headers.push('X-Kapacitor-Version', options.version);
+  await answer(request, response, { ...call, ...found }, serving);
+}
+
+interface Found {
+  readonly path: string;
+  readonly route: Route | undefined;
+}
+
+/** A `/v1preview` path without a route of its own falls back to its `/v1` route. */
+function findRoute(router: Router, method: string, path: string): Found {
+  const route = router.find(method, path);
+  if (route !== undefined || !path.startsWith(`${previewPath}/`)) return { path, route };
+  return findRoute(router, method, basePath + path.slice(previewPath.length));
 }
 
 /** The page has its own checks of logins and origins (rule D44), and shares none of them with the API. */
@@ -336,19 +368,15 @@ function headerOf({ headers }: IncomingMessage, name: string): string | undefine
   return Array.isArray(value) ? value.join(', ') : value;
 }
 
-async function answer(request: IncomingMessage, response: ServerResponse, call: Call, serving: Serving): Promise<void> {
-  const { method, uri, query, headers } = call;
+async function answer(
+  request: IncomingMessage,
+  response: ServerResponse,
+  call: Call & Found,
+  serving: Serving,
+): Promise<void> {
+  const { method, path, route, uri, query, headers, record } = call;
   const { options } = serving;
   headers.push('X-Kapacitor-Version', options.version);
-  let path = call.path;
-  let route = options.router().find(method, path);
-  if (route === undefined && path.startsWith(`${previewPath}/`)) {
-    // A `/v1preview` path falls back to its `/v1` route. 1.5.4 handles that as a second request internally and so sends
-    // the version header twice. We do the same.
-    headers.push('X-Kapacitor-Version', options.version);
-    path = basePath + path.slice(previewPath.length);
-    route = options.router().find(method, path);
-  }
   if (route?.isForEverybody !== true && (await options.ownerGate?.isOwner(request)) === false) {
     request.resume();
     return send(response, [...headers, ...ownerChallenge], failure(401, ownerRefusal));
@@ -361,10 +389,12 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
   if (options.admit !== undefined && !isOpen && options.ownerGate?.hasSecret(request) !== true) {
     const admitted = await options.admit({ method, path, query, authorization: request.headers.authorization });
     if (!admitted.ok) {
+      if (admitted.error.login !== undefined) record.setUser(admitted.error.login);
       request.resume();
       return send(response, headers, refusedReply(admitted.error, path), isGzipped);
     }
     user = admitted.value;
+    record.setUser(user.name);
   }
   const hidesSecrets = user !== undefined && !maySeeSecrets(user);
   const showsDigests = user !== undefined && seesDigests(user);
@@ -372,6 +402,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
     request.resume();
     return send(response, headers, failure(404, 'Not Found'), isGzipped);
   }
+  record.admitted(query);
   const handled = route.handle({
     method,
     path,
@@ -383,11 +414,14 @@ async function answer(request: IncomingMessage, response: ServerResponse, call: 
     mayPost: (place) => user === undefined || refusalOf(user, 'POST', basePath + place, '') === null,
     hasLeft: () => request.socket.destroyed,
     header: (name) => headerOf(request, name),
-    body: (limitBytes) => readBody(request, serving.limits, limitBytes),
+    body: (limitBytes) => readBody(request, serving.limits, limitBytes).then((body) => record.noteBody(body)),
   });
   const reply = handled instanceof Promise ? await handled : handled;
   if (!request.complete) request.resume();
+  record.noteReply(reply);
   if (reply.kind === 'stream') {
+    // A download that is broken off may still have given away most of its content.
+    record.finish(200);
     for (let i = 0; i < headers.length; i += 2) response.setHeader(headers[i] ?? '', headers[i + 1] ?? '');
     serving.streams.add(response);
     return reply.write(response).finally(() => serving.streams.delete(response));

@@ -22,6 +22,8 @@ export interface Route {
    * member.
    */
   readonly isForEverybody?: boolean;
+  /** True if the record of changes gets a line although the method is GET. */
+  readonly isRecorded?: boolean;
   /** True if the route uses its own encoding, so its responses are never compressed. */
   readonly isPlain?: boolean;
 }

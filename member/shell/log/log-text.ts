@@ -1,7 +1,6 @@
 /** Formats log events as logfmt or JSON, in the same way as Kapacitor 1.5.4. Each line ends with a newline. */
 import { formatGoDuration } from '../../base/duration.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
-import { printable } from '../../base/terminal-text.ts';
 import type { LogEvent, LogValue } from './log-event.ts';
 
 export function logfmtLine(event: LogEvent): string {
@@ -13,7 +12,7 @@ export function logfmtLine(event: LogEvent): string {
 function logfmtField(key: string, value: LogValue): string {
   if (value instanceof Map) {
     let text = '';
-    for (const [entry, inner] of value) text += ` ${key}_${entry}=${quoted(String(inner))}`;
+    for (const [entry, inner] of value) text += ` ${key}_${onOneLine(entry)}=${quoted(String(inner))}`;
     return text;
   }
   if (Array.isArray(value)) return ` ${key}=${quoted(value.join(','))}`;
@@ -59,7 +58,12 @@ export function localTime(timeMs: number): string {
 
 /** Values with spaces, `=`, quotes or control characters are quoted, so that each entry stays on one line. */
 function quoted(text: string): string {
-  return needsQuotes.test(text) ? printable(JSON.stringify(text)) : text;
+  return needsQuotes.test(text) ? onOneLine(JSON.stringify(text)) : text;
+}
+
+/** A user's text must not be able to begin a line of its own, not even in the name of a tag. */
+function onOneLine(text: string): string {
+  return text.replace(/[\p{Cc}\u2028\u2029]/gu, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 const needsQuotes = /[\s"=\p{Cc}]/u;

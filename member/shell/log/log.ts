@@ -21,6 +21,8 @@ export interface Logger {
 export type LogListener = (event: LogEvent) => void;
 
 export interface Log extends Logger {
+  /** Like `info`, but the line is written at any log level. */
+  readonly always: Logger['info'];
   setLevel(level: LogLevel): void;
   listen(listener: LogListener): { dispose(): void };
   /** Writes buffered lines and closes the file. */
@@ -36,10 +38,10 @@ export function createLog(options: {
   const listeners = new Set<LogListener>();
 
   const isHeard = (level: LogLevel): boolean => listeners.size > 0 || isAtLeast(level, floor);
-  const emit = (level: LogLevel, message: string, fields: readonly LogField[]): void => {
-    if (!isHeard(level)) return;
+  const emit = (level: LogLevel, message: string, fields: readonly LogField[], isForced = false): void => {
+    if (!isForced && !isHeard(level)) return;
     const event: LogEvent = { atMs: options.now(), level, message, fields };
-    if (isAtLeast(level, floor)) options.sink.write(logfmtLine(event));
+    if (isForced || isAtLeast(level, floor)) options.sink.write(logfmtLine(event));
     for (const listener of listeners) listener(event);
   };
   const loggerOf = (context: readonly LogField[]): Logger => ({
@@ -52,6 +54,7 @@ export function createLog(options: {
 
   return {
     ...loggerOf([]),
+    always: (message, ...fields) => emit('info', message, fields, true),
     setLevel(level) {
       floor = level;
     },

@@ -45,6 +45,7 @@ type Identity = Result<User, Refusal>;
 /** Maximum number of queued password checks, so that password guessing can't tie up the member. */
 const mostChecks = 32;
 const mostRemembered = 1_000;
+const errorPauseMs = 60_000;
 
 export function createAdmission(options: AdmissionOptions): Admission {
   const { users, tokens, sharedSecret } = options;
@@ -72,8 +73,9 @@ export function createAdmission(options: AdmissionOptions): Admission {
     if (!credentials.ok) return refused(credentials.error);
     const { database } = writeTargetOf(path, query);
     const permit = (identity: Identity): Identity => {
-      const refusal = identity.ok ? refusalOf(identity.value, method, path, database) : null;
-      return refusal === null ? identity : err(refusal);
+      if (!identity.ok) return identity;
+      const refusal = refusalOf(identity.value, method, path, database);
+      return refusal === null ? identity : err({ ...refusal, login: identity.value.name });
     };
     const identity = identify(credentials.value, database);
     return identity instanceof Promise ? identity.then(permit) : permit(identity);
@@ -128,7 +130,7 @@ function createCheck(source: UserSource, options: AdmissionOptions): Check {
 
 function createVerify(
   source: UserSource,
-  { bcryptCost, logger }: AdmissionOptions,
+  { bcryptCost, logger, nowMs }: AdmissionOptions,
 ): (name: string, password: string | null) => Promise<Identity> {
   let last: Promise<unknown> = Promise.resolve();
   /**
@@ -145,8 +147,13 @@ function createVerify(
     last = Promise.allSettled([compared]);
     return ok((await compared) && user !== undefined);
   };
+  let quietUntilMs = -Infinity;
   const unable = (reason: string): Identity => {
-    logger.error("cannot check the caller's credentials", ['err', reason]);
+    // Anybody can send requests, and must not be able to fill the disk with this line.
+    if (nowMs() >= quietUntilMs) {
+      logger.error("cannot check the caller's credentials", ['err', reason]);
+      quietUntilMs = nowMs() + errorPauseMs;
+    }
     return err({ status: 503, message: "cannot read the users right now; see this member's log for the cause" });
   };
   return async (name, password) => {

@@ -15,17 +15,27 @@ export const longestPasswordBytes = 72;
 
 const form = /^\$2[abxy]?\$(\d\d)\$([./A-Za-z0-9]{22})([./A-Za-z0-9]{31})$/;
 
-export function hashPassword(password: string, cost: number): Promise<string> {
-  return hashInWorker(password, cost);
+/** A cost gets a random salt. A salt is what `saltOf` returns. */
+export function hashPassword(password: string, costOrSalt: number | string): Promise<string> {
+  return hashInWorker(password, costOrSalt);
 }
 
 /** Whether the password matches the hash. Returns false if `hash` is not a bcrypt hash. */
 export async function isPassword(password: string, hash: string): Promise<boolean> {
   if (costOf(hash) === undefined) return false;
-  const [, cost = '', salt = '', digest = ''] = form.exec(hash) ?? [];
-  // All revisions are calculated alike, but bcryptjs does not accept every prefix.
-  const calculated = await hashInWorker(password, `$2b$${cost}$${salt}`);
-  return timingSafeEqual(Buffer.from(calculated.slice(-digest.length)), Buffer.from(digest));
+  const calculated = await hashInWorker(password, saltOf(hash));
+  return timingSafeEqual(Buffer.from(digestIn(calculated)), Buffer.from(digestIn(hash)));
+}
+
+/** The cost and salt of a hash. All revisions are calculated alike, but bcryptjs does not accept every prefix. */
+export function saltOf(hash: string): string {
+  const [, cost = '', salt = ''] = form.exec(hash) ?? [];
+  return `$2b$${cost}$${salt}`;
+}
+
+/** The part of a hash that depends on the password. */
+export function digestIn(hash: string): string {
+  return form.exec(hash)?.[3] ?? '';
 }
 
 /** The cost exponent of a hash. Undefined if the text is not a hash. */

@@ -7,18 +7,25 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import type { Logger } from '../log/log.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
+import type { EnduringStore } from '../store/enduring-store.ts';
 import type { DurableStore } from '../store/lmdb-store.ts';
 import { createAdmission, type Admission } from './admission.ts';
 import { openMetaService } from './meta-service.ts';
+import { SharedLogins, type LoginsMember } from './shared-logins.ts';
 import { openSubscriptionTokens, type SubscriptionTokens } from './subscription-tokens.ts';
 import { UserAccounts } from './user-accounts.ts';
 import { openUserFile } from './user-file.ts';
 import type { UserSource } from './user-source.ts';
 import { systemClock } from '../time/system-clock.ts';
 
-export interface Admitting {
-  readonly admit: Admission;
-  readonly tokens: SubscriptionTokens;
+/** Everything that decides who may use a running member. */
+export interface Access {
+  /** Undefined if no credentials are required. */
+  readonly admit: Admission | undefined;
+  readonly tokens: SubscriptionTokens | undefined;
+  /** Null if the users come from a meta service. */
+  readonly accounts: UserAccounts | null;
+  readonly logins: SharedLogins;
 }
 
 interface Needs {
@@ -28,24 +35,44 @@ interface Needs {
   readonly logger: Logger;
 }
 
-export async function openAdmission(needs: Needs): Promise<Result<Admitting | undefined, string>> {
-  const { http, auth } = needs.config;
-  if (!http['auth-enabled']) return ok(undefined);
-  const users = openUsers(needs);
+/** What can fail is opened before the member starts. Call the result once it has. */
+export async function openAdmission(
+  needs: Needs,
+): Promise<Result<(member: LoginsMember, store: EnduringStore) => Access, string>> {
+  const { config, logger } = needs;
+  const { http, auth } = config;
+  const users = http['auth-enabled'] ? openUsers(needs) : ok('anybody' as const);
   if (!users.ok) return users;
-  const tokens = await openSubscriptionTokens(needs.store);
+  const tokens = http['auth-enabled'] ? await openSubscriptionTokens(needs.store) : ok(undefined);
   if (!tokens.ok) return tokens;
-  const admit = createAdmission({
-    users: users.value,
-    tokens: tokens.value,
-    sharedSecret: http['shared-secret'],
-    cacheExpirationMs: Number(auth['cache-expiration'] / 1_000_000n),
-    bcryptCost: bcryptCost(needs.config),
-    logger: needs.logger,
-    wallMs: systemClock.wallMs,
-    nowMs: systemClock.nowMs,
+  return ok((member, store) => {
+    const { wallMs, nowMs } = systemClock;
+    const accounts: UserAccounts | null = usesMetaService(config)
+      ? null
+      : new UserAccounts(usersFile(config), bcryptCost(config), (name) => logins.removedMs(name));
+    const logins: SharedLogins = new SharedLogins({
+      member,
+      store,
+      users: users.value,
+      intended: config.cluster['intended-differences'],
+      accounts,
+      wallMs,
+      logger,
+    });
+    const admit =
+      tokens.value &&
+      createAdmission({
+        users: logins.source(),
+        tokens: tokens.value,
+        sharedSecret: http['shared-secret'],
+        cacheExpirationMs: Number(auth['cache-expiration'] / 1_000_000n),
+        bcryptCost: bcryptCost(config),
+        logger,
+        wallMs,
+        nowMs,
+      });
+    return { admit, tokens: tokens.value, accounts, logins };
   });
-  return ok({ admit, tokens: tokens.value });
 }
 
 /**
@@ -63,11 +90,6 @@ function bcryptCost({ auth }: MemberConfig): number {
 
 function usesMetaService({ auth }: MemberConfig): boolean {
   return auth.enabled && auth['meta-addr'] !== '';
-}
-
-/** Null if the users come from a meta service. */
-export function userAccountsOf(config: MemberConfig): UserAccounts | null {
-  return usesMetaService(config) ? null : fileAccountsOf(config);
 }
 
 export function fileAccountsOf(config: MemberConfig): UserAccounts {
@@ -99,7 +121,7 @@ function openUsers({ config, sender, logger }: Needs): Result<UserSource | 'anyb
   const path = usersFile(config);
   const users = openUserFile(path, logger);
   if (!users.ok) return err(`[auth] users-file: ${users.error}`);
-  if (users.value.count() === 0) {
+  if (users.value.list().users.length === 0) {
     logger.error(
       'nobody can use the API: [http] auth-enabled is on, and there are no users. Create one with this command',
       ['command', 'kapacitord user add NAME'],

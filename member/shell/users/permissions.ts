@@ -22,6 +22,16 @@ export const limitedPermissions = ['KapacitorRead', 'KapacitorSilence', 'Kapacit
 /** Marks a user of the type `admin`, who has every permission. InfluxDB Enterprise has no permission of this name. */
 export const adminPermission = 'KapacitorAdmin';
 
+/** What `/users` calls each permission. */
+export const permissionWords = {
+  api: 'KapacitorAPI',
+  config_api: 'KapacitorConfigAPI',
+  write_points: 'WriteData',
+  read: 'KapacitorRead',
+  silence: 'KapacitorSilence',
+  plan: 'KapacitorPlan',
+} as const;
+
 export interface User {
   readonly name: string;
   /** Keyed by scope: a database name, or "" for all databases. Permissions that matter only to InfluxDB are ignored. */
@@ -38,6 +48,8 @@ export interface Refusal {
    * write to the requested database.
    */
   readonly isPlainText?: boolean;
+  /** Set if the credentials were right, and only a permission is missing. */
+  readonly login?: string;
 }
 
 /**

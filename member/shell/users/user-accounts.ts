@@ -1,15 +1,19 @@
 /** Changes the users file, for `kapacitord user` and for the API. */
 import type { OperationError } from '../../api/operation-error.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { isRemoved } from '../../cluster/logins.ts';
+import { systemClock } from '../time/system-clock.ts';
 import { hashPassword, longestPasswordBytes } from './bcrypt.ts';
 import type { User } from './permissions.ts';
-import { readUserFile, writeUserFile } from './user-file.ts';
+import { readUserFile, recordRemovals, writeUserFile, type UserList } from './user-file.ts';
 import type { KnownUser } from './user-source.ts';
 
 type Outcome<T> = Result<T, OperationError>;
 
 export interface UserChange {
   readonly password?: string | undefined;
+  /** Counts only with a password. See `ReportedUser`. */
+  readonly passwordId?: string | undefined;
   /** Gets the current permissions, and returns the new ones. */
   readonly permissions?: (held: User['permissions']) => User['permissions'];
 }
@@ -17,16 +21,32 @@ export interface UserChange {
 export class UserAccounts {
   readonly path: string;
   readonly #bcryptCost: number;
+  readonly #sharedRemovalMs: (name: string) => number;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(path: string, bcryptCost: number) {
+  /** Only a running member knows `sharedRemovalMs`: when a name was last removed from all members, or zero. */
+  constructor(path: string, bcryptCost: number, sharedRemovalMs: (name: string) => number = () => 0) {
+    this.#sharedRemovalMs = sharedRemovalMs;
     this.path = path;
     this.#bcryptCost = bcryptCost;
   }
 
   all(): Outcome<readonly KnownUser[]> {
-    const users = readUserFile(this.path);
-    return users.ok ? users : err({ status: 500, message: users.error });
+    const list = readUserFile(this.path);
+    if (!list.ok) return err({ status: 500, message: list.error });
+    return ok(
+      list.value.users.filter(({ name, addedMs = 0 }) => !isRemoved(addedMs, this.#removedMs(name, list.value))),
+    );
+  }
+
+  /** When this name was last removed from all members, or zero. */
+  removedMs(name: string): number {
+    const list = readUserFile(this.path);
+    return list.ok ? this.#removedMs(name, list.value) : this.#sharedRemovalMs(name);
+  }
+
+  #removedMs(name: string, { removals }: UserList): number {
+    return Math.max(removals.get(name) ?? 0, this.#sharedRemovalMs(name));
   }
 
   find(name: string): Outcome<KnownUser> {
@@ -43,23 +63,26 @@ export class UserAccounts {
     return this.find(name).ok ? `the user ${name} already exists; see: kapacitord user password` : null;
   }
 
-  add({ name, permissions }: User, password: string): Promise<Outcome<KnownUser>> {
+  add({ name, permissions }: User, password: string, passwordId?: string): Promise<Outcome<KnownUser>> {
     return this.#inTurn(async () => {
       const problem = this.nameProblem(name);
       if (problem !== null) return err({ status: 400, message: problem });
       const hash = await this.#hash(password);
-      return hash.ok ? this.#save(name, { name, permissions, hash: hash.value }) : hash;
+      // The clock of the member that has removed this name may be ahead.
+      const addedMs = Math.max(Math.floor(systemClock.wallMs()), this.removedMs(name) + 1);
+      return hash.ok ? this.#save(name, { name, permissions, hash: hash.value, addedMs, passwordId }) : hash;
     });
   }
 
-  change(name: string, { password, permissions }: UserChange): Promise<Outcome<KnownUser>> {
+  change(name: string, { password, passwordId, permissions }: UserChange): Promise<Outcome<KnownUser>> {
     return this.#inTurn(async () => {
       const held = this.find(name);
       if (!held.ok) return held;
       const hash = password === undefined ? ok(held.value.hash) : await this.#hash(password);
       if (!hash.ok) return hash;
       return this.#save(name, {
-        name,
+        ...held.value,
+        ...(password !== undefined && { passwordId }),
         permissions: permissions?.(held.value.permissions) ?? held.value.permissions,
         hash: hash.value,
       });
@@ -69,6 +92,11 @@ export class UserAccounts {
   /** Succeeds even if there is no such user. */
   remove(name: string): Promise<Outcome<undefined>> {
     return this.#inTurn(() => this.#save(name, undefined));
+  }
+
+  /** See `recordRemovals`. */
+  recordRemovals(removals: UserList['removals']): Promise<Result<readonly string[], string>> {
+    return this.#inTurn(() => recordRemovals(this.path, removals));
   }
 
   /** Each change rewrites the whole file, so two at once would lose one of them. */
@@ -86,10 +114,13 @@ export class UserAccounts {
   }
 
   async #save<T extends KnownUser | undefined>(name: string, user: T): Promise<Outcome<T>> {
-    const users = this.all();
-    if (!users.ok) return users;
-    const others = users.value.filter((one) => one.name !== name);
-    const written = await writeUserFile(this.path, user === undefined ? others : [...others, user]);
+    const list = readUserFile(this.path);
+    if (!list.ok) return err({ status: 500, message: list.error });
+    const others = list.value.users.filter((one) => one.name !== name);
+    const written = await writeUserFile(this.path, {
+      ...list.value,
+      users: user === undefined ? others : [...others, user],
+    });
     return written.ok ? ok(user) : err({ status: 500, message: written.error });
   }
 }

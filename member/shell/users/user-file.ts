@@ -3,28 +3,38 @@
  * file's owner can read. The format matches the meta service's user list, so that list can be used as is. Changes take
  * effect on the next request.
  */
-import fs, { chownSync, statSync, writeFileSync } from 'node:fs';
+import fs, { chownSync, lstatSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { formatVersions } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { isObject } from '../../base/shape.ts';
 import { readTextFile } from '../../base/text-file.ts';
-import { makePrivateFolder } from '../files/private-files.ts';
-import { rename } from '../files/rename.ts';
+import { isRemoved } from '../../cluster/logins.ts';
+import { makePrivateFolder, privateFileMode } from '../files/private-files.ts';
+import { replaceFile } from '../files/replace-file.ts';
+import { jsonObject } from '../json/json-object.ts';
 import type { Logger } from '../log/log.ts';
 import { costOf } from './bcrypt.ts';
-import { readUsers, type KnownUser, type UserSource } from './user-source.ts';
+import { readUsers, timeIn, type KnownUser, type UserSource } from './user-source.ts';
 
 export interface UserFile extends UserSource {
-  /** The number of users when the file was last read successfully. */
-  count(): number;
+  readonly path: string;
+  /** The content when the file was last read successfully. */
+  list(): UserList;
+}
+
+export interface UserList {
+  readonly users: readonly KnownUser[];
+  /** When each name was last removed from all members. `kapacitord user` has no other way to know. */
+  readonly removals: ReadonlyMap<string, number>;
 }
 
 /** Fails if the file exists but can't be used. */
 export function openUserFile(path: string, logger: Logger): Result<UserFile, string> {
   const first = readUserFile(path);
   if (!first.ok) return first;
-  let users = first.value;
+  let list = first.value;
   let revision = revisionOf(path);
   return ok({
     revision() {
@@ -32,42 +42,84 @@ export function openUserFile(path: string, logger: Logger): Result<UserFile, str
       if (current === revision) return revision;
       revision = current;
       const read = readUserFile(path);
-      if (read.ok) users = read.value;
+      if (read.ok) list = read.value;
       else logger.error('ignoring the changed users file; the previous users remain valid', ['err', read.error]);
       return revision;
     },
-    find: (name) => Promise.resolve(ok(users.find((user) => user.name === name))),
+    find: (name) => Promise.resolve(ok(list.users.find((user) => user.name === name))),
     isPassword: () => Promise.resolve(ok(false)),
-    count: () => users.length,
+    path,
+    list: () => list,
   });
 }
 
 /** A missing file means there are no users. */
-export function readUserFile(path: string): Result<readonly KnownUser[], string> {
+export function readUserFile(path: string): Result<UserList, string> {
   try {
     const { mode } = statSync(path);
     if (process.platform !== 'win32' && (mode & 0o007) !== 0)
       return err(`every user of this computer can read or change ${path}. Run: chmod 600 ${path}`);
-    const users = readUsers(readTextFile(fs, path).text);
+    const { text } = readTextFile(fs, path);
+    const users = readUsers(text);
     if (!users.ok) return err(`${path}: ${users.error}`);
     const unusable = users.value.find(({ hash }) => costOf(hash) === undefined);
-    return unusable === undefined ? users : err(`${path}: the hash of ${unusable.name} must be a bcrypt hash`);
+    if (unusable !== undefined) return err(`${path}: the hash of ${unusable.name} must be a bcrypt hash`);
+    return ok({ users: users.value, removals: removalsIn(text) });
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return ok([]);
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
+      return ok({ users: [], removals: new Map() });
     return err(`cannot read the users: ${errorText(error)}`);
   }
 }
 
+function removalsIn(text: string): UserList['removals'] {
+  const document = jsonObject(text);
+  const removed = document.ok ? document.value['removed'] : undefined;
+  return new Map(Object.entries(isObject(removed) ? removed : {}).map(([name, time]) => [name, timeIn(time) ?? 0]));
+}
+
+/**
+ * Deletes the users who were removed from all members, so that they stay out if the member goes back to an earlier
+ * release. Resolves to their names. A file that is read-only or a link belongs to another program, and is left alone.
+ */
+export async function recordRemovals(
+  path: string,
+  shared: UserList['removals'],
+): Promise<Result<readonly string[], string>> {
+  const held = readUserFile(path);
+  if (!held.ok) return held;
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (stats?.isFile() !== true || (stats.mode & 0o200) === 0) return ok([]);
+  const { users, removals } = held.value;
+  const gone = users.filter(({ name, addedMs = 0 }) => isRemoved(addedMs, shared.get(name) ?? 0));
+  const news = [...shared].filter(([name, ms]) => ms > (removals.get(name) ?? 0));
+  if (gone.length === 0 && news.length === 0) return ok([]);
+  const written = await writeUserFile(path, {
+    users: users.filter((user) => !gone.includes(user)),
+    removals: new Map([...removals, ...news]),
+  });
+  return written.ok ? ok(gone.map(({ name }) => name)) : written;
+}
+
 /** Replaces the file atomically, so that a member never reads a partial one. */
-export async function writeUserFile(path: string, users: readonly KnownUser[]): Promise<Result<void, string>> {
-  const next = `${path}.${process.pid}`;
+export async function writeUserFile(path: string, { users, removals }: UserList): Promise<Result<void, string>> {
+  const timeText = (ms: number | undefined): string | undefined => (ms ? new Date(ms).toISOString() : undefined);
+  const document = {
+    version: formatVersions.users,
+    users: users.map(({ addedMs, passwordId, ...user }) => ({
+      ...user,
+      added: timeText(addedMs),
+      'password-id': passwordId,
+    })),
+    ...(removals.size > 0 && {
+      removed: Object.fromEntries(Array.from(removals, ([name, ms]) => [name, timeText(ms)])),
+    }),
+  };
   try {
     makeFolder(dirname(path));
-    writeFileSync(next, `${JSON.stringify({ version: formatVersions.users, users }, null, 2)}\n`, { mode: 0o600 });
     // This often runs as root, while the member runs under another account. That account must own the new file.
-    const { uid, gid } = statSync(path, { throwIfNoEntry: false }) ?? statSync(dirname(path));
-    if (process.getuid?.() === 0) chownSync(next, uid, gid);
-    await rename(next, path);
+    const owner = statSync(path, { throwIfNoEntry: false }) ?? statSync(dirname(path));
+    await replaceFile(path, `${JSON.stringify(document, null, 2)}\n`, { mode: privateFileMode, owner });
     return ok(undefined);
   } catch (error) {
     return err(`cannot write the users: ${errorText(error)}`);

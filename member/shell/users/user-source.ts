@@ -10,6 +10,10 @@ import type { User } from './permissions.ts';
 export interface KnownUser extends User {
   /** A bcrypt hash. Empty if the source keeps passwords elsewhere, for example in LDAP. */
   readonly hash: string;
+  /** When the user was added to the file. Missing if an earlier release or another program has written the entry. */
+  readonly addedMs?: number | undefined;
+  /** See `ReportedUser`. */
+  readonly passwordId?: string | undefined;
 }
 
 export interface UserSource {
@@ -37,9 +41,22 @@ export function readUsers(text: string): Result<readonly KnownUser[], string> {
     const permissions = readPermissions(user['permissions']);
     if (typeof hash !== 'string' || permissions === undefined)
       return err(`the hash of ${name} must be a string, and its permissions an object of lists`);
-    known.push({ name, hash, permissions });
+    const passwordId = user['password-id'];
+    known.push({
+      name,
+      hash,
+      permissions,
+      addedMs: timeIn(user['added']),
+      passwordId: typeof passwordId === 'string' ? passwordId : undefined,
+    });
   }
   return ok(known);
+}
+
+/** Undefined if the value is not a time in RFC 3339, so that an entry which is unclear stays removed. */
+export function timeIn(value: unknown): number | undefined {
+  const ms = typeof value === 'string' && /^\d{4}-\d\d-\d\dT.+(?:Z|[+-]\d\d:\d\d)$/.test(value) ? Date.parse(value) : 0;
+  return ms > 0 ? ms : undefined;
 }
 
 /**

@@ -53,7 +53,7 @@ export function framed(title: string, content: Part, { cluster, visitor, here, r
     <footer>
       <p>As of ${clockText(nowMs, nowMs)}, from the member ${clipped(member, 120)}.
         ${visitor.login !== '' && `Logged in as ${clipped(visitor.login, 120)}.`}</p>
-      ${visitor.login !== '' && markup`<form method="post"><button name="do" value="logout">Log out</button></form>`}
+      ${visitor.login !== '' && visitor.isFromProxy !== true && markup`<form method="post"><button name="do" value="logout">Log out</button></form>`}
     </footer>`;
   return { title, body };
 }

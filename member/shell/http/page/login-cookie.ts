@@ -1,13 +1,23 @@
 /** The cookie of a login (rule D44). It is encrypted, and only the members of the cluster can read it. */
-import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:crypto';
 import { jsonObject } from '../../json/json-object.ts';
+import { digestIn } from '../../users/bcrypt.ts';
 
-export interface Login {
+export type Login = {
   readonly name: string;
-  readonly password: string;
   /** When the person has logged in, by the wall clock. */
   readonly sinceMs: number;
-}
+  /** See `Ending`. */
+  readonly markMs: number;
+} & (
+  | {
+      /** See `proofOf`. There is one for each member that had a user of this name. */
+      readonly proofs: readonly string[];
+      readonly isOfMetaService: boolean;
+    }
+  /** The form of 0.4.0. It is made only while the cluster has a member of that release. */
+  | { readonly password: string }
+);
 
 export interface CookiePlace {
   readonly path: string;
@@ -16,8 +26,19 @@ export interface CookiePlace {
 
 const cookieName = 'kapacitor-on-call';
 const [nonceBytes, tagBytes] = [12, 16];
-/** The content is padded to a multiple of this, so that the cookie doesn't give away the password's length. */
+/** The content is padded to a multiple of this, so that the cookie doesn't give away a password's length. */
 const paddingBytes = 256;
+
+/**
+ * A digest of a bcrypt hash. The salt is in neither the cookie nor a backup, and without it nobody can even test a guess
+ * at the password. All users who have no hash get the same proof.
+ */
+export function proofOf(hash: string): string {
+  return createHash('sha256')
+    .update(`on-call page\n${digestIn(hash)}`)
+    .digest('base64url')
+    .slice(0, 22);
+}
 
 /** The value of `Set-Cookie`. `secret` has 64 hexadecimal digits. */
 export function loginCookie(login: Login, secret: string, place: CookiePlace, lifetimeMs: number): string {
@@ -58,7 +79,10 @@ function opened(sealed: Buffer, secret: string): Login | undefined {
     return undefined;
   }
   const json = jsonObject(content.toString());
-  const { name, password, sinceMs } = json.ok ? json.value : {};
-  const isLogin = typeof name === 'string' && typeof password === 'string' && typeof sinceMs === 'number';
-  return isLogin ? { name, password, sinceMs } : undefined;
+  // A login from 0.4.0 has no mark, and so ends with any that is later than itself.
+  const { name, sinceMs, markMs = sinceMs, password, proofs, isOfMetaService } = json.ok ? json.value : {};
+  if (typeof name !== 'string' || typeof sinceMs !== 'number' || typeof markMs !== 'number') return undefined;
+  const login = { name, sinceMs: Math.floor(sinceMs), markMs };
+  if (Array.isArray(proofs)) return { ...login, proofs: proofs.map(String), isOfMetaService: isOfMetaService === true };
+  return typeof password === 'string' ? { ...login, password } : undefined;
 }

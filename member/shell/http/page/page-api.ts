@@ -31,4 +31,6 @@ export interface Visitor {
   readonly login: string;
   /** Why the visitor may not silence or acknowledge, or null. */
   readonly refusal: string | null;
+  /** True if a proxy has logged the person in. Only the proxy can end that login. */
+  readonly isFromProxy?: boolean;
 }

@@ -1,17 +1,60 @@
+import { createDecipheriv } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { err, ok } from '../../../base/result.ts';
+import { mergeEndings, noEnding } from '../../../cluster/logins.ts';
+import { digestIn, hashPassword, saltOf } from '../../users/bcrypt.ts';
 import { PageLogins } from './page-logins.ts';
 
 const [oldKey, newKey] = ['a', 'b'].map((digit) => digit.repeat(64));
 const place = { path: '/on-call/', isSecure: true };
+const entry = async (password: string) => ({
+  name: 'ada',
+  hash: password && (await hashPassword(password, 4)),
+  permissions: { '': ['KapacitorSilence'] },
+});
 
-async function loggedIn(password = 'pässword') {
-  const world = { ms: 1e12, secrets: [oldKey], answer: ok({ name: 'ada', permissions: { '': ['KapacitorSilence'] } }) };
-  const options = { admit: () => world.answer, secrets: () => world.secrets, wallMs: () => world.ms };
-  const logins = new PageLogins({ ...options, lifetimeMs: 3_600_000 });
+async function loggedIn(password = 'pässword', more = {}) {
+  const user = await entry('pässword');
+  const world = {
+    ms: 1e12,
+    secrets: [oldKey],
+    found: ok(user),
+    others: [],
+    ending: noEnding('ada'),
+    isUpgraded: true,
+    usesMetaService: false,
+    ...more,
+  };
+  const logins = new PageLogins({
+    admit: () => world.found,
+    users: { find: async () => world.found, revision: () => '' },
+    shared: {
+      share: async () => [],
+      logOut: async (name, sinceMs) =>
+        (world.ending = mergeEndings(world.ending, { ...noEnding(name), loggedOut: [sinceMs] })),
+      endingOf: () => world.ending,
+      othersNamed: () => world.others.map(({ hash }) => ({ salt: saltOf(hash) })),
+      areAllUpgraded: () => world.isUpgraded,
+    },
+    usesMetaService: world.usesMetaService,
+    cacheExpirationMs: 0,
+    secrets: () => world.secrets,
+    wallMs: () => world.ms,
+    lifetimeMs: 3_600_000,
+  });
   const made = await logins.logIn({ name: 'ada', password, address: 'phone' }, place);
   const [cookie] = made.value?.split(';') ?? [];
-  return { world, made, cookie, visit: (header = cookie) => logins.visitorOf(header) };
+  const visit = async (header = cookie) => {
+    const login = logins.loginIn(header);
+    return login && logins.visitorOf(login, place);
+  };
+  return { world, user, logins, made, cookie, visit };
+}
+
+function contentOf(cookie: string): string {
+  const sealed = Buffer.from(cookie.split(/[=;]/)[1], 'base64url');
+  const decipher = createDecipheriv('aes-256-gcm', Buffer.from(oldKey, 'hex'), sealed.subarray(0, 12));
+  return decipher.update(sealed.subarray(12, -16)).toString();
 }
 
 const ada = ok({ login: 'ada', refusal: null });
@@ -35,12 +78,18 @@ test("a login lasts while the cluster's keys are replaced, and ends with the old
   expect(await visit()).toBeUndefined();
 });
 
-test('the cookie shows neither the password nor its length, and any change makes it worthless', async () => {
+test("even with the cluster's key, the cookie shows no password, hash or salt", async () => {
+  const { user, cookie } = await loggedIn();
+  const content = contentOf(cookie);
+  expect(JSON.parse(content).name).toBe('ada');
+  for (const secret of ['ssword', digestIn(user.hash), saltOf(user.hash).slice(-22)])
+    expect(content).not.toContain(secret);
+});
+
+test('any change makes the cookie worthless', async () => {
   const { cookie, visit } = await loggedIn();
   const [name, value] = cookie.split('=');
   const bytes = Buffer.from(value, 'base64url');
-  expect(bytes.toString()).not.toMatch(/ssword|"ada"/);
-  expect((await loggedIn('x'.repeat(72))).cookie).toHaveLength(cookie.length);
   for (const at of bytes.keys()) {
     const changed = Buffer.from(bytes).fill(bytes[at] ^ 1, at, at + 1);
     expect(await visit(`${name}=${changed.toString('base64url')}`)).toBeUndefined();
@@ -48,9 +97,45 @@ test('the cookie shows neither the password nor its length, and any change makes
   expect(await visit(`other=1; ${name}=; ${name}=%%; ${cookie}`)).toEqual(ada);
 });
 
+test('another member accepts the cookie only if its own entry has the same password', async () => {
+  const others = [await entry('pässword'), await entry('another')];
+  const { world, visit } = await loggedIn('pässword', { others });
+  world.found = ok(others[0]);
+  expect(await visit()).toEqual(ada);
+  world.found = ok(others[1]);
+  expect((await visit()).error).toEqual({ status: 401, message: expect.stringContaining("doesn't accept") });
+});
+
+test('a password that only the cache still accepts gets no cookie', async () => {
+  expect((await loggedIn('the old one')).made.error.status).toBe(401);
+});
+
+test('a cookie of 0.4.0 is replaced once all are upgraded, keeps its age, and ends with its replacement', async () => {
+  const { world, logins, cookie, visit } = await loggedIn('pässword', { isUpgraded: false });
+  expect([JSON.parse(contentOf(cookie)).password, await visit()]).toEqual(['pässword', ada]);
+  world.isUpgraded = true;
+  world.ms += 600_000;
+  const replaced = (await visit()).value.cookie;
+  expect(replaced).toContain('; Max-Age=3000;');
+  expect(contentOf(replaced)).not.toContain('ssword');
+  expect(await visit(replaced)).toEqual(ada);
+  await logins.logOut(logins.loginIn(replaced));
+  expect((await visit()).error.hasEnded).toBe(true);
+});
+
+test.each(['pässword', ''])('the login of a meta service stays ended if its user comes back (%j)', async (held) => {
+  const user = await entry(held);
+  const { world, visit } = await loggedIn('pässword', { usesMetaService: true, found: ok(user) });
+  expect(await visit()).toEqual(ada);
+  world.found = ok(undefined);
+  expect((await visit()).error.status).toBe(401);
+  world.found = ok(user);
+  expect((await visit()).error.status).toBe(401);
+});
+
 test('users that cannot be read are no wrong password', async () => {
   const { world, visit } = await loggedIn();
-  world.answer = err({ status: 503, message: 'cannot read the users' });
+  world.found = err('cannot read the users');
   expect((await visit()).error.status).toBe(503);
 });
 

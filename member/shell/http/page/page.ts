@@ -3,11 +3,11 @@
  * address of its own page, and is answered with a redirect back to it.
  */
 import { alertPlace, pagePath } from '../../../base/page-link.ts';
-import type { Logger } from '../../log/log.ts';
-import type { Admission } from '../../users/admission.ts';
 import { decodePath } from '../../network/clean-path.ts';
 import type { Query } from '../../network/query.ts';
+import { forwardedAddress, plainAddress, senderOf } from '../../network/sender-address.ts';
 import { isKnownHost } from '../origin-check.ts';
+import type { RequestRecord } from '../request-record.ts';
 import { act } from './actions.ts';
 import { alertView, unknownAlertView } from './alert-view.ts';
 import { alertFacts, clusterFacts } from './facts.ts';
@@ -15,16 +15,16 @@ import { contentPolicy, documentOf, loginView, messageView, type Surroundings, t
 import { endedCookie, type CookiePlace } from './login-cookie.ts';
 import { overview } from './overview.ts';
 import type { PageApi, Visitor } from './page-api.ts';
-import { PageLogins } from './page-logins.ts';
+import { PageLogins, type LoginOptions, type LoginRefusal } from './page-logins.ts';
+import { nameFromProxy, type ProxyLogin } from './proxy-login.ts';
 
 export interface PageOptions {
   readonly api: PageApi;
   /** The public address, which ends in `pagePath`. */
   readonly url: string;
   /** Undefined without real logins. Only the member's owner gets in then. */
-  readonly admit: Admission | undefined;
-  readonly loginLifetimeMs: number;
-  readonly logger: Logger;
+  readonly logins: Omit<LoginOptions, 'secrets' | 'wallMs'> | undefined;
+  readonly proxy: ProxyLogin;
 }
 
 export interface PageRequest {
@@ -36,7 +36,8 @@ export interface PageRequest {
   readonly hosts: readonly string[];
   /** What the check for the member's owner has found. `unchecked` if the member has no `owner-secret`. */
   readonly caller: 'unchecked' | 'stranger' | 'owner' | 'knows-secret';
-  header(name: string): string | undefined;
+  readonly record: RequestRecord;
+  readonly header: (name: string) => string | undefined;
   body(limitBytes: number): Promise<Buffer>;
 }
 
@@ -48,6 +49,11 @@ export interface PageReply {
 }
 
 const mostFormBytes = 16_384;
+/** A proxy doesn't say when a person has logged in. So the first visit in this time counts as the login. */
+const proxyVisitMs = 3_600_000;
+const mostProxyVisitors = 10_000;
+
+const unchanged = 'Nothing was changed. ';
 
 const safeHeaders = Object.entries({
   'Content-Security-Policy': contentPolicy,
@@ -64,14 +70,16 @@ export class OnCallPage {
   readonly #url: URL;
   readonly #publicPath: string;
   readonly #logins: PageLogins | undefined;
+  /** When each name from the proxy was last recorded. */
+  readonly #proxyVisits = new Map<string, number>();
 
   constructor(options: PageOptions) {
-    const { api, admit, loginLifetimeMs: lifetimeMs } = options;
+    const { api, logins } = options;
     this.#options = options;
     this.#url = new URL(options.url);
     this.#publicPath = decodePath(this.#url.pathname);
     const secrets = (): readonly string[] => api.sharedSecrets('on-call page cookie');
-    this.#logins = admit && new PageLogins({ admit, secrets, lifetimeMs, wallMs: () => api.silences.wallMs() });
+    this.#logins = logins && new PageLogins({ ...logins, secrets, wallMs: () => api.silences.wallMs() });
   }
 
   /** The path below `pagePath` that a request means, if it is for the page. A proxy may keep the prefix, or strip it. */
@@ -81,22 +89,53 @@ export class OnCallPage {
   }
 
   async answer(request: PageRequest): Promise<PageReply> {
+    const { record } = request;
+    if (request.method === 'POST') record.setAction('page');
     const refusal = this.#refusal(request);
     if (refusal !== undefined) return refusal;
     const form = request.method === 'POST' ? new URLSearchParams((await request.body(mostFormBytes)).toString()) : null;
+    if (form !== null) record.setAction(`page ${form.get('do')?.slice(0, 20) ?? ''}`, subjectOf(form));
     const logins = request.caller === 'knows-secret' ? undefined : this.#logins;
     if (logins === undefined) return this.#serve(request, { login: '', refusal: null }, form);
+    const named = nameFromProxy(this.#options.proxy, request.header);
+    if (named !== undefined) return this.#serveForProxy(request, logins, named, form);
     if (form?.get('do') === 'login') return this.#logIn(request, logins, form);
-    const ended = ['Set-Cookie', endedCookie(this.#cookiePlace(request))];
-    if (form?.get('do') === 'logout') return redirect(hereOf(request), ended);
-    const visitor = await logins.visitorOf(request.header('cookie'));
-    if (visitor?.ok === true) return this.#serve(request, visitor.value, form);
-    const unchanged = form === null ? '' : 'Nothing was changed. ';
-    if (visitor === undefined)
+    const place = this.#cookiePlace(request);
+    const ended = ['Set-Cookie', endedCookie(place)];
+    const login = logins.loginIn(request.header('cookie'));
+    record.setUser(login?.name ?? '', false);
+    if (form?.get('do') === 'logout') {
+      if (login === undefined || !(await logins.logOut(login))) record.finish(401);
+      return redirect(hereOf(request), ended);
+    }
+    if (login === undefined)
       return form === null ? reply(200, loginView()) : reply(401, loginView(`${unchanged}Log in, and then try again.`));
+    const visitor = await logins.visitorOf(login, place);
+    if (!visitor.ok) return refusedLogin(visitor.error, form, visitor.error.hasEnded === true ? ended : []);
+    const { cookie } = visitor.value;
+    const served = await this.#serve(request, visitor.value, form);
+    return cookie === undefined ? served : { ...served, headers: [...served.headers, 'Set-Cookie', cookie] };
+  }
+
+  async #serveForProxy(
+    request: PageRequest,
+    logins: PageLogins,
+    name: string,
+    form: URLSearchParams | null,
+  ): Promise<PageReply> {
+    const { record } = request;
+    record.setUser(name);
+    const visitor = await logins.visitorFromProxy(name);
+    const nowMs = this.#options.api.silences.wallMs();
+    if (form === null && Math.abs(nowMs - (this.#proxyVisits.get(name) ?? 0)) >= proxyVisitMs) {
+      if (this.#proxyVisits.size >= mostProxyVisitors) this.#proxyVisits.clear();
+      if (visitor.ok) this.#proxyVisits.set(name, nowMs);
+      record.setAction('page login', { by: 'proxy' });
+      record.finish(visitor.ok ? 200 : visitor.error.status);
+    }
+    if (visitor.ok) return this.#serve(request, visitor.value, form);
     const { status, message } = visitor.error;
-    if (status === 503) return reply(status, messageView('Try again in a moment', unchanged + message));
-    return reply(status, loginView(unchanged + message), ended);
+    return status === 403 ? reply(status, messageView('Not allowed', message)) : refusedLogin(visitor.error, form, []);
   }
 
   /** The checks that come before any login. */
@@ -149,19 +188,19 @@ export class OnCallPage {
 
   async #logIn(request: PageRequest, logins: PageLogins, form: URLSearchParams): Promise<PageReply> {
     const [name, password] = [(form.get('name') ?? '').trim(), form.get('password') ?? ''];
-    // A proxy appends the address that it has seen. Whatever stands before that is the sender's own claim.
-    const address = request.header('x-forwarded-for')?.split(',').at(-1)?.trim().slice(0, 64) ?? request.remoteAddress;
+    const address = senderOf(forwardedAddress(request.header) ?? plainAddress(request.remoteAddress));
     const cookie = await logins.logIn({ name, password, address }, this.#cookiePlace(request));
+    // People type their password into the field for the name by mistake.
+    request.record.setUser(cookie.ok || (await logins.isUser(name)) ? name : '', cookie.ok);
     if (cookie.ok) return redirect(hereOf(request), ['Set-Cookie', cookie.value]);
     const { status, message } = cookie.error;
-    // The name is left out, because people type their password into it by mistake.
-    if (status !== 429)
-      this.#options.logger.info('login to the on-call page failed', ['host', address], ['status', status]);
     return reply(status, loginView(message, name));
   }
 
   async #serve(request: PageRequest, visitor: Visitor, form: URLSearchParams | null): Promise<PageReply> {
     if (form === null) return this.#show(request, visitor);
+    request.record.setUser(visitor.login);
+    request.record.admitted(request.query);
     if (visitor.refusal !== null)
       return this.#show(request, visitor, { form, reason: 'your login may only read', status: 403 });
     const { api } = this.#options;
@@ -189,6 +228,23 @@ export class OnCallPage {
     if (alert === undefined) return reply(404, unknownAlertView(surroundings));
     return reply(refused?.status ?? 200, alertView(alert, surroundings));
   }
+}
+
+/** What a form is about, beyond the alert in its address. */
+function subjectOf(form: URLSearchParams): Readonly<Record<string, string>> {
+  const field = (name: string): string => form.get(name) ?? '';
+  return { silence: field('id'), topic: field('topic'), handler: field('handler'), for: field('for') };
+}
+
+function refusedLogin(
+  { status, message }: LoginRefusal,
+  form: URLSearchParams | null,
+  headers: readonly string[],
+): PageReply {
+  const text = form === null ? message : unchanged + message;
+  return status === 503
+    ? reply(status, messageView('Try again in a moment', text))
+    : reply(status, loginView(text), headers);
 }
 
 /** The address is built anew, so that a link can't make a redirect lead elsewhere. */

@@ -36,6 +36,7 @@ export function storageRoutes(api: StorageApi): readonly Route[] {
       method: 'GET',
       pattern: `${basePath}/storage/backup`,
       isPlain: true,
+      isRecorded: true,
       handle: async () => {
         const copy = await api.backup();
         if (!copy.ok) return failure(500, copy.error);

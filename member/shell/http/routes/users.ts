@@ -6,7 +6,9 @@ import { err, ok, type Result } from '../../../base/result.ts';
 import { isWireList, isWireObject, type WireValue } from '../../../base/wire-value.ts';
 import { readListQuery, selectPage } from '../../../tasks/list-query.ts';
 import type { GoJson } from '../../json/go-json.ts';
-import { adminPermission, knownPermissions, type User } from '../../users/permissions.ts';
+import { adminPermission, knownPermissions, permissionWords, type User } from '../../users/permissions.ts';
+import type { Access } from '../../users/open-admission.ts';
+import type { SharedLogins } from '../../users/shared-logins.ts';
 import type { UserAccounts } from '../../users/user-accounts.ts';
 import { failure, json, noContent, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
@@ -15,17 +17,8 @@ import { selfLink } from './task-view.ts';
 
 const usersPath = `${basePath}/users`;
 const userFields = ['link', 'name', 'permissions', 'type'];
-const ownNames = {
-  api: 'KapacitorAPI',
-  config_api: 'KapacitorConfigAPI',
-  write_points: 'WriteData',
-  read: 'KapacitorRead',
-  silence: 'KapacitorSilence',
-  plan: 'KapacitorPlan',
-} as const;
 
-/** `accounts` is null if the users come from a meta service. */
-export function userRoutes(accounts: UserAccounts | null): readonly Route[] {
+export function userRoutes({ accounts, logins }: Pick<Access, 'accounts' | 'logins'>): readonly Route[] {
   const route = (
     method: Method,
     pattern: string,
@@ -42,14 +35,43 @@ export function userRoutes(accounts: UserAccounts | null): readonly Route[] {
         : handle(accounts, exchange, name);
     },
   });
+  /** A changed password or a removal has ended the page's logins on all members when the answer leaves. */
+  const shared = async (change: Promise<PlainReply>): Promise<PlainReply> => {
+    const reply = await change;
+    if (reply.status < 300) await logins.share();
+    return reply;
+  };
   return [
     route('GET', usersPath, list),
     route('POST', usersPath, create),
     route('GET', `${usersPath}/`, (users, _exchange, name) => replyOf(users.find(name), show)),
-    route('PATCH', `${usersPath}/`, update),
-    route('DELETE', `${usersPath}/`, async (users, _exchange, name) => replyOf(await users.remove(name))),
+    route('PATCH', `${usersPath}/`, (users, exchange, name) => shared(update(users, exchange, name))),
+    route('DELETE', `${usersPath}/`, (users, { query }, name) => {
+      const members = query.get('members');
+      if (members === '') return shared(users.remove(name).then(replyOf));
+      if (members === 'all') return removeEverywhere(users, logins, name);
+      return failure(400, `members must be all, not ${JSON.stringify(members)}`);
+    }),
+    {
+      method: 'POST',
+      pattern: `${usersPath}/`,
+      handle: async ({ path }) => {
+        const name = /^(.+)\/logout$/.exec(path.slice(usersPath.length + 1))?.[1];
+        if (name === undefined) return failure(404, 'Not Found');
+        return json({ confirmed: await logins.logOut(name) });
+      },
+    },
     { method: 'OPTIONS', pattern: `${usersPath}/`, handle: () => noContent },
   ];
+}
+
+/** `confirmed` has the IDs of the other members that have saved the removal. The rest get it when they have contact. */
+async function removeEverywhere(accounts: UserAccounts, logins: SharedLogins, name: string): Promise<PlainReply> {
+  await logins.share();
+  const own = accounts.find(name);
+  const wasKnown = own.ok || logins.othersNamed(name).length > 0 || logins.removedMs(name) > 0;
+  const confirmed = await logins.remove(name, own.ok ? (own.value.addedMs ?? 0) : 0);
+  return json({ confirmed, 'was-known': wasKnown });
 }
 
 function list(accounts: UserAccounts, exchange: Exchange): PlainReply {
@@ -73,63 +95,73 @@ function list(accounts: UserAccounts, exchange: Exchange): PlainReply {
 async function create(accounts: UserAccounts, exchange: Exchange): Promise<PlainReply> {
   const request = readUserRequest(await readJson(exchange));
   if (!request.ok) return failure(400, request.error);
-  const { name, password, permissions } = request.value;
-  return replyOf(await accounts.add({ name, permissions: permissions({}) }, password), show);
+  const { name, password, passwordId, permissions } = request.value;
+  return replyOf(await accounts.add({ name, permissions: permissions({}) }, password, passwordId), show);
 }
 
 async function update(accounts: UserAccounts, exchange: Exchange, name: string): Promise<PlainReply> {
   const request = readUserRequest(await readJson(exchange));
   if (!request.ok) return failure(400, request.error);
-  const { password, permissions } = request.value;
-  return replyOf(await accounts.change(name, { password: password || undefined, permissions }), show);
+  const { password, passwordId, permissions } = request.value;
+  return replyOf(await accounts.change(name, { password: password || undefined, passwordId, permissions }), show);
 }
 
 interface UserRequest {
   readonly name: string;
   readonly password: string;
+  readonly passwordId: string | undefined;
   /** Applies `type` and `permissions`. What the request leaves out stays as it is. */
   readonly permissions: (held: User['permissions']) => User['permissions'];
 }
 
 function readUserRequest(body: Result<WireValue, string>): Result<UserRequest, string> {
   if (!body.ok || !isWireObject(body.value)) return err(`invalid JSON: ${body.ok ? 'expected an object' : body.error}`);
-  const { name = '', password = '', type = null, permissions = null } = body.value;
+  const { name = '', password = '', type = null, permissions = null, 'password-id': passwordId } = body.value;
   if (typeof name !== 'string' || typeof password !== 'string') return err('name and password must be strings');
+  if (passwordId !== undefined && (typeof passwordId !== 'string' || passwordId.length > 64))
+    return err('password-id must be a string of at most 64 characters');
   if (type !== null && type !== 'admin' && type !== 'normal') return err('type must be admin or normal');
   const granted = permissions === null ? null : readPermissions(permissions);
   if (granted === undefined)
-    return err('permissions must be a list of none, api, config_api, write_points, read, silence and all');
+    return err(
+      'permissions must be a list of none, api, config_api, write_points, write_points:DATABASE, read, silence, plan and all',
+    );
   return ok({
     name,
     password,
+    passwordId,
     permissions: (held) => {
       const isAdmin = type === null ? held['']?.includes(adminPermission) === true : type === 'admin';
-      const scopes = granted === null ? held : { '': granted };
+      const scopes = granted ?? held;
       const everywhere = (scopes[''] ?? []).filter((permission) => permission !== adminPermission);
       return { ...scopes, '': isAdmin ? [...everywhere, adminPermission] : everywhere };
     },
   });
 }
 
-function readPermissions(words: WireValue): readonly string[] | undefined {
+function readPermissions(words: WireValue): User['permissions'] | undefined {
   if (!isWireList(words)) return undefined;
-  const granted = new Set<string>();
+  const granted = new Map<string, readonly string[]>();
   for (const word of words.filter((one) => one !== 'none')) {
-    const own = typeof word === 'string' ? ownOf<string>(ownNames, word) : undefined;
+    if (typeof word !== 'string') return undefined;
+    const scope = /^write_points:(.+)$/.exec(word)?.[1] ?? '';
+    const own = scope === '' ? ownOf<string>(permissionWords, word) : permissionWords.write_points;
     if (own === undefined && word !== 'all') return undefined;
-    for (const permission of own === undefined ? knownPermissions : [own]) granted.add(permission);
+    granted.set(scope, [
+      ...new Set([...(granted.get(scope) ?? []), ...(own === undefined ? knownPermissions : [own])]),
+    ]);
   }
-  return [...granted];
+  return Object.fromEntries(granted);
 }
 
 function show(user: User): PlainReply {
   return json(viewOf(user));
 }
 
-/** A permission for a single database has no name in this API, and is not shown. */
+/** A permission for a single database is not shown, because Kapacitor 1.8 has no word for it. */
 function viewOf({ name, permissions }: User): Readonly<Record<string, GoJson>> {
   const held = permissions[''] ?? [];
-  const words = Object.entries(ownNames).flatMap(([word, own]) => (held.includes(own) ? [word] : []));
+  const words = Object.entries(permissionWords).flatMap(([word, own]) => (held.includes(own) ? [word] : []));
   return {
     link: selfLink(`${usersPath}/${name}`),
     name,

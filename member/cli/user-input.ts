@@ -1,0 +1,75 @@
+/**
+ * Reads permissions and passwords for `kapacitord user` and `kapacitorctl user`. Passwords come from the keyboard or
+ * standard input, never from the command line, which every user on the machine can see.
+ */
+import { createInterface } from 'node:readline';
+import { buffer as readAll } from 'node:stream/consumers';
+import { Writable } from 'node:stream';
+import { decodeText } from '../base/text-decoding.ts';
+import { everything, knownPermissions, limitedPermissions, type User } from '../shell/users/permissions.ts';
+import { Failure } from './client/failure.ts';
+import { warn } from './client/warn.ts';
+
+const shortestGoodPassword = 12;
+
+/** Call this once the user has been added. `list` is the value of `-permissions`. */
+export function warnOfEverything(name: string, list: string | undefined): void {
+  if (list === undefined)
+    warn(
+      `${name} may do everything, even run commands, because -permissions was not given; on call, KapacitorSilence is enough`,
+    );
+}
+
+/** Call this once the password has been set. */
+export function warnOfShort(password: string): void {
+  if (Array.from(password).length < shortestGoodPassword)
+    warn(`the password has fewer than ${shortestGoodPassword} characters, so it is easy to guess`);
+}
+
+export function readPermissions(list: string | undefined, exitCode: number): User['permissions'] {
+  if (list === undefined) return everything;
+  const names: readonly string[] = [...knownPermissions, ...limitedPermissions];
+  const permissions: Record<string, string[]> = {};
+  for (const item of list.split(',').map((word) => word.trim())) {
+    const [, permission = '', scope = ''] = /^(\w+)(?::(.+))?$/.exec(item) ?? [];
+    if (!names.includes(permission) || (scope !== '' && permission !== 'WriteData'))
+      throw new Failure(
+        exitCode,
+        `a permission must be ${names.join(', ')} or WriteData:DATABASE, not ${JSON.stringify(item)}`,
+      );
+    (permissions[scope] ??= []).push(permission);
+  }
+  return permissions;
+}
+
+export function shownPermissions({ permissions }: User): string {
+  return Object.entries(permissions)
+    .flatMap(([scope, names]) => names.map((name) => (scope === '' ? name : `${name}:${scope}`)))
+    .join(',');
+}
+
+/**
+ * On a terminal, prompts for the password twice without echoing it. Otherwise reads all of standard input except the
+ * trailing newline.
+ */
+export async function readPassword(name: string): Promise<string> {
+  if (!process.stdin.isTTY) return decodeText(await readAll(process.stdin)).text.replace(/\r?\n$/, '');
+  const first = await ask(`Password for ${name}: `);
+  if ((await ask('Once more: ')) === first) return first;
+  throw new Failure(1, 'the passwords do not match');
+}
+
+function ask(question: string): Promise<string> {
+  process.stderr.write(question);
+  const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
+  const lines = createInterface({ input: process.stdin, output: silent, terminal: true });
+  return new Promise((resolve, reject) => {
+    lines.once('SIGINT', () => lines.close());
+    lines.once('close', () => reject(new Failure(1, 'cancelled')));
+    lines.question('', (answer) => {
+      resolve(answer);
+      process.stderr.write('\n');
+      lines.close();
+    });
+  });
+}
