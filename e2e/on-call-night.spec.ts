@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { testAuthority } from '../electron/connections/testing/certificates.contract.ts';
@@ -33,11 +34,16 @@ test.afterEach(async () => {
 });
 
 /** Only addresses and paths are changed. The header is one that hardened servers add to all their sites. */
-function startNginx(port: number, members: readonly SecuredMember[], trusted: string): void {
+function startNginx(
+  port: number,
+  members: readonly SecuredMember[],
+  trusted: string,
+  edit = (recipe: string) => recipe,
+): void {
   const dir = tempFolder('kapacitor-nginx-');
   const { cert, key } = authority.sign('localhost');
   const recipe = /```nginx\n([^]*?)```/.exec(readGuide('phone.md'))?.[1] ?? '';
-  const server = recipe
+  const server = edit(recipe)
     .replace('listen 443', `listen 127.0.0.1:${port}`)
     .replaceAll('/etc/ssl', dir)
     .replaceAll(/kapacitor-(\d):9092/g, (_all, number) => new URL(members[(number - 1) % members.length].url).host);
@@ -58,9 +64,15 @@ function startNginx(port: number, members: readonly SecuredMember[], trusted: st
 const post = (member: SecuredMember, path: string, json: object) => member.call(path, { method: 'POST', json });
 const read = async (member: SecuredMember, path: string) => JSON.stringify(await member.call(path));
 
-async function startMember(pageUrl: string): Promise<SecuredMember> {
+async function startMember(pageUrl: string, options = ''): Promise<SecuredMember> {
   const toml = '[auth]\nbcrypt-cost = 4\n[alert]\nredundancy = 3\ndelay-per-member = "2s"\n';
-  const member = await startSecured({ authority, user: 'root', password: 'pw', http: `page-url = "${pageUrl}"`, toml });
+  const member = await startSecured({
+    authority,
+    user: 'root',
+    password: 'pw',
+    http: `page-url = "${pageUrl}"\n${options}`,
+    toml,
+  });
   cleanUps.push(() => member.stop());
   await post(member, '/users', { name: 'ada', password: 'at night', permissions: ['silence'] });
   return member;
@@ -191,4 +203,43 @@ test('nginx passes on nothing but the page, and no password to a member whose ce
   await expect.poll(() => status(doubting, '/on-call/')).toBe(502);
   for (const path of ['/kapacitor/v1/ping', '/on-call/..%2Fkapacitor/v1/ping'])
     expect(await status(trusting, path)).toBe(404);
+});
+
+test("the manual's single sign-on names the visitor, whatever the visitor claims", async () => {
+  const guide = readGuide('phone.md').split('## Single sign-on')[1];
+  const [options, added, errorPage] = [
+    /```toml\n\[http\]\n([^]*?)```/,
+    /```nginx\n([^]*?)```/,
+    /`(error_page 401.*?)`/,
+  ].map((block) => block.exec(guide)[1]);
+  const [port, closedPort] = await freePorts(2);
+  const site = `https://localhost:${port}`;
+  const member = await startMember(site, options);
+  const signOn = createServer(({ url, headers }, response) => {
+    const isKnown = headers.cookie?.includes('sso=grace') === true;
+    if (url === '/oauth2/auth')
+      response.writeHead(isKnown ? 202 : 401, { 'x-auth-request-email': 'grace@example.com' }).end();
+    else response.end(`Sign in at ${url}`);
+  }).listen(0, '127.0.0.1');
+  await once(signOn, 'listening');
+  cleanUps.push(() => signOn.close());
+  startNginx(port, [member], authority.ca, (recipe) =>
+    recipe
+      .replace('location /on-call/ {', (start) => `${added}\n${start} ${errorPage}`)
+      .replaceAll('127.0.0.1:4180', `127.0.0.1:${signOn.address().port}`)
+      // The first member is down.
+      .replace('kapacitor-1:9092', `127.0.0.1:${closedPort}`),
+  );
+  await post(member, '/alerts/silences', { match: { topic: 'hosts' }, for: '1h', reason: 'moving racks' });
+
+  const page = await openPhone();
+  await page.setExtraHTTPHeaders({ 'X-Forwarded-User': 'root' });
+  await expect(() => page.goto(`${site}/on-call/`)).toPass();
+  await expect(page.locator('body')).toHaveText('Sign in at /oauth2/start?rd=/on-call/');
+  await page.context().addCookies([{ name: 'sso', value: 'grace', url: site }]);
+  await page.goto(`${site}/on-call/`);
+  await expect(page.locator('footer')).toContainText('Logged in as grace@example.com');
+  await page.getByRole('button', { name: 'End the silence' }).click();
+  await expect.poll(() => read(member, '/alerts/history')).toContain('grace@example.com');
+  expect((await page.goto(`${site}/kapacitor/v1/tasks`)).status()).toBe(404);
 });

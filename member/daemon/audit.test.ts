@@ -31,7 +31,9 @@ async function audited() {
 test('every route that changes something writes one record, and no planted secret is in the log', async () => {
   const { one, news } = await audited();
   const listed: Record<string, string[]> = JSON.parse((await one.api('GET', '/:routes')).text);
-  const changing = Object.entries(listed).flatMap(([pattern, methods]) =>
+  // These two are listed as in 1.5.4, but have no handler.
+  const routes = Object.entries(listed).filter(([pattern]) => !['/', '/kapacitor/v1preview/'].includes(pattern));
+  const changing = routes.flatMap(([pattern, methods]) =>
     methods.filter((method) => !['GET', 'HEAD', 'OPTIONS'].includes(method)).map((method) => [method, pattern]),
   );
   expect(changing.length).toBeGreaterThan(35);
@@ -68,7 +70,12 @@ test('the record says who changed what, also on the page, and holds no secret of
   await one.api('POST', '/users', { name: 'bob', password: secret, permissions: ['read'] });
   await one.api('DELETE', '/tasks/cpu', undefined, `${secret}:carol`);
   await one.api('GET', '/tasks');
-  const made = await one.api('POST', '/alerts/silences', { match: { topic: 't' }, for: '1h', reason: 'work' }, carol);
+  const made = await one.api(
+    'POST',
+    '/alerts/silences',
+    { match: { topic: 't' }, for: '1h', reason: 'work', author: 'Carol' },
+    carol,
+  );
   const { id } = JSON.parse(made.text);
   await one.page({ 'x-forwarded-for': '192.0.2.7:50001' }, { do: 'login', name: secret, password: 'carol' });
   const cookie = await one.logIn('carol', secret);
@@ -85,7 +92,7 @@ test('the record says who changed what, also on the page, and holds no secret of
     'user=admin action="POST /config/smtp/" result=done status=204 fields=password',
     'user=admin action="POST /users" result=done status=200 name=bob permissions=read fields=name,password,permissions',
     'user=- action="DELETE /tasks/cpu" result=refused status=401',
-    `user=carol action="POST /alerts/silences" result=done status=${made.status} fields=match,for,reason id=${id}`,
+    `user=carol action="POST /alerts/silences" result=done status=${made.status} author=Carol fields=match,for,reason,author id=${id}`,
     'user=- action="page login" result=refused status=401 forwarded-for=192.0.2.7',
     'user=carol action="page login" result=done status=303',
     `user=carol action="page end-silence" result=done status=303 silence=${id}`,

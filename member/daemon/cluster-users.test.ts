@@ -65,7 +65,8 @@ test(
 
     await away.stop();
     const removal = await ctl(a, 'remove bob');
-    expect(removal.stdout).toBe(`Removed bob on ${[a.address, restored.address].sort().join(', ')}.\n`);
+    const confirmed: string[] = [a.address, restored.address];
+    expect(removal.stdout).toBe(`Removed bob on ${confirmed.sort().join(', ')}.\n`);
     expect([removal.status, removal.stderr]).toEqual([1, expect.stringContaining(`not confirmed: ${away.address} (`)]);
     await restored.stop();
     restore();

@@ -248,13 +248,18 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   keepers.restart();
   followCluster(base, keepers);
   live.onChange('influxdb', { problem: (changed) => influxProblem(changed, sender), apply: () => keepers.restart() });
-  for (const { text } of lastingWarnings({ ...base, ...running, keepers, access })) clusterLog.warn(text);
-  const services = servicesOf({ ...base, ...running, keepers, inputs: inputs.value, access });
-  await running.load?.load();
-  member.setups.start({ ...setupSource(running.tasks, running.sideloads, () => live.current()), logins: access.logins });
+  return ok(await finishStart({ ...base, ...running, keepers, inputs: inputs.value, access }));
+}
+
+async function finishStart(parts: Parts): Promise<Services> {
+  const { options, live, member, access } = parts;
+  for (const { text } of lastingWarnings(parts)) parts.clusterLog.warn(text);
+  const services = servicesOf(parts);
+  await parts.load?.load();
+  member.setups.start({ ...setupSource(parts.tasks, parts.sideloads, () => live.current()), logins: access.logins });
   // A member that was away must hear of removals and logouts before it lets anybody in.
-  if (hasRealLogins(config)) await access.logins.share();
-  return ok(services);
+  if (hasRealLogins(options.config)) await access.logins.share();
+  return services;
 }
 
 /** Immediately applies configuration changes made through the API to the alert handlers. */

@@ -137,7 +137,13 @@ function makeFolder(path: string): void {
   for (let folder = path; folder.startsWith(first); folder = dirname(folder)) chownSync(folder, uid, gid);
 }
 
+/** Empty if the file is missing. */
 function revisionOf(path: string): string {
-  const stat = statSync(path, { throwIfNoEntry: false });
-  return stat === undefined ? '' : `${stat.ino}/${stat.size}/${stat.ctimeMs}`;
+  try {
+    const stat = statSync(path, { throwIfNoEntry: false });
+    return stat === undefined ? '' : `${stat.ino}/${stat.size}/${stat.ctimeMs}`;
+  } catch (error) {
+    // Reading the file then fails too, and logs the reason once.
+    return errorText(error);
+  }
 }
