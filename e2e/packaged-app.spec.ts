@@ -22,7 +22,9 @@ function install(folder: string): void {
   expect(status, stdout + stderr).toBe(0);
   const packed = readdirSync(join(root, 'release')).find((name) => /^linux.*-unpacked$/.test(name)) ?? '';
   cpSync(join(root, 'release', packed), folder, { recursive: true, verbatimSymlinks: true });
-  expect(Number.parseInt(execFileSync('du', ['-sb', folder], { encoding: 'utf8' }))).toBeLessThan(300e6);
+  // The rest is Electron, which grows with each of its releases.
+  const ours = execFileSync('du', ['-sb', join(folder, 'resources')], { encoding: 'utf8' });
+  expect(Number.parseInt(ours)).toBeLessThan(45e6);
 }
 
 /** Fills `bin` with the system's programs except Node, and with the link that the .deb package makes. */
