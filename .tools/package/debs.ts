@@ -34,7 +34,7 @@ const packages: Readonly<Record<string, (tree: DebTree, files: string, recipe: s
       tree.write(`/usr/bin/${name}`, `#!/bin/sh\nexec ${home}/node ${home}/dist/member/${name}.js "$@"\n`, 0o755);
     const server = join(files, 'resources/server');
     const unit = read(server, 'kapacitor.service').replace('/usr/local/bin/', '/usr/bin/');
-    tree.write('/lib/systemd/system/kapacitor.service', unit);
+    tree.write('/usr/lib/systemd/system/kapacitor.service', unit);
     tree.copy(join(server, 'kapacitor.logrotate'), '/etc/logrotate.d/kapacitor');
     tree.copy(join(server, 'kapacitor.conf'), `${share}/kapacitor.conf`);
     tree.copy(join(files, 'resources/monitoring'), `${share}/monitoring`);
