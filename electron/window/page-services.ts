@@ -13,13 +13,7 @@ export function servePageRequests(): void {
   answer('desktop:save', fileSaver());
   answer('desktop:terminal-menu', (window, hasSelection) => showTerminalMenu(window, hasSelection === true));
   answer('desktop:menu', async (window) => Menu.getApplicationMenu()?.popup({ window }));
-  answer('desktop:choose-folder', async (window, title) => {
-    const { filePaths } = await dialog.showOpenDialog(window, {
-      title: String(title),
-      properties: ['openDirectory', 'createDirectory'],
-    });
-    return filePaths[0] ?? null;
-  });
+  answer('desktop:choose-folder', folderChooser());
   // A window that the user had already put in full screen stays there.
   const filled = new WeakSet<BrowserWindow>();
   ipcMain.on('desktop:full-screen', (event, isOn: unknown) => {
@@ -56,6 +50,21 @@ function answer(channel: string, answerer: Answerer): void {
     if (window === null) throw new Error(`Only the app's own page may use ${channel}.`);
     return answerer(window, ...values);
   });
+}
+
+/** Each dialog starts beside the folder that was chosen before. Left to itself, Electron 43 would start in Downloads. */
+function folderChooser(): Answerer {
+  let defaultPath = app.getPath('home');
+  return async (window, title): Promise<string | null> => {
+    const { filePaths } = await dialog.showOpenDialog(window, {
+      title: String(title),
+      defaultPath,
+      properties: ['openDirectory', 'createDirectory'],
+    });
+    const [folder = null] = filePaths;
+    if (folder !== null) defaultPath = dirname(folder);
+    return folder;
+  };
 }
 
 /** Each dialog starts in the folder of the file that was saved before. */
