@@ -75,7 +75,8 @@ jobs:
     # The system tests use Debian's packages, and create network namespaces.
     container:
       image: node:24-bookworm
-      options: --init --privileged
+      # Chromium needs more than the default 64 MB of shared memory.
+      options: --init --privileged --shm-size=2g
     steps:
       - uses: actions/checkout@v5
         with:
@@ -162,19 +163,70 @@ jobs:
             release/*.tgz
             release/*.vsix
 
+  image:
+    if: github.event_name == 'push'
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-latest, arch: amd64 }
+          - { os: ubuntu-24.04-arm, arch: arm64 }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    env:
+      IMAGE: kapacitor-member:${{ matrix.arch }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Build the image, and see that it runs
+        run: |
+          docker build -f resources/server/Containerfile -t "$IMAGE" --provenance=false \
+            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
+          docker run --rm "$IMAGE" kapacitord version
+          docker save --output "${IMAGE#*:}.tar" "$IMAGE"
+      - uses: actions/upload-artifact@v5
+        with:
+          name: image-${{ matrix.arch }}
+          retention-days: 7
+          path: ${{ matrix.arch }}.tar
+
   release:
     if: github.ref_type == 'tag'
-    needs: [test, failover-in-electron, system, packages, installers]
+    needs: [test, failover-in-electron, system, packages, installers, image]
     runs-on: ubuntu-latest
     timeout-minutes: 20
     permissions:
       contents: write
+      packages: write
     steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - uses: actions/download-artifact@v6
         with:
           pattern: installers-*
           merge-multiple: true
           path: release
+      - uses: actions/download-artifact@v6
+        with:
+          pattern: image-*
+          merge-multiple: true
+          path: images
+      - name: Publish the image, and name it in the release's manifests
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          image=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/kapacitor-member:${GITHUB_REF_NAME#v}
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          for arch in amd64 arm64; do
+            docker load --input "images/$arch.tar"
+            docker tag "kapacitor-member:$arch" "$image-$arch"
+            docker push "$image-$arch"
+          done
+          docker buildx imagetools create --tag "$image" "$image-amd64" "$image-arm64"
+          sed -e '/# Replace this with/d' -e "s|image: .*/kapacitor-member:.*|image: $image|" \
+            resources/server/kubernetes.yml >release/kubernetes.yml
       - name: Write the checksums
         working-directory: release
         run: sha256sum -- * >../SHA256SUMS

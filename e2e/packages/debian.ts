@@ -2,7 +2,7 @@
 import { execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { test as base } from '@playwright/test';
 import { until } from '../../member/shell/testing/until.ts';
@@ -75,7 +75,8 @@ function containerOptions(folder: string): readonly string[] {
 
 export const test = base.extend<{ readonly debian: Debian }>({
   debian: async ({ baseURL: _none }, use) => {
-    const parent = mkdtempSync(join(tmpdir(), 'kapacitor-debian-'));
+    // /tmp may be mounted with `nosuid`, as on Ubuntu 26.04. The helper of Chromium's sandbox could not start there.
+    const parent = mkdtempSync('/var/tmp/kapacitor-debian-');
     const folder = join(parent, 'debian');
     execFileSync('cp', ['-a', pristineDebian(), folder]);
     writeFileSync(join(folder, 'etc/dpkg/dpkg.cfg.d/no-fsync'), 'force-unsafe-io\n');
