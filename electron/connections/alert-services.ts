@@ -4,7 +4,7 @@
  * named, because the InfluxDB, scraper and autoscaling settings would connect the target to production.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { secretNames } from '../../member/base/hide-passwords.ts';
+import { secretNames } from '../../member/base/secret-names.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isWireList, isWireObject, type WireValue } from '../../member/base/wire-value.ts';
 import {

@@ -2,7 +2,7 @@
  * Finds and replaces what looks like a secret in scripts, options and texts. Two kinds are detected: values whose names
  * suggest a secret (`token`, `password` …), and URLs with credentials or a secret path, such as Slack webhooks.
  */
-import { secretNames } from './hide-passwords.ts';
+import { secretNames } from './secret-names.ts';
 
 export interface FoundSecret {
   /** A login includes its `@`. */

@@ -1,7 +1,3 @@
-/** A regex fragment matching name suffixes that usually indicate a secret value. */
-export const secretNames =
-  'token|password|passwd|secret|credentials?|api[-_]?key|service[-_]?key|routing[-_]?key|user[-_]?key|access[-_]?key|authorization';
-
 const plain = /(\/\/[^\s/:@?#"']*:)[^\s/?#"']+@/g;
 const encoded = /(%2F%2F(?:(?!%3A|%2F|%40)[^\s&])*%3A)(?:(?!%2F|%40)[^\s&])+%40/gi;
 

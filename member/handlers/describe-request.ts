@@ -5,16 +5,20 @@
 import type { CaughtRequest } from '../api/caught-request.ts';
 import { hidePasswords } from '../base/hide-passwords.ts';
 import { hideSecrets } from '../base/hide-secrets.ts';
+import { isSecretName } from '../base/secret-names.ts';
 import type { HttpRequest, OutgoingRequest } from './ports.ts';
 
 type Described = Pick<CaughtRequest, 'to' | 'line' | 'url' | 'headers' | 'body'>;
 
-const mask = '••••••••';
-const secretHeader = /auth|token|secret|password|key|cookie/i;
-const secretParameter = /([?&][^=&]*(?:auth|token|secret|password|key)[^=&]*=)[^&]+/gi;
+export const mask = '••••••••';
 
-export function describeRequest(request: OutgoingRequest, secrets: readonly string[]): Described {
-  const shown = partsOf(request);
+/** `isMasked` chooses headers and parameters by their names. */
+export function describeRequest(
+  request: OutgoingRequest,
+  secrets: readonly string[],
+  isMasked = isSecretName,
+): Described {
+  const shown = partsOf(request, isMasked);
   const hide = (text: string): string => hideSecrets(text, secrets, mask);
   return {
     to: shown.to,
@@ -48,11 +52,11 @@ export function hostsOf(request: OutgoingRequest): readonly string[] {
   }
 }
 
-function partsOf(request: OutgoingRequest): Described {
+function partsOf(request: OutgoingRequest, isMasked: typeof isSecretName): Described {
   const plain = { url: null, headers: [] };
   switch (request.port) {
     case 'http':
-      return httpParts(request);
+      return httpParts(request, isMasked);
     case 'tcp':
       return { ...plain, to: request.address, line: `CONNECT ${request.address}`, body: request.body };
     case 'append':
@@ -95,8 +99,10 @@ function partsOf(request: OutgoingRequest): Described {
   }
 }
 
-function httpParts({ method, url, headers, body }: HttpRequest): Described {
-  const shown = hidePasswords(url).replace(secretParameter, `$1${mask}`);
+function httpParts({ method, url, headers, body }: HttpRequest, isMasked: typeof isSecretName): Described {
+  const shown = hidePasswords(url).replace(/([?&][^=&]*=)[^&]+/g, (whole, name: string) =>
+    isMasked(name) ? name + mask : whole,
+  );
   const host = addressOf(shown);
   return {
     to: host,
@@ -105,7 +111,7 @@ function httpParts({ method, url, headers, body }: HttpRequest): Described {
     headers: [
       ['Host', host],
       ['User-Agent', 'Kapacitor'],
-      ...headers.map(([name, value]): [string, string] => [name, secretHeader.test(name) ? mask : value]),
+      ...headers.map(([name, value]): [string, string] => [name, isMasked(name) ? mask : value]),
       ['Content-Length', String(new TextEncoder().encode(body).length)],
     ],
     body,

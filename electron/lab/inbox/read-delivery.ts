@@ -5,6 +5,7 @@
 import type { IncomingMessage } from 'node:http';
 import { z } from 'zod';
 import { caughtRequest } from '../../../member/api/caught-request.ts';
+import { isSecretName } from '../../../member/base/secret-names.ts';
 import type { InboxDelivery as EventDelivery } from '../../watch/alert-log.ts';
 import { instantMs } from '../../watch/instant.ts';
 import type { InboxDelivery } from '../../contract/inbox.ts';
@@ -48,8 +49,6 @@ export function readAlert(body: string): ReadAlert | null {
   return { event, ...rest };
 }
 
-const secretHeader = /auth|token|secret|password|key|cookie/i;
-
 /**
  * Builds the delivery shown to the user. If a member redirected the alert, this shows the original request. Otherwise
  * it shows the request sent to the inbox.
@@ -61,7 +60,7 @@ export function shownDelivery(
 ): Omit<InboxDelivery, 'seq' | 'isCut' | 'tookMs'> {
   const { event, time, message, link, caught } = alert;
   const headers = request.rawHeaders.flatMap((name, index): [string, string][] =>
-    index % 2 === 0 ? [[name, secretHeader.test(name) ? '••••••••' : (request.rawHeaders[index + 1] ?? '')]] : [],
+    index % 2 === 0 ? [[name, isSecretName(name) ? '••••••••' : (request.rawHeaders[index + 1] ?? '')]] : [],
   );
   const own = { handler: null, kind: 'post', to: null, isExample: false, line: `POST ${path}`, url, headers, body };
   return {

@@ -1,5 +1,6 @@
 /** Builds the text of a lab's troubleshooting report and removes secrets from it. */
 import { readFile } from 'node:fs/promises';
+import { secretNames } from '../../../member/base/secret-names.ts';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
 import { cleanText } from '../../deploy/secrets.ts';
@@ -68,8 +69,7 @@ export function reportText(state: HostState, facts: TroubleFacts, now: Date): st
   ].join('\n');
 }
 
-const secretValue =
-  /(secret|password|passwd|token|api-?key|routing-?key|service-?key|user-?key|credentials?)"?\s*[:=]\s*"((?:[^"\\]|\\.)+)"/gi;
+const secretValue = new RegExp(String.raw`(${secretNames})"?\s*[:=]\s*"((?:[^"\\]|\\.)+)"`, 'gi');
 const login = /\/\/([^/\s"@]*):([^/\s"@]+)@/g;
 const shortest = 4;
 

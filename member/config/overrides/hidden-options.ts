@@ -4,11 +4,10 @@
  */
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { isSecretName } from '../../base/secret-names.ts';
 import { isWireList, isWireObject, type WireValue } from '../../base/wire-value.ts';
 
 const hidden = '[REDACTED]';
-/** Names of headers and parameters that contain credentials. */
-const secretName = /auth|cookie|credential|key|pass|secret|signature|token/i;
 
 export function hideIn(value: WireValue): WireValue {
   if (typeof value === 'string') return hidePasswords(value);
@@ -17,7 +16,7 @@ export function hideIn(value: WireValue): WireValue {
   return Object.fromEntries(
     Object.entries(value).map(([name, member]) => [
       name,
-      typeof member === 'string' && member !== '' && secretName.test(name) ? hidden : hideIn(member),
+      typeof member === 'string' && member !== '' && isSecretName(name) ? hidden : hideIn(member),
     ]),
   );
 }

@@ -1,7 +1,7 @@
 /** Compares what one handler has sent with what a test expects of it. */
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import { parseJson } from '../../base/text-checks.ts';
-import { describeRequest } from '../../handlers/describe-request.ts';
+import { describeRequest, mask } from '../../handlers/describe-request.ts';
 import { isSameSecond, pairUp, type ExpectedMessage, type SentMessage } from '../../tasks/script-tests/project-test.ts';
 import type { TestAlert } from '../../tasks/script-tests/script-test.ts';
 import type { Sent } from './project-run.ts';
@@ -12,9 +12,9 @@ export interface Message extends SentMessage {
 }
 
 export function messageOf({ handler, atMs, event: { level, id, message, task, isGroup }, delivery }: Sent): Message {
-  const shown = (): string => {
+  const text = (isMasked?: () => boolean): string => {
     const secrets = delivery.secrets.filter((one) => !one.includes('${'));
-    const { line, url, headers, body } = describeRequest(delivery.request, secrets);
+    const { line, url, headers, body } = describeRequest(delivery.request, secrets, isMasked);
     const first = url === null ? line : `${line.split(' ', 1).join('')} ${url}`;
     const own = headers.filter(([name]) => !/^(Host|User-Agent|Content-Length)$/.test(name));
     // A header that takes its secret from a variable has nothing to hide here.
@@ -31,9 +31,21 @@ export function messageOf({ handler, atMs, event: { level, id, message, task, is
     id,
     message,
     madeBy: isGroup === true ? 'group' : task === '' ? 'aggregate' : 'task',
-    shown,
-    hasPart: (part) => readings(shown()).some((one) => one.includes(part)),
+    shown: () => text(),
+    hasPart: (part) =>
+      readings(text()).some((one) => one.includes(part)) ||
+      hasUnmasked(
+        text(() => false),
+        part,
+      ),
   };
+}
+
+/** An expectation may give the real value of a header or a parameter that is shown masked, even beside other masks. */
+function hasUnmasked(request: string, part: string): boolean {
+  const pieces = part.split(mask).map((piece) => piece.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+  const pattern = new RegExp(pieces.join(String.raw`[^\n&]+`));
+  return pieces.some((piece) => piece !== '') && readings(request).some((one) => pattern.test(one));
 }
 
 /** A text counts as it is sent, and as a receiver reads it from JSON or from a form. */

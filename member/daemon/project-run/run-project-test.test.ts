@@ -86,6 +86,13 @@ describe('what a handler sends', () => {
     expect(await problems({ handlers: { 't/pager': [{ ...both[0], request }, both[1]] } }, files)).toEqual([]);
   });
 
+  test('may give the real value of a masked header, also beside another mask', async () => {
+    const files = handler('pager', { options: { url: '${URL}', headers: { 'X-Credential': 'c', 'X-Key': 'k' } } });
+    const withRequest = (request) => problems({ handlers: { 't/pager': [{ ...both[0], request }, both[1]] } }, files);
+    expect(await withRequest(['X-Credential: ••••••••', 'X-Credential: c\nX-Key: ••••••••'])).toEqual([]);
+    expect(await withRequest('X-Credential: d')).toContainEqual(expect.stringContaining('X-Credential: ••••••••'));
+  });
+
   test('includes the handlers in scripts', async () => {
     const files = { 'tasks/m.tick': rule(".slack().workspace('w').channel('#a')") };
     expect(await problems({ handlers: { 'main:m/slack': [{ ...both[0], request: '#a' }, both[1]] } }, files)).toEqual(

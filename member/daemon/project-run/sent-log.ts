@@ -51,8 +51,10 @@ export function differencesOf(before: readonly Sent[], after: readonly Sent[]): 
   return [...found, ...[...unpaired.values()].flat().map((sent) => differenceOf('lost', sent))];
 }
 
+const unmasked = ({ delivery }: Sent) => describeRequest(delivery.request, [], () => false);
+
 function alterationOf(before: Sent, after: Sent): SentDifference['kind'] | undefined {
-  const [old, fresh] = [describeRequest(before.delivery.request, []), describeRequest(after.delivery.request, [])];
+  const [old, fresh] = [unmasked(before), unmasked(after)];
   if (old.url !== fresh.url || old.line !== fresh.line) return 'redirected';
   if (before.event.message !== after.event.message) return 'reworded';
   return old.body === fresh.body && JSON.stringify(old.headers) === JSON.stringify(fresh.headers)

@@ -212,19 +212,22 @@ test.each([307, 308])('follows status %i with the body, and keeps credentials fr
   const serve = (next: (path: string) => string | undefined) =>
     httpServer((request, response) => {
       const { authorization, 'x-api-key': key, 'x-a': plain, 'content-length': length } = request.headers;
-      seen.push([request.method, request.url, authorization, key, plain, length]);
+      seen.push([request.method, request.url, authorization, key, request.headers['x-credential'], plain, length]);
       const location = next(request.url ?? '');
       request.resume();
       response.writeHead(location === undefined ? 200 : status, location === undefined ? {} : { location }).end();
     });
   const other = await serve(() => undefined);
   const { url } = await serve((path) => (path === '/old' ? '/new' : `${other.url}/last`));
-  const request = { ...post(`${url.replace('//', '//u:p@')}/old`), headers: { 'X-A': 'b', 'X-Api-Key': 'k' } };
+  const request = {
+    ...post(`${url.replace('//', '//u:p@')}/old`),
+    headers: { 'X-A': 'b', 'X-Api-Key': 'k', 'X-Credential': 'c' },
+  };
   expect(await sender().exchange(request)).toMatchObject({ status: 200 });
   expect(seen).toEqual([
-    ['POST', '/old', 'Basic dTpw', 'k', 'b', '2'],
-    ['POST', '/new', 'Basic dTpw', 'k', 'b', '2'],
-    ['POST', '/last', undefined, undefined, 'b', '2'],
+    ['POST', '/old', 'Basic dTpw', 'k', 'c', 'b', '2'],
+    ['POST', '/new', 'Basic dTpw', 'k', 'c', 'b', '2'],
+    ['POST', '/last', undefined, undefined, undefined, 'b', '2'],
   ]);
 });
 

@@ -3,10 +3,10 @@
  * success says nothing about the data, so they are returned as they are.
  */
 import { hidePasswords } from '../../base/hide-passwords.ts';
+import { isSecretName } from '../../base/secret-names.ts';
 import type { HttpSender, OutgoingOutcome, OutgoingRequest } from './http-sender.ts';
 
 const mostRedirects = 10;
-const ownHostHeader = /auth|token|secret|password|key|cookie|^host$/i;
 
 export function followingRedirects(send: HttpSender['send']): HttpSender['send'] {
   return (first, done) => {
@@ -49,7 +49,9 @@ function redirected(request: OutgoingRequest, to: URL): OutgoingRequest {
     const url = to.username === '' ? Object.assign(to, { username: from.username, password: from.password }) : to;
     return { ...request, url: url.href };
   }
-  const headers = Object.fromEntries(Object.entries(request.headers).filter(([name]) => !ownHostHeader.test(name)));
+  const headers = Object.fromEntries(
+    Object.entries(request.headers).filter(([name]) => !isSecretName(name) && name.toLowerCase() !== 'host'),
+  );
   const { cert: _cert, key: _key, ...tls } = request.tls ?? { isInsecure: false };
   return { ...request, url: to.href, headers, tls };
 }

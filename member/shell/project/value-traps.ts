@@ -1,6 +1,6 @@
 /** Finds the values in a project's files that are valid, but don't mean what their author most likely meant. */
 import { isPair, isScalar, parseDocument, visit } from 'yaml';
-import { secretNames } from '../../base/hide-passwords.ts';
+import { secretNames } from '../../base/secret-names.ts';
 import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/wire-value.ts';
 import { commentedValues } from '../../base/yaml-comments.ts';
 import { documentOf, findingIn, ignoredRules, isScript, type FileFinding, type Source } from './source-file.ts';

@@ -6,6 +6,7 @@ import { isMap, isScalar, LineCounter, parse, parseDocument, Scalar, stringify }
 import { userShell, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { isSecretName } from '../../../member/base/secret-names.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
 import { lookAlikeWarnings, nestingProblem, parseYamlWith } from '../../../member/base/text-checks.ts';
 import { commentedValues } from '../../../member/base/yaml-comments.ts';
@@ -15,7 +16,6 @@ import { handlerKeys, ignoredKeys } from '../../../member/tasks/load/definition.
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 
 const dots = '••••••••';
-const secretName = /auth|token|secret|password|key|cookie/i;
 const written = { lineWidth: 0, singleQuote: true } as const;
 
 export function handlerText({ id, topic, kind, match, options }: HandlerSpec): string {
@@ -48,7 +48,7 @@ function mapSecrets(kind: string, options: JsonObject, change: (value: JsonValue
       return [
         name,
         Object.fromEntries(
-          entries.map(([key, entry]) => [key, secretName.test(key) ? change(entry, [name, key]) : entry]),
+          entries.map(([key, entry]) => [key, isSecretName(key) ? change(entry, [name, key]) : entry]),
         ),
       ];
     }),

@@ -1,5 +1,5 @@
 /** Finds secrets in configurations and definitions, so that the UI can mask them with dots. */
-import { secretNames } from '../../../member/base/hide-passwords.ts';
+import { secretNames } from '../../../member/base/secret-names.ts';
 import { tomlEntries } from '../../../member/base/toml-text.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import type { Span } from '../../ui/hidden-text.tsx';
