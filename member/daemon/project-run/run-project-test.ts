@@ -27,7 +27,7 @@ export const runProjectTest: RunProjectTest = async (test, content) => {
   if (problem !== undefined) return err(problem);
   const played = await playProject(test, content);
   if (!played.ok) return played;
-  const { run, sent, seen, doubts } = played.value;
+  const { run, sent, seen, writes } = played.value;
   const [failure] = run.failures();
   if (failure !== undefined) return err(failure);
   const isNew = Object.keys(test.handlers).length === 0;
@@ -61,7 +61,11 @@ export const runProjectTest: RunProjectTest = async (test, content) => {
     missing,
     unexpected,
     exercised: { fired: nodesOf(false), recovered: nodesOf(true), handlers },
-    doubts: [...(checked.length === 0 ? doubts : []), ...ofNodes, ...late.slice(0, 1).map(endsEarly)],
+    doubts: [
+      ...(checked.length === 0 ? misspeltMeasurements(writes, project) : []),
+      ...ofNodes,
+      ...late.slice(0, 1).map(endsEarly),
+    ],
   });
 };
 
@@ -95,8 +99,7 @@ interface Played {
   readonly sent: readonly Message[];
   /** The alerts that each message tells of. */
   readonly seen: ReadonlyMap<Message, readonly SeenAlert[]>;
-  /** They matter if the test expects no message. */
-  readonly doubts: readonly string[];
+  readonly writes: readonly TimedWrite[];
 }
 
 /** @throws if a member would refuse a handler, or a task can't start. */
@@ -146,9 +149,7 @@ export async function playProject(test: ProjectTest, content: ProjectTestContent
   lone.advanceTo(endMs + Number(test.restNs / 1_000_000n) + lastMomentMs);
   if (!isFed(writes.value, project) && answers.value.length === 0)
     return err('no point reaches a task, because the data lacks their measurements or is in another database');
-  return unreadable === undefined
-    ? ok({ run, sent, seen, doubts: misspeltMeasurements(writes.value, project) })
-    : err(unreadable);
+  return unreadable === undefined ? ok({ run, sent, seen, writes: writes.value }) : err(unreadable);
 }
 
 const lastMomentMs = 900;

@@ -29,6 +29,9 @@ export function writeTestData(writes: readonly RecordedWrite[]): string {
 }
 
 export function readTestData(content: string): readonly TestWrite[] {
+  // Splitting a large file takes long.
+  if (!content.includes('#') && content.trim() !== '' && content.endsWith('\n'))
+    return [{ place: null, lines: content }];
   const writes: { place: TestWrite['place']; lines: string[] }[] = [];
   let place: TestWrite['place'] = null;
   for (const line of dataLines(content)) {

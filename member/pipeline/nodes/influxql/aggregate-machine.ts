@@ -41,6 +41,8 @@ export class AggregateMachine extends InfluxqlMachine {
   private readonly values: FieldValues;
   protected readonly reduced = new Reduced();
   private builder: RowsBuilder | undefined;
+  /** The next block is likely to be as long as the last one, and growing a block costs more than filling it. */
+  private lastLength = 0;
   private readonly turn = new RehousingTurn();
 
   constructor(context: MachineContext, node: InfluxqlNode, aggregate: Aggregate) {
@@ -95,6 +97,7 @@ export class AggregateMachine extends InfluxqlMachine {
     const { builder } = this;
     if (builder === undefined || builder.length === 0) return;
     this.builder = undefined;
+    this.lastLength = builder.length;
     this.emitRows(builder.finish(), allRows(builder.length), builder.length);
   }
 
@@ -233,7 +236,10 @@ export class AggregateMachine extends InfluxqlMachine {
   private builderFor(name: string, tagTable: Rows['tagTable']): RowsBuilder | undefined {
     const { builder } = this;
     if (builder !== undefined) return builder.name === name && builder.tagTable === tagTable ? builder : undefined;
-    this.builder = new RowsBuilder({ name, database: '', retentionPolicy: '', tagTable });
+    this.builder = new RowsBuilder(
+      { name, database: '', retentionPolicy: '', tagTable },
+      Math.max(16, this.lastLength + 1),
+    );
     return this.builder;
   }
 
