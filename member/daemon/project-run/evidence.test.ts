@@ -60,7 +60,7 @@ describe('a test that has tried nothing fails', () => {
     [collector('group', { wait: '2m' }), `raw:raw at ${at(120)}`],
     [collector('aggregate', { id: 'sum', interval: 300e9 }), 'sum at '],
     [{ ...collector('group', { topic: 'racks' }), ...collector('group', {}, 'racks') }, `racks:racks at ${at(60)}`],
-  ])('if it ends while a page is on its way through %j', async ([handlers, page]) => {
+  ] as const)('if it ends while a page is on its way through %j', async ([handlers, page]) => {
     const files = { ...handlers, 'tests/d.lp': point(0, 9) };
     expect(await verdict(expecting([]), files)).toContain(
       `failed; the test ends while a message is waiting: t/pager sends CRITICAL for ${page}`,

@@ -114,7 +114,8 @@ function durationTraps(outcome: MatchOutcome, sources: readonly AlertSource[]): 
     unmet.map((source) => source.from),
     'and',
   );
-  const message = `The condition on alertDuration() is ${isNever ? 'never met by an open alert' : 'met only at a change of level'} of ${from}, which is not repeated. Give stateChangesOnly() an interval, such as 5m.`;
+  const when = isNever ? 'never met by an open alert' : 'met only at a change of level';
+  const message = `The condition on alertDuration() is ${when} of ${from}, which is not repeated. Give stateChangesOnly() an interval, such as 5m.`;
   return [
     { ...warning('never-matches', 'match', message), severity: unmet.length === wanted.length ? 'warning' : 'note' },
   ];
