@@ -24,7 +24,7 @@ import { checkOwnSend, mergeComplete, ownSendOf, passOnSends, renewCorrection } 
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
 import { noteLate, noteLateForSome } from './missed-changes.ts';
-import { happenedMs, pendingBefore, removePending } from './pending.ts';
+import { happenedMs, hasEarlier, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { lastComplete, previousLevelOf, verdictFor } from './verdict-facts.ts';
@@ -88,11 +88,11 @@ function outcomeOf(state: OwnershipState, pending: Pending): Completion['outcome
 }
 
 function becomesState(state: OwnershipState, pending: Pending, outcome: Completion['outcome']): boolean {
-  const { publication, deliveries, source } = pending;
+  const { publication, deliveries } = pending;
   if (outcome !== 'handled') return outcome === 'no-change' && movesHeadUnchanged(publication);
   // A merged repeat may be complete before the change that it repeats, and must not make that one late.
   const isMerged = deliveries.some((delivery) => delivery.outcome === 'merged');
-  return !isMerged || pendingBefore(state, pending, (one) => one.source === source) === undefined;
+  return !isMerged || !hasEarlier(state, pending);
 }
 
 function registerFor(state: OwnershipState, pending: Pending, ownSend: OwnSend | null): Register {
@@ -181,7 +181,9 @@ function adopt(context: StepContext<OwnershipState>, pending: Pending, completio
   const { topic, event } = pending.publication;
   const own = ownSendOf(state, pending);
   // The completion brings no state if a newer event has replaced it. This member's send needs one, to be compared with that.
-  if (own !== null && completion.outcome === 'handled' && findHead(state, topic, event, pending.source) === undefined)
+  const needsState = own !== null && findHead(state, topic, event, pending.source) === undefined;
+  // A merged repeat brings none either, and must not make the events before it late.
+  if (needsState && completion.outcome === 'handled' && !hasEarlier(state, pending))
     mergeComplete(context, topic, event, registerFor(state, pending, own));
   passOnSends(state, pending);
   removePending(state, out, pending);

@@ -11,7 +11,7 @@ import { restatement } from '../publishing/restatement.ts';
 import type { StepContext, StepState } from '../step/state.ts';
 import { addOwnSend, isUnknownTo, mergeHead } from '../topics/merging.ts';
 import { findHead } from '../topics/topics.ts';
-import { isDropped, laneOf, laterThan, pendingBefore } from './pending.ts';
+import { hasEarlier, isDropped, laneOf, laterThan } from './pending.ts';
 import { hasSent, sendOf } from './sends.ts';
 import type { OwnershipState, Pending } from './state.ts';
 
@@ -32,9 +32,8 @@ export function mergeComplete(
  * lists its sends instead. Otherwise, their sender would take them for overtaken.
  */
 export function passOnSends(state: OwnershipState, pending: Pending): void {
-  const hasSameSource = (other: Pending): boolean => other.source === pending.source;
-  if (pendingBefore(state, pending, hasSameSource) === undefined) return;
-  const next = laterThan(state, pending).find(hasSameSource);
+  if (!hasEarlier(state, pending)) return;
+  const next = laterThan(state, pending).find(({ source }) => source === pending.source);
   if (next?.publication.level !== pending.publication.level) return;
   for (const { line, sends } of pending.deliveries) {
     const heir = next.deliveries.find((delivery) => delivery.line.queue === line.queue);

@@ -141,6 +141,10 @@ export function pendingBefore(
   return undefined;
 }
 
+export function hasEarlier(state: OwnershipState, pending: Pending): boolean {
+  return pendingBefore(state, pending, ({ source }) => source === pending.source) !== undefined;
+}
+
 export function laterThan(state: OwnershipState, pending: Pending): readonly Pending[] {
   const lane = laneOf(state, pending.publication);
   return lane.slice(lane.lastIndexOf(pending) + 1);

@@ -91,6 +91,13 @@ export const plantedBugs: readonly PlantedBug[] = [
 
 export const rareBugs: readonly RareBug[] = [
   {
+    name: "a merged repeat becomes an alert's first state, before the changes ahead of it",
+    file: 'alerts/ownership/completing.ts',
+    right: " && completion.outcome === 'handled' && !hasEarlier(state, pending)",
+    wrong: " && completion.outcome === 'handled'",
+    plan: 'merged-repeat-becomes-first-state',
+  },
+  {
     name: 'an event that was dropped as unchanged blocks its twin for ever',
     file: 'alerts/ownership/owning.ts',
     right: "done.outcome === 'no-change' && hasBecomeChange(state, publication)",
