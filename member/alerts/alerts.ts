@@ -37,26 +37,33 @@ import { markQueue } from './delivery/changes.ts';
 import { reconfigureHandlers, reviewQueues } from './delivery/handler-set.ts';
 import { restoreDeliveries } from './delivery/local-deliveries.ts';
 import type { QueueTimer } from './delivery/state.ts';
-import { flushPeers } from './flows/calling.ts';
-import { clearEvent } from './flows/clearing.ts';
+import { clearEvent } from './flows/clearing-alerts.ts';
 import { replaceHandlers } from './flows/handlers.ts';
 import { closeInline, deleteInline, openInline, renameInline } from './flows/inline-topics.ts';
 import { takeMembers } from './flows/membership.ts';
+import { flushPeers } from './flows/peer-calls.ts';
 import { publish, publishCorrections, publishUnsent } from './flows/publishing.ts';
 import { answer, recoverFromStall, takeAnswer } from './flows/requests.ts';
 import { sendAgain } from './flows/sending-again.ts';
-import { takeCopied } from './history/copying.ts';
-import { keepNote, restoreHistory, saveHistory, saveRepeatCounts, tendHistory, writeActs } from './history/keeping.ts';
+import { takeCopied } from './history/newcomer-copy.ts';
+import {
+  keepNote,
+  restoreHistory,
+  saveHistory,
+  saveRepeatCounts,
+  tendHistory,
+  writeActs,
+} from './history/note-storage.ts';
 import { eventKey, eventRef } from './model/event-key.ts';
-import { pruneDisclaimed } from './ownership/answering.ts';
-import { askAgain } from './ownership/asking.ts';
+import { pruneDisclaimed } from './ownership/answering-owners.ts';
+import { askAgain } from './ownership/asking-owners.ts';
 import { completedKeptMs, pruneCompleted } from './ownership/completed-events.ts';
+import { pendingDue, receiveOwn } from './ownership/event-intake.ts';
+import { beginStopping } from './ownership/graceful-stop.ts';
 import { pruneHeadways } from './ownership/headway.ts';
 import { reportMissedChanges } from './ownership/missed-changes.ts';
-import { pendingDue, receiveOwn } from './ownership/owning.ts';
 import { persistPending } from './ownership/pending.ts';
 import { isUnderWay, pruneAnnounced, shownAlert } from './ownership/seen.ts';
-import { beginStopping } from './ownership/stopping.ts';
 import { expectHeartbeat, stallLimitMs } from './peers/contact.ts';
 import { peersDeadlineMs } from './peers/queues.ts';
 import { noteLateness } from './peers/starvation.ts';
@@ -82,9 +89,9 @@ import { Outgoing } from './step/outgoing.ts';
 import type { StepContext, TimerTask } from './step/state.ts';
 import { armSentAlone, reconcileSentAlone } from './sync/sent-alone.ts';
 import { syncDue } from './sync/sync.ts';
-import { deleteTopic } from './topics/deleting.ts';
 import { limitMemory } from './topics/eviction.ts';
 import { expireRecovered } from './topics/expiry.ts';
+import { deleteTopic } from './topics/topic-deletion.ts';
 import { updateEvent } from './topics/topics.ts';
 
 const pruneIntervalMs = 60_000;

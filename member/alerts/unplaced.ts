@@ -20,12 +20,12 @@ export function withoutPlace(publication: Publication, told: EventState | undefi
   return { ...publication, placeNs: timeNs, kind: 'unplaced', afterNs: 0n, stateChangesOnly };
 }
 
-/** Whether the event is judged here, instead of in `ownership/verdict.ts`. */
+/** Whether the event is judged here, instead of in `ownership/deduplication.ts`. */
 export function isUnplaced(view: Versions, { kind }: Publication): boolean {
   return kind === 'unplaced' || (!allKnowPlaces(view) && !isNodeKind(kind) && kind !== 'correction');
 }
 
-/** The facts are those of `ownership/verdict.ts`. */
+/** The facts are those of `ownership/deduplication.ts`. */
 export function verdictOnUnplaced(
   { kind, level, placeNs, stateChangesOnly, stateChangesIntervalNs: intervalNs }: Publication,
   head: Placed | null,

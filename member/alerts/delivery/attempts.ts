@@ -6,9 +6,9 @@ import type { AttemptFailure } from '../model/handler-port.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepContext, StepState } from '../step/state.ts';
 import { markLine, markQueue } from './changes.ts';
+import { hasNewFollower } from './deferred-recipients.ts';
+import { noteAttempt } from './delivery-outcomes.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery.ts';
-import { noteAttempt } from './finishing.ts';
-import { hasNewFollower } from './following.ts';
 import { retryDelayMs } from './pace.ts';
 import type { DeliveryState } from './state.ts';
 

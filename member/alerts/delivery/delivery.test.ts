@@ -1,12 +1,12 @@
 /** A member that is the only sender of its events, and receivers that fail (rule D18). */
 import { describe, expect, test } from 'vitest';
 import type { JsonValue } from '../../base/store.ts';
+import { mayStop } from '../ownership/graceful-stop.ts';
 import type { AlertsEvent, AlertsOptions, AlertsOutput, RestoredTables } from '../step/alerts-io.ts';
 import type { AlertEvent, HandlerSpec } from '../model/event.ts';
 import { backlogWarnings, handlerBacklogs } from './handler-backlogs.ts';
 import type { AttemptFailure } from '../model/handler-port.ts';
 import type { Level } from '../model/publication.ts';
-import { mayStop } from '../ownership/stopping.ts';
 import { A, Bench, handler } from '../testing/bench.ts';
 import { publication } from '../testing/publications.ts';
 import { toWirePublication } from '../wire/events.ts';

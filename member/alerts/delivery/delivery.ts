@@ -113,7 +113,7 @@ export interface Delivery extends OwnersNotes {
   dueMs: Millis;
   /** The failure of this member's last attempt, since it last took the turn. */
   failure: AttemptFailure | null;
-  /** True once an attempt for an earlier event has carried this one along (see `following.ts`). */
+  /** True once an attempt for an earlier event has carried this one along (see `deferred-recipients.ts`). */
   wasOffered: boolean;
   /** True once a retry has been brought forward because the receiver accepted another event. */
   wasHurried: boolean;

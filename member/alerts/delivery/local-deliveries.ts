@@ -12,12 +12,12 @@ import type { StepContext, StepState } from '../step/state.ts';
 import type { TopicsState } from '../topics/state.ts';
 import { fromWirePublication, toWirePublication } from '../wire/events.ts';
 import { isStoredDelivery, isStoredRetry, type StoredDelivery } from '../wire/message-reader.ts';
+import { noteDrop } from './delivery-outcomes.ts';
 import { addDelivery, handlerName, newQueue, nextSequence, type Delivery, type HandlerQueue } from './delivery.ts';
-import { noteDrop } from './finishing.ts';
+import { followersAfter, follows, judgeMatch } from './handler-match.ts';
 import { handlersOf } from './handler-set.ts';
 import { prepareOrStandIn } from './handler-set.ts';
 import { isAggregate } from './intervals.ts';
-import { followersAfter, follows, judgeMatch } from './matching.ts';
 import type { DeliveryState } from './state.ts';
 
 export function forgetLocal({ state, out }: StepContext<DeliveryState>, { publication, sequence }: Delivery): void {
@@ -41,7 +41,7 @@ export function localFollowers(
 
 /**
  * Each handler may queue `queueLimit` events, and more while all queues together fit in memory. If a failing handler
- * already has an event with this ID, the new one replaces it (see `sending/thinning.ts`).
+ * already has an event with this ID, the new one replaces it (see `sending/backlog-limits.ts`).
  */
 export function isFull({ queuedBytes, options }: DeliveryState, queue: HandlerQueue, { event }: Publication): boolean {
   if (queue.size < options.queueLimit || queuedBytes < options.queueBytesLimit) return false;

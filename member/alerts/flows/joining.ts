@@ -1,11 +1,11 @@
 /** What becomes of a member's own alerts when it joins a cluster (rule D9). */
-import { beginCopy } from '../history/copying.ts';
+import { beginCopy } from '../history/newcomer-copy.ts';
 import { awaitSilences } from '../silences/book.ts';
 import type { StepContext } from '../step/state.ts';
 import { keepSentAlone } from '../sync/sent-alone.ts';
 import type { SyncState } from '../sync/state.ts';
-import type { SetAsideRow } from '../topics/deleting.ts';
 import type { TopicsState } from '../topics/state.ts';
+import type { SetAsideRow } from '../topics/topic-deletion.ts';
 import { forgetEvent, registersOf } from '../topics/topics.ts';
 import { toWireRegister } from '../wire/registers.ts';
 

@@ -1,8 +1,8 @@
 /** Applies a new list of members to the peers, the outbox, the pending events and the syncs. */
 import { reviewQueues } from '../delivery/handler-set.ts';
-import { forgetAsked, skipDead } from '../ownership/asking.ts';
+import { forgetAsked, skipDead } from '../ownership/asking-owners.ts';
+import { begin } from '../ownership/event-intake.ts';
 import { forgetSharedEvents, shareWithNewOwners } from '../ownership/membership.ts';
-import { begin } from '../ownership/owning.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import {
   addPeer,
@@ -19,8 +19,8 @@ import type { MembersView } from '../step/alerts-io.ts';
 import { setView, type StepContext } from '../step/state.ts';
 import type { SyncState } from '../sync/state.ts';
 import { armFullSync, startSync } from '../sync/sync.ts';
-import { forgetDeletions, takeSharedTopics } from '../topics/deleting.ts';
 import { saveExpiry } from '../topics/expiry.ts';
+import { forgetDeletions, takeSharedTopics } from '../topics/topic-deletion.ts';
 import { isNewcomer, setOwnStatesAside } from './joining.ts';
 
 export function takeMembers(context: StepContext<SyncState>, view: MembersView): void {

@@ -4,15 +4,15 @@
  */
 import { goQuote } from '../../base/go-quote.ts';
 import type { EventRef } from '../../base/observation.ts';
+import { noteAttempt, noteDrop } from '../delivery/delivery-outcomes.ts';
 import type { HandlerQueue } from '../delivery/delivery.ts';
-import { noteAttempt, noteDrop } from '../delivery/finishing.ts';
 import { forwarded } from '../delivery/forwarding.ts';
+import { follows, judgeMatch } from '../delivery/handler-match.ts';
 import { handlersOf } from '../delivery/handler-set.ts';
 import { isAggregate } from '../delivery/intervals.ts';
 import { isFull, localFollowers, queueLocal } from '../delivery/local-deliveries.ts';
-import { follows, judgeMatch } from '../delivery/matching.ts';
 import { originOf } from '../delivery/origin.ts';
-import { levelBeforeChange, record, recordOutcome } from '../history/recording.ts';
+import { levelBeforeChange, record, recordOutcome } from '../history/event-notes.ts';
 import { ofTask, type Origin, type Unsent } from '../model/copy.ts';
 import { eventFacts, eventKey, eventRef } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
@@ -20,7 +20,7 @@ import type { Register } from '../model/register.ts';
 import { fitForCluster } from '../model/size.ts';
 import { allKnowPlaces, wouldBeSentByMistake } from '../older-members.ts';
 import { takeCorrections } from '../ownership/corrections.ts';
-import { publishShared } from '../ownership/owning.ts';
+import { publishShared } from '../ownership/event-intake.ts';
 import { shownAlert } from '../ownership/seen.ts';
 import { holdInhibited, passGate, toldOf } from '../silences/gate.ts';
 import type { SilencesState } from '../silences/state.ts';

@@ -1,12 +1,12 @@
 /** Passes the requests and the answers of other members to the folders that they concern. */
 import { unreachable } from '../../base/assert.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { keepNote } from '../history/keeping.ts';
-import { answerAsk } from '../ownership/answering.ts';
-import { askAnswered, askFailed, doubtAll } from '../ownership/asking.ts';
-import { receiveCompletion } from '../ownership/completing.ts';
+import { keepNote } from '../history/note-storage.ts';
+import { answerAsk } from '../ownership/answering-owners.ts';
+import { askAnswered, askFailed, doubtAll } from '../ownership/asking-owners.ts';
+import { receiveCompletion } from '../ownership/event-completion.ts';
+import { receiveCopy } from '../ownership/event-intake.ts';
 import { noteHeadway } from '../ownership/headway.ts';
-import { receiveCopy } from '../ownership/owning.ts';
 import { receiveProgress } from '../ownership/progress.ts';
 import { shownAlert } from '../ownership/seen.ts';
 import type { OwnershipState } from '../ownership/state.ts';
@@ -17,12 +17,12 @@ import { noteFailedCall } from '../peers/reachability.ts';
 import type { Peer } from '../peers/state.ts';
 import { acknowledged } from '../publishing/outbox.ts';
 import { mergeRecords, shareRecords } from '../silences/book.ts';
-import { receiveHeld } from '../silences/sharing.ts';
+import { receiveHeld } from '../silences/held-event-sharing.ts';
 import type { CallResult } from '../step/alerts-io.ts';
 import type { StepContext } from '../step/state.ts';
 import type { SyncState } from '../sync/state.ts';
 import { answerSync, noteSynced, syncAnswered, syncFailed } from '../sync/sync.ts';
-import { applyDeletion } from '../topics/deleting.ts';
+import { applyDeletion } from '../topics/topic-deletion.ts';
 import { fromWireCopy, fromWireHeld } from '../wire/events.ts';
 import type { PeerAnswer, PeerRequest } from '../wire/messages.ts';
 

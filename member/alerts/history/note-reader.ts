@@ -3,8 +3,8 @@ import { added, flag, list, message, nullable, shape, text } from '../../base/sh
 import type { Change, Note, Position } from '../model/notes.ts';
 import { int64, level, match, number } from '../wire/field-checks.ts';
 import { change, count, note, outcome, result } from '../wire/note-fields.ts';
-import type { Copy } from './copying.ts';
 import type { BlockSummary } from './log.ts';
+import type { Copy } from './newcomer-copy.ts';
 import type { StoredOpen } from './open-changes.ts';
 import type { Found, Search } from './search.ts';
 

@@ -7,8 +7,8 @@ import { alertKey, joinKey } from '../model/event-key.ts';
 import { identityOf, lastResults, mergeChanges, type Change, type HandlerResult } from '../model/notes.ts';
 import type { Publication } from '../model/publication.ts';
 import type { Outgoing } from '../step/outgoing.ts';
+import { hasFailed, oldestFirst, standingResults, withStandingAttempts } from './handler-standing.ts';
 import { isStoredOpen } from './note-reader.ts';
-import { hasFailed, oldestFirst, standingResults, withStandingAttempts } from './standing.ts';
 
 export interface Open {
   change: Change;

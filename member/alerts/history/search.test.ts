@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { randomBelow, seededRandom } from '../../base/random.ts';
+import { historySnapshot } from '../ownership/delivery-history.ts';
 import { Outgoing } from '../step/outgoing.ts';
 import { packMatch } from '../matchers/packed-match.ts';
 import { readTagTerms } from '../matchers/tag-terms.ts';
@@ -8,7 +9,6 @@ import { fromStoredBlock, toStoredBlock } from './block.ts';
 import { noteFilter } from './filter.ts';
 import { startOf } from './position.ts';
 import { searchHistory } from './search.ts';
-import { historySnapshot } from '../ownership/recording.ts';
 import { namesFilter, namesOf } from './terms.ts';
 
 const matchOf = (...tags) => ({ topic: '', id: '', task: '', ...readTagTerms(tags).value });

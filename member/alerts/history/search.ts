@@ -13,9 +13,9 @@ import {
   type Note,
   type Position,
 } from '../model/notes.ts';
-import { completeFromMs } from './copying.ts';
 import { noteFilter } from './filter.ts';
 import { readBlock, readNames, type BlockSummary, type LogSnapshot } from './log.ts';
+import { completeFromMs } from './newcomer-copy.ts';
 import { withCounts } from './open-changes.ts';
 import { comparePositions, newestFirst, positionOf, startOf } from './position.ts';
 import type { HistoryState } from './state.ts';

@@ -1,11 +1,11 @@
 /**
- * The history of alerts (rule D42). `recording.ts` writes notes about events, `keeping.ts` files them in the log and
+ * The history of alerts (rule D42). `event-notes.ts` writes notes about events, `note-storage.ts` files them in the log and
  * sends them to the other members, and `search.ts` reads them. Only this folder changes it.
  */
 import type { DeliveryState } from '../delivery/state.ts';
 import type { OutboxState } from '../publishing/state.ts';
-import type { Copy } from './copying.ts';
 import { HistoryLog } from './log.ts';
+import type { Copy } from './newcomer-copy.ts';
 import { OpenChanges } from './open-changes.ts';
 
 export interface History {

@@ -109,7 +109,7 @@ export function pruneCompleted(context: StepContext<OwnershipState>): void {
     if (ageMs(state, completion.atWallMs) >= keepMs) forgetCompletion(context, completion);
 }
 
-/** Whether no owner needs a further copy. One that was dropped as unchanged may still become a change (see `owning.ts`). */
+/** Whether no owner needs a further copy. One that was dropped as unchanged may still become a change (see `event-intake.ts`). */
 export function isFinal(completion: Completion | undefined): boolean {
   return completion !== undefined && completion.outcome !== 'no-change';
 }

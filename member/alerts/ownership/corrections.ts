@@ -9,7 +9,7 @@ import type { Register } from '../model/register.ts';
 import { coversSends, joinSends, noSends, type OwnSend } from '../model/sends.ts';
 import { restatement } from '../publishing/restatement.ts';
 import type { StepContext, StepState } from '../step/state.ts';
-import { addOwnSend, isUnknownTo, mergeHead } from '../topics/merging.ts';
+import { addOwnSend, isUnknownTo, mergeHead } from '../topics/head-merging.ts';
 import { findHead } from '../topics/topics.ts';
 import { hasEarlier, isDropped, laneOf, laterThan } from './pending.ts';
 import { hasSent, sendOf } from './sends.ts';

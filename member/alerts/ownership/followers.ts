@@ -3,11 +3,11 @@
  * event, and every owner works out the rest from the pending events after it.
  */
 import type { HandlerQueue } from '../delivery/delivery.ts';
-import { followersAfter, follows, judgeMatch, mayNeedCorrection } from '../delivery/matching.ts';
+import { followersAfter, follows, judgeMatch, mayNeedCorrection } from '../delivery/handler-match.ts';
 import { newerOf } from '../topics/topics.ts';
+import { previousLevelOf } from './deduplication-facts.ts';
 import { isBefore, isDropped, laneOf } from './pending.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { previousLevelOf } from './verdict-facts.ts';
 
 /** Whether the handler must get this event whatever its `match` says. */
 export function isOwedChange(state: OwnershipState, pending: Pending, queue: HandlerQueue): boolean {

@@ -2,19 +2,19 @@
  * Reports a change of level that was dropped as late although no receiver has heard it (rule D16). Most late events are
  * only another member's copy of a change that was sent. The complete events before and after it tell the two apart.
  */
+import { judgeMatch } from '../delivery/handler-match.ts';
+import { changeOf, resultOf } from '../history/event-notes.ts';
+import { writeNote } from '../history/note-storage.ts';
 import { joinKey } from '../model/event-key.ts';
-import { judgeMatch } from '../delivery/matching.ts';
-import { writeNote } from '../history/keeping.ts';
-import { changeOf, resultOf } from '../history/recording.ts';
 import { overtaken } from '../model/notes.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import { sourceForPeers } from '../older-members.ts';
 import type { StepContext } from '../step/state.ts';
 import type { Completion } from '../wire/messages.ts';
+import { lastComplete, previousLevelOf } from './deduplication-facts.ts';
 import { happenedMs, isDropped, laterThan } from './pending.ts';
 import { shownAlert } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { lastComplete, previousLevelOf } from './verdict-facts.ts';
 
 /** The completed events have no index by alert, so one pass over them serves all the late events of this time. */
 const gatherMs = 5_000;

@@ -5,8 +5,8 @@
 import { present } from '../../base/assert.ts';
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
+import { unqueue } from '../delivery/delivery-outcomes.ts';
 import type { Delivery } from '../delivery/delivery.ts';
-import { unqueue } from '../delivery/finishing.ts';
 import type { EventCopy } from '../model/copy.ts';
 import { eventRef, sourceOf } from '../model/event-key.ts';
 import { isNodeKind, movesHeadUnchanged } from '../model/publication.ts';
@@ -150,7 +150,7 @@ export function laterThan(state: OwnershipState, pending: Pending): readonly Pen
   return lane.slice(lane.lastIndexOf(pending) + 1);
 }
 
-/** Sets the event's timeout: `pendingDue` (in owning.ts) will be called at `atMs`. */
+/** Sets the event's timeout: `pendingDue` (in event-intake.ts) will be called at `atMs`. */
 export function wakePending(state: StepState, { key }: Pending, atMs: Millis): void {
   state.timers.set(key, atMs, { kind: 'pending', key });
 }

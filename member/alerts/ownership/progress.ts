@@ -2,8 +2,8 @@
  * What owners tell each other about an event that is not complete yet: which handlers have it, and who is trying.
  * Another owner then sends the event only to the handlers that still lack it (rule D18).
  */
+import { unqueue } from '../delivery/delivery-outcomes.ts';
 import type { Delivery } from '../delivery/delivery.ts';
-import { unqueue } from '../delivery/finishing.ts';
 import type { DeliveryState } from '../delivery/state.ts';
 import { joinSends } from '../model/sends.ts';
 import { tell } from '../peers/queues.ts';

@@ -3,6 +3,7 @@
  * the same order. A delivery stays on standby until this member takes its turn (see `turns.ts`).
  */
 import { markLine, scheduleAttempt } from '../delivery/changes.ts';
+import { unqueue } from '../delivery/delivery-outcomes.ts';
 import {
   addDelivery,
   nextSequence,
@@ -11,21 +12,20 @@ import {
   type HandlerQueue,
   type Verdict,
 } from '../delivery/delivery.ts';
-import { unqueue } from '../delivery/finishing.ts';
+import { judgeMatch } from '../delivery/handler-match.ts';
 import { isAggregate } from '../delivery/intervals.ts';
-import { judgeMatch } from '../delivery/matching.ts';
 import type { DeliveryState } from '../delivery/state.ts';
-import { levelBeforeChange } from '../history/recording.ts';
+import { levelBeforeChange } from '../history/event-notes.ts';
 import type { StepContext } from '../step/state.ts';
-import { finishStraggler, noteSend } from './completing.ts';
-import { mayHaveArrived, placedIn, sendsBefore } from './finishing.ts';
+import { previousLevelOf, verdictFor } from './deduplication-facts.ts';
+import { finishStraggler, noteSend } from './event-completion.ts';
 import { isOwedChange } from './followers.ts';
+import { leavesToOthers } from './graceful-stop.ts';
 import { laterThan, pendingOf, wakePending } from './pending.ts';
 import { announce, takeProgress } from './progress.ts';
+import { mayHaveArrived, placedIn, sendsBefore } from './shared-outcomes.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release } from './turns.ts';
-import { previousLevelOf, verdictFor } from './verdict-facts.ts';
 
 /** Decides whether the handler gets the event. Changes nothing, so the queue may also ask about later events. */
 export function judgeShared(state: OwnershipState, delivery: Delivery): Verdict {

@@ -11,11 +11,11 @@ import { timeoutDelayMs } from '../delivery/pace.ts';
 import type { DeliveryState } from '../delivery/state.ts';
 import { isDead } from '../peers/reachability.ts';
 import type { StepContext, StepState } from '../step/state.ts';
-import { complete } from './completing.ts';
-import { finishShared } from './finishing.ts';
+import { complete } from './event-completion.ts';
 import { turnShareOfDelay } from './headway.ts';
 import { pendingOf } from './pending.ts';
 import { announce } from './progress.ts';
+import { finishShared } from './shared-outcomes.ts';
 import type { OwnershipState, Pending } from './state.ts';
 
 /** Makes this member the sender of these deliveries. Completes the event if no handler needs it. */

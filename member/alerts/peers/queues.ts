@@ -1,4 +1,4 @@
-/** What is queued for each peer, and when it is due. `flows/calling.ts` makes the calls. */
+/** What is queued for each peer, and when it is due. `flows/peer-calls.ts` makes the calls. */
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { heldRowKey, type EventCopy, type Held } from '../model/copy.ts';

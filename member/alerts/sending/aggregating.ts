@@ -12,7 +12,7 @@ import { ofNoNode, type Level, type Publication } from '../model/publication.ts'
 import { shownState } from '../ownership/seen.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import type { StepContext } from '../step/state.ts';
-import { finish, judge, mustSend, noteStart } from './deciding.ts';
+import { finish, judge, mustSend, noteStart } from './delivery-decisions.ts';
 
 type Aggregate = Extract<HandlerEffect, { kind: 'aggregate' }>;
 

@@ -13,21 +13,21 @@ import {
   unlistLine,
 } from '../delivery/attempts.ts';
 import { takeChangedLines, takeChangedQueues } from '../delivery/changes.ts';
+import { offerFollowers } from '../delivery/deferred-recipients.ts';
 import type { Delivery, HandlerQueue, Line } from '../delivery/delivery.ts';
-import { offerFollowers } from '../delivery/following.ts';
 import { isAggregate } from '../delivery/intervals.ts';
 import { passOn } from '../flows/publishing.ts';
 import { toAlertEvent } from '../model/event.ts';
 import type { AttemptedEvent, AttemptFailure, AttemptResult } from '../model/handler-port.ts';
+import { recordDelay } from '../ownership/delivery-history.ts';
 import { pendingOf } from '../ownership/pending.ts';
-import { recordDelay } from '../ownership/recording.ts';
 import { failShared } from '../ownership/shared-deliveries.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import type { SilencesState } from '../silences/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { awaitSummary } from './aggregating.ts';
-import { finish, judge, mustSend, noteStart } from './deciding.ts';
-import { thinOut } from './thinning.ts';
+import { thinOut } from './backlog-limits.ts';
+import { finish, judge, mustSend, noteStart } from './delivery-decisions.ts';
 
 export function runQueues(context: StepContext<SilencesState>): void {
   const { state } = context;

@@ -5,7 +5,7 @@
  */
 import { never } from '../../base/deadline.ts';
 import { personText } from '../../base/history-words.ts';
-import { recordHeld } from '../history/recording.ts';
+import { recordHeld } from '../history/event-notes.ts';
 import { isSameSource, type Held, type Origin, type Unsent } from '../model/copy.ts';
 import { eventKey, eventRef, sourceOf } from '../model/event-key.ts';
 import type { Hold } from '../model/notes.ts';
@@ -30,7 +30,7 @@ import {
   recheckHeld,
   silenceOf,
 } from './book.ts';
-import { hold, isAhead, isShareable, isShared } from './sharing.ts';
+import { hold, isAhead, isShareable, isShared } from './held-event-sharing.ts';
 import type { SilencesState } from './state.ts';
 
 /** Returns the event to publish, or null if it is held back. */

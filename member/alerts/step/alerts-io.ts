@@ -173,7 +173,7 @@ export type AlertsEvent =
   | { readonly kind: 'name-inline'; readonly topic: string; readonly named: string }
   /** The shell detected that the event loop was blocked. The core also detects stalls independently. */
   | { readonly kind: 'stall'; readonly stalledMs: Millis }
-  /** The member is about to stop (see `ownership/stopping.ts`). This can't be undone. */
+  /** The member is about to stop (see `ownership/graceful-stop.ts`). This can't be undone. */
   | { readonly kind: 'stopping' }
   | { readonly kind: 'wake' };
 

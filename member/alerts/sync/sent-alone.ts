@@ -10,7 +10,7 @@ import type { Register } from '../model/register.ts';
 import { noSends, type OwnSend } from '../model/sends.ts';
 import { allKnowPlaces } from '../older-members.ts';
 import { correct } from '../ownership/corrections.ts';
-import { publishShared } from '../ownership/owning.ts';
+import { publishShared } from '../ownership/event-intake.ts';
 import { restatement } from '../publishing/restatement.ts';
 import type { StepContext, StepState } from '../step/state.ts';
 import { findHead } from '../topics/topics.ts';

@@ -1,7 +1,7 @@
 /**
  * Holding back is not forgetting (rule D36). An event that is silenced or inhibited is still the truth, so the topic
  * shows it. It is kept apart from the published states, which say what the handlers were last told. Every member keeps
- * a copy (see `silences/sharing.ts`). The later place wins, and a complete event from that place on ends it, so it needs no
+ * a copy (see `silences/held-event-sharing.ts`). The later place wins, and a complete event from that place on ends it, so it needs no
  * tombstone.
  */
 import { heldRowKey, isSameSource, type Held } from '../model/copy.ts';

@@ -1,4 +1,5 @@
 import type { HandlerSpec } from '../../alerts/model/event.ts';
+import { mayStop } from '../../alerts/ownership/graceful-stop.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Observation } from '../../base/observation.ts';
 import type { JsonValue, StoreWrite } from '../../base/store.ts';
@@ -12,7 +13,6 @@ import type {
 } from '../../alerts/step/alerts-io.ts';
 import { createAlerts, type Alerts } from '../../alerts/alerts.ts';
 import type { AttemptFailure, HandlerPort } from '../../alerts/model/handler-port.ts';
-import { mayStop } from '../../alerts/ownership/stopping.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/wire/messages.ts';
 import type { SilenceRecord } from '../../alerts/model/silence.ts';
 import type { Held } from '../../alerts/model/copy.ts';
@@ -113,7 +113,7 @@ export class AlertsLink {
 
   /**
    * Finishes the events that this member is already handling and leaves the rest to the other owners
-   * (`alerts/ownership/stopping.ts`). Waits at most `limitMs`.
+   * (`alerts/ownership/graceful-stop.ts`). Waits at most `limitMs`.
    */
   finish(limitMs: number): Promise<void> {
     return new Promise((resolve) => {

@@ -1,4 +1,5 @@
 /** Lists the alerts that are not OK, and says what has become of their messages. Nothing is guessed. */
+import { hasFailed } from '../../alerts/history/handler-standing.ts';
 import { isAbove } from '../../alerts/model/roster.ts';
 import { unreachedEvents } from '../../alerts/publishing/unreached.ts';
 import { eventState, isOpen } from '../../alerts/queries.ts';
@@ -8,7 +9,6 @@ import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import type { Change, HandlerResult } from '../../alerts/model/notes.ts';
 import { changesOf, resultsOf } from '../../alerts/history/open-changes.ts';
-import { hasFailed } from '../../alerts/history/standing.ts';
 import { acknowledgementsOf, silenceOf } from '../../alerts/silences/book.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import type { Topic } from '../../alerts/topics/state.ts';

@@ -1,11 +1,11 @@
 /** Decides which member sends an event whose silence has ended (rule D36). The owners drop the extra copies. */
+import { isShared } from '../../alerts/silences/held-event-sharing.ts';
 import type { HeldVerdict } from '../../alerts/step/alerts-io.ts';
 import type { InhibitingAlert } from '../../alerts/model/publication.ts';
 import type { Held } from '../../alerts/model/copy.ts';
 import type { Question } from '../../alerts/publishing/opinions.ts';
 import { levelTold } from '../../alerts/silences/gate.ts';
 import { findHeld } from '../../alerts/topics/held.ts';
-import { isShared } from '../../alerts/silences/sharing.ts';
 import type { AttachedAlert } from '../../pipeline/live-task.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { askAll, type OpinionPeers } from './opinion-peers.ts';

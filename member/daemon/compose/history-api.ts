@@ -1,4 +1,5 @@
 /** Searches the history of the whole cluster (rule D42). */
+import { historySnapshot } from '../../alerts/ownership/delivery-history.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Result } from '../../base/result.ts';
 import { historyLastsMs } from '../../alerts/history/log.ts';
@@ -6,7 +7,6 @@ import type { Person } from '../../alerts/model/notes.ts';
 import { positionText } from '../../alerts/history/position.ts';
 import { searchHistory, type Found, type Search } from '../../alerts/history/search.ts';
 import type { Focus } from '../../alerts/history/steps.ts';
-import { historySnapshot } from '../../alerts/ownership/recording.ts';
 import type { HistorySummary } from '../../api/history-summary.ts';
 import type { HistoryPage, SentAgain } from '../../api/history.ts';
 import type { OperationError } from '../../api/operation-error.ts';

@@ -1,6 +1,6 @@
 /** Copies the history to a new member in the background, and keeps a removal from ending it (rule D42). */
-import { completeFromMs } from '../../alerts/history/copying.ts';
 import { historyLastsMs } from '../../alerts/history/log.ts';
+import { completeFromMs } from '../../alerts/history/newcomer-copy.ts';
 import type { Note, Position } from '../../alerts/model/notes.ts';
 import { isEndOfPage, startOf } from '../../alerts/history/position.ts';
 import type { Search } from '../../alerts/history/search.ts';

@@ -2,13 +2,13 @@
  * Sums up the history by rule (rule D42). The member reads its own copy, a few blocks at a time so that alerts go on.
  * That copy may lack a time when the member was away, so it adds as much of the others' copies as it can get quickly.
  */
-import { completeFromMs } from '../../alerts/history/copying.ts';
 import { noteFilter } from '../../alerts/history/filter.ts';
 import { figuresOf, type RuleFigures } from '../../alerts/history/incidents.ts';
 import { historyLastsMs, readBlock, readSteps, type BlockSummary } from '../../alerts/history/log.ts';
+import { completeFromMs } from '../../alerts/history/newcomer-copy.ts';
 import type { Change, Note, Position } from '../../alerts/model/notes.ts';
 import type { Search } from '../../alerts/history/search.ts';
-import { historySnapshot } from '../../alerts/ownership/recording.ts';
+import { historySnapshot } from '../../alerts/ownership/delivery-history.ts';
 import { possiblyOpen, shownState } from '../../alerts/ownership/seen.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import { stepsOf, type Focus, type StoredSteps } from '../../alerts/history/steps.ts';

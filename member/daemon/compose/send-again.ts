@@ -1,9 +1,9 @@
 /** Checks a person's request to send an alert's current level, or all that it has refused, to one handler again. */
+import { hasFailed, lastAttempt, oldestFirst } from '../../alerts/history/handler-standing.ts';
 import { mergeInto, type Change, type Note, type Person } from '../../alerts/model/notes.ts';
 import { changesOf } from '../../alerts/history/open-changes.ts';
 import { startOf } from '../../alerts/history/position.ts';
 import type { Search } from '../../alerts/history/search.ts';
-import { hasFailed, lastAttempt, oldestFirst } from '../../alerts/history/standing.ts';
 import { eventState, publishedState } from '../../alerts/queries.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import type { SentAgain } from '../../api/history.ts';

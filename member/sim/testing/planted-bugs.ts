@@ -18,7 +18,7 @@ export type RareBug = Omit<PlantedBug, 'seed'> & { readonly plan: string };
 export const plantedBugs: readonly PlantedBug[] = [
   {
     name: 'an owner sends a stale copy without asking (rule D19)',
-    file: 'alerts/ownership/owning.ts',
+    file: 'alerts/ownership/event-intake.ts',
     right: 'rank > 0 || pending.askFirst !== null',
     wrong: 'rank > 0 || pending.askFirst === "same-level"',
     seed: 27,
@@ -32,7 +32,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'rank 2 waits like rank 1',
-    file: 'alerts/ownership/asking.ts',
+    file: 'alerts/ownership/asking-owners.ts',
     right: 'return turnsBefore(state, pending) *',
     wrong: 'return Math.min(1, turnsBefore(state, pending)) *',
     seed: 15,
@@ -60,14 +60,14 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'an owner takes over while another one is trying',
-    file: 'alerts/ownership/asking.ts',
+    file: 'alerts/ownership/asking-owners.ts',
     right: "if (theirs.state === 'trying' || isBetter) round.taken.add(delivery);",
     wrong: "if (theirs.state !== 'trying' && isBetter) round.taken.add(delivery);",
     seed: 283,
   },
   {
     name: 'a change from CRITICAL to WARNING is dropped',
-    file: 'alerts/ownership/verdict.ts',
+    file: 'alerts/ownership/deduplication.ts',
     right: "if (kind === 'change') return hasHeadLevel",
     wrong:
       "if (level === 'WARNING' && head?.level === 'CRITICAL') return 'no-change'; if (kind === 'change') return hasHeadLevel",
@@ -92,14 +92,14 @@ export const plantedBugs: readonly PlantedBug[] = [
 export const rareBugs: readonly RareBug[] = [
   {
     name: "a merged repeat becomes an alert's first state, before the changes ahead of it",
-    file: 'alerts/ownership/completing.ts',
+    file: 'alerts/ownership/event-completion.ts',
     right: " && completion.outcome === 'handled' && !hasEarlier(state, pending)",
     wrong: " && completion.outcome === 'handled'",
     plan: 'merged-repeat-becomes-first-state',
   },
   {
     name: 'an event that was dropped as unchanged blocks its twin for ever',
-    file: 'alerts/ownership/owning.ts',
+    file: 'alerts/ownership/event-intake.ts',
     right: "done.outcome === 'no-change' && hasBecomeChange(state, publication)",
     wrong: 'false',
     plan: 'twin-of-unchanged-event',
@@ -134,7 +134,7 @@ export const rareBugs: readonly RareBug[] = [
   },
   {
     name: 'a repeat that has overtaken a change reaches only one handler (rule D16)',
-    file: 'alerts/ownership/verdict.ts',
+    file: 'alerts/ownership/deduplication.ts',
     right: 'facts.hasBegun && !hasHeadLevel',
     wrong: 'false',
     plan: 'repeat-overtakes-change',
@@ -155,42 +155,42 @@ export const rareBugs: readonly RareBug[] = [
   },
   {
     name: 'a change that nobody has heard is dropped without a trace (rule D16)',
-    file: 'alerts/ownership/completing.ts',
+    file: 'alerts/ownership/event-completion.ts',
     right: "if (outcome === 'late') noteLate(state, pending);",
     wrong: "if (outcome === 'late');",
     plan: 'change-held-by-a-cut-off-member',
   },
   {
     name: 'a change that is late for one handler leaves no trace (rule D16)',
-    file: 'alerts/ownership/completing.ts',
+    file: 'alerts/ownership/event-completion.ts',
     right: 'noteLateForSome(context, pending);',
     wrong: ';',
     plan: 'one-handler-misses-change',
   },
   {
     name: "a stale attempt at an alert's first event is not corrected (rule D31)",
-    file: 'alerts/ownership/completing.ts',
+    file: 'alerts/ownership/event-completion.ts',
     right: 'mergeComplete(context, topic, event, registerFor(state, pending, own));',
     wrong: ';',
     plan: 'first-event-sent-late',
   },
   {
     name: 'an owner sends a copy that another one has skipped, so one handler gets neither (rule D16)',
-    file: 'alerts/ownership/verdict-facts.ts',
+    file: 'alerts/ownership/deduplication-facts.ts',
     right: " || pending.deliveries.some(({ outcome }) => outcome === 'late')",
     wrong: '',
     plan: 'two-copies-leave-one-handler-out',
   },
   {
     name: 'a member that is no owner keeps showing a dropped event (rule D23)',
-    file: 'alerts/ownership/completing.ts',
+    file: 'alerts/ownership/event-completion.ts',
     right: "pending.isAnnounced && completion.outcome !== 'handled'",
     wrong: 'false',
     plan: 'announcement-after-its-completion',
   },
   {
     name: 'a new owner forgets the former ones (rule D16)',
-    file: 'alerts/ownership/verdict-facts.ts',
+    file: 'alerts/ownership/deduplication-facts.ts',
     right: '[...union, ...former]',
     wrong: '[...union]',
     plan: 'only-owner-replaced',
@@ -222,21 +222,21 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
   },
   {
     name: 'a change before the head is sent',
-    file: 'alerts/ownership/verdict.ts',
+    file: 'alerts/ownership/deduplication.ts',
     right: ' || (head !== null && head.placeNs >= placeNs)',
     wrong: '',
     seed: 14,
   },
   {
     name: "every member's repeats are sent",
-    file: 'alerts/ownership/verdict.ts',
+    file: 'alerts/ownership/deduplication.ts',
     right: 'head !== null && head.placeNs > event.afterNs',
     wrong: 'false',
     seed: 19,
   },
   {
     name: 'twins with different places are both sent',
-    file: 'alerts/ownership/verdict-facts.ts',
+    file: 'alerts/ownership/deduplication-facts.ts',
     right: ' || (isNodeKind(kind) && hasSentTwin(state, key))',
     wrong: '',
     seed: 5,
@@ -290,7 +290,7 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
 export const historyBugs: readonly PlantedBug[] = [
   {
     name: 'the history takes a failed attempt for a send',
-    file: 'alerts/ownership/recording.ts',
+    file: 'alerts/ownership/delivery-history.ts',
     right: 'delivery.isResent) record(context, occasion, []);',
     wrong: "delivery.isResent) record(context, occasion, [resultOf(context.state, delivery.line.queue, 'accepted')]);",
     seed: 6,
@@ -308,7 +308,7 @@ export const historyBugs: readonly PlantedBug[] = [
 export const fleetBugs: readonly PlantedBug[] = [
   {
     name: 'a held event stays on the member that has held it',
-    file: 'alerts/silences/sharing.ts',
+    file: 'alerts/silences/held-event-sharing.ts',
     right: 'return !isInline &&',
     wrong: 'return origin === null && !isInline &&',
     seed: 20,

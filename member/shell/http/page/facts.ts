@@ -1,8 +1,8 @@
 /** Collects what the pages show. Whoever is logged in, it has no more than `KapacitorRead` sees (rule D44). */
 import { once } from 'node:events';
+import { hasFailed, standingResults } from '../../../alerts/history/handler-standing.ts';
 import { keyOf, type Roster } from '../../../alerts/model/roster.ts';
 import { startOf } from '../../../alerts/history/position.ts';
-import { hasFailed, standingResults } from '../../../alerts/history/standing.ts';
 import { compileMatch, type Matched } from '../../../alerts/matchers/matching.ts';
 import type { SeenState } from '../../../alerts/ownership/seen.ts';
 import type { FiringAlert, RefusedRecoveries } from '../../../api/firing.ts';

@@ -1,7 +1,7 @@
 /** What each handler has done with a firing alert's current level. This module has no side effects. */
+import { standingResults } from '../../../../member/alerts/history/handler-standing.ts';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
-import { standingResults } from '../../../../member/alerts/history/standing.ts';
 import type { HandlerResult } from '../../../../member/api/history.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import type { HistoryOutcome } from '../../../../member/base/history-words.ts';

@@ -1,6 +1,6 @@
 /**
  * How a topic's owners take in events (rules D18 to D20 in resources/docs/internals/cluster.md). The first owner (rank 0) sends an
- * event immediately, while the others wait for it to report completion. If no report arrives, they ask (`asking.ts`).
+ * event immediately, while the others wait for it to report completion. If no report arrives, they ask (`asking-owners.ts`).
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { EventCopy, Trail } from '../model/copy.ts';
@@ -12,16 +12,16 @@ import type { OutboxEntry } from '../publishing/state.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../step/state.ts';
 import { deletedWallMs } from '../topics/topics.ts';
-import { ask, awaitAnswers, settle, untilTurnMs } from './asking.ts';
+import { ask, awaitAnswers, settle, untilTurnMs } from './asking-owners.ts';
 import { isFinal, widenCompletion } from './completed-events.ts';
+import { verdictFor } from './deduplication-facts.ts';
+import { leavesToOthers } from './graceful-stop.ts';
 import { workingTowards } from './headway.ts';
 import { hasRoom, holdPending, newPending, wakePending } from './pending.ts';
 import { seenHead } from './seen.ts';
 import { queueForHandlers } from './shared-deliveries.ts';
 import type { AskReason, OwnershipState, Pending } from './state.ts';
-import { leavesToOthers } from './stopping.ts';
 import { takeTurn } from './turns.ts';
-import { verdictFor } from './verdict-facts.ts';
 
 /**
  * Accepts a copy of a publication from a peer or from one of this member's tasks. Returns false if this member has no

@@ -1,4 +1,4 @@
-/** Looks up what `verdict.ts` needs to know about a pending event. It decides nothing. */
+/** Looks up what `deduplication.ts` needs to know about a pending event. It decides nothing. */
 import { never } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { isNodeKind, type Level } from '../model/publication.ts';
@@ -9,10 +9,10 @@ import { hasOutlivedRecoveries } from '../topics/expiry.ts';
 import type { TopicsState } from '../topics/state.ts';
 import { findHead, newerOf } from '../topics/topics.ts';
 import { isUnplaced, verdictOnUnplaced } from '../unplaced.ts';
+import { verdictOn, type EventVerdict, type Placed } from './deduplication.ts';
 import { isBefore, isDropped, laneOf, pendingBefore } from './pending.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { hasSentTwin } from './twins.ts';
-import { verdictOn, type EventVerdict, type Placed } from './verdict.ts';
 
 type Head = Placed & Pick<Register, 'confirmedMs'>;
 

@@ -2,9 +2,9 @@
  * Completes shared events. An event is complete when every handler's receiver has accepted it or refused it for good
  * (rule D18). Only then does it become the stored state of its ID, and the other members are told.
  */
-import { unqueue } from '../delivery/finishing.ts';
+import { unqueue } from '../delivery/delivery-outcomes.ts';
 import { originOf } from '../delivery/origin.ts';
-import { record } from '../history/recording.ts';
+import { record } from '../history/event-notes.ts';
 import { eventRef } from '../model/event-key.ts';
 import { movesHeadUnchanged } from '../model/publication.ts';
 import { registerOf, type Register } from '../model/register.ts';
@@ -21,13 +21,13 @@ import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { isFinal, rememberCompletion } from './completed-events.ts';
 import { checkOwnSend, mergeComplete, ownSendOf, passOnSends, renewCorrection } from './corrections.ts';
+import { lastComplete, previousLevelOf, verdictFor } from './deduplication-facts.ts';
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
 import { noteLate, noteLateForSome } from './missed-changes.ts';
 import { happenedMs, hasEarlier, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { lastComplete, previousLevelOf, verdictFor } from './verdict-facts.ts';
 
 /** Called when this member starts to send an event, or finds that no handler wants it. */
 export function noteSend(state: TopicsState, pending: Pending): void {

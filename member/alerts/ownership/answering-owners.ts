@@ -1,13 +1,13 @@
-/** Answers another owner's question about pending events (see `asking.ts`). */
+/** Answers another owner's question about pending events (see `asking-owners.ts`). */
 import type { MemberId } from '../../base/ids.ts';
 import { findHead } from '../topics/topics.ts';
 import type { AskAnswer, AskedState, AskRequest } from '../wire/messages.ts';
 import { toWireRegister } from '../wire/registers.ts';
 import { backlogAgeMs, backlogOf } from './backlog.ts';
+import { leavesToOthers } from './graceful-stop.ts';
 import { laneOf, toHandlerProgress } from './pending.ts';
 import { noClaim } from './progress.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { leavesToOthers } from './stopping.ts';
 import { releaseIfStuck } from './turns.ts';
 
 export function answerAsk(

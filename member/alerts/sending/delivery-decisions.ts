@@ -1,12 +1,12 @@
 /** Decides about a delivery. That of a shared event involves its owners, and any other only this member. */
 import { approve } from '../delivery/changes.ts';
+import { noteAttempt } from '../delivery/delivery-outcomes.ts';
 import type { Delivery, Verdict } from '../delivery/delivery.ts';
-import { noteAttempt } from '../delivery/finishing.ts';
 import { forgetLocal } from '../delivery/local-deliveries.ts';
 import type { Outcome } from '../model/handler-port.ts';
-import { finishShared } from '../ownership/finishing.ts';
-import { endDelivery } from '../ownership/recording.ts';
+import { endDelivery } from '../ownership/delivery-history.ts';
 import { judgeShared, startShared } from '../ownership/shared-deliveries.ts';
+import { finishShared } from '../ownership/shared-outcomes.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import type { StepContext } from '../step/state.ts';
 

@@ -6,7 +6,7 @@ import { pendingOf } from '../ownership/pending.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepContext } from '../step/state.ts';
-import { finish, judge } from './deciding.ts';
+import { finish, judge } from './delivery-decisions.ts';
 
 /** After this time, only each ID's newest event is kept. */
 const keepAllForMs = 3_600_000;

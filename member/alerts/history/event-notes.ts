@@ -12,7 +12,7 @@ import type { Outcome } from '../model/handler-port.ts';
 import { isAlike, type Change, type HandlerResult, type Hold } from '../model/notes.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import type { StepContext, StepState } from '../step/state.ts';
-import { writeNote, type Shown } from './keeping.ts';
+import { writeNote, type Shown } from './note-storage.ts';
 import type { HistoryState } from './state.ts';
 
 /** An event, and what this member knows about it. */

@@ -4,13 +4,13 @@ import type { Outcome } from '../model/handler-port.ts';
 import { joinSends, noSends, type Sends } from '../model/sends.ts';
 import type { StepContext } from '../step/state.ts';
 import type { TopicsState } from '../topics/state.ts';
-import { complete, finishStraggler } from './completing.ts';
+import { lastComplete } from './deduplication-facts.ts';
+import { endDelivery } from './delivery-history.ts';
+import { complete, finishStraggler } from './event-completion.ts';
 import { laterThan, pendingBefore, pendingOf } from './pending.ts';
 import { tellOwners } from './progress.ts';
-import { endDelivery } from './recording.ts';
 import { sendOf, sendsTo } from './sends.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { lastComplete } from './verdict-facts.ts';
 
 /** Ends a delivery on this member's own decision. `matchError` is set if the handler's `match` has failed. */
 export function finishShared(

@@ -1,6 +1,6 @@
 /**
  * Deduplication on the owner's side: whether an event is still news. This is the table of rule D16, row by row.
- * `verdict-facts.ts` gathers what it needs.
+ * `deduplication-facts.ts` gathers what it needs.
  */
 import { levelRank } from '../model/level.ts';
 import type { Publication } from '../model/publication.ts';

@@ -7,9 +7,9 @@
 import { canAnswer } from '../peers/reachability.ts';
 import type { Peer, PeersState } from '../peers/state.ts';
 import { noteStopping } from '../step/state.ts';
+import { verdictFor } from './deduplication-facts.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { release } from './turns.ts';
-import { verdictFor } from './verdict-facts.ts';
 
 export function beginStopping(state: OwnershipState): void {
   noteStopping(state);

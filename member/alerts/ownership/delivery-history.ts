@@ -1,19 +1,19 @@
 /** Tells the history what has become of deliveries. What an alert's level was depends on the pending events. */
+import { isDropReason, noteDrop, unqueue } from '../delivery/delivery-outcomes.ts';
 import type { Delivery } from '../delivery/delivery.ts';
-import { isDropReason, noteDrop, unqueue } from '../delivery/finishing.ts';
 import { allQueues, handlersOf } from '../delivery/handler-set.ts';
+import { changeOf, isEntry, record, recordOutcome, resultOf, type Occasion } from '../history/event-notes.ts';
 import type { LogSnapshot } from '../history/log.ts';
-import { changeOf, isEntry, record, recordOutcome, resultOf, type Occasion } from '../history/recording.ts';
 import type { Search } from '../history/search.ts';
 import { compileMatch } from '../matchers/matching.ts';
 import { unpackMatch } from '../matchers/packed-match.ts';
 import type { Outcome } from '../model/handler-port.ts';
 import type { Note } from '../model/notes.ts';
 import type { StepContext } from '../step/state.ts';
+import { previousLevelOf, verdictFor } from './deduplication-facts.ts';
 import { happenedMs, pendingOrNull } from './pending.ts';
 import { shownAlert } from './seen.ts';
 import type { OwnershipState } from './state.ts';
-import { previousLevelOf, verdictFor } from './verdict-facts.ts';
 
 function occasionOf(state: OwnershipState, delivery: Delivery): Occasion {
   const { publication, previousLevel, sinceWallMs, isResent } = delivery;

@@ -1,7 +1,7 @@
 /** Tries every combination against the table of rule D16, which is read from the manual. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { verdictOn } from './verdict.ts';
+import { verdictOn } from './deduplication.ts';
 
 const levels = ['OK', 'WARNING', 'CRITICAL'];
 const kinds = {

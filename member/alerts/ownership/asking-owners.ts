@@ -20,15 +20,15 @@ import type { StepContext, StepState } from '../step/state.ts';
 import { newerOf } from '../topics/topics.ts';
 import type { AskAnswer, AskedState, HandlerProgress, UnfinishedEvent } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
-import { claimOf } from './answering.ts';
-import { receiveCompletion } from './completing.ts';
+import { claimOf } from './answering-owners.ts';
+import { otherSenders } from './deduplication-facts.ts';
+import { receiveCompletion } from './event-completion.ts';
+import { leavesToOthers } from './graceful-stop.ts';
 import { workingTowards } from './headway.ts';
 import { sharePending, wakePending } from './pending.ts';
 import { announce, mergeProgress, noClaim } from './progress.ts';
 import type { AskReason, AskRound, OwnershipState, Pending } from './state.ts';
-import { leavesToOthers } from './stopping.ts';
 import { checkRefusal, release, takeTurn } from './turns.ts';
-import { otherSenders } from './verdict-facts.ts';
 
 /** The number of owners ranked ahead of this member, excluding those declared dead (rule D18). */
 function turnsBefore(state: PeersState, { union, rank }: Pending): number {
