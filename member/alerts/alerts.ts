@@ -71,10 +71,10 @@ import { pruneOutbox } from './publishing/outbox.ts';
 import { restoreTables } from './restore.ts';
 import { endInterval } from './sending/aggregating.ts';
 import { attemptEnded, runQueues } from './sending/sending.ts';
+import { expireAcknowledgements } from './silences/acknowledgement-expiry.ts';
 import {
   armCheck,
   armExpiry,
-  expireAcknowledgements,
   firstCheckMs,
   mergeRecords,
   nameInline,

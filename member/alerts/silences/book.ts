@@ -23,9 +23,6 @@ export const firstCheckMs = 5_000;
 /** Silences end by the wall clock, which can jump, so the held events are checked regularly. */
 export const checkMs = 1_000;
 
-/** Acknowledgements expire by the wall clock too. */
-const longestExpiryWaitMs = 10_000;
-
 /** Merges new or ended records. `from` is the member that sent them. */
 export function mergeRecords(
   context: StepContext<SilencesState>,
@@ -60,19 +57,6 @@ function supersedes(record: SilenceRecord, known: SilenceRecord): boolean {
 
 export function armExpiry(state: StepState, afterMs: number): void {
   state.timers.set('acknowledged', state.nowMs + afterMs, { kind: 'acknowledged' });
-}
-
-/** An expired acknowledgement is ended like any other, so that it also ends on the members that know no expiry. */
-export function expireAcknowledgements(context: StepContext<SilencesState>): void {
-  const { state } = context;
-  const { expiring, records } = state.silences;
-  let nextMs = longestExpiryWaitMs;
-  for (const [id, untilMs] of expiring) {
-    const record = records.get(id);
-    if (untilMs > state.wallMs) nextMs = Math.min(nextMs, untilMs - state.wallMs);
-    else if (record !== undefined) mergeRecords(context, [{ ...record, endedMs: untilMs }], null);
-  }
-  if (expiring.size > 0) armExpiry(state, Math.max(1, nextMs));
 }
 
 /** Plans the next look at the held events. */

@@ -1,25 +1,18 @@
 import { never, type Millis } from '../../../base/deadline.ts';
 import { zeroTimeNs } from '../../../base/rfc3339.ts';
 import { flag, integer, matching, shape, text } from '../../../base/shape.ts';
-import { spend } from '../../../base/work.ts';
 import type { EventState, PlacedState } from '../../../alerts/model/register.ts';
 import { levelRank } from '../../../alerts/model/level.ts';
 import type { Inhibitor } from '../../../alerts/publishing/inhibitors.ts';
 import { farSeconds, placeAfterSeconds } from '../../../alerts/publishing/place.ts';
+import { spend } from '../../../base/work.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
 import type { Group } from '../../engine/groups.ts';
 import type { AlertNode } from './alert.ts';
 import type { Evaluation } from './evaluation.ts';
+import { levelWork, noteLevel, type LevelHistory } from './flapping.ts';
 import { critical, unknownLevel, type LevelRank } from './levels.ts';
 import type { EventSubject } from './templates.ts';
-
-/** In the flapping calculation, the ratio of the newest change's weight to the oldest change's weight. */
-const weightDifference = 1.5;
-const largestWeight = 1.2;
-/**
- * The cost of each entry in the alert's level history, counted against the work limit (see `spend` in base/work.ts).
- */
-const levelWork = 10;
 
 /** A group is gone once it has missed this many evaluations, and has had no data for this long. */
 const missedIntervals = 5;
@@ -72,11 +65,6 @@ const savedAlert = shape({
 export const isSavedAlert = (value: unknown): value is SavedAlert => savedAlert(value, 'row') === null;
 
 /** A ring of levels. `index` is the place of the newest. */
-interface LevelHistory {
-  readonly levels: LevelRank[];
-  index: number;
-}
-
 const noInhibitors: readonly Inhibitor[] = [];
 
 /** What an alert node stores about a group. */
@@ -266,7 +254,7 @@ export class AlertState {
     this.hasChanged = this.level !== level;
     this.previous = this.level;
     this.level = level;
-    if (this.history !== undefined) this.updateFlapping(this.history);
+    if (this.history !== undefined) this.isFlapping = noteLevel(this.history, level, this.isFlapping, this.node);
     this.isExpired = false;
   }
 
@@ -286,30 +274,6 @@ export class AlertState {
     if (this.previous === 0 && this.level !== 0) this.firstTriggeredNs = timeNs;
     this.isInhibiting = this.level !== 0;
   }
-
-  private updateFlapping(history: LevelHistory): void {
-    history.index = (history.index + 1) % history.levels.length;
-    history.levels[history.index] = this.level;
-    const change = changeRate(history);
-    if (this.isFlapping && change < this.node.flapLow) this.isFlapping = false;
-    else if (!this.isFlapping && change > this.node.flapHigh) this.isFlapping = true;
-  }
-}
-
-/** The proportion of history entries that are level changes. Newer changes carry more weight. */
-function changeRate({ levels, index }: LevelHistory): number {
-  const { length } = levels;
-  spend(levelWork * length);
-  let weight = largestWeight / weightDifference;
-  const step = (largestWeight - weight) / (length - 1);
-  let changes = 0;
-  for (let i = 0; i < length - 1; i++) {
-    const at = (i + index) % length;
-    const before = at === 0 ? length - 1 : at - 1;
-    if (levels[at] !== levels[before]) changes += weight;
-    weight += step;
-  }
-  return changes / (length - 1);
 }
 
 function elapsed(toNs: bigint, fromNs: bigint): bigint {

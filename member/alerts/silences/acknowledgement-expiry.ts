@@ -1,0 +1,20 @@
+/** Ends acknowledgements whose time is over (rule D36). */
+import type { StepContext } from '../step/state.ts';
+import { armExpiry, mergeRecords } from './book.ts';
+import type { SilencesState } from './state.ts';
+
+/** Acknowledgements expire by the wall clock too. */
+const longestExpiryWaitMs = 10_000;
+
+/** An expired acknowledgement is ended like any other, so that it also ends on the members that know no expiry. */
+export function expireAcknowledgements(context: StepContext<SilencesState>): void {
+  const { state } = context;
+  const { expiring, records } = state.silences;
+  let nextMs = longestExpiryWaitMs;
+  for (const [id, untilMs] of expiring) {
+    const record = records.get(id);
+    if (untilMs > state.wallMs) nextMs = Math.min(nextMs, untilMs - state.wallMs);
+    else if (record !== undefined) mergeRecords(context, [{ ...record, endedMs: untilMs }], null);
+  }
+  if (expiring.size > 0) armExpiry(state, Math.max(1, nextMs));
+}
