@@ -1,7 +1,7 @@
 /** Formats events as human-readable text instead of JSON. Has no side effects. */
+import { preciseText } from '../../member/base/duration.ts';
 import { busyPorts } from '../contract/busy-ports.ts';
 import type { HostState } from '../contract/state.ts';
-import { spanText } from '../watch/instant.ts';
 import { beliefs, type EventLine } from './event-lines.ts';
 
 /** Null for events that are not worth printing to a terminal. */
@@ -22,7 +22,7 @@ export function humanLine(line: EventLine): string | null {
       const by = Array.isArray(line['handledBy'])
         ? line['handledBy'].map((name) => String(name ?? 'an unnamed member'))
         : [];
-      const late = typeof line['latencyMs'] === 'number' ? ` after ${spanText(line['latencyMs'])}` : '';
+      const late = typeof line['latencyMs'] === 'number' ? ` after ${preciseText(line['latencyMs'])}` : '';
       return `${text('level')} ${text('id')}: delivery ${text('deliveries')}, by ${by.at(-1) ?? ''}${late}`;
     }
     default:
@@ -67,7 +67,7 @@ export function planText(state: HostState): string {
   const busy = busyPorts(plan.portNotes);
   return [
     `Lab ${plan.name} in ${plan.dir}`,
-    `redundancy ${plan.redundancy}, delay-per-member ${spanText(plan.delayPerMemberMs)}, data: ${plan.data}, inbox on port ${plan.inboxPort}`,
+    `redundancy ${plan.redundancy}, delay-per-member ${preciseText(plan.delayPerMemberMs)}, data: ${plan.data}, inbox on port ${plan.inboxPort}`,
     table([['Member', 'Gossip', 'RPC', 'API'], ...rows]),
     ...(busy === null ? [] : [busy]),
   ].join('\n');

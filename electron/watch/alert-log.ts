@@ -5,11 +5,12 @@
  *
  * A delivery often arrives before the observations that explain it, so it is held back briefly.
  */
+import { preciseText } from '../../member/base/duration.ts';
 import type { EventRef, StampedObservation } from '../../member/base/observation.ts';
 import { fateOf, holdOf } from '../contract/alert-account.ts';
 import { latencyOf } from '../contract/alert-times.ts';
 import type { AlertRecord, AlertStep, LevelName } from '../contract/state.ts';
-import { instantMs, instantNs, spanText } from './instant.ts';
+import { instantMs, instantNs } from './instant.ts';
 import { LateNames } from './late-names.ts';
 import {
   handlerNote,
@@ -495,13 +496,13 @@ function stepOf(observation: EventObservation, nameOf: (id: string) => string): 
     case 'publication-received':
       return step('received', `from ${nameOf(observation.from)}`, observation.rank);
     case 'owner-waiting':
-      return { ...step('waiting', spanText(observation.waitMs), observation.rank), waitMs: observation.waitMs };
+      return { ...step('waiting', preciseText(observation.waitMs), observation.rank), waitMs: observation.waitMs };
     case 'owner-asking':
       return step('asking', `${names(observation.of)}: ${askReasons[observation.reason]}`, observation.rank);
     case 'owner-took-over': {
       const { waitedMs, rank, unable = [] } = observation;
       const silent = observation.silent.length === 0 ? '' : `, ${names(observation.silent)} silent`;
-      const note = `after ${spanText(waitedMs)}${silent}`;
+      const note = `after ${preciseText(waitedMs)}${silent}`;
       if (unable.length === 0) return step('took-over', note, rank);
       return {
         ...step('took-over', `${note}, ${names(unable)} did not get through`, rank),
@@ -509,10 +510,10 @@ function stepOf(observation: EventObservation, nameOf: (id: string) => string): 
       };
     }
     case 'handled':
-      return step('handled', spanText(observation.latencyMs), observation.rank);
+      return step('handled', preciseText(observation.latencyMs), observation.rank);
     case 'handler-attempt': {
       const { error, handler, handlerKind, durationMs, retryInMs, at } = observation;
-      const note = handlerNote(handler, handlerKind, error ?? spanText(durationMs));
+      const note = handlerNote(handler, handlerKind, error ?? preciseText(durationMs));
       if (error === null) return step('attempted', note);
       const retryAt = retryInMs === undefined ? null : at + retryInMs;
       return { ...step('failed', note), failures: { count: 1, times: [at], retryAt } };

@@ -18,10 +18,3 @@ export function instantMs(text: string): number | undefined {
   const ms = pattern.test(text) ? Date.parse(text) : Number.NaN;
   return Number.isNaN(ms) ? undefined : ms;
 }
-
-/** Formats a duration, such as `38 ms`, `2.03 s` or `4 min 12 s`. */
-export function spanText(ms: number): string {
-  if (ms < 1_000) return `${Math.round(ms)} ms`;
-  if (ms < 60_000) return `${Number((ms / 1_000).toFixed(2))} s`;
-  return `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1_000)} s`;
-}

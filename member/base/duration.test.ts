@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { formatGoDuration, parseGoDuration, parseLongDuration } from './duration.ts';
+import { ageText, formatGoDuration, parseGoDuration, parseLongDuration } from './duration.ts';
 
 test.each([
   ['10s', 10_000_000_000n, '10s'],
@@ -30,4 +30,9 @@ test('every 64-bit duration can be printed and read back', () => {
       expect(parseGoDuration(formatGoDuration(ns))).toBe(ns);
     }),
   );
+});
+
+test('an age loses its seconds after five minutes, and has days from the third day on', () => {
+  const texts = [299, 301, 47 * 3_600 + 60, 48 * 3_600, 73 * 3_600].map((seconds) => ageText(1_000 * seconds));
+  expect(texts).toEqual(['4 min 59 s', '5 min', '47 h 1 min', '2 d', '3 d 1 h']);
 });

@@ -76,13 +76,36 @@ export function timerMs(ns: bigint): number {
   return Math.min(Math.ceil(Number(ns) / 1_000_000), longestTimerMs);
 }
 
-/** A length of time in its one or two largest units, such as `3 min 20 s` or `31 h`. */
+/** How long something took, in its one or two largest units: `3 min 20 s`, `31 h`. */
 export function lengthText(ms: number): string {
   const seconds = Math.round(ms / 1_000);
-  if (seconds >= 36_000) return `${Math.round(seconds / 3_600)} h`;
-  const [large, small, unit, rest] =
-    seconds >= 3_600
-      ? [Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60, 'h', 'min']
-      : [Math.floor(seconds / 60), seconds % 60, 'min', 's'];
-  return large === 0 ? `${small} s` : `${large} ${unit}${small === 0 ? '' : ` ${small} ${rest}`}`;
+  return seconds >= 36_000 ? `${Math.round(seconds / 3_600)} h` : twoUnits(seconds);
+}
+
+/** A measurement, which may be very short: `0.4 ms`, `38 ms`, `2.03 s`, `4 min 12 s`. Clocks differ, so a negative one is 0. */
+export function preciseText(ms: number): string {
+  const length = Math.max(0, ms);
+  if (length < 10) return `${Number(length.toFixed(1))} ms`;
+  if (length < 999.5) return `${Math.round(length)} ms`;
+  return length < 9_995 ? `${Number((length / 1_000).toFixed(2))} s` : twoUnits(Math.round(length / 1_000));
+}
+
+/** How long something has lasted so far. It changes more rarely as it grows: `40 s`, `15 min`, `2 h 4 min`, `3 d 1 h`. */
+export function ageText(ms: number): string {
+  const seconds = Math.max(0, Math.floor(ms / 1_000));
+  const hours = Math.floor(seconds / 3_600);
+  if (hours >= 48) return pair(Math.floor(hours / 24), 'd', hours % 24, 'h');
+  return twoUnits(seconds < 300 ? seconds : seconds - (seconds % 60));
+}
+
+function twoUnits(seconds: number): string {
+  const minutes = Math.floor(seconds / 60);
+  return minutes < 60
+    ? pair(minutes, 'min', seconds % 60, 's')
+    : pair(Math.floor(minutes / 60), 'h', minutes % 60, 'min');
+}
+
+function pair(large: number, unit: string, small: number, smallUnit: string): string {
+  if (large === 0) return `${small} ${smallUnit}`;
+  return small === 0 ? `${large} ${unit}` : `${large} ${unit} ${small} ${smallUnit}`;
 }

@@ -1,8 +1,8 @@
 /** Checks whether the lab's state meets a scenario's condition, and if not, explains why. Has no side effects. */
+import { preciseText } from '../../../member/base/duration.ts';
 import { accountOf, eventAccounts, isCorrection, obstacleOf, type AlertAccount } from '../../contract/alert-account.ts';
 import type { AlertRecord, HostState, LabMember } from '../../contract/state.ts';
 import { stoppageOf, stoppageText } from '../../contract/stoppage.ts';
-import { spanText } from '../../watch/instant.ts';
 import type { Condition } from './scenario-file.ts';
 import { fillNames, type Names } from './scenario-names.ts';
 
@@ -54,7 +54,7 @@ export function unmet(condition: Condition, world: World): string | null {
       return withStoppage(alertUnmet(condition, world), condition, state);
     case 'quiet': {
       const last = Math.max(world.mark, ...state.alerts.flatMap(({ deliveries }) => deliveries.map(({ at }) => at)));
-      return world.now - last >= condition.for ? null : `the last delivery was ${spanText(world.now - last)} ago`;
+      return world.now - last >= condition.for ? null : `the last delivery was ${preciseText(world.now - last)} ago`;
     }
   }
 }
@@ -188,8 +188,8 @@ function otherwiseDelivered(
   }
   const latencyMs = records.find(({ deliveries }) => deliveries.length > 0)?.latencyMs ?? null;
   if (latencyMs === null) return null;
-  if (notBefore !== undefined && latencyMs < notBefore) return `it came after only ${spanText(latencyMs)}`;
-  if (notAfter !== undefined && latencyMs > notAfter + sleptMs) return `it took ${spanText(latencyMs)} to arrive`;
+  if (notBefore !== undefined && latencyMs < notBefore) return `it came after only ${preciseText(latencyMs)}`;
+  if (notAfter !== undefined && latencyMs > notAfter + sleptMs) return `it took ${preciseText(latencyMs)} to arrive`;
   return null;
 }
 

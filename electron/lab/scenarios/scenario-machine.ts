@@ -6,9 +6,9 @@
  * Each step expects the lab to be as the previous step left it. If the lab has been changed in between, or if the step
  * is repeated, the machine first restores that state.
  */
+import { preciseText } from '../../../member/base/duration.ts';
 import { isSilent } from '../../contract/sample-data.ts';
 import type { HostState, ScenarioResult, ScenarioRun } from '../../contract/state.ts';
-import { spanText } from '../../watch/instant.ts';
 import { unmet } from './scenario-condition.ts';
 import type { Scenario, ScenarioAction, ScenarioItem } from './scenario-file.ts';
 import { fillNames, namesOf, type Names } from './scenario-names.ts';
@@ -361,7 +361,7 @@ function look(machine: ScenarioMachine, moment: Moment): Played {
   const says = fillNames(item.says, names);
   if ('expect' in item) return fail(machine, `expected ${says}, but ${seen}`);
   if (moment.now - machine.since < item.limit) return still(machine);
-  return fail(machine, `waited ${spanText(item.limit)} for ${says}, but ${seen}`);
+  return fail(machine, `waited ${preciseText(item.limit)} for ${says}, but ${seen}`);
 }
 
 function fail(machine: ScenarioMachine, error: string): Played {

@@ -3,7 +3,7 @@
  * first the owners of the scenario's topic, in rank order, then the other members. `{newest}` is the member that joined
  * last. This module has no side effects.
  */
-import { spanText } from '../../watch/instant.ts';
+import { preciseText } from '../../../member/base/duration.ts';
 import type { HostState } from '../../contract/state.ts';
 import type { placeholders } from './scenario-file.ts';
 
@@ -18,7 +18,7 @@ export function namesOf(topic: string, { topics, members, lab }: HostState): Nam
   const byRank = owners.flatMap((id) => members.find((member) => member.id === id)?.name ?? []);
   const others = members.map(({ name }) => name).filter((name) => !byRank.includes(name));
   const [first, second, third] = byRank.length === 0 ? [] : [...byRank, ...others];
-  return { first, second, third, newest: members.at(-1)?.name, delay: spanText(lab.plan.delayPerMemberMs) };
+  return { first, second, third, newest: members.at(-1)?.name, delay: preciseText(lab.plan.delayPerMemberMs) };
 }
 
 export function fillNames(text: string, names: Names): string {

@@ -2,6 +2,8 @@
  * How the UI formats numbers and times: durations with at most two units, clock times in the user's chosen time zone, a
  * true minus sign, and a thin space as the thousands separator.
  */
+import { ageText, preciseText } from '../../../member/base/duration.ts';
+
 const thin = '\u2009';
 
 let isUtc = (): boolean => false;
@@ -26,47 +28,18 @@ export function clockParts(at: number): readonly [number, number, number] {
   return [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()];
 }
 
-/**
- * Formats a duration: `38 ms`, `0.4 ms`, `2.03 s`, `12 s`, `4 min 12 s`, `2 h 4 min`. Negative durations are shown as
- * zero.
- */
-export function duration(ms: number): string {
-  const length = Math.max(0, ms);
-  if (length < 10) return `${trim(length, 1)} ms`;
-  if (length < 999.5) return `${Math.round(length)} ms`;
-  if (length < 9_995) return `${trim(length / 1000, 2)} s`;
-  return longDuration(length);
-}
+export { ageText as age, preciseText as duration };
 
 /** A measured duration. Trailing zeros are kept, so that `2.00 s` and `2.03 s` have the same precision. */
 export function measured(ms: number): string {
-  return ms >= 999.5 && ms < 9_995 ? `${(ms / 1000).toFixed(2)} s` : duration(ms);
+  return ms >= 999.5 && ms < 9_995 ? `${(ms / 1000).toFixed(2)} s` : preciseText(ms);
 }
 
 /** Formats how old something is, or how long a state has lasted: `2.0 s`, `4 min 12 s`. */
 export function span(ms: number): string {
   const length = Math.max(0, ms);
   if (length < 10_000) return `${(Math.floor(length / 100) / 10).toFixed(1)} s`;
-  return longDuration(length);
-}
-
-function longDuration(ms: number): string {
-  const seconds = Math.round(ms / 1000);
-  if (seconds < 60) return `${seconds} s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 60) return seconds % 60 === 0 ? `${minutes} min` : `${minutes} min ${seconds % 60} s`;
-  const hours = Math.floor(minutes / 60);
-  return minutes % 60 === 0 ? `${hours} h` : `${hours} h ${minutes % 60} min`;
-}
-
-/** How long something has lasted, in the coarsest useful unit: `15 min`, `40 s`. */
-export function age(ms: number): string {
-  const seconds = Math.max(0, Math.floor(ms / 1000));
-  if (seconds < 60) return `${seconds} s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 5) return seconds % 60 === 0 ? `${minutes} min` : `${minutes} min ${seconds % 60} s`;
-  if (minutes < 60) return `${minutes} min`;
-  return longDuration(minutes * 60_000);
+  return preciseText(length);
 }
 
 /** How long ago something happened, in a single unit: `40 s`, `2 min`, `3 h`. */
@@ -89,7 +62,7 @@ export function offset(ms: number): string {
   const length = Math.abs(ms);
   if (length < 1000) return `${sign}${Math.round(length)} ms`;
   if (length < 60_000) return `${sign}${trim(length / 1000, 3)} s`;
-  return `${sign}${longDuration(length)}`;
+  return `${sign}${preciseText(length)}`;
 }
 
 /** Formats a time as `14:32:09` in the chosen time zone, with up to three fractional digits. */

@@ -4,6 +4,7 @@ import { isWorthAcknowledging, outlookText, willSend } from '../../../api/group-
 import { hiddenText } from '../../../api/hidden.ts';
 import type { HandlerResult, HistoryChange, HistoryEntry, HistoryPage } from '../../../api/history.ts';
 import { actText, remarksOn, resultText } from '../../../api/history-text.ts';
+import { ageText } from '../../../base/duration.ts';
 import { textOfHtml } from '../../../base/html-text.ts';
 import { alertDigest, alertPlace } from '../../../base/page-link.ts';
 import { forwardingKinds } from '../../../base/history-words.ts';
@@ -12,7 +13,7 @@ import type { AlertFacts, GroupFacts } from './facts.ts';
 import { framed, type Surroundings, type View } from './frame.ts';
 import { clipped, fitting, linked, markup, type Html, type Part } from './html.ts';
 import { actionForm, alertList, idLine, levelBadge, listOf, silenceFacts, stateLine } from './lists.ts';
-import { agoText, clockText, counted, spanText, untilText } from './words.ts';
+import { agoText, clockText, counted, untilText } from './words.ts';
 
 /** With the frame and the forms, these keep the page under 50 kB. */
 const mostBytes = {
@@ -70,11 +71,11 @@ export function unknownAlertView(surroundings: Surroundings): View {
 }
 
 function durationText({ firing, state, lastChange }: AlertFacts, nowMs: number): string {
-  if (firing !== undefined) return `Firing for ${spanText(nowMs - firing.sinceMs)}`;
+  if (firing !== undefined) return `Firing for ${ageText(nowMs - firing.sinceMs)}`;
   if (state?.level !== 'OK') return lastChange === undefined ? '' : `Last changed ${agoText(lastChange.time, nowMs)}`;
   // A task may repeat its OK, so the state's time need not be that of the recovery.
   const time = lastChange?.level === 'OK' ? lastChange.time : Number(state.timeNs / 1_000_000n);
-  const lasted = state.durationNs > 0n ? `, after ${spanText(Number(state.durationNs) / 1e6)}` : '';
+  const lasted = state.durationNs > 0n ? `, after ${ageText(Number(state.durationNs) / 1e6)}` : '';
   return `${state.origin?.isCleared === true ? 'Cleared' : 'Recovered'} ${agoText(time, nowMs)}${lasted}`;
 }
 

@@ -1,11 +1,12 @@
 /** The rows that both pages have: alerts and silences. */
 import { stateText, type Firing } from '../../../api/firing-account.ts';
 import type { SilenceView } from '../../../api/silences.ts';
+import { ageText } from '../../../base/duration.ts';
 import { personText } from '../../../base/history-words.ts';
 import { alertPlace } from '../../../base/page-link.ts';
 import { clipped, fitting, markup, type Html, type Part } from './html.ts';
 import type { Visitor } from './page-api.ts';
-import { clockText, matchText, spanText, whenText } from './words.ts';
+import { clockText, matchText, whenText } from './words.ts';
 
 export function levelBadge(level: string): Html {
   return markup`<span class="level ${level}">${level}</span>`;
@@ -13,7 +14,7 @@ export function levelBadge(level: string): Html {
 
 /** Red if nobody may have been told. */
 export function stateLine(alert: Firing, nowMs: number): Html {
-  const age = (time: string): string => spanText(nowMs - Date.parse(time));
+  const age = (time: string): string => ageText(nowMs - Date.parse(time));
   const text = clipped(stateText(alert, { minute: (time) => clockText(time, nowMs), age }), 200);
   return alert.delivery === 'failing' ? markup`<span class="tone CRITICAL">${text}</span>` : markup`${text}`;
 }
@@ -34,7 +35,7 @@ export function listOf<T>(items: readonly T[], bytes: number, render: (item: T) 
 export function alertRow(alert: Firing, nowMs: number): Html {
   return markup`<a href="${alertPlace(alert.topic, alert.id)}">
     ${levelBadge(alert.level)} ${clipped(alert.message || alert.id, 200)}${idLine(alert, 200)}
-    <small>${clipped(alert.topic, 60)} · ${spanText(nowMs - alert.sinceMs)} · ${stateLine(alert, nowMs)}</small></a>`;
+    <small>${clipped(alert.topic, 60)} · ${ageText(nowMs - alert.sinceMs)} · ${stateLine(alert, nowMs)}</small></a>`;
 }
 
 export function alertList(alerts: readonly Firing[], bytes: number, nowMs: number): Part {

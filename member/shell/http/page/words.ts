@@ -2,19 +2,10 @@
 import type { Match } from '../../../alerts/matchers/matching.ts';
 import { tagTermsOf } from '../../../alerts/matchers/tag-terms.ts';
 import type { SilenceView } from '../../../api/silences.ts';
-
-export function spanText(ms: number): string {
-  const seconds = Math.max(0, Math.round(ms / 1_000));
-  if (seconds < 60) return `${seconds} s`;
-  const minutes = Math.round(seconds / 60);
-  if (minutes < 60) return `${minutes} min`;
-  const hours = Math.floor(minutes / 60);
-  if (hours < 24) return `${hours} h${minutes % 60 === 0 ? '' : ` ${minutes % 60} min`}`;
-  return `${Math.floor(hours / 24)} d${hours % 24 === 0 ? '' : ` ${hours % 24} h`}`;
-}
+import { ageText } from '../../../base/duration.ts';
 
 export function agoText(time: string | number, nowMs: number): string {
-  return `${spanText(nowMs - new Date(time).getTime())} ago`;
+  return `${ageText(nowMs - new Date(time).getTime())} ago`;
 }
 
 /** Like `03:12 UTC`, with the date unless it is today. */
@@ -26,7 +17,7 @@ export function clockText(time: string | number, nowMs: number): string {
 }
 
 export function untilText(time: string, nowMs: number): string {
-  return `${spanText(Date.parse(time) - nowMs)} left, until ${clockText(time, nowMs)}`;
+  return `${ageText(Math.ceil((Date.parse(time) - nowMs) / 60_000) * 60_000)} left, until ${clockText(time, nowMs)}`;
 }
 
 export function whenText({ status, window, weekly }: SilenceView, nowMs: number): string {

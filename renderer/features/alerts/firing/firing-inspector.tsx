@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
-import { counted, dayAndTime, numberOf } from '../../../state/selectors/words.ts';
+import { age, counted, dayAndTime, numberOf } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { RoundFigure, SeverityChip } from '../../../ui/chip.tsx';
 import { CopyButton } from '../../../ui/copy-button.tsx';
@@ -14,7 +14,6 @@ import { useNow } from '../../../ui/use-now.ts';
 import { AlertFacts, InspectorPane } from '../inspector-pane.tsx';
 import { AlertDelivery } from './alert-delivery.tsx';
 import { LevelChanges } from './level-changes.tsx';
-import { longAge } from './state-words.ts';
 import type { AlertActions } from './use-alert-actions.tsx';
 import { useAlertPast } from './use-alert-past.ts';
 
@@ -93,7 +92,7 @@ export function FiringInspector({
         <AlertFacts alert={alert} taskName={taskName}>
           <dt>Since</dt>
           <dd className="num">
-            {dayAndTime(sinceMs, now)}, {longAge(now - sinceMs)}
+            {dayAndTime(sinceMs, now)}, {age(now - sinceMs)}
           </dd>
         </AlertFacts>
       </Section>

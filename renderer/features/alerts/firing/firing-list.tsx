@@ -4,7 +4,7 @@ import type { Firing } from '../../../../member/api/firing-account.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
-import { counted, figure } from '../../../state/selectors/words.ts';
+import { age, counted, figure } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
@@ -12,7 +12,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { openSilence } from '../silences/silence-draft.ts';
 import { firingRows, groupKey, inHeldOrder, type FiringRow, type Grouping, type Opening } from './firing-rows.ts';
-import { groupText, longAge, stateLooks, stateText } from './state-words.ts';
+import { groupText, stateLooks, stateText } from './state-words.ts';
 import type { AlertActions } from './use-alert-actions.tsx';
 
 export interface Selection {
@@ -172,7 +172,7 @@ function GroupCells({
 }
 
 function Age({ since, isMost = false }: { readonly since: number; readonly isMost?: boolean }): string {
-  const text = longAge(useNow(1000) - since);
+  const text = age(useNow(1000) - since);
   return isMost ? `up to ${text.split(' ').slice(0, 2).join(' ')}` : text;
 }
 
@@ -210,7 +210,7 @@ function AlertCells({
           {stateText(alert, now)}
         </Cell>
       )}
-      <Cell className="num text-right text-xs">{longAge(now - sinceMs)}</Cell>
+      <Cell className="num text-right text-xs">{age(now - sinceMs)}</Cell>
     </>
   );
 }

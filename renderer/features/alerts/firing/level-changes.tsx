@@ -5,13 +5,12 @@ import { firingLists } from '../../../shared/alerts/use-firing.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
-import { dayAndTime, figure, hourMinute } from '../../../state/selectors/words.ts';
+import { age, dayAndTime, figure, hourMinute } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { openHistoryOf } from '../history/open-history.ts';
 import { levelSpans, type LevelSpan } from './level-spans.ts';
-import { longAge } from './state-words.ts';
 import type { AlertPast } from './use-alert-past.ts';
 
 const hourMs = 3_600_000;
@@ -55,7 +54,7 @@ export function LevelChanges({
               <span className="num text-ink-2">{dayAndTime(from, now)}</span>
               <SeverityGlyph of={level} size={12} /> {level}{' '}
               <span className="num ml-auto text-ink-2">
-                {end === 'unknown' ? 'end unknown' : `for ${longAge(to - from)}${end === 'ongoing' ? ' so far' : ''}`}
+                {end === 'unknown' ? 'end unknown' : `for ${age(to - from)}${end === 'ongoing' ? ' so far' : ''}`}
               </span>
             </li>
           ))}

@@ -18,7 +18,7 @@ import {
   type AlertState,
   type Firing,
 } from '../../../../member/api/firing-account.ts';
-import { age, coarseAge, dayAndTime, figure } from '../../../state/selectors/words.ts';
+import { coarseAge, dayAndTime, figure } from '../../../state/selectors/words.ts';
 
 export const stateLooks: Readonly<Record<AlertState, readonly [icon: LucideIcon, ink: string]>> = {
   'given-up': [CircleX, 'font-[550] text-dead'],
@@ -52,11 +52,4 @@ export function groupText(alerts: readonly Firing[]): string {
       return count === 0 ? [] : [`${figure(count)} ${state}`];
     })
     .join(', ');
-}
-
-/** Like `age`, with days. */
-export function longAge(ms: number): string {
-  const hours = Math.floor(ms / 3_600_000);
-  if (hours < 48) return age(ms);
-  return hours % 24 === 0 ? `${hours / 24} d` : `${Math.floor(hours / 24)} d ${hours % 24} h`;
 }

@@ -2,15 +2,15 @@
 import { minutesOf, shownEnd, weekDays, type Schedule } from '../../../../member/alerts/model/schedule.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
 import { personText } from '../../../../member/base/history-words.ts';
-import { capital } from '../../../state/selectors/words.ts';
-import { longAge, minuteOf } from '../firing/state-words.ts';
+import { age, capital } from '../../../state/selectors/words.ts';
+import { minuteOf } from '../firing/state-words.ts';
 
 /** Like `ada`, or `ada (Ada L.)` if the login has also given another name. */
 export const makerOf = ({ login = '', author }: SilenceView): string => personText({ login, author });
 
 export function statusText({ status, window, ended, 'ended-by': by }: SilenceView, now: number): string {
   if (window === null) return ended === null ? 'Expired' : by ? `Ended by ${by}` : 'Ended early';
-  const left = (time: string): string => longAge(Math.ceil((Date.parse(time) - now) / 60_000) * 60_000);
+  const left = (time: string): string => age(Math.ceil((Date.parse(time) - now) / 60_000) * 60_000);
   return status === 'active' ? `Ends in ${left(window.end)}` : `Starts in ${left(window.start)}`;
 }
 
