@@ -1,6 +1,7 @@
-/** Sends one HTTP request with a timeout. Failures are returned, not thrown. */
-import { type Agent, type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http';
+/** The host's HTTP client. It sends one request with a timeout. Failures are returned, not thrown. */
+import { type Agent, type ClientRequest, type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http';
 import { request as secureRequest } from 'node:https';
+import type { Socket } from 'node:net';
 import { gunzip } from 'node:zlib';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -28,55 +29,65 @@ export interface HttpCall extends Access {
   readonly timeoutMs?: number;
   /** If true, the server's TLS certificate is not verified. */
   readonly skipVerify?: boolean;
+  /** A connection that is open already. The URL must have `http:`, even if the connection has TLS. */
+  readonly socket?: Socket;
 }
 
 const largestBodyBytes = 256 << 20;
 
 /** Resolves with the response, whatever its status. Returns an error only if there was no response. */
 export function httpCall(url: string, call: HttpCall = {}): Promise<Result<HttpAnswer, string>> {
+  return httpExchange(url, call).then((answer) => (answer.ok ? answer : err(reasonOf(answer.error))));
+}
+
+/** Like `httpCall`, with the system's own error. */
+export function httpExchange(url: string, call: HttpCall): Promise<Result<HttpAnswer, Error>> {
   const timeoutMs = call.timeoutMs ?? 5_000;
   return new Promise((resolve) => {
-    const isSecure = url.startsWith('https:');
-    const open = isSecure ? secureRequest : request;
-    const tls = { rejectUnauthorized: call.skipVerify !== true };
-    const asked = open(
-      url,
-      {
-        method: call.method ?? 'GET',
-        agent: call.agent,
-        // An agent has its own certificates.
-        ...(isSecure && call.agent === undefined ? systemAuthorities.addedTo(tls) : tls),
-        headers: {
-          ...call.headers,
-          ...(call.isCompressed === true ? { 'Accept-Encoding': 'gzip' } : {}),
-          ...(call.body === undefined ? {} : { 'Content-Length': Buffer.byteLength(call.body) }),
-        },
-      },
-      (response) => {
-        const chunks: Buffer[] = [];
-        response.on('data', (chunk: Buffer) => chunks.push(chunk));
-        response.on('end', () => {
-          clearTimeout(timer);
-          resolve(answerOf(response, Buffer.concat(chunks)));
-        });
-        response.on('error', (error) => resolve(err(error.message)));
-      },
-    );
+    const asked = openRequest(url, call, (response) => {
+      const chunks: Buffer[] = [];
+      response.on('data', (chunk: Buffer) => chunks.push(chunk));
+      response.on('end', () => {
+        clearTimeout(timer);
+        resolve(answerOf(response, Buffer.concat(chunks)));
+      });
+      response.on('error', (error) => resolve(err(error)));
+    });
     const timer = setTimeout(() => asked.destroy(new Error(`no response within ${timeoutMs / 1_000} s`)), timeoutMs);
     asked.on('error', (error) => {
       clearTimeout(timer);
-      resolve(err(reasonOf(error)));
+      resolve(err(error));
     });
     asked.end(call.body);
   });
 }
 
-function answerOf({ statusCode = 0, headers }: IncomingMessage, sent: Buffer): Promise<Result<HttpAnswer, string>> {
+/** For a response that is read as it comes. The caller must end the request, and handle its errors. */
+export function openRequest(url: string, call: HttpCall, answer: (response: IncomingMessage) => void): ClientRequest {
+  const { socket, agent } = call;
+  const isSecure = url.startsWith('https:');
+  const tls = { rejectUnauthorized: call.skipVerify !== true };
+  const options = {
+    method: call.method ?? 'GET',
+    agent,
+    ...(socket === undefined ? {} : { createConnection: () => socket }),
+    // An agent has its own certificates.
+    ...(isSecure && agent === undefined ? systemAuthorities.addedTo(tls) : tls),
+    headers: {
+      ...call.headers,
+      ...(call.isCompressed === true ? { 'Accept-Encoding': 'gzip' } : {}),
+      ...(call.body === undefined ? {} : { 'Content-Length': Buffer.byteLength(call.body) }),
+    },
+  };
+  return (isSecure ? secureRequest : request)(url, options, answer);
+}
+
+function answerOf({ statusCode = 0, headers }: IncomingMessage, sent: Buffer): Promise<Result<HttpAnswer, Error>> {
   const answer = (body: Buffer) => ok({ status: statusCode, body: body.toString(), headers, sentBytes: sent.length });
   if (headers['content-encoding'] !== 'gzip' || sent.length === 0) return Promise.resolve(answer(sent));
   return new Promise((resolve) =>
     gunzip(sent, { maxOutputLength: largestBodyBytes }, (error, body) =>
-      resolve(error === null ? answer(body) : err(`the response can't be decompressed: ${error.message}`)),
+      resolve(error === null ? answer(body) : err(new Error(`the response can't be decompressed: ${error.message}`))),
     ),
   );
 }

@@ -2,13 +2,12 @@
  * Calls one member's API for the lab. Responses are validated, because the member may be running a different
  * implementation of Kapacitor.
  */
-import { request, type ClientRequest, type IncomingMessage } from 'node:http';
-import { request as secureRequest } from 'node:https';
+import type { ClientRequest, IncomingMessage } from 'node:http';
 import { z } from 'zod';
 import { topicPath } from '../../member/api/paths.ts';
 import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { httpCall, jsonCall, type Access, type HttpAnswer, type HttpCall } from './http-call.ts';
+import { httpCall, jsonCall, openRequest, type Access, type HttpAnswer, type HttpCall } from './http-call.ts';
 
 const status = z.enum(['alive', 'suspect', 'dead', 'left']);
 const clusterView = z.object({
@@ -159,7 +158,7 @@ export class MemberClient {
   }
 
   private stream(url: string, answer: (response: IncomingMessage) => void): ClientRequest {
-    return (url.startsWith('https:') ? secureRequest : request)(url, { ...this.access }, answer);
+    return openRequest(url, { ...this.access, isCompressed: false }, answer);
   }
 
   /** Like `request`, but with JSON in both directions. A refusal is an error. */

@@ -3,7 +3,6 @@
  * TLS, login and Kapacitor's response. Sends only GET requests. Each step has its own timeout, so the probe finishes
  * within ten seconds.
  */
-import { request } from 'node:http';
 import type { Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { errorText } from '../../../member/base/error-text.ts';
@@ -15,6 +14,7 @@ import type {
   ProbeStepName,
 } from '../../contract/connections.ts';
 import { probeStepNames } from '../../contract/connections.ts';
+import { httpExchange } from '../../watch/http-call.ts';
 import { loginHeaders, tlsOptions, type Detour } from '../access.ts';
 import { causeOf } from './causes.ts';
 import { throughDetour, type ProbeNetwork } from './probe-network.ts';
@@ -220,33 +220,15 @@ function failureOf(error: unknown): ProbeFailure {
   return new ProbeFailure(code, errorText(error));
 }
 
-function ask(socket: Socket, { url, settings, secrets }: ProbeOptions, path: string): Promise<Greeting> {
+async function ask(socket: Socket, { url, settings, secrets }: ProbeOptions, path: string): Promise<Greeting> {
   const { host, pathname } = new URL(url);
-  return new Promise((resolve, reject) => {
-    const asked = request(
-      {
-        createConnection: () => socket,
-        path: `${pathname.replace(/\/$/, '')}/kapacitor/v1${path}`,
-        headers: { host, connection: 'keep-alive', ...loginHeaders(settings, secrets) },
-      },
-      (response) => {
-        let body = '';
-        response.setEncoding('utf8');
-        response.on('data', (chunk: string) => {
-          if (body.length < 10_000) body += chunk;
-        });
-        response.on('end', () => {
-          const version = response.headers['x-kapacitor-version'];
-          resolve({
-            status: response.statusCode ?? 0,
-            version: typeof version === 'string' ? version : null,
-            body: body.trim(),
-          });
-        });
-        response.on('error', reject);
-      },
-    );
-    asked.on('error', reject);
-    asked.end();
+  const headers = { host, connection: 'keep-alive', ...loginHeaders(settings, secrets) };
+  const answer = await httpExchange(`http://${host}${pathname.replace(/\/$/, '')}/kapacitor/v1${path}`, {
+    socket,
+    headers,
   });
+  if (!answer.ok) throw answer.error;
+  const { status, body } = answer.value;
+  const version = answer.value.headers['x-kapacitor-version'];
+  return { status, version: typeof version === 'string' ? version : null, body: body.slice(0, 10_000).trim() };
 }
