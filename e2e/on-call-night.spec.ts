@@ -230,7 +230,12 @@ test("the manual's single sign-on names the visitor, whatever the visitor claims
       // The first member is down.
       .replace('kapacitor-1:9092', `127.0.0.1:${closedPort}`),
   );
-  await post(member, '/alerts/silences', { match: { topic: 'hosts' }, for: '1h', reason: 'moving racks' });
+  await post(member, '/alerts/silences', {
+    match: { topic: 'hosts' },
+    for: '1h',
+    reason: 'moving racks',
+    author: 'root',
+  });
 
   const page = await openPhone();
   await page.setExtraHTTPHeaders({ 'X-Forwarded-User': 'root' });
@@ -239,6 +244,7 @@ test("the manual's single sign-on names the visitor, whatever the visitor claims
   await page.context().addCookies([{ name: 'sso', value: 'grace', url: site }]);
   await page.goto(`${site}/on-call/`);
   await expect(page.locator('footer')).toContainText('Logged in as grace@example.com');
+  await look(page, 'single-sign-on');
   await page.getByRole('button', { name: 'End the silence' }).click();
   await expect.poll(() => read(member, '/alerts/history')).toContain('grace@example.com');
   expect((await page.goto(`${site}/kapacitor/v1/tasks`)).status()).toBe(404);
