@@ -56,6 +56,7 @@ export function checkFile(path: string, check: Check): string | undefined {
 export function headerDamage(bytes: StoreBytes): string | undefined {
   if (bytes.size === 0) return 'it is empty';
   if (bytes.size < metaAt.end) return cutShort(bytes);
+  if (isFrom32Bits(bytes)) return undefined;
   const first = bytes.read(0, metaAt.end);
   const pageBytes = first.readUInt32LE(metaAt.pageBytes);
   const isMeta = (page: Buffer): boolean =>
@@ -73,7 +74,7 @@ export function headerDamage(bytes: StoreBytes): string | undefined {
 /** Reads every page and row of the latest transaction. The file may end before pages that are free. */
 export function storeDamage(bytes: StoreBytes): string | undefined {
   const problem = headerDamage(bytes);
-  if (problem !== undefined) return problem;
+  if (problem !== undefined || isFrom32Bits(bytes)) return problem;
   const first = bytes.read(0, metaAt.end);
   const pageBytes = first.readUInt32LE(metaAt.pageBytes);
   const second = bytes.read(pageBytes, metaAt.end);
@@ -88,6 +89,11 @@ export function storeDamage(bytes: StoreBytes): string | undefined {
     if (error instanceof Damage) return error.message;
     throw error;
   }
+}
+
+/** Such a file has a shorter page header and other offsets. It can't be checked, and must not be refused for that. */
+function isFrom32Bits(bytes: StoreBytes): boolean {
+  return bytes.read(16, 4).readUInt32LE() === lmdbMagic;
 }
 
 class Damage extends Error {}
