@@ -151,7 +151,8 @@ export class SharedLogins {
   remove(name: string, ownAddedMs: number): Promise<readonly string[]> {
     const ending = this.#allEnded(name);
     // The entry of a member whose clock is ahead must not count as added after its removal.
-    const removedMs = Math.max(ending.markMs, ownAddedMs, ...this.othersNamed(name).map(({ addedMs }) => addedMs));
+    const added = [ownAddedMs, this.removedMs(name) + 1, ...this.othersNamed(name).map(({ addedMs }) => addedMs)];
+    const removedMs = Math.max(ending.markMs, ...added);
     this.#merge([{ ...ending, removedMs }]);
     return this.share();
   }
