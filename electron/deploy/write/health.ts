@@ -5,7 +5,7 @@ import { taskCounts, taskStats } from '../../contract/task-counts.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
 import { receivedPoints } from '../checks/checks.ts';
 import type { MemberCounts } from './figures.ts';
-import { isUnproven, noPast, pastOf, verdict, type TaskPast, type TaskReading } from './judge.ts';
+import { isUnproven, noPast, pastOf, verdict, type TaskPast, type TaskReading, type Traffic } from './judge.ts';
 
 export type Readings = ReadonlyMap<string, TaskReading>;
 
@@ -22,6 +22,12 @@ export interface Health {
   readonly watch: (ids: ReadonlySet<string>, earlier: Readings) => Promise<(isOver: boolean) => Promise<Judgement>>;
   /** Null if the member does not respond or does not expose its statistics. */
   readonly counts: () => Promise<MemberCounts | null>;
+}
+
+/** How many points each database of a member has received so far. */
+interface Received {
+  readonly at: number;
+  readonly points: ReadonlyMap<string, number>;
 }
 
 const listedTask = z.object({
@@ -56,16 +62,21 @@ export function healthOf(name: string, api: KapacitorApi, now: () => number): He
     const all = await listed(ids);
     return all && new Map(all.map((task) => [task.id, readingOf(task, now())]));
   };
-  const received = async () => receivedPoints(await api.read('/debug/vars', z.unknown()));
+  const received = async (): Promise<Received | null> => {
+    const points = receivedPoints(await api.read('/debug/vars', z.unknown()));
+    return points && { at: now(), points };
+  };
   return {
     tasks,
     async watch(ids, earlier) {
       const pasts = new Map<string, TaskPast>();
       for (const [id, last] of (await tasks(ids)) ?? []) pasts.set(id, pastOf(earlier.get(id), last));
-      const before = await received();
       const startedAt = now();
       let answeredAt = startedAt;
+      let first: Received | null = null;
       return async (isOver) => {
+        // A task can only have missed points that came after its change and before it is read, however long a step takes.
+        const last = isOver && first !== null ? await received() : null;
         const readings = await tasks(ids);
         if (readings === null)
           return now() - answeredAt < silentLimitMs
@@ -73,11 +84,10 @@ export function healthOf(name: string, api: KapacitorApi, now: () => number): He
             : { kind: 'problem', text: `${name} has not responded for ${silentLimitMs / 1_000} s.` };
         answeredAt = now();
         const unproven = [...readings].flatMap(([id, reading]) => (isUnproven(reading) ? [id] : []));
-        const after = isOver && unproven.length > 0 ? await received() : null;
-        const hasTraffic = (place: string): boolean => (after?.get(place) ?? 0) > (before?.get(place) ?? 0);
+        if (!isOver && unproven.length > 0) first ??= await received();
         for (const [id, reading] of readings) {
-          const expectsInput = isOver && (before === null || after === null || reading.places.some(hasTraffic));
-          const problem = verdict(id, pasts.get(id) ?? noPast, reading, { ms: answeredAt - startedAt, expectsInput });
+          const traffic = first && last && trafficBetween(first, last, reading.places);
+          const problem = verdict(id, pasts.get(id) ?? noPast, reading, { ms: answeredAt - startedAt, traffic });
           if (problem !== null) return { kind: 'problem', text: `${name} ${problem}.` };
         }
         return { kind: 'fine', unproven };
@@ -93,6 +103,11 @@ export function healthOf(name: string, api: KapacitorApi, now: () => number): He
       return { at: now(), ...counts, failingTasks: list.tasks.filter(({ error }) => error !== '').length };
     },
   };
+}
+
+function trafficBetween(first: Received, last: Received, places: readonly string[]): Traffic {
+  const total = ({ points }: Received): number => places.reduce((sum, place) => sum + (points.get(place) ?? 0), 0);
+  return { ms: last.at - first.at, points: total(last) - total(first) };
 }
 
 function readingOf(task: z.infer<typeof listedTask>, at: number): TaskReading {

@@ -9,7 +9,7 @@ const reading = (input: number, errors: number, alerts: number, at = 600_000) =>
   counts: { input, errors, alerts, worstNode: errors > 0 ? 'alert2' : null },
   lastError: null,
 });
-const minute = { ms: 60_000, expectsInput: true };
+const minute = { ms: 60_000, traffic: { ms: 60_000, points: 6_000 } };
 
 it.each([
   ['fails on every point', reading(600, 0, 0), reading(4, 4, 0), /more errors .*4 for 4 points, in alert2/],

@@ -38,15 +38,21 @@ export function pastOf(earlier: TaskReading | undefined, last: TaskReading): Tas
   return { hadError: error !== '', errorShare, inputPerMs: rate('input'), alertsPerMs: rate('alerts') };
 }
 
+/** What a task's databases have received while the changed task was running, and in how much time. */
+export interface Traffic {
+  readonly ms: number;
+  readonly points: number;
+}
+
 interface Watch {
   /** How long the changed task has been running. */
   readonly ms: number;
-  /** True if the watch is over, and the task's databases have had traffic. Only then does a lack of input count. */
-  readonly expectsInput: boolean;
+  /** Null until the watch is over, or if it is unknown. Without it, a lack of input proves nothing. */
+  readonly traffic: Traffic | null;
 }
 
 /** What has gone wrong with the task, as the end of a sentence that starts with the member's name. Null if nothing. */
-export function verdict(id: string, past: TaskPast, now: TaskReading, { ms, expectsInput }: Watch): string | null {
+export function verdict(id: string, past: TaskPast, now: TaskReading, { ms, traffic }: Watch): string | null {
   if (now.error !== '') return past.hadError ? null : `reports an error in the task ${id}: ${now.error}`;
   if (now.counts === null) return null;
   const { input, errors, alerts, worstNode, alwaysFails } = now.counts;
@@ -62,9 +68,10 @@ export function verdict(id: string, past: TaskPast, now: TaskReading, { ms, expe
   const usualAlerts = past.alertsPerMs * Math.max(ms, 60_000);
   if (alerts > 20 * Math.max(1, ms / 60_000) + 3 * usualAlerts)
     return `has raised ${alerts} alerts in the task ${id}, which raised about ${Math.round(past.alertsPerMs * 60_000)} a minute before`;
-  const usualInput = Math.round(past.inputPerMs * ms);
-  return expectsInput && input === 0 && usualInput >= 5
-    ? `passes no points to the task ${id}, which got about ${usualInput} in the same time before`
+  // Time alone proves nothing, because a busy machine holds up the writers too.
+  const usualInput = traffic === null ? 0 : Math.min(Math.round(past.inputPerMs * traffic.ms), traffic.points);
+  return input === 0 && usualInput >= 5
+    ? `passes no points to the task ${id}, which would normally have got about ${usualInput}`
     : null;
 }
 

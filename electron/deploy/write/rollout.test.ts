@@ -99,8 +99,8 @@ describe('a rollout', () => {
     expect(state.members.map(({ figures }) => figures)).toEqual(cluster.map(() => ({ before, now: after })));
   });
 
-  /** The task has had 10 points a second, and gets none once it is changed. */
-  function starve(hasTraffic: boolean) {
+  /** The task has had 10 points a second, and gets none once it is changed. `traffic` counts its database's points. */
+  function starve(traffic: (second: number) => number) {
     const stats = (emitted: number) => ({ 'node-stats': { from1: { emitted } } });
     const ingress = (points: number) => ({
       name: 'ingress',
@@ -115,13 +115,13 @@ describe('a rollout', () => {
       for (const { definitions } of cluster) {
         const held = definitions.get('/tasks/cpu');
         if (held?.['script'] === better) definitions.set('/tasks/cpu', { ...held, stats: stats(0) });
-        if (hasTraffic) definitions.set('/debug/vars', { kapacitor: { ingress: ingress(10 + second) } });
+        definitions.set('/debug/vars', { kapacitor: { ingress: ingress(10 + traffic(second)) } });
       }
     };
   }
 
   it('makes its last judgement also if the watch ends while it is reading', async () => {
-    const atSecond = starve(true);
+    const atSecond = starve((second) => 10 * second);
     let reads = 0;
     cluster[0].onRequest = (_, path) => {
       if (path === '/tasks/cpu' && scripts()[0] === better && now >= 4_000 && reads++ === 0) now += 2_000;
@@ -131,10 +131,41 @@ describe('a rollout', () => {
     expect(state).toMatchObject({ status: 'rolled-back', reason: expect.stringContaining('passes no points') });
   });
 
-  it('calls the health of a task unknown if its database has no traffic, and goes on', async () => {
-    const state = await rolledOut(starve(false));
+  it.each([
+    ['has no traffic', () => 0],
+    ['gets hardly any points, because the writers are held up', (second: number) => Math.floor(second / 2)],
+  ])('calls the health of a task unknown if its database %s, and goes on', async (_, traffic) => {
+    const state = await rolledOut(starve(traffic));
     expect(state.status).toBe('done');
     expect(state.members.map(({ unproven }) => unproven)).toEqual([['cpu'], ['cpu'], ['cpu']]);
+  });
+
+  it.each([0, 5_000])('in a watch of %i ms, does not miss the points that came during a slow change', async (ms) => {
+    let points = 0;
+    const atSecond = starve(() => points);
+    for (const member of cluster)
+      member.onRequest = (method) => {
+        if (method === 'PATCH') [now, points] = [now + 3_000, points + 30];
+        atSecond(0);
+        return null;
+      };
+    expect(await rolledOut(atSecond, ms)).toMatchObject({ status: 'done', reason: null });
+  });
+
+  it('does not miss the points that come after its last look at a task', async () => {
+    let points = 0;
+    const atSecond = starve(() => points);
+    cluster[0].onRequest = (_, path) => {
+      atSecond(0);
+      if (path === '/tasks/cpu' && now === 5_000) points = 50;
+      return null;
+    };
+    expect(await rolledOut(atSecond)).toMatchObject({ status: 'done', reason: null });
+  });
+
+  it('does not take a change back because a member is too busy to give its statistics', async () => {
+    cluster[0].onRequest = (_, path) => (path === '/debug/vars' && now >= 5_000 ? 'too busy' : null);
+    expect(await rolledOut(starve(() => 0))).toMatchObject({ status: 'done', reason: null });
   });
 
   it('creates a handler before the tasks, and deletes it again in a rollback', async () => {
