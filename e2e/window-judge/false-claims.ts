@@ -93,7 +93,7 @@ export function falseCounts(all: readonly AlertAccount[], { cluster, isRemote }:
   const { events, deliveries, duplicates } = eventCounts(all);
   const got = cluster.deliveries
     .map(({ event }) => event)
-    .toSorted((a, b) => a.id.localeCompare(b.id) || Number(a.timeNs - b.timeNs));
+    .toSorted((a, b) => a.id.localeCompare(b.id) || msOf(a.timeNs) - msOf(b.timeNs));
   const changes = got.filter(({ id, level }, index) => got[index - 1]?.id !== id || got[index - 1]?.level !== level);
   const distinct = new Set(got.map(({ id, level, timeNs }) => `${id} ${level} ${timeNs}`));
   return failing({

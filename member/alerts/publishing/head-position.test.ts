@@ -4,6 +4,7 @@ import { compareWithHead, isBehindHead, mayJudgeAgain } from './head-position.ts
 const [OK, WARN, CRIT] = [0, 2, 3];
 /** It has published WARNING in the place 10, and has had data up to 20. */
 const node = { level: WARN, sent: WARN, sentNs: 10n, placeNs: 20n, passedNs: 0n, isFlapping: false, isLagging: false };
+const nodeWith = (unusual) => ({ ...node, ...unusual });
 const at = ([level, placeNs]) => ({ level, placeNs });
 
 test.for([
@@ -17,7 +18,7 @@ test.for([
   ['has been overtaken before', [CRIT, 30n], [OK, 21n], { passedNs: 30n }, 'apart'],
   ['is ahead of a node that flaps', [CRIT, 30n], [OK, 21n], { isFlapping: true }, 'apart'],
 ])('a head that %s', ([, head, computed, unusual, position]) => {
-  expect(compareWithHead({ ...node, ...unusual }, { ...at(computed), isSwapped: false }, at(head))).toBe(position);
+  expect(compareWithHead(nodeWith(unusual), { ...at(computed), isSwapped: false }, at(head))).toBe(position);
 });
 
 test.for([
@@ -27,7 +28,7 @@ test.for([
   ['before a head with its level', [CRIT, 25n], {}, false],
   ['that the others have denied', [OK, 25n], { isLagging: true }, false],
 ])('a change %s', ([, computed, unusual, isBehind]) => {
-  expect(isBehindHead({ ...node, ...unusual }, at(computed), at([CRIT, 30n]))).toBe(isBehind);
+  expect(isBehindHead(nodeWith(unusual), at(computed), at([CRIT, 30n]))).toBe(isBehind);
 });
 
 test.for([
