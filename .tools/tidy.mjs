@@ -54,7 +54,7 @@ const bannedNames = /(^|\/)(utils?|helpers?|common|misc|manager)(\.|\/)/;
 
 /** The document that defines the cluster rules. Comments and tests may cite only the rule IDs that are headings in it. */
 const contract = 'resources/docs/internals/cluster.md';
-const rules = new Set(readFileSync(join(root, contract), 'utf8').match(/(?<=^### )D\d+$/gm));
+const rules = new Set(readFileSync(join(root, contract), 'utf8').match(/(?<=^### .*>)D\d+(?=:)/gm));
 
 /** All files except generated ones. Git is not asked, because `npm test` needs only Node. */
 function filesIn(folder) {
@@ -80,7 +80,7 @@ function anchors(text) {
   const headings = text.match(/(?<=^#+ ).+$/gm) ?? [];
   return new Set(
     headings.map((heading) =>
-      heading
+      (/^<a id="(\w+)">/.exec(heading)?.[1] ?? heading)
         .toLowerCase()
         .replace(/[^\w\s-]/g, '')
         .replaceAll(' ', '-'),

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { lexer, walkTokens } from 'marked';
 import { expect, test } from 'vitest';
+import { readHeading } from '../../renderer/features/manual/heading.ts';
 
 const root = join(import.meta.dirname, '../..');
 const folders = ['.tools', 'e2e', 'electron', 'member', 'renderer', 'resources'];
@@ -23,15 +24,7 @@ function tokensOf(page, ...types) {
 }
 
 const anchors = new Map(
-  pages.map((page) => [
-    page,
-    tokensOf(page, 'heading').map(({ text }) =>
-      text
-        .toLowerCase()
-        .replaceAll(/[^\w\s-]/g, '')
-        .replaceAll(' ', '-'),
-    ),
-  ]),
+  pages.map((page) => [page, tokensOf(page, 'heading').map(({ text }) => readHeading(text).anchor)]),
 );
 
 test.each(pages)('every link and picture in %s leads to a file, and every anchor to a heading', (page) => {

@@ -1,5 +1,6 @@
 /** The pages of the manual, parsed. A *place* is a page's path in the repository, with an optional `#heading`. */
 import { lexer, type MarkedToken } from 'marked';
+import { readHeading } from './heading.ts';
 
 /** A heading and everything up to the next one. */
 export interface Section {
@@ -32,22 +33,13 @@ export function pictureAt(path: string): string | undefined {
   return pictures[`../../../${path}`];
 }
 
-/** The same anchor as on GitHub. */
-const anchorOf = (title: string): string =>
-  title
-    .toLowerCase()
-    .replaceAll(/[^\w\s-]/g, '')
-    .replaceAll(' ', '-');
-
 function parse(path: string, source: string): Page {
   // Without extensions, the lexer returns only its own kinds of tokens.
   const all = lexer(source) as MarkedToken[];
-  const headings = all.flatMap((token, at) =>
-    token.type === 'heading' ? [{ at, title: token.text.replaceAll('`', '') }] : [],
-  );
-  const sections = headings.map(({ at, title }, index) => {
+  const headings = all.flatMap((token, at) => (token.type === 'heading' ? [{ at, ...readHeading(token.text) }] : []));
+  const sections = headings.map(({ at, title, anchor }, index) => {
     const tokens = all.slice(at, headings[index + 1]?.at);
-    return { title, anchor: anchorOf(title), tokens, text: tokens.map(({ raw }) => raw.toLowerCase()).join('') };
+    return { title, anchor, tokens, text: tokens.map(({ raw }) => raw.toLowerCase()).join('') };
   });
   return { path, title: sections[0]?.title ?? path, sections };
 }
