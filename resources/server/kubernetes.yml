@@ -63,6 +63,8 @@ spec:
   serviceName: kapacitor
   replicas: 3
   podManagementPolicy: Parallel
+  # InfluxDB and Telegraf reach a new pod only once their DNS cache has expired. Until then, the next pod must keep running.
+  minReadySeconds: 30
   selector:
     matchLabels:
       app.kubernetes.io/name: kapacitor
