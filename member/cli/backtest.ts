@@ -10,6 +10,7 @@ import type { BacktestJob, ProjectJob, SampleJob } from '../api/backtest.ts';
 import type { TrialJob } from '../api/trial.ts';
 import { errorText } from '../base/error-text.ts';
 import { backtestProject } from '../daemon/project-run/backtest-project.ts';
+import { tuneRuntime } from '../daemon/tune-runtime.ts';
 import { backtest, estimate, backtestSample } from '../shell/backtest/backtest.ts';
 import { InfluxReader } from '../shell/backtest/influx-reader.ts';
 import { runTrials } from '../shell/backtest/trial.ts';
@@ -33,6 +34,7 @@ async function main(): Promise<void> {
   }
 }
 
+tuneRuntime();
 // If the program that asked has ended, nobody needs the rest.
 process.stdout.on('error', () => process.exit(1));
 main().catch((error: unknown) => print({ kind: 'failed', message: errorText(error) }));

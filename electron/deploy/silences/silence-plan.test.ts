@@ -26,7 +26,9 @@ function planned(files, silences, project = {}, prunes = true): readonly string[
   const all = { files, ignored: [], prune: ['silences/*'], ...project };
   const { steps, extras, idle } = silencePlan(all, prunes, [{ members: ['a'], silences }], nowMs);
   return [
-    ...steps.map(({ had, wanted, refusal }) => refusal ?? `${wanted ? 'make' : 'end'} [${had.map(({ id }) => id)}]`),
+    ...steps.map(
+      ({ had, wanted, refusal }) => refusal ?? `${wanted ? 'make' : 'end'} [${had.map(({ id }) => id).join()}]`,
+    ),
     ...extras.map(({ spared }) => `extra: ${spared}`),
     ...idle,
   ];
@@ -42,20 +44,18 @@ test.each([
   ['never prunes a silence that was made by hand', [], [made('1', { author: 'project: a b' })], []],
   ['prunes a window without a file', [], [made('1')], ['end [1]']],
   ['makes a pruned window again', [file()], [made('1', endedBy('ci (project: backup)'))], ['make []']],
-  ['names one that a person has ended', [file()], [made('1', endedBy('anna'))], [/was ended by anna/]],
+  ['names one that a person has ended', [file()], [made('1', endedBy('anna'))], ['was ended by anna']],
   ['makes that one again if its file changes', [file({ reason: 'dump' })], [made('1', endedBy('anna'))], ['make []']],
-  ['names one that has expired', [file({}, true)], [], [/has expired/]],
+  ['names one that has expired', [file({}, true)], [], ['has expired']],
   [
     'ends one whose file now lies in the past',
     [file({ end: '2026-02-03T00:00:00Z' }, true)],
     [made('1')],
-    ['end [1]', /expired/],
+    ['end [1]', 'expired'],
   ],
-  ['refuses a server without silences', [file()], null, [/has no silences/]],
+  ['refuses a server without silences', [file()], null, ['has no silences']],
 ])('%s', (_name, files, silences, wanted) => {
-  expect(planned(files, silences)).toEqual(
-    wanted.map((one) => (typeof one === 'string' ? one : expect.stringMatching(one))),
-  );
+  expect(planned(files, silences)).toEqual(wanted.map((one) => expect.stringContaining(one)));
 });
 
 test.each([

@@ -89,6 +89,8 @@ class Version {
   static async start(project: RunnableProject, job: ProjectJob, influx: InfluxReader): Promise<Version> {
     const version = new Version(project, job, influx);
     version.#run = await ProjectRun.start(project, job.fromMs, {
+      // A backtest never reads the history.
+      historyBytes: 1e6,
       onSent: (sent) => version.log.add(sent),
       onPublished({ task, level }) {
         version.events++;

@@ -3,7 +3,7 @@
  * and nothing is sent. A project's tests and its backtests use this.
  */
 import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/model/event.ts';
-import type { AttemptFailure } from '../../alerts/model/handler-port.ts';
+import type { AttemptFailure, HandlerPort } from '../../alerts/model/handler-port.ts';
 import type { Publication } from '../../alerts/model/publication.ts';
 import { ok } from '../../base/result.ts';
 import { localZone, type TimeZone } from '../../base/time-zone.ts';
@@ -32,6 +32,8 @@ export interface Sent {
 }
 
 export interface RunWitness {
+  /** How much history the member keeps, if less than usual. Its store is in memory. */
+  readonly historyBytes?: number;
   readonly onSent: (sent: Sent) => void;
   /** Called for each event of an alert node, unless it is inhibited. */
   readonly onPublished?: (publication: Publication) => void;
@@ -64,12 +66,14 @@ export class ProjectRun {
         (text) => compileMatch(text, runtime),
       )(spec);
     };
-    this.lone = new LoneMember(startMs, prepare, {
+    const handlers: HandlerPort = {
       attempt: (spec, event, done) => {
         const failure = this.#attempt(spec, event);
         process.later(0, () => done({ failure, durationMs: 0 }));
       },
-    });
+    };
+    const { historyBytes } = witness;
+    this.lone = new LoneMember(startMs, prepare, handlers, historyBytes === undefined ? {} : { historyBytes });
     const { member, process } = this.lone;
     const port = createAlertPort(member, prepare, () => []);
     this.#tasks = new VirtualTasks({

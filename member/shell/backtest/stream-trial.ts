@@ -103,7 +103,9 @@ async function measurementsFor({ definition: { nodes }, dbrps }: ScriptRun, rece
       for (const stored of described) read.push(await recent.of(stored));
       const known = described.length > 0 ? [] : (await recent.described(place, '')).map(({ name }) => name);
       const near = nearest(measurement, known);
-      if (near !== null) meant.set(measurement, near);
+      // Short names such as mem and net are near each other by chance.
+      if (near !== null && measurement.split('').filter((letter) => !near.includes(letter)).length <= 1)
+        meant.set(measurement, near);
     }
   const misspelt = [...meant]
     .filter(([name]) => !read.some(({ stored }) => stored.name === name))

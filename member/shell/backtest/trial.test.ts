@@ -33,10 +33,12 @@ function seriesFor(statement: string) {
 }
 
 async function tried(job: object, token = 'right') {
-  const server = createServer(async (request, response) => {
-    const body = await text(request);
+  const server = createServer((request, response) => {
     if (request.headers.authorization !== 'Token right') response.writeHead(401).end('{"error":"unauthorized"}');
-    else answerAsInfluxdb3({ version: '3.9.0', database: 'd', seriesFor }, request, body, response);
+    else
+      void text(request).then((body) =>
+        answerAsInfluxdb3({ version: '3.9.0', database: 'd', seriesFor }, request, body, response),
+      );
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const influx = new InfluxReader(`http://:${token}@127.0.0.1:${server.address().port}`, () => ({}));
@@ -74,6 +76,7 @@ test.each([
   ['a long window', windowed('1h', 'mean'), null, /^good/],
   ['a misspelt measurement', rule('', 'idle', 'cpus'), null, /^warning: .*"cpus". Did you mean "cpu"/],
   ['a measurement that is not collected yet', rule('', 'idle', 'sensors'), null, /^skipped: InfluxDB has no points/],
+  ['a short name that only resembles another', rule('', 'idle', 'cat'), null, /^skipped/],
   ['another measurement without data', rule('', 'idle', 'sensors'), rule(), /^warning: .*old version selects 12/],
   [
     'a tag value that no point has',

@@ -26,12 +26,20 @@ export class LoneMember {
   readonly #zeroWallMs: number;
 
   /** Use `finish` to set the member up, and then go to `startMs` with `advanceTo`. */
-  constructor(startMs: number, prepareHandler: PrepareHandler, handlers: HandlerPort) {
+  constructor(
+    startMs: number,
+    prepareHandler: PrepareHandler,
+    handlers: HandlerPort,
+    limits: MemberOptions['alertLimits'] = {},
+  ) {
     this.process = new SimProcess(this.#scheduler, { rate: 1, wallOffsetMs: 0 });
     this.process.boot();
     this.#zeroWallMs = Math.floor(startMs) - setUpMs;
     this.process.jumpWallClock(this.#zeroWallMs - this.process.wallMs());
-    const started = startMember(optionsWith(prepareHandler), portsOf(this.process, handlers));
+    const started = startMember(
+      { ...optionsWith(prepareHandler), alertLimits: limits },
+      portsOf(this.process, handlers),
+    );
     if (!started.ok) throw new Error(started.error);
     this.member = started.value;
   }
