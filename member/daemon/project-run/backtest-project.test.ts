@@ -89,6 +89,19 @@ describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twi
     expect(counts).toEqual(wanted);
   });
 
+  test('loses the pages that an inhibition holds back once it has lost its tag', async () => {
+    const inhibiting = (tags: string) => ({
+      ...base,
+      'tasks/ping.tick': `${base['tasks/ping.tick']}.category('host')`,
+      'tasks/down.tick': `dbrp "d"."autogen"\nstream|from().measurement('ping').groupBy('host')|alert().crit(lambda: "weight" > 1.0).inhibit('host'${tags}).topic('other')`,
+    });
+    const job = { fromMs, toMs, folder: projectFolder(inhibiting('')), against: projectFolder(inhibiting(", 'host'")) };
+    const found = [];
+    for await (const { against } of backtestProject(job, influx)) found.push(...(against?.differences ?? []));
+    const pages = found.filter(({ handler, level }) => handler === 'hosts/each' && level === 'CRITICAL');
+    expect(pages.map(({ kind, id }) => `${kind} ${id}`).sort()).toEqual(['lost b', 'lost b', 'lost c', 'lost c']);
+  });
+
   test('loses the pages in a window that has become too wide', async () => {
     const window = (to: string) => ({
       ...base,
