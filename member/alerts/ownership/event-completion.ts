@@ -52,6 +52,8 @@ export function complete(context: StepContext<OwnershipState>, pending: Pending)
   const register = becomesState(state, pending, outcome) ? registerFor(state, pending, own) : null;
   if (outcome === 'late') noteLate(state, pending);
   else if (pending.deliveries.some((delivery) => delivery.outcome === 'late')) noteLateForSome(context, pending);
+  // The event may have been announced here before this member became an owner.
+  if (outcome !== 'handled') withdrawAnnounced(state, out, { topic, event, key });
   countEvent(state);
   noteHeadway(state, self, topic, key, isSteady(state, topic));
   passOnSends(state, pending);

@@ -155,7 +155,7 @@ export function noteAnnounced(state: OwnershipState, out: Outgoing | null, wire:
 export function withdrawAnnounced(
   { announced }: OwnershipState,
   out: Outgoing,
-  { topic, event, key }: Completion,
+  { topic, event, key }: Pick<Completion, 'topic' | 'event' | 'key'>,
 ): void {
   if (announced.get(topic)?.get(event)?.key !== key) return;
   announced.get(topic)?.delete(event);
