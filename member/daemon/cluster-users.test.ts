@@ -3,6 +3,7 @@ import { chmodSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { until } from '../shell/testing/until.ts';
+import { startMetaStandIn } from '../shell/users/meta-stand-in.ts';
 import { adminLogin, allAlive, guardedMember, joinAll, runProgram } from './testing/guarded-member.ts';
 import { bundleMember } from './testing/member-process.ts';
 import { bundleRelease, isInHistory } from './testing/released-member.ts';
@@ -263,6 +264,29 @@ test.skipIf(!isInHistory('fefd653a'))(
     );
   },
 );
+
+test('with a meta service, a new password, a removal and user logout end a login', async () => {
+  const { value: meta } = await startMetaStandIn({ port: 0, bcryptCost: 4 });
+  onTestFinished(() => meta.close());
+  const change = (action: string, user: object) =>
+    fetch(`http://${meta.address}/user`, { method: 'POST', body: JSON.stringify({ action, user }) });
+  for (const [name, password] of [adminLogin.split(':'), ['ada', first]]) {
+    await change('create', { name, password });
+    await change('add-permissions', { name, permissions: { '': ['KapacitorAPI', 'KapacitorConfigAPI', 'WriteData'] } });
+  }
+  const one = await guardedMember(members, { extra: `meta-addr = "${meta.address}"\ncache-expiration = "1ms"` });
+  await one.start();
+  const ends = async (password: string, act: () => Promise<unknown>) => {
+    const cookie = await one.logIn('ada', password);
+    expect(await one.opens(cookie)).toBe(true);
+    await act();
+    await until(async () => !(await one.opens(cookie)));
+  };
+  await ends(first, () => ctl(one, 'logout ada'));
+  await ends(first, () => change('change-password', { name: 'ada', password: second }));
+  expect((await ctl(one, 'remove ada')).stderr).toContain('the users come from the meta service');
+  await ends(second, () => change('delete', { name: 'ada' }));
+});
 
 test('a proxy with the secret names the visitor, who gets at most KapacitorSilence and nothing of the API', async () => {
   const secret = '0123456789abcdef0123456789abcdef';

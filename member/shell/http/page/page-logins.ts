@@ -157,7 +157,9 @@ export class PageLogins {
     if (this.#hasEnded(login)) return ended;
     const { name, sinceMs, password } = login;
     const cookie = await this.#cookie({ name, sinceMs, markMs: shared.endingOf(name).markMs }, password, place);
-    return cookie.ok ? ok({ ...visitor.value, cookie: cookie.value }) : cookie;
+    if (cookie.ok) return ok({ ...visitor.value, cookie: cookie.value });
+    // While the meta service is down, the old cookie goes on working from the cache.
+    return cookie.error.status === 503 ? visitor : cookie;
   }
 
   /**
