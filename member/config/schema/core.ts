@@ -304,8 +304,7 @@ export const cluster = {
   }),
   // Our own options (rule D41).
   'intended-differences': list(
-    'Settings of alert services that are meant to differ on this member, such as `smtp.host`, or `slack` for all of them. ' +
-      '`sideload` stands for its sideload files, `users` for its users, and `users.NAME` for one of them.',
+    'What is meant to differ on this member: a setting such as `smtp.host`, a service such as `slack`, `sideload` for its files, `users`, or `users.NAME`.',
     unsetList,
     { ...hiddenUntilSet, check: (patterns) => (patterns.every(isPattern) ? null : 'patterns such as "smtp.host"') },
   ),
