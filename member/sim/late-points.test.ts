@@ -120,3 +120,11 @@ describe('a change that is dropped as late', () => {
     expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'a=CRITICAL', 'a=OK']);
   });
 });
+
+test('a point from before the first data pages if all members get it late, even with a newer one right behind', async () => {
+  const bench = await TaskBench.open(3, { t: threshold });
+  await bench.write(20, { a: 1 });
+  await bench.write(19, { a: 9 }, undefined, 0);
+  await bench.write(21, { a: 1 }, undefined, 5_000);
+  expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
+});

@@ -34,6 +34,16 @@ test('a rolling restart doubles nothing, and delays nothing by more than one del
   for (const { event, atMs } of cluster.deliveries) expect(atMs - raised.get(event.id)).toBeLessThan(delayPerMemberMs);
 });
 
+test('the writes that were waiting for a pod page nobody again, in whatever order they come', async () => {
+  const bench = await open();
+  await bench.write(1, { a: 1 });
+  await bench.restart(2);
+  for (const second of [2, 3, 4, 5]) await bench.write(second, { a: second < 4 ? 9 : 1 }, [0, 1], 1_000);
+  for (const second of [5, 2, 4, 3]) await bench.write(second, { a: second < 4 ? 9 : 1 }, [2], 50);
+  for (const second of [6, 7, 8, 9]) await bench.write(second, { a: 1 }, undefined, 2_000);
+  expect(bench.toldAt()).toEqual(['a=CRITICAL@2', 'a=OK@4']);
+});
+
 test('members that have all moved at once find each other when DNS does', async () => {
   const bench = await open();
   for (const index of [0, 1, 2]) bench.cluster.crash(index);

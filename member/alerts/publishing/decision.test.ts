@@ -9,6 +9,7 @@ const usual = {
   hasMissedData: false,
   isAdopted: false,
   isOldData: false,
+  isFromBeforeStart: false,
   isDeadman: false,
   isStateChangesOnly: true,
 };
@@ -35,6 +36,7 @@ test.for([
   ['a restarted window raises on a standalone member', OK, CRIT, null, { ...restarted, ...alone }, 'accept'],
   ['a deadman raises', OK, CRIT, [OK, 'reached'], { isDeadman: true }, 'ask'],
   ['a deadman raises on a standalone member', OK, CRIT, null, { isDeadman: true, ...alone }, 'accept'],
+  ['a point from before the start raises', OK, CRIT, [OK, 'apart'], { isFromBeforeStart: true }, 'ask'],
   ['a wrong clock lowers', CRIT, OK, [CRIT, 'reached'], { isOldData: true }, 'accept'],
   ['a backlog lowers after a restart', CRIT, OK, [CRIT, 'reached'], { isOldData: true, hasMissedData: true }, 'ask'],
 ])('%s', ([, sent, level, head, unusual, decision]) => {

@@ -22,6 +22,8 @@ export interface Situation {
   readonly isAdopted: boolean;
   /** The data is much older than what the node has already published. */
   readonly isOldData: boolean;
+  /** The others may have had this point in order, and have dealt with it (see `head-position.ts`). */
+  readonly isFromBeforeStart: boolean;
   /** The node alerts on missing data, which may be missing only here. */
   readonly isDeadman: boolean;
   readonly isStateChangesOnly: boolean;
@@ -53,7 +55,7 @@ export function decide(situation: Situation): Decision {
   const contradictsOthers = standing !== sent || situation.isAdopted;
   if (level < standing && contradictsOthers) return isCold ? 'drop' : 'ask';
   if (isCold || isDeadman || head?.position === 'stuck' || (situation.isOldData && hasMissedData)) return 'ask';
-  return situation.isStateChangesOnly && level === sent ? 'ask' : 'accept';
+  return situation.isFromBeforeStart || (situation.isStateChangesOnly && level === sent) ? 'ask' : 'accept';
 }
 
 /** The level that the handlers were last told, as far as the node can tell. */
@@ -77,7 +79,9 @@ export interface Doubt extends Question {
  * `early`: it may still do so.
  */
 export function weigh(doubt: Doubt, opinion: Opinion): 'overruled' | 'early' | 'unopposed' {
-  if (!opinion.isRunning) return 'unopposed';
+  // A member that has had the same point as late can't have dealt with it in order.
+  if (!opinion.isRunning || (doubt.isOvertaking && doubt.isRaising && opinion.lateLevel === doubt.level))
+    return 'unopposed';
   if (!coversTime(opinion, doubt)) return 'early';
   if (doubt.isOvertaking && opinion.time > doubt.time && opinion.level !== doubt.level) return 'overruled';
   const isOpposed = doubt.isRaising ? opinion.level < doubt.level : opinion.level > doubt.level;

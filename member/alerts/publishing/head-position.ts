@@ -80,3 +80,15 @@ export function isFuture(placeNs: bigint, wallNs: bigint): boolean {
 export function isOldData(node: NodeState, timeNs: bigint, wallNs: bigint): boolean {
   return timeNs + farNs <= node.placeNs && !isFuture(node.placeNs, wallNs);
 }
+
+/**
+ * Whether a point raises the level although it comes after newer ones, and is from before the node's first data. Writes
+ * that were waiting for a member's old address arrive like this.
+ */
+export function isFromBeforeStart(
+  node: NodeState,
+  { level, timeNs, isSwapped }: { readonly level: number; readonly timeNs: bigint; readonly isSwapped: boolean },
+  firstNs: bigint,
+): boolean {
+  return isSwapped && level > node.level && timeNs < firstNs;
+}

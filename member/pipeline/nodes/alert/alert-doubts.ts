@@ -11,6 +11,7 @@ import {
   compareWithHead,
   isBehindHead,
   isEndedByClear,
+  isFromBeforeStart,
   isFuture,
   isOldData,
   isStuck,
@@ -56,6 +57,8 @@ export class AlertDoubts {
   private readonly options: AlertDoubtsOptions;
   /** Each group's last evaluation, while the head is apart from it and has another level. */
   private readonly unheard = new WeakMap<AlertState, { evaluation: Evaluation; atMs: Millis }>();
+  /** The time of the first data since the task has started. */
+  private firstNs: bigint | undefined;
 
   constructor(options: AlertDoubtsOptions) {
     this.options = options;
@@ -69,6 +72,7 @@ export class AlertDoubts {
     }
     const { context, events, onCleared } = this.options;
     state.compareAtMs = nowMs + compareEveryMs;
+    if (this.firstNs === undefined && !isFuture(evaluation.timeNs, this.wallNs)) this.firstNs = evaluation.timeNs;
     const head = this.headOf(state);
     if (head?.origin?.isCleared === true && !this.passClear(state, head)) {
       const fresh = onCleared(state, evaluation);
@@ -133,7 +137,7 @@ export class AlertDoubts {
     const first = kept(evaluation);
     const waiting = [first];
     state.waiting = waiting;
-    state.late = [...(state.late ?? []).slice(1 - mostLate), { time, level }];
+    noteLate(state, evaluation);
     live.confirm({ ...this.questionAbout(state), time, level, hasHadHead }, (isConfirmed) =>
       context.outside(() => {
         if (state.waiting !== waiting) return;
@@ -221,7 +225,8 @@ export class AlertDoubts {
     };
   }
 
-  private situationOf(state: AlertState, { level, timeNs }: Evaluation, head: Head | undefined): Situation {
+  private situationOf(state: AlertState, evaluation: Evaluation, head: Head | undefined): Situation {
+    const { level, timeNs } = evaluation;
     const { context, live, isDeadman, isStateChangesOnly } = this.options;
     return {
       level,
@@ -233,6 +238,7 @@ export class AlertDoubts {
       hasMissedData: hasMissedData(context, state),
       isAdopted: state.isAdopted,
       isOldData: timeNs < state.placeNs && isOldData(state, timeNs, this.wallNs),
+      isFromBeforeStart: isFromBeforeStart(state, evaluation, this.firstNs ?? timeNs),
       isDeadman,
       isStateChangesOnly,
     };
@@ -243,13 +249,14 @@ export class AlertDoubts {
     const { level, timeNs } = evaluation;
     const waiting = [kept(evaluation)];
     state.waiting = waiting;
+    if (situation.isFromBeforeStart) noteLate(state, evaluation);
     const doubt = {
       ...this.questionAbout(state),
       // The others may never reach the time of a wrong clock.
       time: isFuture(timeNs, this.wallNs) ? 0 : Number(timeNs) / 1e9,
       level,
       isRaising: level > standingLevel(situation),
-      isOvertaking: situation.head?.position === 'stuck' || situation.isOldData,
+      isOvertaking: situation.head?.position === 'stuck' || situation.isOldData || situation.isFromBeforeStart,
       interval: state.interval,
     };
     live.consult(doubt, (isOverruled) =>
@@ -285,6 +292,11 @@ export class AlertDoubts {
       if (mark !== undefined) emit(evaluation, mark);
     }
   }
+}
+
+/** The other members may ask whether this one has had the point as late as they have. */
+function noteLate(state: AlertState, { level, timeNs }: Evaluation): void {
+  state.late = [...(state.late ?? []).slice(1 - mostLate), { time: Number(timeNs) / 1e9, level }];
 }
 
 function ranked({ level, placeNs }: SeenState): Ranked {
