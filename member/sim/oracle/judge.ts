@@ -51,7 +51,7 @@ export function runOracle(seed: number): Promise<TaskRunReport> {
 export async function judgePlan(plan: Plan): Promise<TaskRunReport> {
   const run = { plan, cluster: await play(plan, 'cluster'), reference: await play(plan, 'reference') };
   const violations = storiesOf(run).flatMap((story) => {
-    const faultLevel = isRefilled(story, plan) ? 'any-fault' : plan.faultLevel;
+    const faultLevel = isRefilled(story, plan) || isRevived(story, plan) ? 'any-fault' : plan.faultLevel;
     const problem = problemOf(story, checks[faultLevel], run);
     if (problem === undefined) return [];
     const alike = story.told.findIndex(({ event }, at) => !isTwin(event, story.expected[at]?.event));
@@ -215,6 +215,16 @@ function isRefilled({ task }: Story, { actions, faults }: Plan): boolean {
     faults.some(({ kind, from, to }) => ['lag', 'stop'].includes(kind) && from <= second && second < to);
   const isEdited = [...actions].some(([second, one]) => one.kind === 'edit' && one.task === task && isKept(second));
   return isEdited && ['window', 'longWindow'].includes(task);
+}
+
+/** "Doubled" in reliability.md: to a deadman, the backlog of a member that was stopped during a clear is new data. */
+function isRevived({ task, id }: Story, { actions, faults }: Plan): boolean {
+  const isStopped = (second: number): boolean =>
+    faults.some(({ kind, from, to }) => kind === 'stop' && from <= second && second < to);
+  return (
+    task === 'deadman' &&
+    [...actions].some(([second, one]) => one.kind === 'clear' && id === idOf(task, one.host) && isStopped(second))
+  );
 }
 
 function isCleared({ message }: AlertEvent): boolean {
