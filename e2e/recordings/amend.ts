@@ -39,7 +39,7 @@ export function amend<Recording>(
   const amended = structuredClone(recordings);
   for (const difference of differences)
     for (const [name, recording] of Object.entries(amended))
-      if (`${group}/${name}`.startsWith(difference.recordings ?? ''))
+      if (isFor(difference, group, name))
         for (const { object, path } of objectsIn(recording)) apply(difference, object, path);
   return amended;
 }
@@ -49,9 +49,19 @@ export function unused(
   groups: ReadonlyMap<string, Group>,
   differences: readonly IntendedDifference[],
 ): readonly IntendedDifference[] {
-  return differences.filter((difference) =>
-    [...groups].every(([group, recordings]) => isDeepStrictEqual(amend(group, recordings, [difference]), recordings)),
+  const all = [...groups].flatMap(([group, recordings]) =>
+    Object.entries(recordings).map(([name, recording]) => ({ group, name, recording })),
   );
+  return differences.filter((difference) =>
+    all.every(({ group, name, recording }) => {
+      const alone = { [name]: recording };
+      return !isFor(difference, group, name) || isDeepStrictEqual(amend(group, alone, [difference]), alone);
+    }),
+  );
+}
+
+function isFor({ recordings = '' }: IntendedDifference, group: string, name: string): boolean {
+  return `${group}/${name}`.startsWith(recordings);
 }
 
 type Container = Record<string, unknown>;

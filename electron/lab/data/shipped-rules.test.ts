@@ -30,7 +30,8 @@ function sampleData(from: number, seconds: number, spans: readonly IncidentSpan[
 /** The alerts of a rule, and the errors of its nodes. */
 function played(rule: RuleId, lines: readonly string[], times: Readonly<Record<string, number>>) {
   const script = shippedScript(resources, rule);
-  const points = lines.filter((line) => line.startsWith(`${ruleFacts(script).measurement},`)).join('\n');
+  const prefix = `${ruleFacts(script).measurement},`;
+  const points = lines.filter((line) => line.startsWith(prefix)).join('\n');
   const vars = jsonVars(withShortTimes({}, times));
   if (!vars.ok) throw new Error(vars.error);
   const input = { script, type: null, taskId: rule, vars: vars.value, wallNs: 0n, limits: testLimits };

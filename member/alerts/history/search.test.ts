@@ -118,9 +118,10 @@ function reader({ state, rows }) {
   };
 }
 
+const filled = filledLog();
+
 test('a search finds each change once, whole and in order, and reads few blocks for one host', () => {
-  const log = filledLog();
-  const [{ all }, read] = [log, reader(log)];
+  const [{ all }, read] = [filled, reader(filled)];
   const where = (isWanted) => all.filter(isWanted).map(({ placeNs }) => `${placeNs} 2`);
   const host = read({ match: matchOf('host=h7') });
   expect(host.found).toEqual(where(({ event }) => event === 'h7'));
@@ -131,7 +132,7 @@ test('a search finds each change once, whole and in order, and reads few blocks 
 });
 
 test('a search for a pattern reads only the blocks that have an answer, or that have no list of names', () => {
-  const log = filledLog();
+  const log = { ...filled, rows: new Map(filled.rows) };
   const read = reader(log);
   const word = (id) => read({ match: { ...matchOf(), id } });
   const wanted = log.all.filter(({ event }) => event.includes('1234')).map(({ placeNs }) => `${placeNs} 2`);

@@ -123,7 +123,7 @@ test('any string is a key, and is read back as it was written', async () => {
   await opened.pop()?.close();
 
   const again = reopen();
-  expect(new Map(again.rows('t'))).toEqual(new Map(keys.map((key, index) => [key, index])));
+  expect([...again.rows('t')].toSorted((a, b) => a[1] - b[1])).toEqual(keys.map((key, index) => [key, index]));
   expect(keys.map((key) => again.row('t', key))).toEqual([...keys.keys()]);
   await again.commit({
     durability: 'sync',
