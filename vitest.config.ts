@@ -1,15 +1,16 @@
 import { availableParallelism } from 'node:os';
 import { defaultExclude, defineConfig } from 'vitest/config';
+import type { ProjectConfig } from 'vitest/node';
 import { pureTests, systemTests } from './.tools/test/test-files.ts';
+import { plainExports, uncachedGlobs } from './.tools/test/vitest-plugins.ts';
 
 const system = systemTests();
 const screens = system.filter((file) => file.startsWith('renderer/'));
-const programs = system.filter((file) => !screens.includes(file));
-/** One file that takes over a minute. It runs beside the static checks, so that the other tests don't wait for it. */
-const simulation = ['member/sim/simulation.test.ts'];
-const pure = pureTests().filter((file) => !simulation.includes(file));
+const simulation = system.filter((file) => /^(member\/sim|e2e\/window-judge)\//.test(file));
+const programs = system.filter((file) => !screens.includes(file) && !simulation.includes(file));
+const pure = pureTests();
 const setupFiles = process.env['CI'] === undefined ? [] : ['.tools/property-seed.mjs'];
-const exclude = [...defaultExclude, ...system, ...simulation, ...pure];
+const exclude = [...defaultExclude, ...system, ...pure];
 /** Starting jsdom and React takes seconds, so the files that render share them. Our own modules are loaded anew. */
 const rendering = {
   environment: 'jsdom',
@@ -24,18 +25,24 @@ const shared = {
   setupFiles,
 };
 
-// `npm run test:system` runs the projects `programs` and `screens`, and `npm test` runs the others.
+/** With the same plugins, the projects share the cache. */
+const project = (test: ProjectConfig) => ({ plugins: [plainExports, uncachedGlobs], test: { ...shared, ...test } });
+
+// `npm run test:system` runs the projects `simulation`, `programs` and `screens`, and `npm test` runs the others.
 export default defineConfig({
   test: {
     projects: [
-      { test: { name: 'simulation', include: simulation, ...shared } },
-      { test: { name: 'pure', include: pure, isolate: false, ...shared } },
+      project({ name: 'pure', include: pure, isolate: false }),
       // If one of these files needs a DOM, it says so in its first line: `// @vitest-environment jsdom`.
-      { test: { name: 'node', include: ['{member,electron,renderer,e2e,.tools}/**/*.test.ts'], exclude, ...shared } },
-      { test: { name: 'dom', include: ['renderer/**/*.test.tsx'], exclude, ...shared, ...rendering } },
-      { test: { name: 'programs', include: programs, globalSetup: 'member/daemon/testing/bundle-once.ts', ...shared } },
-      { test: { name: 'screens', include: screens, ...shared, ...rendering } },
+      project({ name: 'node', include: ['{member,electron,renderer,e2e,.tools}/**/*.test.ts'], exclude }),
+      project({ name: 'dom', include: ['renderer/**/*.test.tsx'], exclude, ...rendering }),
+      project({ name: 'simulation', include: simulation, isolate: false }),
+      project({ name: 'programs', include: programs, globalSetup: 'member/daemon/testing/bundle-once.ts' }),
+      project({ name: 'screens', include: screens, ...rendering }),
     ],
+    // Keeps compiled modules in `node_modules` for the next run. Two projects may save the same one, and Windows
+    // refuses to replace a file that is being read.
+    experimental: { fsModuleCache: process.platform !== 'win32' },
     maxWorkers: Math.max(2, availableParallelism() >> 1),
     reporters: ['default'],
   },

@@ -36,7 +36,6 @@ export const build: Suite = {
 
 /** In both lists, the longest suites come first, so that those that share the machine end at about the same time. */
 export const quick: readonly Suite[] = [
-  { name: 'simulation', about: 'simulated clusters with fixed seeds', run: unit(['--project=simulation']) },
   { name: 'recordings', about: 'recordings of the original', needsBuild: true, run: recordings('quick') },
   {
     name: 'lint',
@@ -51,7 +50,11 @@ export const quick: readonly Suite[] = [
   { name: 'failover', about: 'a real lab with a failover', needsBuild: true, run: endToEnd('quick') },
   { name: 'types', about: 'the type checker, on the source', run: check(tool('typescript-native', 'tsc', '-b')) },
   { name: 'layers', about: 'who imports whom', run: layers },
-  { name: 'dead-code', about: 'unused files and exports', run: check(tool('knip', 'knip', '--no-progress')) },
+  {
+    name: 'dead-code',
+    about: 'unused files and exports',
+    run: check(tool('knip', 'knip', '--no-progress', '--cache')),
+  },
   { name: 'tidy', about: 'sizes, names and banned code', run: check(script('tidy.mjs')) },
   { name: 'test-files', about: 'every test file belongs to exactly one command', run: eachFileOnce },
   { name: 'unit', about: 'tests that start no program', isAlone: true, run: unit(quickProjects) },
@@ -72,6 +75,7 @@ export const system: readonly Suite[] = [
     run: unit(['--project=screens', '--maxWorkers=1']),
   },
   { name: 'as-macos', about: 'the failover of npm test, as if on macOS', needsBuild: true, run: asMacOs },
+  { name: 'simulation', about: 'long runs of simulated clusters', isAlone: true, run: unit(['--project=simulation']) },
   {
     name: 'programs',
     about: 'tests with real members, InfluxDB, memberlist, SSH and alert receivers',

@@ -52,8 +52,9 @@ export function systemTests(): string[] {
   return testFiles().filter((file) => /\.test\.tsx?$/.test(file) && isSystemTest(file));
 }
 
-/** What could reach other tests in the same process: mocks, the environment, and the window's stores. */
-const sharedState = /\bvi\.(?!fn\b)|\bprocess\.(env|chdir|on|once)\b|\bglobalThis\b|@vitest-environment|\/session\.ts'/;
+/** What could reach other tests in the same process: mocks, a change to the environment, and the window's stores. */
+const sharedState =
+  /\bvi\.(?!fn\b)|\bprocess\.env\b(?!\['\w+'\] (\?\?|===) )|\bprocess\.(chdir|on|once)\b|\bglobalThis\b|@vitest-environment|\/session\.ts'/;
 
 /** The quick tests that can share a process, which saves a second or more for each file. */
 export function pureTests(): string[] {

@@ -1,28 +1,6 @@
-/** `WINDOW_SEEDS=300 npx vitest run e2e/window-judge` plays more seeds. */
+/** Seeds in which the window has said something false. `window-judge.system.test.ts` plays others. */
 import { expect, test } from 'vitest';
-import { alertFlow } from '../../renderer/state/selectors/alert-flow.ts';
 import { judge } from './judge.ts';
-
-const seeds = Array.from({ length: Number(process.env['WINDOW_SEEDS'] ?? 13) }, (_, index) => index + 1);
-
-test(`the window says nothing false in ${seeds.length} seeds`, { timeout: seeds.length * 60_000 }, async () => {
-  const verdicts = [];
-  for (const seed of seeds) verdicts.push(await judge(seed));
-  expect(verdicts.flatMap(({ untrue }) => untrue)).toEqual([]);
-  // A claim that is never made can't be false.
-  expect(verdicts.flatMap(({ kinds }) => [...kinds])).toEqual(
-    expect.arrayContaining([
-      'headline through',
-      'headline blocked',
-      'headline waiting',
-      'headline stopped by paused',
-      'headline stopped by task',
-      'held',
-      'doubled',
-      'taken over',
-    ]),
-  );
-});
 
 test('a request is counted twice if its sender has restarted with no other owner to ask', async () => {
   expect((await judge(29)).untrue).toEqual([]);
@@ -34,33 +12,4 @@ test('two corrections of one recovery are each counted once', async () => {
 
 test('the headline warns if an owner drops the recovery of an alert that it held back and another one sent', async () => {
   expect((await judge(163)).untrue).toEqual([]);
-});
-
-test('the judge notices a headline that is calm while alerts are waiting', async () => {
-  const found: string[] = [];
-  for (const seed of seeds) {
-    const { untrue } = await judge(seed, (...question) => {
-      const flow = alertFlow(...question);
-      return flow.kind === 'blocked' || flow.kind === 'waiting' ? { kind: 'idle', hasAlerts: true } : flow;
-    });
-    found.push(...untrue);
-    if (found.some((text) => text.includes('the receiver is owed'))) break;
-  }
-  expect(found).toContainEqual(expect.stringContaining('does not warn, although the receiver is owed'));
-});
-
-test.each([
-  ['paused', 'is calm, although the data is paused'],
-  ['task', 'is calm, although the task is disabled'],
-])('the judge notices a headline that knows nothing of the cause %s', async (cause, finding) => {
-  const found: string[] = [];
-  for (const seed of seeds) {
-    const { untrue } = await judge(seed, (...question) => {
-      const flow = alertFlow(...question);
-      return flow.kind === 'stopped' && flow.stoppage.cause === cause ? { kind: 'idle', hasAlerts: true } : flow;
-    });
-    found.push(...untrue);
-    if (found.some((text) => text.includes(finding))) break;
-  }
-  expect(found).toContainEqual(expect.stringContaining(finding));
 });

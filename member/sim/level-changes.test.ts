@@ -4,43 +4,15 @@
  */
 import { expect, test } from 'vitest';
 import type { Level } from '../alerts/model/publication.ts';
-import { FaultInjector } from './fault-injector.ts';
-import type { FaultKind } from './drawn-options.ts';
 import { DeliveryLab } from './testing/delivery-lab.ts';
+import { lostLevels } from './testing/lost-levels.ts';
 
-const kinds: readonly FaultKind[] = ['crash', 'stop', 'freeze', 'cut', 'one-way-cut', 'hanging-rpc', 'slow-disk'];
-const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
 /** Seeds for which a level change used to be lost, each listed with the owner's incorrect assumption. */
 const regressions = [
   [49, 'it had synced with the living members, and so knew what the dead one had sent'],
   [116, 'it had synced with the living members, and so knew what the stopped one had sent'],
   [124, 'to have sent an old event late was to know of all newer ones'],
 ] as const;
-
-/** Changes the levels of three event IDs while members fail. Returns the IDs whose last level was never delivered. */
-async function lostLevels(seed: number): Promise<readonly string[]> {
-  const lab = await DeliveryLab.open({ delayPerMemberMs: 1_000 }, seed);
-  const { world } = lab;
-  const faults = new FaultInjector(world, lab.ledger);
-  faults.start(kinds, 3_000);
-  const levels = new Map<string, Level>();
-  for (let i = 0; i < 40; i++) {
-    const event = `cpu${Math.floor(world.between(0, 3))}`;
-    const level = levels.get(event) === 'CRITICAL' ? 'OK' : 'CRITICAL';
-    if ([...world.members.values()].some(({ process }) => process.state === 'running')) {
-      levels.set(event, level);
-      lab.publish({ event, level, stateChangesOnly: true });
-    }
-    await world.run(world.between(10, 1_500));
-  }
-  faults.heal();
-  await world.run(60_000);
-  const delivered = [...lab.ledger.events.values()].flatMap(({ deliveries }) => deliveries);
-  return [...levels].flatMap(([event, level]) => {
-    const last = delivered.toSorted((a, b) => a.atMs - b.atMs).findLast((delivery) => delivery.event.id === event);
-    return last?.event.level === level ? [] : [`seed ${seed}: ${event} is ${level}, told was ${last?.event.level}`];
-  });
-}
 
 test('a returning owner sends a level change, even though the other owner sent a different level and then died', async () => {
   const lab = await DeliveryLab.open();
@@ -112,12 +84,6 @@ test('a correction that arrives after a newer level is corrected too', async () 
   world.network.healAll();
   await world.run(30_000);
   expect(told.slice(5)).toEqual(['OK', 'CRITICAL']);
-});
-
-test('delivers the last level of each event ID, whatever fails meanwhile', { timeout: 120_000 }, async () => {
-  const lost: string[] = [];
-  for (const seed of seeds) lost.push(...(await lostLevels(seed)));
-  expect(lost).toEqual([]);
 });
 
 test.each(regressions)('seed %i, in which an owner dropped a change because it assumed: %s', async (seed) => {

@@ -1,16 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { drawFleetPlan } from './oracle/fleet.ts';
 import { drawRunPlan } from './run-plan.ts';
-import { formatPlan, inRound, parsePlan, violationsOf } from './saved-plans.ts';
+import { formatPlan, parsePlan, violationsOf } from './saved-plans.ts';
 
-const folder = join(import.meta.dirname, 'testdata/plans');
-const saved = readdirSync(folder).map((name) => ({ name, ...parsePlan(readFileSync(join(folder, name), 'utf8')) }));
-
-// Any change to the members moves the small delays, so one round may no longer meet the fault.
-test.for(saved)('$name no longer fails', { timeout: 120_000 }, async (plan) => {
-  for (const later of [0, 1, 2]) expect(await violationsOf(inRound(plan, later))).toEqual([]);
+// `saved-plans.system.test.ts` plays every plan, in several rounds.
+test('a saved plan no longer fails', async () => {
+  const file = join(import.meta.dirname, 'testdata/plans/new-owner-overtakes-backlog.json');
+  expect(await violationsOf(parsePlan(readFileSync(file, 'utf8')))).toEqual([]);
 });
 
 test.for([

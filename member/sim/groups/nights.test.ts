@@ -1,26 +1,12 @@
 import { expect, test } from 'vitest';
 import { runGroups } from './judge.ts';
 
-/** Each fault level at least twice, and those that have failed. `npm run sim -- --groups` tries others. */
-const failed = [262, 70_049];
-const seeds = [...Array.from({ length: 12 }, (_, index) => index + 1), ...failed];
-
-test.for(seeds)(
+// `nights.system.test.ts` has more seeds.
+test.for([1, 2])(
   'with seed %i, the receiver of a group hears the truth, and no more often than it should',
   async (seed) => {
-    // These have failed on nights without acknowledged hosts.
-    const { violations, deliveries } = await runGroups(seed, { mayAcknowledgeHosts: !failed.includes(seed) });
+    const { violations, deliveries } = await runGroups(seed);
     expect(violations).toEqual([]);
     expect(deliveries).toBeGreaterThan(0);
   },
 );
-
-test('the nights put each sentence of an acknowledgement to the test', { timeout: 300_000 }, async () => {
-  const unchecked = new Set(['goes on reminding', 'sends no reminders', 'will still report', 'is acknowledged too']);
-  for (let seed = 5_028; seed < 5_100 && unchecked.size > 0; seed++) {
-    const { violations, checked } = await runGroups(seed);
-    expect(violations).toEqual([]);
-    for (const kind of checked) unchecked.delete(kind);
-  }
-  expect([...unchecked]).toEqual([]);
-});

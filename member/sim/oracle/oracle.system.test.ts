@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { runOracle } from './judge.ts';
+
+/** With those in `oracle.test.ts`, ten of each fault level. `npm run sim -- --oracle` tries others. */
+const seeds = Array.from({ length: 27 }, (_, index) => index + 4);
+
+test.for(seeds)('with seed %i, a cluster tells what a standalone member tells', async (seed) => {
+  const { violations, deliveries } = await runOracle(seed);
+  expect(violations).toEqual([]);
+  expect(deliveries).toBeGreaterThan(0);
+});
+
+test.for([
+  [132, 'an event that other handlers have got is summed up, although a newer one is complete'],
+  [225, 'both sides of a split have begun with twins while the receiver was down'],
+  [433, 'an old point repeats the level of an event that still waits for its summary'],
+  [585, 'a change waits for a failing receiver, and its twin looks like a repeat'],
+  [667, 'a member that lags publishes silenced points after the recovery has been collected for a summary'],
+  [689, 'a member from a backup dates a change a minute later than the others'],
+  [763, 'a member that lags judges an inhibited alert while its inhibitor waits for an opinion'],
+  [618, 'both sides of a split publish a summary with the same time'],
+] as const)('in seed %i of a fleet, %s', async ([seed]) => {
+  expect((await runOracle(seed)).violations).toEqual([]);
+});
