@@ -87,7 +87,7 @@ describe('files from 5304132d', () => {
       desktop.change({});
       await desktop.written();
       const users = valueOf(readUserFile(at('member/users.json')));
-      expect(users).toMatchObject([{ name: 'ann' }]);
+      expect(users.users).toMatchObject([{ name: 'ann' }]);
       valueOf(await writeUserFile(at('member/users.json'), users));
       // The connection is named "version", so its secret must not be taken for the file's version.
       expect(await (await connections()).secretsOf('version')).toEqual({ password: 'sample' });
