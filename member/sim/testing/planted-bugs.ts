@@ -425,7 +425,7 @@ export const groupBugs: readonly PlantedBug[] = [
   {
     name: 'an alert that joins leaves the group acknowledged',
     file: 'alerts/silences/gate.ts',
-    right: ' && !hasGroupGrown(context.state, publication)',
+    right: ' && !(roster && before && hasGrown(before, roster))',
     wrong: '',
     seed: 2,
   },
