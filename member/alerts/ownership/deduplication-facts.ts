@@ -26,7 +26,7 @@ export function verdictFor(state: OwnershipState, pending: Pending, overtaker: P
     isExpired: hasOutlivedRecoveries(state, pending.receivedWallMs),
     overtaker,
     isTwinSent: complete?.key === key || (isNodeKind(kind) && hasSentTwin(state, key)),
-    isSaidByNext: followsPending && isSaidByNext(state, pending),
+    isBegunInLaterPlace: followsPending && isBegunInLaterPlace(state, pending),
     hasBegun: pending.confirmedMs !== null,
     mayHaveChanged: followsPending && head?.level === level && mayHaveChanged(state, pending, head),
   };
@@ -38,7 +38,7 @@ export function lastComplete(state: TopicsState, { publication, source, told }: 
   return newerOf(findHead(state, publication.topic, publication.event, source), told ?? undefined);
 }
 
-function isSaidByNext(state: OwnershipState, pending: Pending): boolean {
+function isBegunInLaterPlace(state: OwnershipState, pending: Pending): boolean {
   const { publication, source, confirmedMs } = pending;
   const lane = laneOf(state, publication);
   if (lane.at(-1) === pending || confirmedMs !== null) return false;

@@ -24,13 +24,13 @@ const conditions = {
   'the head is after it': (c) => c.head?.placeNs > c.placeNs,
   'the head is after it or in its place': (c) => c.head?.placeNs >= c.placeNs,
   'it has an overtaker': (c) => c.overtaker !== null,
-  'a handler has begun with the same change in a later place': (c) => c.isSaidByNext,
+  'a handler has begun with the same change in a later place': (c) => c.isBegunInLaterPlace,
   'it only moves the head': (c) => c.isStateOnly,
   "it has the head's level": (c) => c.head?.level === c.level,
   "it doesn't have the head's level": (c) => c.head?.level !== c.level,
-  'no silent owner can have sent another': (c) => !c.mayHaveChanged,
+  'no silent owner can have sent another level': (c) => !c.mayHaveChanged,
   'a handler has begun with it': (c) => c.hasBegun,
-  "the head is after its member's previous event": (c) => c.head?.placeNs > c.afterNs,
+  "the head is after its publisher's previous event": (c) => c.head?.placeNs > c.afterNs,
   otherwise: () => true,
 };
 
@@ -58,7 +58,7 @@ function* combinations([[name, values], ...rest], given = {}) {
 
 test('the verdict is that of the first row that fits, and each row decides some case', () => {
   const placed = (places) => [null, ...combinations(Object.entries({ level: levels, placeNs: places }))];
-  const flags = ['isStateOnly', 'isExpired', 'isTwinSent', 'isSaidByNext', 'hasBegun', 'mayHaveChanged'];
+  const flags = ['isStateOnly', 'isExpired', 'isTwinSent', 'isBegunInLaterPlace', 'hasBegun', 'mayHaveChanged'];
   const choices = {
     kind: Object.values(kinds).flat(),
     level: levels,

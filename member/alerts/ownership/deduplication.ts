@@ -1,5 +1,5 @@
 /**
- * Deduplication on the owner's side: whether an event is still news. This is the table of rule D16, row by row.
+ * Deduplication on the owner's side: whether an event is still news. It decides as the table of rule D16 does.
  * `deduplication-facts.ts` gathers what it needs.
  */
 import { levelRank } from '../model/level.ts';
@@ -17,7 +17,7 @@ export interface Facts {
   /** It has been sent, perhaps as a twin that another member has given another place. */
   readonly isTwinSent: boolean;
   /** Another member has published the same change in a later place, and a handler has begun with that one. */
-  readonly isSaidByNext: boolean;
+  readonly isBegunInLaterPlace: boolean;
   /** Some handler has begun with it. */
   readonly hasBegun: boolean;
   /** An owner that doesn't answer may have sent another level since the head. */
@@ -34,11 +34,12 @@ export function verdictOn(event: Event, head: Placed | null, facts: Facts): Even
   if (kind === 'summary') return level === 'OK' && later.some((one) => one.level !== 'OK') ? 'late' : 'send';
   if (kind === 'correction') return overtaker !== null || later.length > 0 ? 'late' : 'send';
   if (kind !== 'change' && kind !== 'repeat') {
-    // Each member may get other points, and all are reported. But only the newest one says what the level is.
+    // A point or a passed-on event. Members may get different points, and all are reported, but only the newest one says
+    // what the level is.
     const isOutranked = heard.some((one) => one.placeNs === placeNs && levelRank(one.level) > levelRank(level));
     return isOutranked || later.some((one) => one.level !== level) ? 'late' : 'send';
   }
-  if (overtaker !== null || facts.isSaidByNext || (head !== null && head.placeNs >= placeNs)) return 'late';
+  if (overtaker !== null || facts.isBegunInLaterPlace || (head !== null && head.placeNs >= placeNs)) return 'late';
   const hasHeadLevel = level === head?.level;
   // It tells nobody anything, but moves the head on, so that a member that lags can't reopen what was held back.
   if (event.isStateOnly) return hasHeadLevel || (level === 'OK' && !isTwinSent) ? 'send' : 'late';
