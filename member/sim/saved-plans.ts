@@ -1,6 +1,6 @@
 /**
  * A failure must outlive its seed, which means another run as soon as the draws change. So a failing plan is shrunk and
- * saved in `testdata/plans`, where `saved-plans.test.ts` plays it.
+ * saved in `testdata/plans`, where `saved-plans.system.test.ts` plays it.
  */
 import { judgePlan } from './oracle/judge.ts';
 import { planCuts, type Plan } from './oracle/plan.ts';
