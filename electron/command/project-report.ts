@@ -130,6 +130,6 @@ function whatOf(outcome: Outcome): string {
     case 'redirected':
       return 'it goes to another address';
     case 'altered':
-      return 'its request has another body or other headers';
+      return `its request differs in ${outcome.parts}`;
   }
 }

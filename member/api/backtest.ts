@@ -51,6 +51,8 @@ const sentDifference = z.object({
   /** The alert's tags, as in `host=a,path=/`. */
   series: z.string(),
   message: z.string(),
+  /** For `altered`: the names of the JSON keys and headers that differ. */
+  parts: z.string().optional(),
 });
 
 export const backtestSample = z.object({

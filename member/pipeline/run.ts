@@ -66,7 +66,7 @@ export interface PipelineRun {
 
 /** Observes a running pipeline, so that a preview can show each node's results. It must not change anything. */
 export interface RunWatch {
-  environmentOf(node: string): PipelineEnvironment;
+  environmentOf?(node: string): PipelineEnvironment;
   rows(of: MachineContext, rows: Rows, selected: Int32Array, count: number): void;
   batch(of: MachineContext, batch: Batch): void;
 }

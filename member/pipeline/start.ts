@@ -359,7 +359,7 @@ class Run implements PipelineRun {
 
   private contextOf(node: PipelineNode): MachineContext {
     return {
-      environment: this.watch?.environmentOf(node.name) ?? this.environment,
+      environment: this.watch?.environmentOf?.(node.name) ?? this.environment,
       watch: this.watch,
       place: this.place,
       groups: this.groups,

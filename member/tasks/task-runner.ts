@@ -9,7 +9,7 @@ import type { JsonValue } from '../base/store.ts';
 import type { WriteBody } from '../influx/block.ts';
 import type { QueriedBatch } from '../influx/queried-batch.ts';
 import type { QueryResult } from '../influx/result.ts';
-import type { Dbrp, PipelineDefinition } from '../pipeline/definition.ts';
+import type { Dbrp, PipelineDefinition, StartOptions } from '../pipeline/definition.ts';
 import type { Bookmark } from '../pipeline/engine/slices.ts';
 import type { PipelineEnvironment } from '../pipeline/environment.ts';
 import type { DotView, PipelineRun, RunStats } from '../pipeline/run.ts';
@@ -17,7 +17,7 @@ import { contain, startContained, type ContainedRun } from './contained-run.ts';
 import { categoriesOf, inhibitorsFirst, type Categories } from './inhibition-order.ts';
 import { Ingress, type IngressCount } from './ingress.ts';
 
-export interface StartedTask {
+export interface StartedTask extends Pick<StartOptions, 'watch'> {
   readonly id: string;
   readonly dbrps: readonly Dbrp[];
 }
@@ -56,7 +56,9 @@ export class TaskRunner {
     environment: PipelineEnvironment,
     snapshot: JsonValue | null,
   ): Result<void, string> {
-    const started = startContained(() => definition.start(environment, { dbrps: task.dbrps, snapshot }));
+    const started = startContained(() =>
+      definition.start(environment, { dbrps: task.dbrps, snapshot, watch: task.watch }),
+    );
     if (!started.ok) return started;
     const categories = categoriesOf(definition);
     const entry: Running = { task, categories, run: started.value, stack: undefined, deadline: never };

@@ -121,7 +121,49 @@ describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twi
     const job = { fromMs, toMs, folder: projectFolder({ ...base, ...more }), against: projectFolder(base) };
     let warnings;
     for await (const notice of backtestProject({ ...job, environment: 'prod' }, influx)) ({ warnings } = notice);
-    expect(warnings).toEqual([expect.stringMatching(/only a test can prove them: calm\.$/)]);
+    expect(warnings).toEqual(['The task calm raised no alert. It asks for "loss" > 500.0, and "loss" was 0 to 100.']);
+  });
+
+  const stream = (rest: string) =>
+    `dbrp "d"."autogen"\nstream|from().measurement('ping').groupBy('host', 'rack')${rest}`;
+
+  test.for([
+    [
+      batch(select, 'host', `"v" < -1.0 AND "host" == 'x'`),
+      `The task t raised no alert. It asks for "v" < -1.0 AND "host" == 'x', and "v" was 0 to 100, and "host" was 'a' or 'b' or 'c'.`,
+    ],
+    [
+      stream(`|stateCount(lambda: "weight" > 2.0)|alert().crit(lambda: "state_count" > 3).topic('hosts')`),
+      'The task t raised no alert. It asks for "state_count" > 3, and "state_count" was -1. Before it, state_count2 asks for "weight" > 2.0, and "weight" was 1 to 2.',
+    ],
+    [
+      stream(`|where(lambda: isPresent("los"))|alert().crit(lambda: TRUE).topic('hosts')`),
+      'The task t raised no alert. It asks for TRUE, but no point reached it. Before it, where2 asks for isPresent("los"), and "los" was always missing.',
+    ],
+    [
+      stream(`|alert().warn(lambda: "loss" > 50.0).topic('grave')`),
+      'The task t raised 6 alerts, and no handler sent them. They were WARNING, in the topic grave.',
+    ],
+    [
+      stream(`|alert().crit(lambda: "loss" > 50.0).topic('grave')|alert().info(lambda: "weight" > 1.0).topic('grave')`),
+      'In the task t, alert3 raised 1 alert, and no handler sent it. It was INFO, in the topic grave.',
+    ],
+    ...['.slack()', ".topic('group')", ".topic('aggregate')", ".topic('publish')"].map((outlet) => [
+      stream(`|alert().crit(lambda: "loss" > 50.0)${outlet}`),
+      undefined,
+    ]),
+  ])('says of the new task %s: %s', async ([script, remark]) => {
+    const handler = (kind: string, options: object) => stringify({ topic: kind, id: kind, kind, options });
+    const files = {
+      'handlers/grave.yaml': 'topic: grave\nid: grave\nkind: slack\nmatch: level() == CRITICAL',
+      'handlers/group.yaml': handler('group', { by: ['rack'], topic: 'grave' }),
+      'handlers/aggregate.yaml': handler('aggregate', { interval: '1m', topic: 'grave' }),
+      'handlers/publish.yaml': handler('publish', { topics: ['grave'] }),
+    };
+    const [against, folder] = [projectFolder(files), projectFolder({ ...files, 'tasks/t.tick': script })];
+    let warnings;
+    for await (const notice of backtestProject({ fromMs, toMs, folder, against }, influx)) ({ warnings } = notice);
+    expect(warnings).toEqual(remark === undefined ? [] : [remark]);
   });
 
   test.for([

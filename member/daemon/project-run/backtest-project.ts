@@ -12,16 +12,20 @@ import type { InfluxReader } from '../../shell/backtest/influx-reader.ts';
 import { projectOf } from '../../shell/project/project-root.ts';
 import { runnableProject, type RunnableProject, type RunnableTask } from '../../shell/project/runnable-project.ts';
 import { backtestRefusal, inTimeOrder } from '../../tasks/backtest/script-run.ts';
+import { ChangedRules } from './changed-rules.ts';
+import { variableChanges } from './handler-differences.ts';
 import { ProjectRun } from './project-run.ts';
 import { sendingHandlers } from './run-project-test.ts';
 import { differencesOf, SentLog } from './sent-log.ts';
 
 /** @throws if a project can't run or InfluxDB fails. The notices before that remain valid. */
 export async function* backtestProject(job: ProjectJob, influx: InfluxReader): AsyncGenerator<BacktestNotice> {
-  const draft = await Version.start(readOnlyProject(job.folder, job.environment), job, influx);
+  const project = readOnlyProject(job.folder, job.environment);
   const base = job.against === undefined ? undefined : await startBase(job.against, job, influx);
+  const changed = base && new ChangedRules(project, base.project);
+  const draft = await Version.start(project, job, influx, changed);
   const versions = base === undefined ? [draft] : [draft, base];
-  const streams = versions.flatMap(({ project }) => project.tasks).filter((task) => !isBatch(task));
+  const streams = versions.flatMap((one) => one.project.tasks).filter((task) => !isBatch(task));
   const sources = await streamSources(influx, streams, {}, JSON.stringify(versions.map((one) => one.project.handlers)));
   const statements = [
     ...sources.map(({ query }) => `${query}time … GROUP BY *`),
@@ -60,7 +64,8 @@ export async function* backtestProject(job: ProjectJob, influx: InfluxReader): A
       ...(isEmpty ? ['InfluxDB has no points for this project in this time.'] : []),
       ...troubles.map((text) => `Warning: ${text}`),
       ...earlier.map((text) => `Only before the change: ${text}`),
-      ...(base === undefined || isEmpty ? [] : unproven(draft, base)),
+      ...(changed === undefined || isEmpty ? [] : changed.remarks()),
+      ...variableChanges(base?.project.writtenHandlers ?? [], project.writtenHandlers),
     ],
   };
 }
@@ -71,8 +76,6 @@ class Version {
   readonly project: RunnableProject;
   readonly batches: readonly { readonly task: RunnableTask; readonly queries: BatchQueries }[];
   readonly log: SentLog;
-  /** The tasks that have raised an alert. */
-  readonly alerting = new Set<string>();
   events = 0;
   batchPoints = 0;
   batchSeries = 0;
@@ -86,15 +89,24 @@ class Version {
     this.log = new SentLog(sendingHandlers(project), job.against !== undefined);
   }
 
-  static async start(project: RunnableProject, job: ProjectJob, influx: InfluxReader): Promise<Version> {
+  static async start(
+    project: RunnableProject,
+    job: ProjectJob,
+    influx: InfluxReader,
+    changed?: ChangedRules,
+  ): Promise<Version> {
     const version = new Version(project, job, influx);
     version.#run = await ProjectRun.start(project, job.fromMs, {
       // A backtest never reads the history.
       historyBytes: 1e6,
-      onSent: (sent) => version.log.add(sent),
-      onPublished({ task, level }) {
+      watchOf: (task) => changed?.watchOf(task),
+      onSent(sent) {
+        version.log.add(sent);
+        changed?.noteSent(sent.event, version.#run.lone.member.topics);
+      },
+      onPublished(publication) {
         version.events++;
-        if (level !== 'OK') version.alerting.add(task);
+        changed?.notePublished(publication);
       },
     });
     return version;
@@ -129,19 +141,6 @@ async function startBase(folder: string, job: ProjectJob, influx: InfluxReader):
   } catch (error) {
     throw new Error(`the project to compare with can't run: ${errorText(error)}`, { cause: error });
   }
-}
-
-/** That a changed task loses no page means little if it had no alert to lose. */
-function unproven(draft: Version, base: Version): readonly string[] {
-  const before = new Map(base.project.tasks.map(({ id, source }) => [id, source]));
-  const quiet = draft.project.tasks
-    .filter(({ id, source }) => before.get(id) !== source && !draft.alerting.has(id) && !base.alerting.has(id))
-    .map(({ id }) => id);
-  return quiet.length === 0
-    ? []
-    : [
-        `These new or changed tasks raised no alert in either version, so only a test can prove them: ${quiet.join(', ')}.`,
-      ];
 }
 
 /** Leaves out the tasks whose queries may write. */

@@ -17,6 +17,7 @@ import type { QueriedBatch } from '../../influx/queried-batch.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
 import { ScheduledQueryNode } from '../../pipeline/nodes/query/scheduled-query.ts';
 import { effectPorts, type EffectPorts } from '../../pipeline/preview/effects.ts';
+import type { RunWatch } from '../../pipeline/run.ts';
 import type { RunnableProject, RunnableTask } from '../../shell/project/runnable-project.ts';
 import type { NodeCounts } from '../../tasks/script-tests/node-doubts.ts';
 import { createAlertPort } from '../compose/alert-port.ts';
@@ -37,6 +38,7 @@ export interface RunWitness {
   readonly onSent: (sent: Sent) => void;
   /** Called for each event of an alert node, unless it is inhibited. */
   readonly onPublished?: (publication: Publication) => void;
+  readonly watchOf?: (task: string) => RunWatch | undefined;
 }
 
 /** `topic/id`, or `main:TASK/KIND` for a handler in a script, whose own name changes with every edit. */
@@ -112,7 +114,8 @@ export class ProjectRun {
     }
     lone.at(startMs, () => {
       for (const task of project.tasks) {
-        const started = run.#tasks.start(task, task.definition, run.#effectsOf(task));
+        const watch = witness.watchOf?.(task.id);
+        const started = run.#tasks.start({ ...task, watch }, task.definition, run.#effectsOf(task));
         if (!started.ok) throw new Error(`the task ${task.id} can't start: ${started.error}`);
       }
     });

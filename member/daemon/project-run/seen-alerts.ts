@@ -31,7 +31,8 @@ export class SeenAlerts {
     this.#project = project;
   }
 
-  notePublished(publication: Publication): void {
+  /** Returns the key of the node that has published it. */
+  notePublished(publication: Publication): string {
     const { topic, task, event, level, message } = publication;
     const [key, node] = [keyOf(event), alertNodeKey(task, this.#nodeOf(publication))];
     const all = this.#raised.get(key) ?? [];
@@ -39,6 +40,7 @@ export class SeenAlerts {
     const known = all.find((one) => one.node === node && one.topic === topic && one.level === level);
     if (known === undefined) all.push({ node, level, topic, task, key, message });
     else known.message = message;
+    return node;
   }
 
   /** Call this when the event is sent. */

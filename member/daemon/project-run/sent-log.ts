@@ -1,6 +1,7 @@
 /** Notes what a project's handlers send during one piece of a backtest, and finds what two versions send differently. */
 import type { HandlerFigures, SentDifference } from '../../api/backtest.ts';
 import { describeRequest } from '../../handlers/describe-request.ts';
+import { differingParts } from './handler-differences.ts';
 import type { Sent } from './project-run.ts';
 
 export class SentLog {
@@ -45,21 +46,20 @@ export function differencesOf(before: readonly Sent[], after: readonly Sent[]): 
   for (const sent of before) unpaired.set(keyOf(sent), [...(unpaired.get(keyOf(sent)) ?? []), sent]);
   const found = after.flatMap((sent) => {
     const twin = unpaired.get(keyOf(sent))?.shift();
-    const kind = twin === undefined ? 'gained' : alterationOf(twin, sent);
-    return kind === undefined ? [] : [differenceOf(kind, sent)];
+    return twin === undefined ? [differenceOf('gained', sent)] : alterationsOf(twin, sent);
   });
   return [...found, ...[...unpaired.values()].flat().map((sent) => differenceOf('lost', sent))];
 }
 
 const unmasked = ({ delivery }: Sent) => describeRequest(delivery.request, [], () => false);
 
-function alterationOf(before: Sent, after: Sent): SentDifference['kind'] | undefined {
+/** The gravest one, or none. */
+function alterationsOf(before: Sent, after: Sent): SentDifference[] {
   const [old, fresh] = [unmasked(before), unmasked(after)];
-  if (old.url !== fresh.url || old.line !== fresh.line) return 'redirected';
-  if (before.event.message !== after.event.message) return 'reworded';
-  return old.body === fresh.body && JSON.stringify(old.headers) === JSON.stringify(fresh.headers)
-    ? undefined
-    : 'altered';
+  if (old.url !== fresh.url || old.line !== fresh.line) return [differenceOf('redirected', after)];
+  if (before.event.message !== after.event.message) return [differenceOf('reworded', after)];
+  const parts = differingParts(old, fresh);
+  return parts === '' ? [] : [{ ...differenceOf('altered', after), parts }];
 }
 
 const longestMessage = 160;

@@ -60,7 +60,7 @@ function filled(value: WireValue, valueOf: (name: string) => string): WireValue 
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, filled(one, valueOf)]));
 }
 
-function variablesIn(value: WireValue): readonly string[] {
+export function variablesIn(value: WireValue): readonly string[] {
   const names: string[] = [];
   filled(value, (name) => (names.push(name), ''));
   return names;

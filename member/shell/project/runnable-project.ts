@@ -29,6 +29,8 @@ export interface RunnableProject {
   readonly disabled: readonly string[];
   /** `${NAME}` stays as it is written wherever a handler can have that. */
   readonly handlers: readonly HandlerSpec[];
+  /** The same, with every `${NAME}`. */
+  readonly writtenHandlers: readonly HandlerSpec[];
   readonly silences: readonly NewSilence[];
   readonly warnings: readonly string[];
 }
@@ -73,8 +75,16 @@ export function runnableProject(
       { id, dbrps, definition: defined.value, sideload: sideload.folders, source: script + JSON.stringify(vars) },
     ];
   });
-  const handlers = (bodies('handler') as readonly HandlerSpec[]).map(withExampleValues);
+  const writtenHandlers = bodies('handler') as readonly HandlerSpec[];
+  const handlers = writtenHandlers.map(withExampleValues);
   const windows = files.flatMap(({ silence }) => (silence === undefined ? [] : [asSilence(silence)]));
   const silences = windows.flatMap((read) => (read.ok ? [read.value] : []));
-  return ok({ tasks, disabled: [...new Set(disabled)], handlers, silences, warnings: [...new Set(warnings)] });
+  return ok({
+    tasks,
+    disabled: [...new Set(disabled)],
+    handlers,
+    writtenHandlers,
+    silences,
+    warnings: [...new Set(warnings)],
+  });
 }

@@ -74,7 +74,8 @@ function numberOf(node: Node): number | undefined {
   return value === undefined ? undefined : -value;
 }
 
-function namesIn(node: Node | undefined): readonly string[] {
+/** The fields and tags that an expression reads. */
+export function namesIn(node: Node | undefined): readonly string[] {
   switch (node?.kind) {
     case 'reference':
       return [node.name];
