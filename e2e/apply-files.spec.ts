@@ -77,7 +77,9 @@ test("deploys, edits, exports and prunes a project's windows, and no others", as
     'silences/move.yaml': dated(2100),
     'silences/old.yaml': dated(2020),
   });
-  expect(await ends(2, 'plan')).toMatch(/The silence old has expired[^]*new silence backup[^]*3 to add/);
+  expect(await ends(2, 'plan')).toMatch(
+    /The silence old has expired[^]*new silence backup\n {2}Note: It holds alerts back for 4 hours each week[^]*3 to add/,
+  );
   await ends(0, 'apply');
   await expect.poll(open).toEqual(['backup', 'by hand', 'move']);
   await ends(0, 'plan');

@@ -109,7 +109,7 @@ function diffLines({ kind }: ShownChange, before: string, after: string): readon
 }
 
 function summaryOf({ changes, left, uncompared, caveats }: ShownPlan): string {
-  if (changes.length === 0 && left.length > 0) return 'No changes can be made, but something is left to do.';
+  if (changes.length === 0 && left.length > 0) return 'Plan: nothing to apply. The steps under "Left to do" remain.';
   if (changes.length === 0 && uncompared.length > 0) return 'No changes in what was compared.';
   if (changes.length === 0 && caveats.length > 0)
     return 'No changes. Some files were not compared, or are not in force.';

@@ -4,14 +4,15 @@ import { error, type Change } from '../deploy/change.ts';
 import { asSent } from '../deploy/definition.ts';
 import type { Plan } from '../deploy/plan.ts';
 import { shownChange } from '../deploy/review.ts';
-import type { SilencePlan } from '../deploy/silences/silence-plan.ts';
+import type { SilencePlan, SilenceStep } from '../deploy/silences/silence-plan.ts';
+import { everythingIn, lastingText } from '../deploy/silences/silence-reach.ts';
 import type { ShownPlan } from './plan-text.ts';
 
 export function shownPlan(plan: Plan, silences: SilencePlan): ShownPlan {
   const { members, changes, extras, remarks, left, uncompared, sideload } = plan;
   return {
     members: members.map(({ name }) => name),
-    remarks,
+    remarks: [...new Set(silences.steps.flatMap(wideSilence)), ...remarks],
     left: [...left, ...sideload.left],
     uncompared,
     caveats: [...silences.idle, ...sideload.unchecked],
@@ -50,7 +51,21 @@ function silenceChanges({ steps }: SilencePlan): ShownPlan['changes'] {
           : 'changed',
       risk: null,
       diffs: own.map(({ members, before, after }) => ({ members: [...members], before, after, commands: [] })),
-      checks: [...new Set(own.flatMap(({ refusal }) => refusal ?? []))].map(error),
+      checks: [
+        ...[...new Set(own.flatMap(({ refusal }) => refusal ?? []))].map(error),
+        ...[...new Set(own.flatMap(silenceLength))].map((text) => ({ of: 'file', result: 'note', text }) as const),
+      ],
     }),
   );
+}
+
+function silenceLength({ had: [had], wanted }: SilenceStep): readonly string[] {
+  if (wanted === null) return [];
+  const [before, after] = [lastingText(had ?? wanted), lastingText(wanted)];
+  return [`It holds alerts back ${after}${before === after ? '' : `, instead of ${before}`}.`];
+}
+
+function wideSilence({ name, wanted }: SilenceStep): readonly string[] {
+  const all = wanted === null ? undefined : everythingIn(wanted.match);
+  return wanted === null || all === undefined ? [] : [`The silence ${name} holds back ${all}, ${lastingText(wanted)}.`];
 }

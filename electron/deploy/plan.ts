@@ -6,6 +6,7 @@ import type { Programs } from '../lab/processes/programs.ts';
 import type { InfluxAccess } from '../connections/influx-access.ts';
 import type { LongWork } from '../connections/read-connection.ts';
 import type { ReachedMember } from '../connections/remote-comparison.ts';
+import { withLeftOverTasks } from './checks/left-over-tasks.ts';
 import { checkedRollout, loadedBy, readMembers, type CheckedRollout, type ReadMember } from './checks/run-checks.ts';
 import { compareSideloads, type SideloadComparison } from './checks/sideload-checks.ts';
 import { projectEntries } from './folder/project-changes.ts';
@@ -50,7 +51,9 @@ export async function preparePlan(
   if (!compared.ok) return compared;
   const { members, ...plan } = compared.value;
   work?.onProgress('Checking the changes');
-  const checked = await checkedRollout(plan.changes, members, programs, {
+  const changes = await withLeftOverTasks(plan.changes, plan.extras, programs.checkScripts);
+  if (!changes.ok) return changes;
+  const checked = await checkedRollout(changes.value, members, programs, {
     ...influx,
     project: source.dir,
     isRequired: source.project.requiresTrial === true,
