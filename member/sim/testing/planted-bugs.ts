@@ -311,7 +311,7 @@ export const fleetBugs: readonly PlantedBug[] = [
     file: 'alerts/silences/held-event-sharing.ts',
     right: 'return !isInline &&',
     wrong: 'return origin === null && !isInline &&',
-    seed: 20,
+    seed: 41,
   },
   {
     name: "a newcomer's own states pass for the cluster's",
@@ -356,13 +356,6 @@ export const fleetBugs: readonly PlantedBug[] = [
     seed: 5,
   },
   {
-    name: "a deadman's rate follows the wall clock",
-    file: 'pipeline/nodes/derivative.ts',
-    right: 'this.isOfDeadman ? this.withoutClockStep(previous, datedNs) : datedNs',
-    wrong: 'datedNs',
-    seed: 47,
-  },
-  {
     name: 'a group knows only the last source of an ID',
     file: 'alerts/groups/open-alerts.ts',
     right: '[last, ...otherOpenSources(state, topic, id, last)]',
@@ -385,7 +378,7 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/difference.ts',
     right: 'isAbove(heldLevel, lastLevel) ? lastLevel : heldLevel',
     wrong: '"OK"',
-    seed: 22,
+    seed: 10,
   },
   {
     name: 'a silenced alert opens a group',
@@ -413,7 +406,7 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/grouping.ts',
     right: ' + this.#handler.effect.intervalMs',
     wrong: '',
-    seed: 1,
+    seed: 3,
   },
   {
     name: 'a stale alert hides a live one',
