@@ -43,3 +43,21 @@ function madeBy(spec: HandlerSpec, got: readonly AlertSource[]): readonly AlertS
     : anyAlert.levels.filter((level) => level !== 'CRITICAL' || spec.match !== '');
   return [{ ...own, levels, name: spec.topic, tags: listOf(optionOf(spec, 'by')).map(textOf), fields: ['count'] }];
 }
+
+/** False only if each way from the topic ends at a `match` that selects no open alert of this source. */
+export function mayBeSent(handlers: readonly HandlerSpec[], topic: string, source: AlertSource): boolean {
+  const reached = new Set([topic]);
+  for (const name of reached) {
+    const own = handlers.filter((one) => one.topic === name);
+    // `unhandled-topic` reports this.
+    if (own.length === 0) return true;
+    for (const spec of own) {
+      const outcome = new MatchOutcome(spec.match);
+      if (!source.levels.some((level) => level !== 'OK' && outcome.maySelect(source, level))) continue;
+      // A group or a summary may report the alert at the level of another one.
+      if (spec.kind !== 'publish') return true;
+      for (const fed of fedTopics(spec)) reached.add(fed);
+    }
+  }
+  return false;
+}

@@ -10,6 +10,9 @@ import { hasKnownGroups, inputShapes } from './shapes.ts';
 
 export interface ScriptAlert extends AlertSource {
   readonly topic: string;
+  /** The name of the alert node. */
+  readonly node: string;
+  readonly hasOwnHandlers: boolean;
   readonly category: string;
   readonly inhibits: readonly InhibitRule[];
 }
@@ -33,6 +36,8 @@ export function alertSources(task: string, { nodes }: PipelineDefinition): reado
         ...(node.hasNoRecoveries && { noRecovery: `Remove noRecoveries() from the task ${task}` }),
         isSentOnce: node.isStateChangesOnly && node.stateChangesIntervalNs === 0n && !node.usesFlapping,
         topic,
+        node: node.name,
+        hasOwnHandlers: node.handlers.length > 0,
         category,
         inhibits,
       };

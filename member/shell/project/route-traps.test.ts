@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { projectFolder } from '../testing/project-folder.ts';
 import { checkFiles, filesBelow } from './check-files.ts';
@@ -184,4 +184,33 @@ test.for([
   sideloading('limit: high', 'rack/a.yml'),
 ])('%j can work', (files) => {
   expect(found(files)).toEqual([]);
+});
+
+describe('a rule that only warns', () => {
+  const warns = (more = '') => ({ 'tasks/b.tick': script('', more).replace('.crit(', '.warn(') });
+  const paging = (more = {}) => matching('level() == CRITICAL', { options: { url, 'until-ok': true }, ...more });
+
+  test.for([
+    paging(),
+    { ...forward(''), ...paging({ topic: 'racks' }) },
+    matching('level() == CRITICAL OR level() == OK'),
+  ])('reaches nobody through %j', (files) => {
+    expect(found({ ...warns(), ...files })).toEqual([
+      'tasks/b.tick warning never-matches: Nobody is told of alert2. It can only be WARNING, but the handlers that the topic hosts leads to match only CRITICAL.',
+    ]);
+  });
+
+  test.for([
+    { ...paging(), ...handler({}, 'chat') },
+    { ...paging(), ...handler({ match: 'FALSE' }, 'chat') },
+    { ...paging(), ...handler({ topic: 'main:b:alert2' }, 'chat') },
+    { ...paging(), ...warns('.slack()') },
+    { ...paging(), ...warns('\n// check-ignore: never-matches') },
+    { ...paging(), ...warns(".inhibit('c', 'host')"), 'tasks/a.tick': script('', ".category('c')") },
+    { ...group(['host']), ...paging({ topic: 'racks' }) },
+    paging({ match: `level() == CRITICAL OR "host" == 'a'` }),
+    paging({ match: "taskName() == 'a'" }),
+  ])('gets no warning with %j', (files) => {
+    expect(found({ ...warns(), ...files })).toEqual([]);
+  });
 });

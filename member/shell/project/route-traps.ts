@@ -2,10 +2,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { nearest } from '../../config/nearest.ts';
-import { handlerTraps } from '../../handlers/check/handler-traps.ts';
-import { anyAlert, MatchOutcome } from '../../handlers/check/match-outcome.ts';
+import { handlerTraps, passing } from '../../handlers/check/handler-traps.ts';
+import { anyAlert, MatchOutcome, type AlertSource } from '../../handlers/check/match-outcome.ts';
 import { fedTopics, optionOf } from '../../handlers/check/routes.ts';
-import { topicSources } from '../../handlers/check/topic-sources.ts';
+import { mayBeSent, topicSources } from '../../handlers/check/topic-sources.ts';
 import { listOf, textOf } from '../../handlers/json-parts.ts';
 import type { ScriptAlert } from '../../pipeline/check/alert-sources.ts';
 import type { DataNames } from '../../pipeline/editing/data-names.ts';
@@ -45,13 +45,18 @@ export class RouteTraps {
     return this.#alerts.all;
   }
 
+  #sources(topic: string): readonly AlertSource[] {
+    const alerts = this.#known;
+    if (alerts === undefined) return [];
+    this.#sourcesOf ??= topicSources(this.#specs, (name) => alerts.filter((one) => one.topic === name));
+    return this.#sourcesOf(topic);
+  }
+
   /** `isOverlaid` is true if an environment may complete the handler's options. */
   withHandlerTraps(file: CheckedFile, isOverlaid = false): CheckedFile {
     const [spec] = specOf(file);
     if (spec === undefined) return file;
-    const alerts = this.#known;
-    this.#sourcesOf ??= topicSources(this.#specs, (topic) => alerts?.filter((one) => one.topic === topic) ?? []);
-    const sources = alerts === undefined ? [] : this.#sourcesOf(spec.topic);
+    const sources = this.#sources(spec.topic);
     const hasRule = (rule: string, word: string): boolean =>
       ignoredRules(file).includes(rule) || file.findings.some((one) => one.rule === rule && one.message.includes(word));
     // Another rule has named the cause.
@@ -71,15 +76,43 @@ export class RouteTraps {
 
   withTaskTraps(file: CheckedFile): CheckedFile {
     const script = file.definition?.body['script'];
-    if (typeof script !== 'string' || !/\.\s*(category|inhibit)\b/.test(script)) return file;
+    if (typeof script !== 'string') return file;
     // A script and the file beside it are one task.
     if (file.text !== script && file.definition?.body['template-id'] === '') return file;
+    const inhibition = /\.\s*(category|inhibit)\b/.test(script) ? this.#inhibition(idOf(file.path)) : [];
+    return placed(file, [...inhibition, ...this.#unheard(idOf(file.path))], (key) => new RegExp(`\\.${key}\\(`));
+  }
+
+  #inhibition(id: string): readonly Trap[] {
     const all = this.#known ?? [];
     const rules = all.flatMap(({ inhibits }) => inhibits);
     // A script that lies alone in a folder says nothing about the other tasks of its cluster.
-    if (this.#specs.length === 0 && (rules.length === 0 || all.every(({ category }) => category === ''))) return file;
-    const traps = all.filter(({ task }) => task === idOf(file.path)).flatMap((alert) => inhibitionTraps(alert, all));
-    return placed(file, traps, (key) => new RegExp(`\\.${key}\\(`));
+    if (this.#specs.length === 0 && (rules.length === 0 || all.every(({ category }) => category === ''))) return [];
+    return all.filter(({ task }) => task === id).flatMap((alert) => inhibitionTraps(alert, all));
+  }
+
+  /** Finds the alert nodes that reach nobody, but would with another level. */
+  #unheard(id: string): readonly Trap[] {
+    if (this.#specs.every(({ match }) => match === '')) return [];
+    return (this.#known ?? []).flatMap((alert): readonly Trap[] => {
+      const { task, node, topic, levels, inhibits, hasOwnHandlers } = alert;
+      if (task !== id || hasOwnHandlers || inhibits.length > 0) return [];
+      if (this.#specs.some((one) => one.topic === `main:${id}:${node}`) || mayBeSent(this.#specs, topic, alert))
+        return [];
+      const open = levels.filter((level) => level !== 'OK');
+      const wanted = anyAlert.levels.filter((level) => mayBeSent(this.#specs, topic, { ...alert, levels: [level] }));
+      if (open.length === 0 || wanted.length === 0 || this.#hasIdleHandler(topic)) return [];
+      const cause = `the handlers that the topic ${topic} leads to match only ${wanted.join(' or ')}`;
+      const message = `Nobody is told of ${node}. It can only be ${open.join(' or ')}, but ${cause}.`;
+      return [{ severity: 'warning', rule: 'never-matches', key: 'topic', message }];
+    });
+  }
+
+  /** A handler that selects nothing at all has its own warning, or is switched off on purpose. */
+  #hasIdleHandler(topic: string): boolean {
+    return this.#specs.some(
+      (one) => one.topic === topic && passing(one, new MatchOutcome(one.match), this.#sources(topic)).length === 0,
+    );
   }
 
   /** A copy of a handler behind a `publish` or a `group` gets the same alerts again. */
