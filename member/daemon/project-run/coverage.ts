@@ -3,6 +3,7 @@ import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import type { RunnableProject } from '../../shell/project/runnable-project.ts';
 import { alertNodeKey, type Exercised } from '../../tasks/script-tests/run-test.ts';
 import { sendingHandlers } from './run-project-test.ts';
+import { visibleAlerts } from './seen-alerts.ts';
 
 /** A rule is named by its task. If the task has several alert nodes, the node and its line follow. */
 export interface Untested {
@@ -16,11 +17,10 @@ export interface Untested {
 /** `exercised` is what the tests that have passed have shown. */
 export function untested(project: RunnableProject, exercised: readonly Exercised[]): Untested {
   const has = (what: keyof Exercised, name: string): boolean => exercised.some((one) => one[what].includes(name));
-  const rules = project.tasks.flatMap(({ id, definition: { nodes, places } }) => {
-    const alerts = nodes.filter((node) => node instanceof AlertNode).sort((a, b) => a.id - b.id);
-    // No test can see a node that only inhibits, or only marks points.
-    const sending = alerts.filter(({ topic, handlers }) => topic !== '' || handlers.length > 0);
-    return (sending.length > 0 ? sending : alerts).map(({ name, hasNoRecoveries }) => ({
+  const rules = project.tasks.flatMap(({ id, definition }) => {
+    const { nodes, places } = definition;
+    const alerts = nodes.filter((node) => node instanceof AlertNode);
+    return visibleAlerts(definition).map(({ name, hasNoRecoveries }) => ({
       key: alertNodeKey(id, name),
       label: alerts.length === 1 ? id : `${id} (${name}, line ${places.get(name)?.line ?? 1})`,
       hasNoRecoveries,

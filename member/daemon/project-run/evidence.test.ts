@@ -241,6 +241,90 @@ describe('coverage', () => {
   });
 });
 
+describe('a task that lacks a field in the data of a test', () => {
+  const lacks = 'in the task load, alert2 failed for every point: left reference value "load1" is missing value';
+  const remedy = `failed; ${lacks}. If the name is right, add "load1" to this test's data`;
+  const load = branch({ crit: '"load1" > 5.0' });
+  const own = { script: '../tasks/load.tick', data: 'u.lp', alerts: [{ time: at(0), level: 'CRITICAL', id: 'a' }] };
+  const proven = {
+    'tasks/load.tick': load,
+    'tests/u.test.yml': stringify(own),
+    'tests/u.lp': point(0, 9).replace('v=', 'load1='),
+  };
+
+  test.for([
+    [both, {}],
+    [both, { 'tasks/load.tick': branch({ above: "|window().periodCount(1).everyCount(1)|max('load1').as('v')" }) }],
+    [[both[0]], { 'tests/d.lp': point(0, 9) }],
+    [[], handler('pager', { match: `"host" == 'b'` })],
+  ] as const)('is left aside if another test makes it fire: %j, %j', async ([messages, files]) => {
+    expect(await verdict(expecting(messages), { ...proven, ...files }, true)).toBe('passed');
+  });
+
+  test('also if the test runs alone', async () => {
+    const dir = folderWith(expecting(both), proven);
+    const runs = runTestsIn(join(dir, 'tests'), () => undefined, { runProjectTest, only: ['t.test.yml'] });
+    const results = [];
+    for await (const { name, result } of runs) results.push([name, hasPassed(result)]);
+    expect(results).toEqual([['t', true]]);
+  });
+
+  test.for([
+    { 'tasks/load.tick': load },
+    { ...proven, 'tests/u.lp': point(0, 9) },
+    { ...proven, 'tests/u.lp': point(0, 1).replace('v=', 'load1=') },
+  ])('fails the test if no other makes it fire: %j', async (files) => {
+    expect(await verdict(expecting(both), files)).toBe(`${remedy}, or write a test in which load fires`);
+  });
+
+  test('is a warning for a single point if no other test makes it fire', async () => {
+    const files = { 'tasks/load.tick': load, 'tests/d.lp': point(0, 9) };
+    expect(await verdict(expecting([both[0]]), files)).toMatch(/^passed; alert2 of the task load has failed for some/);
+  });
+
+  test('fails the test if the data has a similar field that no script reads', async () => {
+    const files = { ...proven, 'tests/d.lp': usual['tests/d.lp'].replaceAll('v=', 'laod1=9,v=') };
+    expect(await verdict(expecting(both), files)).toBe(
+      `failed; ${lacks}. The data has "laod1". Is one of them misspelt?`,
+    );
+  });
+
+  test.for([
+    ['nothing fires', [], { 'tests/d.lp': point(0, 1) + point(60, 1) }],
+    [
+      'the points are only for it',
+      both,
+      { ...rule({ measurement: 'b' }), 'tests/d.lp': point(0, 9, 'b') + usual['tests/d.lp'] },
+    ],
+    [
+      'it would be inhibited',
+      both,
+      { 'tasks/ping.tick': `${branch()}.inhibit('c', 'host')`, 'tasks/load.tick': `${load}.category('c')` },
+    ],
+    [
+      'it would inhibit',
+      both,
+      { 'tasks/ping.tick': `${branch()}.category('c')`, 'tasks/load.tick': `${load}.inhibit('c', 'host')` },
+    ],
+    ['another of its nodes fires', both, { 'tasks/load.tick': load + branch() }],
+  ] as const)('fails the test if %s', async ([, messages, files]) => {
+    expect(await verdict(expecting(messages), { ...proven, ...files })).toBe(remedy);
+  });
+});
+
+test('an empty alerts: fails until it is updated, as an empty handlers: does', async () => {
+  const settings = { script: '../tasks/ping.tick', alerts: null };
+  expect(await verdict(settings, { 'tests/d.lp': point(0, 1) })).toBe(
+    'failed; the test expects nothing, and no alert fires. Write alerts: [] if none must',
+  );
+  const text = 'script: ../tasks/ping.tick\ndata: d.lp\nalerts:\n';
+  const [{ result }] = await finished(folderWith({}, { 'tests/t.test.yml': text }));
+  expect(hasPassed(result)).toBe(false);
+  const updated = withExpectedAlerts(text, result.value);
+  expect(updated).toContain(`alerts:\n  - { time: ${at(0)}, level: CRITICAL, id: a,`);
+  expect(await verdict({}, { 'tests/t.test.yml': updated }, true)).toBe('passed');
+});
+
 test('an unknown handler without a similar one gets no suggestion', async () => {
   expect(await verdict({ handlers: { 'database/night': [] } })).toBe(
     'failed; the project has no handler database/night. Write it as topic/id',

@@ -32,6 +32,12 @@ export interface Sent {
   readonly delivery: Delivery;
 }
 
+/** A task with a node that has failed for every point. */
+export interface FailingTask {
+  readonly task: RunnableTask;
+  readonly text: string;
+}
+
 export interface RunWitness {
   /** How much history the member keeps, if less than usual. Its store is in memory. */
   readonly historyBytes?: number;
@@ -141,16 +147,25 @@ export class ProjectRun {
 
   /** The tasks that have stopped or fail for every point, and the handlers that could not render a request. */
   failures(): readonly string[] {
-    const { runner } = this.#tasks;
-    const failing = this.#project.tasks.flatMap(({ id }) => {
-      const node = runner.failingNode(id);
-      return node === undefined ? [] : [`in the task ${id}, ${node.name} failed for every point: ${node.error}`];
-    });
-    return [...Array.from(this.#failures, ([what, error]) => `${what}: ${error}`), ...failing];
+    return [...this.breakdowns(), ...this.failingTasks().map(({ text }) => text)];
   }
 
-  nodeCounts(): readonly NodeCounts[] {
-    return this.#project.tasks.flatMap(({ id, definition }) =>
+  /** The tasks that have stopped, and the handlers that could not render a request. */
+  breakdowns(): readonly string[] {
+    return Array.from(this.#failures, ([what, error]) => `${what}: ${error}`);
+  }
+
+  failingTasks(): readonly FailingTask[] {
+    return this.#project.tasks.flatMap((task) => {
+      const node = this.#tasks.runner.failingNode(task.id);
+      if (node === undefined) return [];
+      const { name, error } = node;
+      return [{ task, text: `in the task ${task.id}, ${name} failed for every point: ${error}` }];
+    });
+  }
+
+  nodeCounts(tasks: readonly RunnableTask[]): readonly NodeCounts[] {
+    return tasks.flatMap(({ id, definition }) =>
       (this.#tasks.runner.stats(id)?.nodes ?? []).map(({ name, kind, values, lastError }) => {
         const { collected = 0, emitted = 0, errors = 0 } = values;
         const isQuiet = definition.nodes.some((node) => node.name === name && node.isQuiet);

@@ -8,13 +8,14 @@ import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { ScheduledQueryNode } from '../../pipeline/nodes/query/scheduled-query.ts';
 import { readRecorded } from '../../pipeline/preview/sample.ts';
 import { readSilence } from '../../shell/silences/silence-request.ts';
-import type { RunnableProject } from '../../shell/project/runnable-project.ts';
+import type { RunnableProject, RunnableTask } from '../../shell/project/runnable-project.ts';
 import type { ProjectTestContent, RunProjectTest } from '../../shell/script-tests/test-folder.ts';
 import { nodeDoubts } from '../../tasks/script-tests/node-doubts.ts';
 import type { ProjectTest } from '../../tasks/script-tests/project-test.ts';
 import { testLimits } from '../../tasks/script-tests/run-test.ts';
 import type { TestAlert } from '../../tasks/script-tests/script-test.ts';
 import { timedWrites, type TimedWrite } from '../../tasks/script-tests/timed-writes.ts';
+import { bystanders, type PlayedFacts } from './bystanders.ts';
 import { brokenJson, compare, messageOf, type Message } from './compare-messages.ts';
 import { pendingMessages } from './pending-messages.ts';
 import { nameOfHandler, ProjectRun, type RunWitness } from './project-run.ts';
@@ -27,9 +28,13 @@ export const runProjectTest: RunProjectTest = async (test, content) => {
   if (problem !== undefined) return err(problem);
   const played = await playProject(test, content);
   if (!played.ok) return played;
-  const { run, sent, seen, writes } = played.value;
-  const [failure] = run.failures();
-  if (failure !== undefined) return err(failure);
+  const { run, sent, seen, writes, raising, fields } = played.value;
+  const [breakdown] = run.breakdowns();
+  if (breakdown !== undefined) return err(breakdown);
+  const doubtsOf = (task: RunnableTask): readonly string[] => nodeDoubts(run.nodeCounts([task]), true);
+  const aside = bystanders({ tasks: project.tasks, failing: run.failingTasks(), doubtsOf, raising, fields });
+  if (!aside.ok) return aside;
+  const tried = project.tasks.filter(({ id }) => !aside.value.some(({ task }) => task === id));
   const isNew = Object.keys(test.handlers).length === 0;
   if (isNew && sent.length === 0) return err('the test expects nothing, and no handler sends anything');
   const names = isNew ? [...new Set(sent.map(({ handler }) => handler))].sort() : Object.keys(test.handlers);
@@ -49,7 +54,7 @@ export const runProjectTest: RunProjectTest = async (test, content) => {
     ...new Set(told.flatMap(({ level, node }) => ((level === 'OK') === isOk ? [node] : []))),
   ];
   const handlers = [...new Set(checked.map(({ handler }) => handler))];
-  const ofNodes = nodeDoubts(run.nodeCounts(), sent.length > 0);
+  const ofNodes = nodeDoubts(run.nodeCounts(tried), sent.length > 0);
   const pending = missing.length + unexpected.length > 0 ? [] : await pendingMessages(run, sent);
   const late = pending.filter(({ handler }) => names.includes(handler));
   const isNewLevel = (one: Message): boolean =>
@@ -61,6 +66,7 @@ export const runProjectTest: RunProjectTest = async (test, content) => {
     missing,
     unexpected,
     exercised: { fired: nodesOf(false), recovered: nodesOf(true), handlers },
+    bystanders: aside.value,
     doubts: [
       ...(checked.length === 0 ? misspeltMeasurements(writes, project) : []),
       ...ofNodes,
@@ -94,7 +100,7 @@ function unknownHandler({ handlers }: ProjectTest, project: RunnableProject): st
   return `the project has no handler ${name}. ${meant === null ? 'Write it as topic/id' : `Did you mean ${meant}?`}`;
 }
 
-interface Played {
+interface Played extends Pick<PlayedFacts, 'raising' | 'fields'> {
   readonly run: ProjectRun;
   readonly sent: readonly Message[];
   /** The alerts that each message tells of. */
@@ -113,9 +119,13 @@ export async function playProject(test: ProjectTest, content: ProjectTestContent
   if (startMs === Infinity)
     return err('the test has no points and no answers. Name a file under data, or describe series');
   const [sent, seen, alerts] = [[] as Message[], new Map<Message, readonly SeenAlert[]>(), new SeenAlerts(project)];
+  const [raising, fields] = [new Set<string>(), new Map<string, Set<string>>()];
   let unreadable: string | undefined;
   const witness: RunWitness = {
-    onPublished: (publication) => alerts.notePublished(publication),
+    onPublished(publication) {
+      raising.add(publication.task);
+      alerts.notePublished(publication);
+    },
     onSent(one) {
       const [message, body] = [messageOf(one), brokenJson(one)];
       sent.push(message);
@@ -142,6 +152,11 @@ export async function playProject(test: ProjectTest, content: ProjectTestContent
     const request = { database: place.db, retentionPolicy: place.rp, precision: 'n', nowNs: 0n } as const;
     const body = parser.parse(encoder.encode(lines.join('\n')), request);
     if (!body.ok) return body;
+    for (const block of body.value.blocks) {
+      const known = fields.get(block.name) ?? new Set<string>();
+      for (const { name } of block.fields) known.add(name);
+      fields.set(block.name, known);
+    }
     run.write(atMs, place, body.value);
     if (sent.length > testLimits.alerts) return err(`the handlers send more than ${testLimits.alerts} messages`);
   }
@@ -149,7 +164,7 @@ export async function playProject(test: ProjectTest, content: ProjectTestContent
   lone.advanceTo(endMs + Number(test.restNs / 1_000_000n) + lastMomentMs);
   if (!isFed(writes.value, project) && answers.value.length === 0)
     return err('no point reaches a task, because the data lacks their measurements or is in another database');
-  return unreadable === undefined ? ok({ run, sent, seen, writes: writes.value }) : err(unreadable);
+  return unreadable === undefined ? ok({ run, sent, seen, writes: writes.value, raising, fields }) : err(unreadable);
 }
 
 const lastMomentMs = 900;

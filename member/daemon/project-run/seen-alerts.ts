@@ -2,6 +2,7 @@
 import type { AlertEvent } from '../../alerts/model/event.ts';
 import type { Level, Publication } from '../../alerts/model/publication.ts';
 import { keyOf, type Roster } from '../../alerts/model/roster.ts';
+import type { PipelineDefinition } from '../../pipeline/definition.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import type { RunnableProject } from '../../shell/project/runnable-project.ts';
 import { alertNodeKey } from '../../tasks/script-tests/run-test.ts';
@@ -20,6 +21,13 @@ interface Raised extends SeenAlert {
   /** See `keyOf`. */
   readonly key: string;
   message: string;
+}
+
+/** The alert nodes that a test should make fire. It can't see one that only inhibits, or only marks points. */
+export function visibleAlerts({ nodes }: PipelineDefinition): readonly AlertNode[] {
+  const alerts = nodes.filter((node) => node instanceof AlertNode).sort((a, b) => a.id - b.id);
+  const sending = alerts.filter(({ topic, handlers }) => topic !== '' || handlers.length > 0);
+  return sending.length > 0 ? sending : alerts;
 }
 
 export class SeenAlerts {

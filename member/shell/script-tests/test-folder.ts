@@ -100,8 +100,8 @@ export async function* runTestsIn(
   onSkipped: (file: string, reason: string) => void,
   options: TestOptions = {},
 ): AsyncGenerator<FinishedTest> {
-  const { drafts = {}, only, environment } = options;
-  const unsaved = new Map(Object.entries(drafts).map(([path, text]) => [resolve(folder, path), text]));
+  const { only } = options;
+  const runs = new TestRuns(folder, options);
   const ignored = ignoredIn(folder);
   for (const file of await filesIn(folder)) {
     if (only?.some((path) => resolve(folder, path) === resolve(file)) === false) continue;
@@ -110,8 +110,7 @@ export async function* runTestsIn(
     if (ignored.has(resolve(file))) {
       if (testEnding.test(file)) onSkipped(path, onIgnoreList);
     } else if (testEnding.test(file)) {
-      const files = new TestFiles(unsaved, folder, environment);
-      const judged = await runTest(file, files, options).catch((error: unknown) => err(errorText(error)));
+      const { judged, files } = await runs.judge(file);
       yield { name, file, isOfProject: files.isOfProject, ...verdictOn(judged, files, options.isStrict === true) };
     } else {
       const isNearMiss = nearMiss.test(file) && loadFolderOf(name) === undefined;
@@ -119,6 +118,58 @@ export async function* runTestsIn(
         yield { name, file, isOfProject: false, result: err(`it is not run, because ${misnamed}`), warnings: [] };
       else if (isNearMiss) onSkipped(path, misnamed);
     }
+  }
+}
+
+interface TestRun {
+  readonly judged: Result<Judged, string>;
+  readonly files: TestFiles;
+}
+
+/** Runs each test at most once, also if another one needs it as evidence. */
+class TestRuns {
+  readonly #folder: string;
+  readonly #options: TestOptions;
+  readonly #unsaved: ReadonlyMap<string, string>;
+  readonly #done = new Map<string, TestRun>();
+
+  constructor(folder: string, options: TestOptions) {
+    this.#folder = folder;
+    this.#options = options;
+    this.#unsaved = new Map(Object.entries(options.drafts ?? {}).map(([path, text]) => [resolve(folder, path), text]));
+  }
+
+  async judge(file: string): Promise<TestRun> {
+    const run = await this.#run(file);
+    if (!run.judged.ok) return run;
+    const doubts = [...run.judged.value.doubts];
+    for (const { nodes, otherwise } of run.judged.value.bystanders) {
+      if (await this.#doFire(nodes, projectAround(file, this.#folder))) continue;
+      if (!otherwise.ok) return { ...run, judged: otherwise };
+      doubts.push(...otherwise.value);
+    }
+    return { ...run, judged: ok({ ...run.judged.value, doubts }) };
+  }
+
+  /** It asks all tests of the project, so that a test has the same result when it runs alone. */
+  async #doFire(nodes: readonly string[], dir: string): Promise<boolean> {
+    const [unproven, ignored] = [new Set(nodes), ignoredIn(dir)];
+    for (const file of await filesIn(dir)) {
+      if (!testEnding.test(file) || ignored.has(resolve(file)) || projectAround(file, dir) !== dir) continue;
+      const { judged } = await this.#run(file);
+      for (const node of judged.ok ? judged.value.exercised.fired : []) unproven.delete(node);
+      if (unproven.size === 0) return true;
+    }
+    return false;
+  }
+
+  async #run(file: string): Promise<TestRun> {
+    const known = this.#done.get(resolve(file));
+    if (known !== undefined) return known;
+    const files = new TestFiles(this.#unsaved, this.#folder, this.#options.environment);
+    const judged = await runTest(file, files, this.#options).catch((error: unknown) => err(errorText(error)));
+    this.#done.set(resolve(file), { judged, files });
+    return { judged, files };
   }
 }
 
@@ -143,7 +194,8 @@ function verdictOn(
     ...new Set([...files.warnings, ...files.mistakes, ...files.zone.hints()]),
   ];
   if (!judged.ok) return { result: judged, warnings: withHints() };
-  const { exercised, doubts, ...compared } = judged.value;
+  const { exercised, doubts, fired, missing, unexpected } = judged.value;
+  const compared = { fired, missing, unexpected };
   files.warnings.push(...doubts);
   if (!hasPassed(judged)) return { result: ok(compared), warnings: withHints() };
   const warnings = [...new Set(files.warnings)];

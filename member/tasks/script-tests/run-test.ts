@@ -42,6 +42,16 @@ export interface Judged extends TestResult {
   readonly exercised: Exercised;
   /** Why a pass may mean less than it seems to. */
   readonly doubts: readonly string[];
+  readonly bystanders: readonly Bystander[];
+}
+
+/** A task that lacks a field in a project's test which is about other tasks. Another test must show that it works. */
+export interface Bystander {
+  readonly task: string;
+  /** The alert nodes that must fire there. See `alertNodeKey`. */
+  readonly nodes: readonly string[];
+  /** If they don't: the test's doubts, or why it fails. */
+  readonly otherwise: Result<readonly string[], string>;
 }
 
 /**
@@ -90,6 +100,8 @@ export function runScriptTest(
   if (outcome.kind === 'refused') return err(outcome.message);
   const fired = provenAlerts(outcome);
   if (!fired.ok) return fired;
+  if (test.isNew === true && fired.value.length === 0)
+    return err('the test expects nothing, and no alert fires. Write alerts: [] if none must');
   const events = firedEvents(outcome);
   const nodesOf = (isOk: boolean): readonly string[] => [
     ...new Set(
@@ -103,6 +115,7 @@ export function runScriptTest(
     ...compareAlerts(test.alerts, fired.value),
     exercised: { fired: nodesOf(false), recovered: nodesOf(true), handlers: [] },
     doubts: [...nodeDoubts(counts, events.length > 0), ...unseenAlerts(outcome)],
+    bystanders: [],
   });
 }
 

@@ -39,6 +39,8 @@ export interface ScriptTest extends CommonSettings {
   /** How long the clock continues to run after the last point. */
   readonly restNs: bigint;
   readonly alerts: readonly TestAlert[];
+  /** `alerts:` has no value yet, and waits for `--update`. */
+  readonly isNew?: true;
 }
 
 export interface TestAlert {
@@ -110,6 +112,8 @@ export function withOnly(checks: Readonly<Record<string, Check>>): Check {
   };
 }
 
+const alertList = list(shape({ time: instant, level, id: text, message: optional(text) }));
+
 const keys: Readonly<Record<string, Check>> = {
   version,
   script: text,
@@ -120,7 +124,7 @@ const keys: Readonly<Record<string, Check>> = {
   vars: optional(object),
   rest: optional(duration),
   ...common,
-  alerts: list(shape({ time: instant, level, id: text, message: optional(text) })),
+  alerts: (value, at) => (value === null ? null : alertList(value, at)),
 };
 
 interface Written extends CommonSettings {
@@ -132,7 +136,7 @@ interface Written extends CommonSettings {
   readonly dbrps?: readonly string[] | null;
   readonly vars?: Readonly<Record<string, unknown>> | null;
   readonly rest?: string | null;
-  readonly alerts: readonly (Omit<TestAlert, 'message'> & { readonly message?: string | null })[];
+  readonly alerts: readonly (Omit<TestAlert, 'message'> & { readonly message?: string | null })[] | null;
 }
 
 export function readScriptTest(content: string): Result<ScriptTest, string> {
@@ -159,7 +163,8 @@ export function readScriptTest(content: string): Result<ScriptTest, string> {
     dbrps: (dbrps ?? []).map(readPlace),
     vars: vars ?? {},
     restNs: parseDuration(rest ?? '0s') ?? 0n,
-    alerts: alerts.map((alert) => ({ ...alert, message: alert.message ?? null })),
+    alerts: (alerts ?? []).map((alert) => ({ ...alert, message: alert.message ?? null })),
+    ...(alerts === null && { isNew: true }),
   });
 }
 

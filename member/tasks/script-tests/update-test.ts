@@ -41,9 +41,10 @@ export function withExpectedAlerts(content: string, { missing, unexpected }: Dif
     wrong.push(alerts.findIndex(isIt));
   }
   return edited(content, 'alerts', (document) => {
-    const list: unknown = document.get('alerts');
-    if (!isSeq(list)) return;
-    const flow = list.items.some((item) => isMap(item) && item.flow === true);
+    const given: unknown = document.get('alerts');
+    const list = isSeq(given) ? given : new YAMLSeq();
+    if (list !== given) document.set('alerts', list);
+    const flow = list !== given || list.items.some((item) => isMap(item) && item.flow === true);
     const removed = takeOut(list, wrong);
     const times = alerts.filter((_, at) => !wrong.includes(at)).map(({ time }) => parseRfc3339(time) ?? 0n);
     for (const { time, level, id, message } of unexpected) {
