@@ -27,8 +27,9 @@ function checkSummaries({ faultLevel, points }: Plan, cluster: Outcome): readonl
   return [...new Set(sent.map(({ event }) => event.message))].flatMap((message) => {
     const own = (all: readonly Delivery[]) => all.filter(({ event }) => event.message === message);
     const distinct = new Set(own(due).map(({ event }) => event.timeNs)).size;
+    const isRecovery = own(sent).every(({ event }) => event.level === 'OK');
     const [least, most] = [
-      faultLevel === 'any-fault' ? Math.min(Number(!message.includes(' is OK')), distinct) : distinct,
+      faultLevel === 'any-fault' ? Math.min(Number(!isRecovery), distinct) : distinct,
       faultLevel === 'lag' && !message.startsWith('unaligned') ? own(sent).length : Infinity,
     ];
     const count = lines.filter((line) => line === message).length;
