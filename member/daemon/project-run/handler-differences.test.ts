@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { differingParts, variableChanges } from './handler-differences.ts';
+import { differingParts, hasOtherRecipient, variableChanges } from './handler-differences.ts';
 
 const request = (body: string, team = 'a') => ({
   body,
@@ -30,4 +30,15 @@ test.each([
   expect(variableChanges(handlers(before), handlers(after))).toEqual(
     text === null ? [] : [`In the handler db/pager, headers.key now comes from ${text}.`],
   );
+});
+
+test.for([
+  ['{"routing_key":"b","summary":"x"}', [], true],
+  ['{"summary":"x"}', [], true],
+  ['{"routing_key":"a","summary":"x","responders":[{"name":"db"}]}', [], true],
+  ['{"routing_key":"a","summary":"x"}', [['To', 'db@example.com']], true],
+  ['{"routing_key":"a","summary":"y","details":{"channel":"7"}}', [], false],
+] as const)('the request %s with the headers %j has another recipient: %s', ([body, headers, wanted]) => {
+  const before = { headers: [], body: '{"routing_key":"a","summary":"x"}' };
+  expect(hasOtherRecipient(before, { headers, body })).toBe(wanted);
 });

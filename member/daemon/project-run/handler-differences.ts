@@ -8,6 +8,15 @@ import { nameOfHandler } from './project-run.ts';
 type Request = Pick<CaughtRequest, 'headers' | 'body'>;
 
 const mostNamed = 5;
+/** Where the services that have one URL for everybody take the recipient from. */
+const recipientKey = /^(routing_key|service_key|channel|chat_id|responders|teams|recipients)(\.|$)/;
+
+export function hasOtherRecipient(before: Request, after: Request): boolean {
+  const mailedTo = ({ headers }: Request) => headers.find(([name]) => name === 'To')?.[1];
+  return (
+    mailedTo(before) !== mailedTo(after) || bodyParts(before.body, after.body).some((key) => recipientKey.test(key))
+  );
+}
 
 /** Such as `routing_key, the header X-Team`. Empty if the requests are the same. */
 export function differingParts(before: Request, after: Request): string {

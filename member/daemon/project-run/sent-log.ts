@@ -1,7 +1,7 @@
 /** Notes what a project's handlers send during one piece of a backtest, and finds what two versions send differently. */
 import type { HandlerFigures, SentDifference } from '../../api/backtest.ts';
 import { describeRequest } from '../../handlers/describe-request.ts';
-import { differingParts } from './handler-differences.ts';
+import { differingParts, hasOtherRecipient } from './handler-differences.ts';
 import type { Sent } from './project-run.ts';
 
 export class SentLog {
@@ -56,7 +56,8 @@ const unmasked = ({ delivery }: Sent) => describeRequest(delivery.request, [], (
 /** The gravest one, or none. */
 function alterationsOf(before: Sent, after: Sent): SentDifference[] {
   const [old, fresh] = [unmasked(before), unmasked(after)];
-  if (old.url !== fresh.url || old.line !== fresh.line) return [differenceOf('redirected', after)];
+  if (old.url !== fresh.url || old.line !== fresh.line || hasOtherRecipient(old, fresh))
+    return [differenceOf('redirected', after)];
   if (before.event.message !== after.event.message) return [differenceOf('reworded', after)];
   const parts = differingParts(old, fresh);
   return parts === '' ? [] : [{ ...differenceOf('altered', after), parts }];
