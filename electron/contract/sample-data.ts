@@ -29,6 +29,9 @@ export const inputs: readonly string[] = [
 /** The time between two points of one input. */
 export const inputSeconds = 5;
 
+/** How many characters of its recent data a lab keeps. */
+export const mostRecentLength = 16_000_000;
+
 /**
  * `hot`: idle CPU is below all the sample tasks' thresholds. `gap`: the host sends no data. `flapping`: the host
  * alternates between hot and normal every six seconds. The others make the shipped rule of that name fire.

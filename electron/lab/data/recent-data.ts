@@ -3,9 +3,9 @@
  * it.
  */
 import type { RecentWrite } from '../../contract/requests.ts';
+import { mostRecentLength } from '../../contract/sample-data.ts';
 
 const keptMs = 15 * 60_000;
-const keptLength = 16_000_000;
 
 export class RecentData {
   private readonly writes: (RecentWrite & { readonly at: number })[] = [];
@@ -14,7 +14,7 @@ export class RecentData {
   add(at: number, write: RecentWrite): void {
     this.writes.push({ at, ...write });
     this.length += write.lines.length;
-    while ((this.writes[0]?.at ?? at) < at - keptMs || this.length > keptLength)
+    while ((this.writes[0]?.at ?? at) < at - keptMs || this.length > mostRecentLength)
       this.length -= this.writes.shift()?.lines.length ?? this.length;
   }
 

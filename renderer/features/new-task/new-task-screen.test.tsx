@@ -36,6 +36,21 @@ test('begins with the data that there is, and shows at once where the rule would
   );
 });
 
+test('plays all 15 minutes of a lab that writes many other measurements', async () => {
+  const lab = await renderLab('topology');
+  const other = { db: 'telegraf', rp: 'autogen', lines: `log text="${'x'.repeat(50_000)}" 1\n`.repeat(100) };
+  const request = lab.host.bridge.request.bind(lab.host.bridge);
+  lab.host.bridge.request = async (name, input) => {
+    const answer = await request(name, input);
+    return name === 'data.recent' ? { ok: true, value: { writes: [other, ...answer.value.writes] } } : answer;
+  };
+  act(() => openNewTask({ from: 'rule' }));
+  await lab.pass(500);
+  type('spinbutton', 'critical threshold', '10');
+  await lab.pass(1_000);
+  expect(screen.getByRole('status', { name: 'Rule result' }).textContent).toContain('2 events for web-03');
+});
+
 test('is defined on all members, with a name that is free', async () => {
   const lab = await newTask();
   type('spinbutton', 'warning threshold', '20');

@@ -1,6 +1,7 @@
 import { Bell, SquarePen, TriangleAlert, Undo2 } from 'lucide-react';
 import { useMemo, useRef, type ReactElement, type RefObject } from 'react';
 import type { EditorView } from '@codemirror/view';
+import { mostRecentLength } from '../../../electron/contract/sample-data.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import type { NewTask } from '../../shared/rules/new-task.ts';
@@ -20,7 +21,14 @@ import { useRuleDraft, type RuleDraft } from './use-rule-draft.ts';
 import { scriptOf } from '../../shared/rules/rule-script.ts';
 
 /** The preview limits are high, because the chart needs every value that the rule compares. */
-const limits = { inputRows: 200_000, work: 5_000_000, timeMs: 4_000, pointsPerNode: 10_000, alerts: 1_000 };
+const limits = {
+  inputRows: 200_000,
+  inputLength: mostRecentLength,
+  work: 5_000_000,
+  timeMs: 4_000,
+  pointsPerNode: 10_000,
+  alerts: 1_000,
+};
 
 export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {
   const { isNarrow } = useFrame();
