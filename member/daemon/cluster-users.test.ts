@@ -34,6 +34,8 @@ async function cluster(size: number) {
   const all = await onEach(Array.from({ length: size }), () => guardedMember(members));
   await onEach(all, (one) => one.start());
   await joinAll(all);
+  // A cookie opens only the members that have reported their users, and a member that has just joined has not.
+  await onEach(all, (one) => compared(one, 'same'));
   return all;
 }
 
@@ -57,6 +59,7 @@ test(
     const all = await cluster(3);
     const [a, restored, away] = all;
     expect(await ctl(a, 'add bob -permissions KapacitorSilence', first)).toMatchObject({ status: 0, stderr: '' });
+    await compared(a, 'same');
     const oldCookie = await a.logIn('bob', first);
     expect(await opened(all, oldCookie)).toEqual([true, true, true]);
     const restore = await backUp(restored);
