@@ -46,24 +46,23 @@ test.runIf(canMakeHosts)(
 );
 
 test.runIf(canMakeHosts)(
-  'a name that resolves to the wrong member on one host causes a warning there until it is fixed',
+  'a name that resolves to the wrong member on one host does no harm, because members know their IP addresses',
   { timeout },
   async () => {
     const [one, two] = await pair();
     await one.end('SIGTERM');
     one.resolve({ k1: one.address, k2: one.address });
     await one.start();
-    expect(
-      await until(
-        () => warningsOf(one),
-        (text) => text !== '[]',
-        patienceMs,
-      ),
-    ).toContain('leads to this member itself from here');
-    expect(await warningsOf(two)).toBe('[]');
-    one.resolve({ k1: one.address, k2: two.address });
-    await until(() => one.log().includes('msg="warning cleared"'), Boolean, patienceMs);
-    expect(await warningsOf(one)).toBe('[]');
+    // A comparison needs an answer from the other member's RPC service.
+    await until(
+      () => one.api.get('/cluster'),
+      ({ members: listed, comparison }) =>
+        listed.filter(({ status }) => status === 'alive').length === 2 &&
+        comparison.result === 'same' &&
+        comparison.unknown.length === 0,
+      patienceMs,
+    );
+    expect([await warningsOf(one), await warningsOf(two)]).toEqual(['[]', '[]']);
   },
 );
 
