@@ -67,6 +67,8 @@ interface Host {
   readonly task: 'm' | 'old';
   rank: number;
   silencedUntil: number;
+  /** In this second, the host is free for a moment: a hold has ended, and a new silence has not reached all members. */
+  freeAt: number | null;
   inhibitedUntil: number;
   acknowledgement: { readonly rank: number; readonly until: number; isSure: boolean } | null;
 }
@@ -140,7 +142,7 @@ class NightPlayer {
     this.#faultLevel = faultLevel;
     this.#startMs = cluster.world.nowMs;
     const host = (id: string, rack: string, task: Host['task']): Host => {
-      return { id, rack, task, rank: 0, silencedUntil: 0, inhibitedUntil: 0, acknowledgement: null };
+      return { id, rack, task, rank: 0, silencedUntil: 0, freeAt: null, inhibitedUntil: 0, acknowledgement: null };
     };
     const live = racks.flatMap((rack) => ['a', 'b', 'c'].map((name) => host(`${rack}${name}`, rack, 'm')));
     this.#hosts = [...live, host('r2old', 'r2', 'old')];
@@ -173,11 +175,11 @@ class NightPlayer {
   }
 
   #truth(second: number): readonly HostTruth[] {
-    return this.#hosts.map(({ id, rack, task, rank, silencedUntil, inhibitedUntil, acknowledgement }) => ({
+    return this.#hosts.map(({ id, rack, task, rank, silencedUntil, freeAt, inhibitedUntil, acknowledgement }) => ({
       id,
       rack,
       level: levels[rank] ?? 'OK',
-      isHeld: second < Math.max(silencedUntil, inhibitedUntil),
+      isHeld: second < Math.max(silencedUntil, inhibitedUntil) && second !== freeAt,
       isStale: task === 'old' && this.#isOldDeleted,
       acknowledged:
         acknowledgement === null
@@ -266,6 +268,7 @@ class NightPlayer {
     else if (isHolding)
       for (const one of held) {
         world.track(silences.add(silenceFor(cluster, { id: one.id }, seconds), ada), () => undefined);
+        if (second === Math.max(one.silencedUntil, one.inhibitedUntil)) one.freeAt = second;
         one.silencedUntil = Math.max(one.silencedUntil, second + seconds);
       }
     else if (world.chance(this.#isInOutage(host, second) ? 0.005 : 0.02)) {
