@@ -20,7 +20,7 @@ import { countCollected, deletedWallMs, ensureTopic, findHead } from '../topics/
 import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { isFinal, rememberCompletion } from './completed-events.ts';
-import { checkOwnSend, mergeComplete, ownSendOf, passOnSends, renewCorrection } from './corrections.ts';
+import { checkOwnSend, mergeComplete, noteUnchanged, ownSendOf, passOnSends, renewCorrection } from './corrections.ts';
 import { lastComplete, previousLevelOf, verdictFor } from './deduplication-facts.ts';
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
@@ -52,6 +52,7 @@ export function complete(context: StepContext<OwnershipState>, pending: Pending)
   const register = becomesState(state, pending, outcome) ? registerFor(state, pending, own) : null;
   if (outcome === 'late') noteLate(state, pending);
   else if (pending.deliveries.some((delivery) => delivery.outcome === 'late')) noteLateForSome(context, pending);
+  if (outcome === 'no-change') noteUnchanged(state, pending);
   // The event may have been announced here before this member became an owner.
   if (outcome !== 'handled') withdrawAnnounced(state, out, { topic, event, key });
   countEvent(state);

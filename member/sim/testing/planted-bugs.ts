@@ -168,6 +168,13 @@ export const rareBugs: readonly RareBug[] = [
     plan: 'one-handler-misses-change',
   },
   {
+    name: 'a correction restores a level that is older than a dropped change (rule D31)',
+    file: 'alerts/ownership/event-completion.ts',
+    right: 'noteUnchanged(state, pending);',
+    wrong: ';',
+    plan: 'correction-undoes-dropped-change',
+  },
+  {
     name: "a stale attempt at an alert's first event is not corrected (rule D31)",
     file: 'alerts/ownership/event-completion.ts',
     right: 'mergeComplete(context, topic, event, registerFor(state, pending, own));',
