@@ -24,7 +24,7 @@ import { checkOwnSend, mergeComplete, noteUnchanged, ownSendOf, passOnSends, ren
 import { lastComplete, previousLevelOf, verdictFor } from './deduplication-facts.ts';
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
-import { noteLate, noteLateForSome } from './missed-changes.ts';
+import { isLateForAny, noteLate } from './missed-changes.ts';
 import { happenedMs, hasEarlier, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
@@ -50,8 +50,7 @@ export function complete(context: StepContext<OwnershipState>, pending: Pending)
   }
   const own = ownSendOf(state, pending);
   const register = becomesState(state, pending, outcome) ? registerFor(state, pending, own) : null;
-  if (outcome === 'late') noteLate(state, pending);
-  else if (pending.deliveries.some((delivery) => delivery.outcome === 'late')) noteLateForSome(context, pending);
+  if (isLateForAny(pending)) noteLate(state, pending);
   if (outcome === 'no-change') noteUnchanged(state, pending);
   // The event may have been announced here before this member became an owner.
   if (outcome !== 'handled') withdrawAnnounced(state, out, { topic, event, key });
@@ -79,7 +78,7 @@ export function complete(context: StepContext<OwnershipState>, pending: Pending)
   else out.observe({ kind: 'duplicate-dropped', ...ref, from: self, reason: outcome });
   const isNewest = register !== null && mergeComplete(context, topic, event, register);
   if (own !== null && !isNewest) checkOwnSend(context, pending, own);
-  if (pending.deliveries.some((delivery) => delivery.outcome === 'late')) renewCorrection(context, pending);
+  if (isLateForAny(pending)) renewCorrection(context, pending);
 }
 
 function outcomeOf(state: OwnershipState, pending: Pending): Completion['outcome'] {

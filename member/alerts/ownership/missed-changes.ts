@@ -2,6 +2,7 @@
  * Reports a change of level that was dropped as late although no receiver has heard it (rule D16). Most late events are
  * only another member's copy of a change that was sent. The complete events before and after it tell the two apart.
  */
+import type { HandlerQueue } from '../delivery/delivery.ts';
 import { judgeMatch } from '../delivery/handler-match.ts';
 import { changeOf, resultOf } from '../history/event-notes.ts';
 import { writeNote } from '../history/note-storage.ts';
@@ -10,9 +11,8 @@ import { overtaken } from '../model/notes.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import { sourceForPeers } from '../older-members.ts';
 import type { StepContext } from '../step/state.ts';
-import type { Completion } from '../wire/messages.ts';
-import { lastComplete, previousLevelOf } from './deduplication-facts.ts';
-import { happenedMs, isDropped, laterThan } from './pending.ts';
+import { lastComplete } from './deduplication-facts.ts';
+import { happenedMs, isDropped, laneOf } from './pending.ts';
 import { shownAlert } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
 
@@ -21,56 +21,83 @@ const gatherMs = 5_000;
 const mostLate = 10_000;
 const changingKinds: ReadonlySet<Publication['kind']> = new Set(['change', 'point', 'forwarded', 'unplaced']);
 
-/** Call this when this member has dropped an event as late for all handlers. */
-export function noteLate(state: OwnershipState, pending: Pending): void {
-  const { kind, isStateOnly } = pending.publication;
-  const head = lastComplete(state, pending);
-  if (isStateOnly || !changingKinds.has(kind) || head === undefined || pending.deliveries.length === 0) return;
-  const count = state.lateChanges.push({ pending, earlierLevel: head.previousLevel });
-  if (count === 1 || count === mostLate)
-    state.timers.set('late', state.nowMs + (count === 1 ? gatherMs : 0), { kind: 'late' });
+function mayBeChange({ publication }: Pending): boolean {
+  return !publication.isStateOnly && changingKinds.has(publication.kind);
 }
 
-/** Call this when an event is complete that some handlers have got, while it has come too late for the others. */
-export function noteLateForSome(context: StepContext<OwnershipState>, pending: Pending): void {
-  const { state } = context;
-  const { level, kind, isStateOnly } = pending.publication;
-  const next = laterThan(state, pending).find((one) => one.source === pending.source && !isDropped(one));
-  const isHeardNext = (next?.publication ?? lastComplete(state, pending))?.level === level;
-  const previousLevel = previousLevelOf(state, pending);
-  if (!isStateOnly && changingKinds.has(kind) && level !== previousLevel && !isHeardNext)
-    report(context, pending, previousLevel);
+export function isLateForAny({ deliveries }: Pending): boolean {
+  return deliveries.some(({ outcome }) => outcome === 'late');
+}
+
+/** Call this when an event is complete that has come too late for some handler, before it can become the head. */
+export function noteLate(state: OwnershipState, pending: Pending): void {
+  const { placeNs } = pending.publication;
+  // That a repeat was late for all handlers is known from its completion.
+  if (!mayBeChange(pending) && pending.deliveries.every(({ outcome }) => outcome === 'late')) return;
+  const head = lastComplete(state, pending);
+  const earlierLevel = head !== undefined && head.placeNs >= placeNs ? head.previousLevel : (head?.level ?? 'OK');
+  const count = state.lateChanges.push({ pending, earlierLevel });
+  if (count === 1 || count === mostLate)
+    state.timers.set('late', state.nowMs + (count === 1 ? gatherMs : 0), { kind: 'late' });
 }
 
 export function reportMissedChanges(context: StepContext<OwnershipState>): void {
   const { state } = context;
   const late = state.lateChanges.splice(0);
   const ids = new Set(late.map(({ pending }) => pending.publication.event));
-  const bySource = new Map<string, Completion[]>();
-  for (const completion of state.completed.values()) {
-    if (!ids.has(completion.event)) continue;
-    const name = joinKey([completion.topic, completion.event, completion.group ?? '']);
-    if (bySource.get(name)?.push(completion) === undefined) bySource.set(name, [completion]);
+  const lateFor = new Map(late.map(({ pending }) => [pending.key, lateQueues(pending)]));
+  const bySource = new Map<string, Other[]>();
+  for (const { key, topic, event, group, level, timeNs, outcome } of state.completed.values()) {
+    if (!ids.has(event)) continue;
+    const name = joinKey([topic, event, group ?? '']);
+    const other = { key, level, timeNs: BigInt(timeNs), isLate: outcome === 'late' };
+    if (bySource.get(name)?.push(other) === undefined) bySource.set(name, [other]);
   }
   for (const { pending, earlierLevel } of late) {
+    if (!mayBeChange(pending)) continue;
     const { topic, event, level, timeNs } = pending.publication;
-    const others = bySource.get(joinKey([topic, event, sourceForPeers(state.view, pending.source)])) ?? [];
-    const heard = levelHeardInstead({ key: pending.key, level, timeNs }, others, earlierLevel);
-    if (heard !== null) report(context, pending, heard);
+    const complete = bySource.get(joinKey([topic, event, sourceForPeers(state.view, pending.source)])) ?? [];
+    const others = [...complete, ...nextPending(state, pending)];
+    const misses = lateQueues(pending).flatMap((queue) => {
+      // An event that only some handlers have got is complete as handled.
+      const isLate = (one: Other): boolean => one.isLate || lateFor.get(one.key)?.includes(queue) === true;
+      const heard = levelHeardInstead({ key: pending.key, level, timeNs }, others, isLate, earlierLevel);
+      return heard === null ? [] : [{ queue, heard }];
+    });
+    report(context, pending, misses);
   }
 }
 
-type Dated = { readonly key: string; readonly level: Level; readonly timeNs: bigint };
+function lateQueues({ deliveries }: Pending): readonly HandlerQueue[] {
+  return deliveries.filter(({ outcome }) => outcome === 'late').map(({ line }) => line.queue);
+}
 
-/** The level that the receivers had at the time of this late event. Null if they have heard its level then, or next. */
-function levelHeardInstead(late: Dated, completions: readonly Completion[], earlierLevel: Level): Level | null {
+/** The event that has made another one late for a quick handler may still wait for a slow one. */
+function nextPending(state: OwnershipState, { publication, source }: Pending): readonly Other[] {
+  const next = laneOf(state, publication).find(
+    (one) => one.source === source && one.publication.placeNs > publication.placeNs && !isDropped(one),
+  );
+  if (next === undefined) return [];
+  return [{ key: next.key, level: next.publication.level, timeNs: next.publication.timeNs, isLate: false }];
+}
+
+type Dated = { readonly key: string; readonly level: Level; readonly timeNs: bigint };
+type Miss = { readonly queue: HandlerQueue; readonly heard: Level };
+type Other = Dated & { readonly isLate: boolean };
+
+/** The level that a receiver had at the time of this late event. Null if it has heard its level then, or next. */
+function levelHeardInstead(
+  late: Dated,
+  others: readonly Other[],
+  isLate: (other: Other) => boolean,
+  earlierLevel: Level,
+): Level | null {
   let before: Dated | undefined;
   let after: Dated | undefined;
   const copies: Dated[] = [];
-  for (const { key, level, outcome, timeNs: time } of completions) {
-    const one = { key, level, timeNs: BigInt(time) };
-    if (outcome === 'late') copies.push(one);
-    else if (one.timeNs === late.timeNs && level === late.level) return null;
+  for (const one of others) {
+    if (isLate(one)) copies.push(one);
+    else if (one.timeNs === late.timeNs && one.level === late.level) return null;
     else if (one.timeNs > late.timeNs) after = after !== undefined && after.timeNs < one.timeNs ? after : one;
     else before = before !== undefined && before.timeNs > one.timeNs ? before : one;
   }
@@ -89,16 +116,16 @@ function levelHeardInstead(late: Dated, completions: readonly Completion[], earl
   return heard === late.level || isHeardNext || copies.some(isEarlierCopy) ? null : heard;
 }
 
-function report(context: StepContext<OwnershipState>, pending: Pending, previousLevel: Level): void {
+function report(context: StepContext<OwnershipState>, pending: Pending, misses: readonly Miss[]): void {
   const { state, out } = context;
   const { publication, ref } = pending;
-  const late = pending.deliveries.filter(({ outcome }) => outcome === 'late');
-  const results = late.map(({ line: { queue } }) =>
-    judgeMatch(queue, publication, previousLevel).kind === 'send'
+  const results = misses.map(({ queue, heard }) =>
+    judgeMatch(queue, publication, heard).kind === 'send'
       ? { ...resultOf(state, queue, 'given-up'), reason: overtaken }
       : resultOf(state, queue, 'not-matched'),
   );
-  if (results.every(({ outcome }) => outcome === 'not-matched')) return;
+  const previousLevel = misses[0]?.heard;
+  if (previousLevel === undefined || results.every(({ outcome }) => outcome === 'not-matched')) return;
   const shown = shownAlert(state, publication);
   const about = { publication, previousLevel, shown, sinceWallMs: happenedMs(pending) };
   const occasion = { ...about, isShared: true, handlerCount: pending.deliveries.length };

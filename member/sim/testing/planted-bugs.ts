@@ -156,16 +156,23 @@ export const rareBugs: readonly RareBug[] = [
   {
     name: 'a change that nobody has heard is dropped without a trace (rule D16)',
     file: 'alerts/ownership/event-completion.ts',
-    right: "if (outcome === 'late') noteLate(state, pending);",
-    wrong: "if (outcome === 'late');",
+    right: 'if (isLateForAny(pending)) noteLate(state, pending);',
+    wrong: '',
     plan: 'change-held-by-a-cut-off-member',
   },
   {
     name: 'a change that is late for one handler leaves no trace (rule D16)',
     file: 'alerts/ownership/event-completion.ts',
-    right: 'noteLateForSome(context, pending);',
-    wrong: ';',
+    right: 'if (isLateForAny(pending)) noteLate(',
+    wrong: "if (outcome === 'late') noteLate(",
     plan: 'one-handler-misses-change',
+  },
+  {
+    name: 'a change counts as heard because another handler has got it (rule D16)',
+    file: 'alerts/ownership/missed-changes.ts',
+    right: 'lateFor.get(one.key)?.includes(queue) === true',
+    wrong: 'false',
+    plan: 'backlog-late-for-one-handler',
   },
   {
     name: 'a correction restores a level that is older than a dropped change (rule D31)',
