@@ -33,7 +33,7 @@ export type Search = {
 
 export type Found = {
   readonly kind: 'history';
-  /** Newest first, with one note for each change. */
+  /** Newest first, with one note for each date that a change has. A correction, for example, gives it a second one. */
   readonly notes: readonly Note[];
   /** The search has stopped here, and has left out nothing newer. Null if nothing older is left. */
   readonly reached: Position | null;
@@ -63,7 +63,7 @@ export function searchHistory(state: HistoryState, snapshot: LogSnapshot, search
   const take = (notes: readonly Note[]): void => {
     for (const note of notes) {
       const isInTime = note.ms >= fromMs && (note.ms < before.ms || comparePositions(positionOf(note), before) < 0);
-      if (isInTime && mayHaveOutcome(note, outcome)) mergeInto(found, note);
+      if (isInTime && mayHaveOutcome(note, outcome)) mergeInto(found, note, `${note.ms} ${identityOf(note)}`);
     }
   };
   take(tail);
@@ -82,14 +82,18 @@ export function searchHistory(state: HistoryState, snapshot: LogSnapshot, search
   const sorted = newestFirst(found.values()).filter(({ position }) => position.ms >= (reached?.ms ?? 0));
   if (sorted.length > mostNotes) reached = sorted[mostNotes - 1]?.position ?? reached;
   const passedOver = outcome === null ? [] : snapshot.blocks;
-  const notes = sorted
-    .slice(0, mostNotes)
-    .map(({ note }) => (note.kind === 'change' ? whole(state, note, passedOver, read) : note));
+  const inTail = new Map<string, Note>();
+  for (const note of tail) mergeInto(inTail, note);
+  const notes = sorted.slice(0, mostNotes).map(({ note }) => {
+    if (note.kind !== 'change') return note;
+    const [all, part] = [whole(state, note, passedOver, read), inTail.get(identityOf(note))];
+    return { ...(part?.kind === 'change' ? mergeChanges(all, part) : all), ms: note.ms };
+  });
   const times = [...snapshot.blocks.map(({ oldestMs }) => oldestMs), ...snapshot.tail.map(({ ms }) => ms)];
   const oldestMs = times.length === 0 ? null : times.reduce((a, b) => Math.min(a, b));
   return {
     kind: 'history',
-    notes: withPartsFrom(tail, notes),
+    notes,
     reached,
     oldestMs,
     completeFromMs: completeFromMs(state),
@@ -186,10 +190,4 @@ function whole(
     (all, part) => (part.kind === 'change' && identityOf(part) === identity ? mergeChanges(all, part) : all),
     found,
   );
-}
-
-function withPartsFrom(tail: readonly Note[], notes: readonly Note[]): readonly Note[] {
-  const merged = new Map(notes.map((note) => [identityOf(note), note]));
-  for (const note of tail) if (merged.has(identityOf(note))) mergeInto(merged, note);
-  return [...merged.values()];
 }

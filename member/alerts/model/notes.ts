@@ -100,10 +100,9 @@ export function identityOf(note: Note): string {
 }
 
 /** Adds a note to those in the map, which are filed by their identity. */
-export function mergeInto(notes: Map<string, Note>, note: Note): void {
-  const identity = identityOf(note);
-  const known = notes.get(identity);
-  notes.set(identity, known?.kind === 'change' && note.kind === 'change' ? mergeChanges(known, note) : note);
+export function mergeInto(notes: Map<string, Note>, note: Note, key = identityOf(note)): void {
+  const known = notes.get(key);
+  notes.set(key, known?.kind === 'change' && note.kind === 'change' ? mergeChanges(known, note) : note);
 }
 
 export function mergeChanges(a: Change, b: Change): Change {

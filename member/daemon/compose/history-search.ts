@@ -2,7 +2,7 @@
  * Puts the members' answers to a search together. Members may date a change differently. It stands at the latest of its
  * dates, because a search goes back in time and meets that one first. So it is on exactly one page.
  */
-import { identityOf, lastResults, mergeInto, type Change, type Note, type Position } from '../../alerts/model/notes.ts';
+import { identityOf, mergeInto, type Change, type Note, type Position } from '../../alerts/model/notes.ts';
 import { comparePositions, isEndOfPage, positionOf, startOf } from '../../alerts/history/position.ts';
 import { hasOutcome, type Found, type Search } from '../../alerts/history/search.ts';
 import { historyPageSize } from '../../base/history-words.ts';
@@ -53,11 +53,10 @@ export async function searchPage(given: Search, askAll: AskAll, hasLeft: () => b
       .sort((a, b) => comparePositions(b.position, a.position));
   }
   const page = (): Note[] => found.slice(0, historyPageSize).flatMap(({ identity }) => merged.get(identity) ?? []);
-  // The rest of a change may be on members that have dated it before the end of this page.
+  // The rest of a change may be dated before the end of this page.
   if (reached !== null) {
     const fromMs = Math.max(given.fromMs, reached.ms - mostApartMs);
-    for (const part of await partsOf(page().filter(lacksResults), { ...given, fromMs, before: reached }, askAll))
-      mergeInto(merged, part);
+    for (const part of await partsOf(page(), { ...given, fromMs, before: reached }, askAll)) mergeInto(merged, part);
   }
   const notes = page().filter((note) => hasOutcome(note, given.outcome));
   return {
@@ -100,10 +99,6 @@ async function withLaterDate(
   const near = [...notes.values()].filter(({ ms }) => ms > start.ms - mostApartMs);
   const parts = await partsOf(near, { ...given, fromMs: start.ms, before: startOf(start.ms + mostApartMs) }, askAll);
   return new Set(parts.filter((note) => comparePositions(positionOf(note), start) >= 0).map(identityOf));
-}
-
-function lacksResults(note: Note): boolean {
-  return note.kind === 'change' && lastResults(note).length < note.handlerCount;
 }
 
 /** What the members have of these shared changes, in the time of the search. */
