@@ -161,9 +161,19 @@ function hasSameChanges(story: Story, { plan }: Run): string | undefined {
   return changes(withoutExcused(story, plan)) === changes(story.expected) ? undefined : 'has other changes';
 }
 
-function hasNoDuplicate(story: Story, { plan }: Run): string | undefined {
+function hasNoDuplicate(story: Story, { plan, cluster }: Run): string | undefined {
   const left = withoutExcused(story, plan);
-  const twice = left.find((one) => twinsIn(left, one).length > Math.max(1, twinsIn(story.expected, one).length));
+  // Two points may have one time. Both are events, even if the standalone member has held them back.
+  const timesWritten = ({ event }: Delivery): number => {
+    const at = (Number(event.timeNs / 1_000_000_000n) - cluster.firstSeconds) / plan.stride;
+    return plan.points
+      .flat()
+      .filter((one) => one.name === 'm' && one.at === at && story.id === idOf('points', one.host)).length;
+  };
+  const twice = left.find((one) => {
+    const count = twinsIn(left, one).length;
+    return count > Math.max(1, twinsIn(story.expected, one).length) && count > timesWritten(one);
+  });
   return twice && `has ${describe(twice)} twice`;
 }
 
