@@ -116,13 +116,16 @@ export function correct(
   stored: Register,
   renewals = 0,
 ): void {
-  const pending = laneOf(context.state, { topic, event }).findLast(
-    (one) => one.source === stored.source && !isDropped(one),
-  )?.publication;
-  const current = pending !== undefined && pending.placeNs >= stored.placeNs ? pending : stored;
+  const later = laneOf(context.state, { topic, event }).filter(
+    (one) => one.source === stored.source && one.publication.placeNs >= stored.placeNs && !isDropped(one),
+  );
+  const pending = later.at(-1);
+  const current = pending?.publication ?? stored;
   const { name, group, tags, task, recoverable } = overtaken;
   const ordinal = `after ${overtaken.level} from ${context.state.options.self} at ${context.state.wallMs}.${context.state.nextDelivery}${'+'.repeat(renewals)}`;
-  const [node, roster] = [stored.origin?.node ?? 0, (current === stored ? stored.origin : pending)?.roster ?? null];
+  const [node, roster] = [stored.origin?.node ?? 0, (pending?.publication ?? stored.origin)?.roster ?? null];
+  // Only the task of the topic that the alert was forwarded from can say whether it is stale.
+  const first = pending === undefined ? stored.origin?.via : pending.trail.via[0];
   context.state.corrections.push({
     publication: restatement('correction', current, {
       topic,
@@ -136,7 +139,7 @@ export function correct(
       roster,
     }),
     origin: {
-      trail: { ordinal, via: [], cause: 'owner-failed', corrects: overtaken.level },
+      trail: { ordinal, via: first ? [first] : [], cause: 'owner-failed', corrects: overtaken.level },
       previousLevel: overtaken.level,
     },
   });
