@@ -121,6 +121,9 @@ export function correct(
   );
   const pending = later.at(-1);
   const current = pending?.publication ?? stored;
+  // The alert is back on that level, and this member has said so. That send is judged when its event is complete.
+  const isSentAgain = (one: Pending): boolean => ownSendOf(context.state, one)?.level === overtaken.level;
+  if (current.level === overtaken.level && later.some(isSentAgain)) return;
   const { name, group, tags, task, recoverable } = overtaken;
   const ordinal = `after ${overtaken.level} from ${context.state.options.self} at ${context.state.wallMs}.${context.state.nextDelivery}${'+'.repeat(renewals)}`;
   const [node, roster] = [stored.origin?.node ?? 0, (pending?.publication ?? stored.origin)?.roster ?? null];

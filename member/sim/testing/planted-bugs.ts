@@ -175,6 +175,27 @@ export const rareBugs: readonly RareBug[] = [
     plan: 'backlog-late-for-one-handler',
   },
   {
+    name: 'a level that was sent again is corrected (rule D31)',
+    file: 'alerts/ownership/corrections.ts',
+    right: 'later.some(isSentAgain)',
+    wrong: 'false',
+    plan: 'correction-of-a-level-that-is-back',
+  },
+  {
+    name: 'a correction forgets where its alert was forwarded from (rule D31)',
+    file: 'alerts/ownership/corrections.ts',
+    right: 'first ? [first] : []',
+    wrong: '[]',
+    plan: 'correction-of-a-forwarded-alert',
+  },
+  {
+    name: 'a change with two dates is on no page of the history',
+    file: 'alerts/history/search.ts',
+    right: 'mergeInto(found, note, `',
+    wrong: 'mergeInto(found, note, undefined, `',
+    plan: 'corrected-change-between-pages',
+  },
+  {
     name: 'a correction restores a level that is older than a dropped change (rule D31)',
     file: 'alerts/ownership/event-completion.ts',
     right: 'noteUnchanged(state, pending);',
