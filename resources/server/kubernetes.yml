@@ -63,8 +63,6 @@ spec:
   serviceName: kapacitor
   replicas: 3
   podManagementPolicy: Parallel
-  # InfluxDB and Telegraf reach a new pod only once their DNS cache has expired. Until then, the next pod must keep running.
-  minReadySeconds: 30
   selector:
     matchLabels:
       app.kubernetes.io/name: kapacitor
@@ -120,7 +118,13 @@ spec:
           startupProbe: { httpGet: { path: /ping, port: http }, periodSeconds: 2, failureThreshold: 60 }
           livenessProbe: { httpGet: { path: /ping, port: http }, timeoutSeconds: 5, failureThreshold: 6 }
           # A rolling update stops the next member only when this one has caught up.
-          readinessProbe: { httpGet: { path: /ready, port: http }, timeoutSeconds: 5, periodSeconds: 5 }
+          readinessProbe:
+            httpGet: { path: /ready, port: http }
+            timeoutSeconds: 5
+            periodSeconds: 5
+            # InfluxDB and Telegraf reach a new pod only once their DNS cache has expired. Before Kubernetes 1.35,
+            # a parallel StatefulSet doesn't wait for minReadySeconds.
+            initialDelaySeconds: 30
           resources:
             requests: { cpu: 250m, memory: 1Gi }
             limits: { memory: 1Gi }
