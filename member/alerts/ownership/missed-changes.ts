@@ -101,9 +101,14 @@ function levelHeardInstead(
     else if (one.timeNs > late.timeNs) after = after !== undefined && after.timeNs < one.timeNs ? after : one;
     else before = before !== undefined && before.timeNs > one.timeNs ? before : one;
   }
-  // The head's previous level may be that of a late event, so it only counts if nothing else is known.
-  const lateBefore = copies.findLast(({ level, timeNs }) => level !== late.level && timeNs < late.timeNs);
-  const heard = (before ?? lateBefore)?.level ?? earlierLevel;
+  // An owner may have sent a late event just before it stopped. So the return from its level is a change too.
+  const lateBefore = copies.findLast(
+    ({ level, timeNs }) =>
+      level !== late.level &&
+      timeNs < late.timeNs &&
+      (before === undefined || (before.level === late.level && timeNs > before.timeNs)),
+  );
+  const heard = (lateBefore ?? before)?.level ?? earlierLevel;
   const hasEndedBetween = (fromNs: bigint, toNs: bigint): boolean =>
     copies.some(({ level, timeNs }) => level !== late.level && timeNs > fromNs && timeNs < toNs);
   // Of several members' copies of one missed change, the first is reported.

@@ -196,6 +196,13 @@ export const rareBugs: readonly RareBug[] = [
     plan: 'corrected-change-between-pages',
   },
   {
+    name: 'the return from a level that was sent just before a stop leaves no trace (rule D16)',
+    file: 'alerts/ownership/missed-changes.ts',
+    right: '(lateBefore ?? before)',
+    wrong: '(before ?? lateBefore)',
+    plan: 'change-after-an-unrecorded-send',
+  },
+  {
     name: 'a correction restores a level that is older than a dropped change (rule D31)',
     file: 'alerts/ownership/event-completion.ts',
     right: 'noteUnchanged(state, pending);',
