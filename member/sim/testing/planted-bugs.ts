@@ -121,7 +121,7 @@ export const rareBugs: readonly RareBug[] = [
   {
     name: 'a level that is missed twice passes for the one that the receiver has (rule D16)',
     file: 'alerts/ownership/missed-changes.ts',
-    right: '(before ?? lateBefore)',
+    right: '(lateBefore ?? before)',
     wrong: 'before',
     plan: 'level-missed-twice',
   },
