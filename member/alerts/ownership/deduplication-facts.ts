@@ -10,7 +10,7 @@ import type { TopicsState } from '../topics/state.ts';
 import { findHead, newerOf } from '../topics/topics.ts';
 import { isUnplaced, verdictOnUnplaced } from '../unplaced.ts';
 import { verdictOn, type EventVerdict, type Placed } from './deduplication.ts';
-import { isBefore, isDropped, laneOf, pendingBefore } from './pending.ts';
+import { isBefore, isDropped, isLateForAny, laneOf, pendingBefore } from './pending.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { hasSentTwin } from './twins.ts';
 
@@ -28,7 +28,10 @@ export function verdictFor(state: OwnershipState, pending: Pending, overtaker: P
     isTwinSent: complete?.key === key || (isNodeKind(kind) && hasSentTwin(state, key)),
     isBegunInLaterPlace: followsPending && isBegunInLaterPlace(state, pending),
     hasBegun: pending.confirmedMs !== null,
-    mayHaveChanged: followsPending && head?.level === level && mayHaveChanged(state, pending, head),
+    mayHaveChanged:
+      followsPending &&
+      head?.level === level &&
+      (mayHaveChanged(state, pending, head) || isOutdated(state, pending, head)),
   };
   return (isUnplaced(state.view, publication) ? verdictOnUnplaced : verdictOn)(publication, head, facts);
 }
@@ -75,6 +78,22 @@ function mayHaveChanged(state: PeersState, pending: Pending, { confirmedMs }: He
     const lostMs = Math.min(peer?.goneMs ?? never, peer?.failing?.sinceMs ?? never, askedMs);
     return confirmedMs === null || confirmedMs < lostMs;
   });
+}
+
+/** Call this when an event is complete as late. */
+export function noteOutdatedHead(state: OwnershipState, pending: Pending): void {
+  const head = lastComplete(state, pending);
+  if (head !== undefined && contradicts(pending, head)) state.outdatedHeads.add(head);
+}
+
+function isOutdated(state: OwnershipState, pending: Pending, head: Head): boolean {
+  if (pending.publication.kind !== 'change') return false;
+  const before = pendingBefore(state, pending, ({ source }) => source === pending.source);
+  return state.outdatedHeads.has(head) || (before !== undefined && isLateForAny(before) && contradicts(before, head));
+}
+
+function contradicts({ publication }: Pending, head: Placed): boolean {
+  return publication.placeNs > head.placeNs && publication.level !== head.level && !publication.isStateOnly;
 }
 
 /** The peers that may have sent this event or an earlier one: its owners, and its topic's former owners. */

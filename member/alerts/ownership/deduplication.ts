@@ -20,7 +20,7 @@ export interface Facts {
   readonly isBegunInLaterPlace: boolean;
   /** Some handler has begun with it. */
   readonly hasBegun: boolean;
-  /** An owner that doesn't answer may have sent another level since the head. */
+  /** Another owner may have sent another level since the head: it doesn't answer, or has found such an event late. */
   readonly mayHaveChanged: boolean;
 }
 

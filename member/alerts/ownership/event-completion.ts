@@ -21,11 +21,11 @@ import type { Completion, WireRegister } from '../wire/messages.ts';
 import { fromWireRegister } from '../wire/registers.ts';
 import { isFinal, rememberCompletion } from './completed-events.ts';
 import { checkOwnSend, mergeComplete, noteUnchanged, ownSendOf, passOnSends, renewCorrection } from './corrections.ts';
-import { lastComplete, previousLevelOf, verdictFor } from './deduplication-facts.ts';
+import { lastComplete, noteOutdatedHead, previousLevelOf, verdictFor } from './deduplication-facts.ts';
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
-import { isLateForAny, noteLate } from './missed-changes.ts';
-import { happenedMs, hasEarlier, removePending } from './pending.ts';
+import { noteLate } from './missed-changes.ts';
+import { happenedMs, hasEarlier, isLateForAny, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
 
@@ -51,6 +51,7 @@ export function complete(context: StepContext<OwnershipState>, pending: Pending)
   const own = ownSendOf(state, pending);
   const register = becomesState(state, pending, outcome) ? registerFor(state, pending, own) : null;
   if (isLateForAny(pending)) noteLate(state, pending);
+  if (outcome === 'late') noteOutdatedHead(state, pending);
   if (outcome === 'no-change') noteUnchanged(state, pending);
   // The event may have been announced here before this member became an owner.
   if (outcome !== 'handled') withdrawAnnounced(state, out, { topic, event, key });
@@ -182,6 +183,7 @@ function adopt(context: StepContext<OwnershipState>, pending: Pending, completio
   const { state, out } = context;
   const { topic, event } = pending.publication;
   const own = ownSendOf(state, pending);
+  if (completion.outcome === 'late') noteOutdatedHead(state, pending);
   // The completion brings no state if a newer event has replaced it. This member's send needs one, to be compared with that.
   const needsState = own !== null && findHead(state, topic, event, pending.source) === undefined;
   // A merged repeat brings none either, and must not make the events before it late.

@@ -25,10 +25,6 @@ function mayBeChange({ publication }: Pending): boolean {
   return !publication.isStateOnly && changingKinds.has(publication.kind);
 }
 
-export function isLateForAny({ deliveries }: Pending): boolean {
-  return deliveries.some(({ outcome }) => outcome === 'late');
-}
-
 /** Call this when an event is complete that has come too late for some handler, before it can become the head. */
 export function noteLate(state: OwnershipState, pending: Pending): void {
   const { placeNs } = pending.publication;

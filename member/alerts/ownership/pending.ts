@@ -97,6 +97,10 @@ export function isDropped({ deliveries, publication }: Pending): boolean {
   );
 }
 
+export function isLateForAny({ deliveries }: Pending): boolean {
+  return deliveries.some(({ outcome }) => outcome === 'late');
+}
+
 /** Whether a complete event comes after this pending one. */
 export function isBefore({ source, publication: { placeNs }, updatedWallMs }: Pending, complete: Register): boolean {
   // Of two events in one place, the one that is complete last is the newer one.

@@ -63,7 +63,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'alerts/ownership/asking-owners.ts',
     right: "if (theirs.state === 'trying' || isBetter) round.taken.add(delivery);",
     wrong: "if (theirs.state !== 'trying' && isBetter) round.taken.add(delivery);",
-    seed: 283,
+    seed: 7,
   },
   {
     name: 'a change from CRITICAL to WARNING is dropped',
@@ -281,7 +281,7 @@ export const rulesSwitchedOff: readonly PlantedBug[] = [
     file: 'alerts/ownership/deduplication-facts.ts',
     right: ' || (isNodeKind(kind) && hasSentTwin(state, key))',
     wrong: '',
-    seed: 5,
+    seed: 14,
   },
   {
     name: 'a node never overtakes the head',
