@@ -80,7 +80,7 @@ function mayHaveChanged(state: PeersState, pending: Pending, { confirmedMs }: He
   });
 }
 
-/** Call this when an event is complete as late. */
+/** Call this when an event is complete that was late for some handler. */
 export function noteOutdatedHead(state: OwnershipState, pending: Pending): void {
   const head = lastComplete(state, pending);
   if (head !== undefined && contradicts(pending, head)) state.outdatedHeads.add(head);

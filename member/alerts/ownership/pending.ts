@@ -91,7 +91,8 @@ export function holdPending(state: OwnershipState, pending: Pending): void {
 }
 
 /** Whether the owners have found that the event is no news. It then never becomes the head. */
-export function isDropped({ deliveries, publication }: Pending): boolean {
+export function isDropped({ deliveries, publication, completion }: Pending): boolean {
+  if (completion?.outcome === 'late') return true;
   return deliveries.some(
     ({ outcome }) => outcome === 'late' || (outcome === 'no-change' && !movesHeadUnchanged(publication)),
   );
