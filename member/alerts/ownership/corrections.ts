@@ -11,7 +11,7 @@ import { restatement } from '../publishing/restatement.ts';
 import type { StepContext, StepState } from '../step/state.ts';
 import { addOwnSend, isUnknownTo, mergeHead } from '../topics/head-merging.ts';
 import { findHead } from '../topics/topics.ts';
-import { hasEarlier, isDropped, isLateForAny, laneOf, laterThan } from './pending.ts';
+import { hasEarlier, isDropped, laneOf, laterThan } from './pending.ts';
 import { hasSent, sendOf } from './sends.ts';
 import type { OwnershipState, Pending } from './state.ts';
 
@@ -76,7 +76,7 @@ export function checkOwnSend(context: StepContext<OwnershipState>, pending: Pend
   const known = findHead(state, topic, event, pending.source);
   if (known === undefined) return;
   if (known.placeNs < placeNs) {
-    if (pending.completion === null && !isLateForAny(pending)) return;
+    if (pending.completion === null) return;
     // The member that has completed the event has dropped it, or replaced its state already. A newer one will be compared.
     // If that is this event's twin, only an earlier send of another level can have overtaken it.
     const next = laneOf(state, pending.publication).find(

@@ -1,8 +1,10 @@
 /** Looks up what `deduplication.ts` needs to know about a pending event. It decides nothing. */
 import { never } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
+import type { Delivery } from '../delivery/delivery.ts';
 import { isNodeKind, type Level } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
+import { hasSendAfter } from '../model/sends.ts';
 import { canAnswer, formerOwners } from '../peers/reachability.ts';
 import type { PeersState } from '../peers/state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
@@ -11,12 +13,18 @@ import { findHead, newerOf } from '../topics/topics.ts';
 import { isUnplaced, verdictOnUnplaced } from '../unplaced.ts';
 import { verdictOn, type EventVerdict, type Placed } from './deduplication.ts';
 import { isBefore, isDropped, isLateForAny, laneOf, pendingBefore } from './pending.ts';
+import { sendsTo } from './sends.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { hasSentTwin } from './twins.ts';
 
 type Head = Placed & Pick<Register, 'confirmedMs'>;
 
-export function verdictFor(state: OwnershipState, pending: Pending, overtaker: Placed | null = null): EventVerdict {
+export function verdictFor(
+  state: OwnershipState,
+  pending: Pending,
+  overtaker: Placed | null = null,
+  delivery: Delivery | null = null,
+): EventVerdict {
   const { publication, key } = pending;
   const { kind, level } = publication;
   const complete = lastComplete(state, pending);
@@ -31,7 +39,9 @@ export function verdictFor(state: OwnershipState, pending: Pending, overtaker: P
     mayHaveChanged:
       followsPending &&
       head?.level === level &&
-      (mayHaveChanged(state, pending, head) || isOutdated(state, pending, head)),
+      (mayHaveChanged(state, pending, head) ||
+        isOutdated(state, pending, head) ||
+        (head === complete && hasSkippedHead(pending, delivery, complete))),
   };
   return (isUnplaced(state.view, publication) ? verdictOnUnplaced : verdictOn)(publication, head, facts);
 }
@@ -80,7 +90,7 @@ function mayHaveChanged(state: PeersState, pending: Pending, { confirmedMs }: He
   });
 }
 
-/** Call this when an event is complete that was late for some handler. */
+/** Call this when an event is complete as late. */
 export function noteOutdatedHead(state: OwnershipState, pending: Pending): void {
   const head = lastComplete(state, pending);
   if (head !== undefined && contradicts(pending, head)) state.outdatedHeads.add(head);
@@ -90,6 +100,13 @@ function isOutdated(state: OwnershipState, pending: Pending, head: Head): boolea
   if (pending.publication.kind !== 'change') return false;
   const before = pendingBefore(state, pending, ({ source }) => source === pending.source);
   return state.outdatedHeads.has(head) || (before !== undefined && isLateForAny(before) && contradicts(before, head));
+}
+
+/** A handler leaves a change out if it has begun with a later twin. The others may still make that change the head. */
+function hasSkippedHead({ confirmedMs, deliveries }: Pending, delivery: Delivery | null, head: Register): boolean {
+  if (delivery?.line.queue.prepared.effect.kind !== 'send') return false;
+  const hasBegun = confirmedMs !== null || deliveries.some(({ outcome }) => outcome === 'accepted');
+  return hasBegun && !hasSendAfter(sendsTo(delivery, head.sends), head.placeNs - 1n);
 }
 
 function contradicts({ publication }: Pending, head: Placed): boolean {

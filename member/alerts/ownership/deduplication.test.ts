@@ -28,7 +28,7 @@ const conditions = {
   'it only moves the head': (c) => c.isStateOnly,
   "it has the head's level": (c) => c.head?.level === c.level,
   "it doesn't have the head's level": (c) => c.head?.level !== c.level,
-  'no other owner can have sent another level': (c) => !c.mayHaveChanged,
+  'the receiver can be on no other level': (c) => !c.mayHaveChanged,
   'a handler has begun with it': (c) => c.hasBegun,
   "the head is after its publisher's previous event": (c) => c.head?.placeNs > c.afterNs,
   otherwise: () => true,

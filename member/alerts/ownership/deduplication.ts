@@ -20,7 +20,7 @@ export interface Facts {
   readonly isBegunInLaterPlace: boolean;
   /** Some handler has begun with it. */
   readonly hasBegun: boolean;
-  /** Another owner may have sent another level since the head: it doesn't answer, or has found such an event late. */
+  /** The receiver may not be on the head's level: an owner is silent, the head is out of date, or this handler has skipped it. */
   readonly mayHaveChanged: boolean;
 }
 

@@ -25,7 +25,7 @@ import { lastComplete, noteOutdatedHead, previousLevelOf, verdictFor } from './d
 import { followersOf } from './followers.ts';
 import { isSteady, noteHeadway } from './headway.ts';
 import { noteLate } from './missed-changes.ts';
-import { happenedMs, hasEarlier, isDropped, isLateForAny, laterThan, removePending } from './pending.ts';
+import { happenedMs, hasEarlier, isLateForAny, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
 
@@ -51,7 +51,7 @@ export function complete(context: StepContext<OwnershipState>, pending: Pending)
   const own = ownSendOf(state, pending);
   const register = becomesState(state, pending, outcome) ? registerFor(state, pending, own) : null;
   if (isLateForAny(pending)) noteLate(state, pending);
-  if (outcome === 'late' || isLeftOutForTwin(state, pending)) noteOutdatedHead(state, pending);
+  if (outcome === 'late') noteOutdatedHead(state, pending);
   if (outcome === 'no-change') noteUnchanged(state, pending);
   // The event may have been announced here before this member became an owner.
   if (outcome !== 'handled') withdrawAnnounced(state, out, { topic, event, key });
@@ -93,20 +93,11 @@ function outcomeOf(state: OwnershipState, pending: Pending): Completion['outcome
 function becomesState(state: OwnershipState, pending: Pending, outcome: Completion['outcome']): boolean {
   const { publication, deliveries } = pending;
   if (outcome !== 'handled') return outcome === 'no-change' && movesHeadUnchanged(publication);
-  if (isLeftOutForTwin(state, pending)) return false;
+  // Another owner has dropped it while one handler here was sending it. The other handlers still need its twin.
+  if (pending.completion?.outcome === 'late' && deliveries.some((delivery) => delivery.outcome === null)) return false;
   // A merged repeat may be complete before the change that it repeats, and must not make that one late.
   const isMerged = deliveries.some((delivery) => delivery.outcome === 'merged');
   return !isMerged || !hasEarlier(state, pending);
-}
-
-/** Some handlers have left the event out for the sake of a later twin. As the head, it would make that one no change. */
-function isLeftOutForTwin(state: OwnershipState, pending: Pending): boolean {
-  const { publication, deliveries, completion, source } = pending;
-  const isAbandoned = completion?.outcome === 'late' && deliveries.some(({ outcome }) => outcome === null);
-  if (publication.kind !== 'change' || !(isAbandoned || isLateForAny(pending))) return false;
-  const next = laterThan(state, pending).find((one) => one.source === source && !isDropped(one));
-  const isNewest = (lastComplete(state, pending)?.placeNs ?? 0n) < publication.placeNs;
-  return isNewest && (next === undefined || next.publication.level === publication.level);
 }
 
 function registerFor(state: OwnershipState, pending: Pending, ownSend: OwnSend | null): Register {

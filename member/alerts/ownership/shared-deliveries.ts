@@ -34,7 +34,7 @@ export function judgeShared(state: OwnershipState, delivery: Delivery): Verdict 
   const { queue } = delivery.line;
   const overtaker = delivery.isOvertaken ? overtakerOf(state, delivery)?.publication : undefined;
   // An overtaker that is complete by now is the head, so only the fact that there was one counts.
-  const verdict = verdictFor(state, pending, delivery.isOvertaken ? (overtaker ?? publication) : null);
+  const verdict = verdictFor(state, pending, delivery.isOvertaken ? (overtaker ?? publication) : null, delivery);
   // A summary has no order, so it counts what the other handlers have got, even if a newer event is complete by now.
   const isCounted = isAggregate(queue) && pending.deliveries.some(({ outcome }) => outcome === 'accepted');
   if (verdict !== 'send' && !isCounted) return { kind: verdict };

@@ -217,10 +217,10 @@ export const rareBugs: readonly RareBug[] = [
     plan: 'head-is-out-of-date',
   },
   {
-    name: 'a copy that one handler has left out becomes the head (rule D16)',
-    file: 'alerts/ownership/event-completion.ts',
-    right: 'isAbandoned || isLateForAny(pending)',
-    wrong: 'isAbandoned',
+    name: 'a handler skips one copy of a change, and drops the other as no change (rule D16)',
+    file: 'alerts/ownership/deduplication-facts.ts',
+    right: 'return hasBegun && ',
+    wrong: 'return false && ',
     plan: 'copy-sent-by-one-handler',
   },
   {
@@ -229,6 +229,13 @@ export const rareBugs: readonly RareBug[] = [
     right: '(earlier ?? own)',
     wrong: 'own',
     plan: 'stale-send-before-dropped-copy',
+  },
+  {
+    name: 'an owner sends a copy that another one has skipped, and so hides its stale send (rule D16)',
+    file: 'alerts/ownership/deduplication-facts.ts',
+    right: " || pending.deliveries.some(({ outcome }) => outcome === 'late')",
+    wrong: '',
+    plan: 'skipped-copy-hides-stale-send',
   },
   {
     name: 'a correction restores a level that is older than a dropped change (rule D31)',
@@ -243,13 +250,6 @@ export const rareBugs: readonly RareBug[] = [
     right: 'mergeComplete(context, topic, event, registerFor(state, pending, own));',
     wrong: ';',
     plan: 'first-event-sent-late',
-  },
-  {
-    name: 'an owner sends a copy that another one has skipped, so one handler gets neither (rule D16)',
-    file: 'alerts/ownership/deduplication-facts.ts',
-    right: " || pending.deliveries.some(({ outcome }) => outcome === 'late')",
-    wrong: '',
-    plan: 'two-copies-leave-one-handler-out',
   },
   {
     name: 'a member that is no owner keeps showing a dropped event (rule D23)',
