@@ -101,8 +101,8 @@ describe('a change that is dropped as late', () => {
       ])
         await bench.write(second, { a }, slow);
       expect(await traces(bench)).toEqual({
-        counted: ['OK'],
-        givenUp: ['OK: a newer level reached the handler first'],
+        counted: ['OK', 'CRITICAL'],
+        givenUp: ['CRITICAL', 'OK'].map((level) => `${level}: a newer level reached the handler first`),
       });
       expect(bench.toldAt()).toEqual(['a=CRITICAL@1', 'a=OK@4']);
     },
