@@ -11,7 +11,7 @@ import { restatement } from '../publishing/restatement.ts';
 import type { StepContext, StepState } from '../step/state.ts';
 import { addOwnSend, isUnknownTo, mergeHead } from '../topics/head-merging.ts';
 import { findHead } from '../topics/topics.ts';
-import { hasEarlier, isDropped, laneOf, laterThan } from './pending.ts';
+import { hasEarlier, isDropped, laneOf, laterThan, nextOfSource } from './pending.ts';
 import { hasSent, sendOf } from './sends.ts';
 import type { OwnershipState, Pending } from './state.ts';
 
@@ -79,10 +79,7 @@ export function checkOwnSend(context: StepContext<OwnershipState>, pending: Pend
     if (pending.completion === null) return;
     // The member that has completed the event has dropped it, or replaced its state already. A newer one will be compared.
     // If that is this event's twin, only an earlier send of another level can have overtaken it.
-    const next = laneOf(state, pending.publication).find(
-      (one) => one.source === pending.source && one.publication.placeNs > placeNs && !isDropped(one),
-    );
-    const earlier = next?.publication.level === level ? known.ownSend : null;
+    const earlier = nextOfSource(state, pending)?.publication.level === level ? known.ownSend : null;
     addOwnSend(context, pending.publication, known, { ...(earlier ?? own), sends: own.sends }, false);
   } else if (known.level !== level && known.placeNs > placeNs) {
     // Old data, such as a backfill, is not an overtaken attempt: its level is what the task computed last.

@@ -12,7 +12,7 @@ import type { TopicsState } from '../topics/state.ts';
 import { findHead, newerOf } from '../topics/topics.ts';
 import { isUnplaced, verdictOnUnplaced } from '../unplaced.ts';
 import { verdictOn, type EventVerdict, type Placed } from './deduplication.ts';
-import { isBefore, isDropped, isLateForAny, laneOf, pendingBefore } from './pending.ts';
+import { isBefore, isDropped, isLateForAny, laneOf, nextOfSource, pendingBefore } from './pending.ts';
 import { sendsTo } from './sends.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { hasSentTwin } from './twins.ts';
@@ -52,14 +52,11 @@ export function lastComplete(state: TopicsState, { publication, source, told }: 
 }
 
 function isBegunInLaterPlace(state: OwnershipState, pending: Pending): boolean {
-  const { publication, source, confirmedMs } = pending;
-  const lane = laneOf(state, publication);
-  if (lane.at(-1) === pending || confirmedMs !== null) return false;
+  const { publication, confirmedMs } = pending;
+  if (laneOf(state, publication).at(-1) === pending || confirmedMs !== null) return false;
   // If another owner has finished it for some handler, it becomes the head, and the later one counts as unchanged.
   if (pending.deliveries.some(({ outcome }) => outcome !== null && outcome !== 'late')) return false;
-  const next = lane.find(
-    (one) => one.source === source && one.publication.placeNs > publication.placeNs && !isDropped(one),
-  );
+  const next = nextOfSource(state, pending);
   if (next?.publication.kind !== 'change' || next.publication.level !== publication.level) return false;
   // The owner that has begun with the later one may be another, which has then found this one late for its handler.
   return next.confirmedMs !== null || pending.deliveries.some(({ outcome }) => outcome === 'late');

@@ -12,7 +12,7 @@ import type { Level, Publication } from '../model/publication.ts';
 import { sourceForPeers } from '../older-members.ts';
 import type { StepContext } from '../step/state.ts';
 import { lastComplete } from './deduplication-facts.ts';
-import { happenedMs, isDropped, laneOf } from './pending.ts';
+import { happenedMs, nextOfSource } from './pending.ts';
 import { shownAlert } from './seen.ts';
 import type { OwnershipState, Pending } from './state.ts';
 
@@ -69,10 +69,8 @@ function lateQueues({ deliveries }: Pending): readonly HandlerQueue[] {
 }
 
 /** The event that has made another one late for a quick handler may still wait for a slow one. */
-function nextPending(state: OwnershipState, { publication, source }: Pending): readonly Other[] {
-  const next = laneOf(state, publication).find(
-    (one) => one.source === source && one.publication.placeNs > publication.placeNs && !isDropped(one),
-  );
+function nextPending(state: OwnershipState, pending: Pending): readonly Other[] {
+  const next = nextOfSource(state, pending);
   if (next === undefined) return [];
   return [{ key: next.key, level: next.publication.level, timeNs: next.publication.timeNs, isLate: false }];
 }

@@ -146,6 +146,13 @@ export function pendingBefore(
   return undefined;
 }
 
+/** The next pending event of this one's source that can still become the head. */
+export function nextOfSource(state: OwnershipState, { publication, source }: Pending): Pending | undefined {
+  return laneOf(state, publication).find(
+    (one) => one.source === source && one.publication.placeNs > publication.placeNs && !isDropped(one),
+  );
+}
+
 export function hasEarlier(state: OwnershipState, pending: Pending): boolean {
   return pendingBefore(state, pending, ({ source }) => source === pending.source) !== undefined;
 }
