@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { never } from '../../base/deadline.ts';
 import { ok } from '../../base/result.ts';
 import type { Block, WriteBody } from '../../influx/block.ts';
@@ -25,6 +25,8 @@ function scene(
 ): Scene {
   const made: Omit<Scene, 'intake'> = { deliveries: [], received: [], clock: 0, backlog: 0 };
   const runner = new TaskRunner();
+  // Tasks that feed each other would run on beside all later tests.
+  onTestFinished(() => runner.stopAll());
   for (const id of tasks) {
     const definition: PipelineDefinition = {
       type: 'stream',
