@@ -1,27 +1,15 @@
 /** All three machines are replaced under traffic. A standalone member gets the same data, and says what is right. */
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { standIn } from '../shell/autoscale/testing/stand-in.ts';
+import { expect, test, vi } from 'vitest';
 import { until } from '../shell/testing/until.ts';
+import { hostsTask, openReceiver, setUpAlerts } from './testing/hosts-and-racks.ts';
 import { useMembers } from './testing/use-members.ts';
 
 const members = useMembers();
-const script = `stream|from().measurement('m').groupBy('host', 'rack')|alert().id('{{ index .Tags "host" }}')
-  .crit(lambda: "v" > 0).stateChangesOnly().topic('hosts')`;
 
 async function machine() {
   const started = await members.startNew('[alert]\nredundancy = 2\ndelay-per-member = "2s"\n');
-  await started.api.define({ id: 'down', script });
+  await started.api.define(hostsTask);
   return started;
-}
-
-async function setUp({ api }, url: string): Promise<string> {
-  for (const topic of ['hosts', 'racks'])
-    await api.post(`/alerts/topics/${topic}/handlers`, { id: 'rx', kind: 'post', options: { url } });
-  const options = { by: ['rack'], topic: 'racks', wait: '1s', interval: '1s' };
-  await api.post('/alerts/topics/hosts/handlers', { id: 'g', kind: 'group', options, match: `"rack" == 'r1'` });
-  const silence = { match: { id: 'silenced' }, for: '1h', reason: 'new disks', author: 'ada' };
-  await api.post('/alerts/silences', silence);
-  return (await api.get('/alerts/silences')).silences[0].id;
 }
 
 async function acceptedChanges(api): Promise<string[]> {
@@ -43,19 +31,14 @@ async function acceptedChanges(api): Promise<string[]> {
 }
 
 test('the receiver hears what a standalone member says, and the history is whole', { timeout: 300_000 }, async () => {
-  const told: Record<string, string[]> = { '/cluster': [], '/alone': [] };
-  const receiverState = { isDown: false };
-  const receiver = await standIn(({ path, body }) => {
-    const { id, level, previousLevel } = JSON.parse(body);
-    // A group's updates depend on its owner's timers.
-    if (!receiverState.isDown && (level !== previousLevel || !id.startsWith('hosts:')))
-      told[path].push(`${id} ${level}`);
-    return { status: receiverState.isDown ? 503 : 200, body: '' };
-  });
-  onTestFinished(() => receiver.close());
+  const receiver = await openReceiver();
+  const { told } = receiver;
   const [alone, ...all] = [await machine(), await machine(), await machine(), await machine()];
   for (const { member } of all.slice(1)) await all[0].api.post('/cluster/members', { rpc: member.listening.rpc });
-  const silences = [await setUp(alone, `${receiver.url}/alone`), await setUp(all[0], `${receiver.url}/cluster`)];
+  const silences = [
+    await setUpAlerts(alone.api, `${receiver.url}/alone`),
+    await setUpAlerts(all[0].api, `${receiver.url}/cluster`),
+  ];
   for (const { api } of all)
     await until(
       () => api.get('/alerts/silences'),
@@ -75,7 +58,7 @@ test('the receiver hears what a standalone member says, and the history is whole
   await write();
   await bothHave('hosts:g:rack=r1 CRITICAL');
 
-  receiverState.isDown = true;
+  receiver.isDown = true;
   for (let round = 0; round < 3; round++) {
     const fresh = await machine();
     all.push(fresh);
@@ -89,7 +72,7 @@ test('the receiver hears what a standalone member says, and the history is whole
     await old.member.end('SIGTERM');
     await write(round === 1 ? { 'grouped,rack=r1': 0 } : {});
   }
-  receiverState.isDown = false;
+  receiver.isDown = false;
   await bothHave('grouped OK');
   for (const [index, { api }] of [alone, all[0]].entries()) await api.delete(`/alerts/silences/${silences[index]}`);
   await bothHave('silenced CRITICAL');

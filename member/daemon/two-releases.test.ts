@@ -5,8 +5,8 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { standIn } from '../shell/autoscale/testing/stand-in.ts';
 import { until } from '../shell/testing/until.ts';
+import { hostsTask, openReceiver, setUpAlerts } from './testing/hosts-and-racks.ts';
 import { bundleRelease, isInHistory } from './testing/released-member.ts';
 import { useMembers } from './testing/use-members.ts';
 
@@ -15,8 +15,6 @@ const releases = [
   { commit: '91995241', release: '0.3.0' },
   { commit: 'fefd653a', release: '0.4.0' },
 ];
-const script = `stream|from().measurement('m').groupBy('host', 'rack')|alert().id('{{ index .Tags "host" }}')
-  .crit(lambda: "v" > 0).stateChangesOnly().topic('hosts')`;
 /** A handler may wait for 30 s before it tries again. */
 const patienceMs = 120_000;
 
@@ -24,7 +22,7 @@ async function machine(program: string) {
   const folder = await members.folder('[alert]\ndelay-per-member = "3s"\n');
   let member = await members.startProgram(program, folder);
   let backup = new Uint8Array();
-  await folder.api.define({ id: 'down', script });
+  await folder.api.define(hostsTask);
   const self = {
     api: folder.api,
     rpc: member.listening.rpc,
@@ -54,36 +52,22 @@ async function machine(program: string) {
   return self;
 }
 
-async function setUp({ api }, url: string): Promise<string> {
-  for (const topic of ['hosts', 'racks'])
-    await api.post(`/alerts/topics/${topic}/handlers`, { id: 'rx', kind: 'post', options: { url } });
-  const options = { by: ['rack'], topic: 'racks', wait: '1s', interval: '1s' };
-  await api.post('/alerts/topics/hosts/handlers', { id: 'g', kind: 'group', options, match: `"rack" == 'r1'` });
-  await api.post('/alerts/silences', { match: { id: 'silenced' }, for: '1h', reason: 'new disks', author: 'ada' });
-  return (await api.get('/alerts/silences')).silences[0].id;
-}
-
 const byId = (lines) => lines.toSorted((a, b) => a.split(' ')[0].localeCompare(b.split(' ')[0]));
 
 test.for(releases)('from $release and back, the receiver hears each change', { timeout: 600_000 }, async (old, t) => {
   t.skip(!isInHistory(old.commit), 'the git history is missing');
   const released = await bundleRelease(old.commit);
   onTestFinished(() => released.dispose());
-  const told: Record<string, string[]> = { '/cluster': [], '/alone': [] };
-  const receiverState = { isDown: false };
-  const receiver = await standIn(({ path, body }) => {
-    const { id, level, previousLevel } = JSON.parse(body);
-    // A group's updates depend on its owner's timers.
-    if (!receiverState.isDown && (level !== previousLevel || !id.startsWith('hosts:')))
-      told[path].push(`${id} ${level}`);
-    return { status: receiverState.isDown ? 503 : 200, body: '' };
-  });
-  onTestFinished(() => receiver.close());
+  const receiver = await openReceiver();
+  const { told } = receiver;
   const alone = await machine(members.program);
   const all = [await machine(released.program), await machine(released.program), await machine(released.program)];
   const [a, b, c] = all;
   for (const { rpc } of [b, c]) await a.api.post('/cluster/members', { rpc });
-  const silences = [await setUp(alone, `${receiver.url}/alone`), await setUp(a, `${receiver.url}/cluster`)];
+  const silences = [
+    await setUpAlerts(alone.api, `${receiver.url}/alone`),
+    await setUpAlerts(a.api, `${receiver.url}/cluster`),
+  ];
   for (const { api } of all) await expect.poll(async () => (await api.get('/alerts/silences')).silences.length).toBe(1);
 
   const values = { 'grouped,rack=r1': 1, 'silenced,rack=r1': 1, 'flapping,rack=r2': 1 };
@@ -109,21 +93,21 @@ test.for(releases)('from $release and back, the receiver hears each change', { t
   };
   const change = async (one, program: string) => {
     await one.stop();
-    await (receiverState.isDown ? write() : writeAndCompare());
+    await (receiver.isDown ? write() : writeAndCompare());
     if (program === released.program) one.restore();
     await one.start(program);
     await one.ready();
-    await (receiverState.isDown ? write() : writeAndCompare());
+    await (receiver.isDown ? write() : writeAndCompare());
   };
   await write();
   await bothAgreeOn('hosts:g:rack=r1 CRITICAL');
   for (const one of all) await one.backUp();
 
   // Two members are upgraded with a backlog, and then the cluster stays mixed.
-  receiverState.isDown = true;
+  receiver.isDown = true;
   await write();
   for (const one of [a, b]) await change(one, members.program);
-  receiverState.isDown = false;
+  receiver.isDown = false;
   for (let round = 0; round < 10; round++) await writeAndCompare();
   const listed = (await a.api.get('/cluster')).members.map(({ release }) => release);
   expect(listed.filter((release) => release === old.release)).toHaveLength(1);
