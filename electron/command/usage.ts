@@ -86,6 +86,8 @@ const forOriginal = {
   for: option('1.5|1.8', 'the release of the original Kapacitor that will run the scripts'),
 };
 
+const planOptions = ['to', 'env', 'influx', 'prune', 'strict', 'clear-alerts', 'skip-unreachable'];
+
 const clusterHelp =
   'CLUSTER is the name of a saved connection, or an address such as kapacitor-1:9092, or several with commas.';
 
@@ -315,18 +317,7 @@ export const commands = {
   plan: {
     words: '[FOLDER] --to CLUSTER',
     text: 'Show what would change on each member if it had the definitions in a folder. It only reads.',
-    options: [
-      'to',
-      'env',
-      'influx',
-      'prune',
-      'strict',
-      'clear-alerts',
-      'skip-unreachable',
-      'markdown',
-      'skipVerify',
-      'json',
-    ],
+    options: [...planOptions, 'markdown', 'skipVerify', 'json'],
     more: [
       'The exit status is 0 for no change, 2 for changes, and 1 for any error or a blocked change.',
       clusterHelp,
@@ -337,19 +328,7 @@ export const commands = {
   apply: {
     words: '[FOLDER] --to CLUSTER',
     text: 'Carry out the plan, one member at a time.',
-    options: [
-      'to',
-      'env',
-      'influx',
-      'prune',
-      'strict',
-      'clear-alerts',
-      'skip-unreachable',
-      'yes',
-      'pause',
-      'skipVerify',
-      'json',
-    ],
+    options: [...planOptions, 'yes', 'pause', 'skipVerify', 'json'],
     more: [
       'If one change is blocked, nothing is applied. The exit status is 3 if it did what it could, and something is left to do.',
       'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
