@@ -5,14 +5,14 @@ import { runGroups } from './judge.ts';
  * With those in `nights.test.ts`, each fault level at least twice, and those that have failed.
  * `npm run sim -- --groups` tries others.
  */
-const failed = [262, 70_049];
-const seeds = [...Array.from({ length: 10 }, (_, index) => index + 3), ...failed];
+const withoutAcknowledgedHosts = [262, 70_049];
+const seeds = [...Array.from({ length: 10 }, (_, index) => index + 3), 8_046, ...withoutAcknowledgedHosts];
 
 test.for(seeds)(
   'with seed %i, the receiver of a group hears the truth, and no more often than it should',
   async (seed) => {
-    // These have failed on nights without acknowledged hosts.
-    const { violations, deliveries } = await runGroups(seed, { mayAcknowledgeHosts: !failed.includes(seed) });
+    const mayAcknowledgeHosts = !withoutAcknowledgedHosts.includes(seed);
+    const { violations, deliveries } = await runGroups(seed, { mayAcknowledgeHosts });
     expect(violations).toEqual([]);
     expect(deliveries).toBeGreaterThan(0);
   },
