@@ -15,8 +15,8 @@ export interface PipelineRun {
   /**
    * Runs the points of one write request through the pipeline before returning, unless a node must wait for a response.
    * The points may be for any database: the pipeline keeps only those that match the task's dbrps and `from` nodes.
+   * With a bookmark, the task may take only a slice. Call again while the bookmark has rows left.
    */
-  /** With a bookmark, the task may take only a slice. Call again while the bookmark has rows left. */
   write(body: WriteBody, bookmark?: Bookmark): void;
   /**
    * Feeds a query result into a batch task. `query` says which `query` node receives it, as an index into the result of

@@ -1,8 +1,8 @@
 /**
  * All points pass through here on their way to the tasks, whatever their source. Write bodies are processed in arrival
- * order, one task at a time, and in slices if the task has alerts. The intake yields to the event loop every few milliseconds, so that alerts, pings and
- * gossip are not delayed. A writer gets its response once every task has accepted the body and no task's backlog is too
- * large.
+ * order, one task at a time, and in slices if the task has alerts. The intake yields to the event loop every few
+ * milliseconds, so that alerts, pings and gossip are not delayed. A writer gets its response once every task has
+ * accepted the body and no task's backlog is too large.
  *
  * Points that tasks write back have a separate queue and are never delivered while a task is executing. As a result,
  * tasks that send points to each other in a loop neither recurse nor block other tasks. The two queues take turns, and
