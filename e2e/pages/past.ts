@@ -55,6 +55,17 @@ export class Past {
     await expect(this.journal).toContainText(`Mark: ${name}`, { timeout: 30_000 });
   }
 
+  /** In the Logs tab, clicks the last line with this text, and checks that the playhead moves to the line's time. */
+  async goToLogLine(text: string): Promise<void> {
+    const filter = this.page.getByRole('searchbox', { name: 'Filter lines' });
+    await filter.fill(text);
+    const line = this.page.getByRole('button', { name: /^Show \d\d:/ }).last();
+    const time = /Show (\S+?\.\d)/.exec((await line.textContent()) ?? '')?.[1] ?? 'no time';
+    await line.click();
+    await expect(this.story).toContainText(time);
+    await filter.fill('');
+  }
+
   /** Returns each member's view of the other members at the displayed moment. */
   beliefs(): Promise<readonly string[]> {
     return this.page.getByRole('table', { name: 'Who believes what' }).getByRole('row').allTextContents();

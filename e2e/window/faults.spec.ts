@@ -3,6 +3,7 @@ import { expect, test } from '../fixtures/window-test.ts';
 import { clusterView } from '../fixtures/member-api.ts';
 import { labFetch } from '../fixtures/lab-fetch.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
+import { Past } from '../pages/past.ts';
 
 test('a crash is undone from its note: the member restarts with the same identity', async ({ lab }) => {
   const before = (await runningMembers(lab.home))[2];
@@ -139,4 +140,13 @@ test('a wrong clock and missing data reach the member, outlast its restart, and 
   await labCommand(lab.home, 'fault', 'heal');
   await expect(member).toHaveAccessibleName('kapacitor-1, alive');
   await expect.poll(async () => (await write()).status).toBe(204);
+
+  // After a reload, the past is read from the members' log files.
+  await lab.page.reload();
+  await lab.beCalm();
+  const past = new Past(lab.page);
+  await past.enter();
+  await lab.openDock('Logs');
+  await past.goToLogLine('member is dead');
+  await past.returnToLive.click();
 });

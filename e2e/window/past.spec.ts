@@ -53,13 +53,8 @@ test('a chosen moment shows the map, the views of all members, the journal and t
 
   // Clicking a log line moves the playhead to the time of that line.
   await lab.openDock('Logs');
-  await lab.page.getByRole('searchbox', { name: 'Filter lines' }).fill('member is dead');
-  const line = lab.page.getByRole('button', { name: /^Show \d\d:/ }).last();
-  const time = /Show (\S+?\.\d)/.exec((await line.textContent()) ?? '')?.[1] ?? 'no time';
-  await line.click();
-  await expect(past.story).toContainText(time);
+  await past.goToLogLine('member is dead');
   await expect(lab.topology.member('kapacitor-2')).toHaveAccessibleName(/^kapacitor-2, (suspect|dead)/);
-  await lab.page.getByRole('searchbox', { name: 'Filter lines' }).fill('');
   await lab.openDock('Timeline');
 
   await lab.page.keyboard.press('Escape');

@@ -106,7 +106,8 @@ export class RunningLab {
     const journal = new Journal({ file: labFiles.journal(plan.dir), onLine: options.onJournal });
     journal.follow(store);
     const watchdog = new WatchdogLink(programs.watchdog, (message) => journal.write({ kind: 'trouble', message }));
-    const supervisor = new Supervisor(watchdog, (event) => this.happened(event));
+    const trueTime = (name: string, at: number): number => this.context.faults.trueTime(name, at, Date.now());
+    const supervisor = new Supervisor(watchdog, (event) => this.happened(event), trueTime);
     this.context = {
       store,
       programs,
@@ -122,7 +123,7 @@ export class RunningLab {
       store,
       delayPerMemberMs: () => store.state.lab.plan.delayPerMemberMs,
       canAnswer: (name) => memberState(this.context, name)?.process === 'running',
-      trueTime: (name, at) => this.context.faults.trueTime(name, at, Date.now()),
+      trueTime,
       causeOf: (record) => causeOf(record, this.context.faults.spans, store.state.members),
       onObservations: (noticed) => {
         journal.writeNoticed(noticed);

@@ -16,6 +16,7 @@ const log = (limitBytes?: number) =>
   new LogFile({
     file: join(dir, 'sub', 'x.log'),
     onLine: (line) => lines.push(line),
+    trueTime: (at) => at,
     ...(limitBytes === undefined ? {} : { limitBytes }),
   });
 

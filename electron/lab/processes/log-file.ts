@@ -4,6 +4,7 @@
  * exhaust memory.
  */
 import { BoundedFile } from '../storage/bounded-file.ts';
+import { withTrueTime } from './log-time.ts';
 
 export interface KeptLine {
   /** The line's sequence number. Starts at 1 each time the lab starts. */
@@ -20,6 +21,8 @@ export interface LogFileOptions {
   readonly file: string;
   readonly limitBytes?: number;
   readonly onLine: (line: KeptLine) => void;
+  /** Corrects a time on the process's clock. */
+  readonly trueTime: (at: number) => number;
 }
 
 export class LogFile {
@@ -63,7 +66,7 @@ export class LogFile {
     const line = { seq: ++this.seq, at: Date.now(), text };
     this.kept.push(line);
     if (this.kept.length > keptLines * 1.2) this.kept.splice(0, this.kept.length - keptLines);
-    this.file.append(`${text}\n`);
+    this.file.append(`${withTrueTime(text, this.options.trueTime)}\n`);
     this.options.onLine(line);
   }
 }

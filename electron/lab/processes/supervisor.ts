@@ -64,11 +64,18 @@ interface Entry {
 export class Supervisor {
   private readonly watchdog: WatchdogLink;
   private readonly emit: (event: ProcessEvent) => void;
+  private readonly trueTime: (name: string, at: number) => number;
   private readonly table = new Map<string, Entry>();
 
-  constructor(watchdog: WatchdogLink, emit: (event: ProcessEvent) => void) {
+  /** `trueTime` corrects a time on a process's clock, which the lab may have made wrong. */
+  constructor(
+    watchdog: WatchdogLink,
+    emit: (event: ProcessEvent) => void,
+    trueTime = (_name: string, at: number): number => at,
+  ) {
     this.watchdog = watchdog;
     this.emit = emit;
+    this.trueTime = trueTime;
   }
 
   info(name: string): ProcessInfo | null {
@@ -155,7 +162,11 @@ export class Supervisor {
     return {
       spec,
       info: { name: spec.name, pid: null, state: 'stopped', since: Date.now(), reason: null, byFault: false },
-      log: new LogFile({ file: spec.logFile, onLine: (line) => this.emit({ kind: 'log', name: spec.name, line }) }),
+      log: new LogFile({
+        file: spec.logFile,
+        onLine: (line) => this.emit({ kind: 'log', name: spec.name, line }),
+        trueTime: (at) => this.trueTime(spec.name, at),
+      }),
       child: null,
       expected: null,
       failure: null,

@@ -7,6 +7,8 @@ import { Film } from '../../../renderer/state/film.ts';
 import { StateStore } from '../../watch/state-store.ts';
 import type { HostState } from '../../contract/state.ts';
 import { aHost, aLab, aMember, anAlert, aStep, aView, memberName } from '../../contract/testing/states.ts';
+import { FaultBook } from '../faults/fault-book.ts';
+import { LogFile } from '../processes/log-file.ts';
 import { readFilm } from './film.ts';
 import { Journal } from './journal.ts';
 
@@ -140,6 +142,29 @@ test("a film contains all members' log lines in order, without secrets", async (
     'POST "https://hooks.example.com/services/T0001/removed": 500, token=removed"',
   ]);
   expect(readFileSync(journalFile(), 'utf8')).not.toContain('curl');
+});
+
+test.each([300_000, -300_000])('log lines keep their true times while a clock is %i ms ahead', async (aheadMs) => {
+  const member = memberName(1);
+  const file = join(dir, 'member.log');
+  const faults = new FaultBook();
+  const live = [];
+  const log = new LogFile({
+    file,
+    onLine: ({ at, text }) => live.push({ at, text }),
+    trueTime: (at) => faults.trueTime(member, at, Date.now()),
+  });
+  // With five minutes between the lines, two of them state the same time.
+  for (const clockAheadMs of [0, aheadMs, 0]) {
+    faults.setMember(member, { clockAheadMs }, Date.now());
+    vi.advanceTimersByTime(300_000);
+    log.write(`ts=${new Date(Date.now() + clockAheadMs).toISOString()} lvl=error msg=failed\n    at f (x.js)\n`);
+  }
+  log.close();
+  const { lines } = await filmSince(0, [{ member, file }]);
+  expect(lines.map(({ at }) => at)).toEqual([1_300_000, 1_300_000, 1_600_000, 1_600_000, 1_900_000, 1_900_000]);
+  expect(lines.map(({ at, text }) => ({ at, text }))).toEqual(live);
+  expect(readFileSync(file, 'utf8').match(/true_ts=.*/g)).toEqual(['true_ts=1970-01-01T00:26:40.000Z']);
 });
 
 test('keeps the observations about alerts, except during a flood, and always keeps those about members', async () => {

@@ -9,6 +9,7 @@ import { textWithoutSecrets } from '../../../member/base/find-secrets.ts';
 import type { Plan } from '../provisioning/plan.ts';
 import { labFiles } from './lab-files.ts';
 import { logLevel } from '../processes/log-level.ts';
+import { readStoredLine } from '../processes/log-time.ts';
 import { eachLine, openPart } from './read-lines.ts';
 
 export interface FilmSources {
@@ -177,9 +178,9 @@ class LogReader {
     this.add = add;
   }
 
-  take(text: string): void {
-    const stated = Date.parse(/^ts=(\S+)/.exec(text)?.[1] ?? '');
-    if (!Number.isNaN(stated)) this.at = stated;
+  take(stored: string): void {
+    const { at, text } = readStoredLine(stored);
+    this.at = at ?? this.at;
     if (this.at < this.since) return;
     this.seq += 1;
     this.add(logEntry({ member: this.member, seq: this.seq, at: this.at, level: logLevel(text), text }));
