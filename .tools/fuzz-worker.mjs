@@ -13,9 +13,9 @@ function signatureOf(error) {
     .slice(0, 120)} at ${place.replace(/:\d+:\d+|\(.*\//g, '')}`;
 }
 
-function play(fuzzCase) {
+function play(fuzzCase, sweeps = false) {
   try {
-    return { result: playFuzzCase(fuzzCase) };
+    return { result: playFuzzCase(fuzzCase, sweeps) };
   } catch (error) {
     return { failure: { signature: signatureOf(error), stack: error.stack ?? String(error) } };
   }
@@ -47,9 +47,13 @@ async function runCases({ seed, from, count, checkEvery }) {
       totals.points += result.points;
       if (result.outcome === 'ran' || result.outcome === 'ended')
         for (const name of nodesOf(fuzzCase.script)) nodes[name] = (nodes[name] ?? 0) + 1;
-      const again = caseSeed(seed, index) % checkEvery === 0 ? play(randomCase(seed, index)).result : result;
+      const again = caseSeed(seed, index) % checkEvery === 0 ? play(randomCase(seed, index), true).result : result;
       if (again?.digest !== result.digest)
-        failures.push({ index, signature: 'not deterministic', stack: 'played twice, the case ends differently' });
+        failures.push({
+          index,
+          signature: 'not deterministic',
+          stack: 'played again with sweeps, the case ends differently',
+        });
     }
   }
   await collect();

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { GroupTable } from './engine/groups.ts';
 import { postedRows } from './testing/random-series.ts';
 import { RunningScript } from './testing/run-script.ts';
 
@@ -61,4 +62,31 @@ test('flatten emits its waiting point at a barrier', () => {
   script.write('a,h=x,disk=1 v=1 1000000000', 'a,h=x,disk=2 v=2 1000000000');
   passTo(2_000);
   expect(posted()).toMatchObject([{ '1.v': 1, '2.v': 2 }]);
+});
+
+/** Ten hosts begin each second, and report for three seconds. Their names come round again, and one host stays. */
+function churned(nodes: string) {
+  const { script, passTo } = running(nodes);
+  for (let second = 0; second < 45; second++) {
+    const hosts = ['stays', ...Array.from({ length: 30 }, (_, at) => `h${(10 * second + at) % 400}`)];
+    for (const name of 'ab') script.write(...hosts.map((h, v) => `${name},h=${h},disk=1 v=${v} ${second}000000000`));
+    passTo(1000 * (second + 1));
+  }
+  return JSON.stringify(script.posted('o'));
+}
+
+test.each([
+  "a|default().tag('rack', 'r1')|derivative('v')|stateCount(lambda: count() > 1)",
+  "a|window().period(2s).every(1s)|mean('v')|cumulativeSum('mean')",
+  "a|join(b).as('a', 'b').on('h')",
+  "a|union(b)|flatten().on('disk')",
+  `a|alert().crit(lambda: "v" > 15).stateChangesOnly().idTag('id')`,
+  'a|stats(1s)|barrier().idle(2s).delete(TRUE)',
+])('the numbers of deleted groups are used again, and %s computes the same', (nodes) => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  const sweep = vi.spyOn(GroupTable.prototype, 'sweep');
+  const swept = churned(nodes);
+  expect(sweep.mock.contexts.at(-1).size).toBeLessThan(150);
+  vi.spyOn(GroupTable.prototype, 'isSweepDue', 'get').mockReturnValue(false);
+  expect(swept).toBe(churned(nodes));
 });

@@ -30,6 +30,8 @@ export interface PipelineRun {
   finish(): void;
   /** Processes all deadlines that have passed. */
   wake(now: Millis): void;
+  /** Frees the groups that no node holds, unless a node has queued data. The run calls it once enough are deleted. */
+  sweep(): void;
   /** When `wake` must be called next. Check it again after every `write` and `wake`. */
   nextDeadline(): Millis;
   /**

@@ -223,3 +223,36 @@ test('a stateDuration that was remembered is warm at once, and ends its alert on
   for (const second of [110, 160, 170]) await bench.write(second, { a: 0 });
   expect(bench.toldAt()).toEqual(['a=CRITICAL@100', 'a=OK@170']);
 });
+
+test('a weekly series keeps its state across a restart', async () => {
+  const week = 7 * 86_400;
+  const bench = await TaskBench.open(1, { t: lasting });
+  await bench.write(0, { a: 9 });
+  await bench.restart();
+  bench.cluster.tasks(0).runner.wake(1000 * week);
+  await bench.write(week, { a: 9 });
+  expect(bench.told()).toEqual(['a=CRITICAL']);
+});
+
+describe('after a reload, a barrier', () => {
+  const counted = `|window().period(1ms)|sum('v')|alert().crit(lambda: "sum" > 5).stateChangesOnly().topic('alerts')`;
+
+  test('ends the alert of a group that never reports again, once its window is warm', async () => {
+    const script = `${from}|barrier().idle(1m).delete(TRUE)${counted}`;
+    const bench = await TaskBench.open(1, { t: script });
+    await bench.feed(2, { a: 9 });
+    bench.cluster.define('t', script);
+    await bench.wait(17 * 60_000);
+    expect(bench.told()).toEqual(['m:h=a=CRITICAL', 'm:h=a=OK']);
+  });
+
+  test("lets a restored group's backlog pass", async () => {
+    const script = `${from}|barrier().idle(5s)${hot}${byHost}`;
+    const bench = await TaskBench.open(1, { t: script });
+    await bench.write(0, { a: 9 });
+    bench.cluster.define('t', script);
+    await bench.wait(30_000);
+    await bench.write(1, { a: 1 });
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
+  });
+});

@@ -107,6 +107,10 @@ export class Expressions {
     this.evaluatePart(rows, selected, count, into, done);
   }
 
+  *heldGroups(): Iterable<number> {
+    for (const { run } of this.expressions) yield* run.states.numbers();
+  }
+
   dropGroup(group: Group): void {
     for (const { run } of this.expressions) run.states.drop(group.number);
   }

@@ -23,7 +23,7 @@ export interface Moment {
 
 /** Points count as simultaneous if their timestamps are equal after rounding to a multiple of `toleranceNs`. */
 export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint }> extends Machine<Node> {
-  protected readonly output = new RowOutput(this.context.groups.tags);
+  protected readonly output = new RowOutput(this.context.groups);
   private readonly moments = new GroupStates<Moment>();
   private readonly grid = new TimeGrid(this.node.toleranceNs);
   private readonly turn = new RehousingTurn();
@@ -44,6 +44,10 @@ export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint 
 
   override onDeleteGroup(group: Group): void {
     if (this.moments.delete(group) !== undefined) this.emitDeleteGroup(group);
+  }
+
+  override heldGroups(): Iterable<number> {
+    return this.moments.numbers();
   }
 
   override cardinality(): number {

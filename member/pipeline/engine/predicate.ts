@@ -53,6 +53,11 @@ export class Predicate {
     return columns !== mixed && this.program.forColumns(columns).test(columns, row, this.run);
   }
 
+  /** In a batch whose tags were changed, the rows have other groups than the batch that the node has seen. */
+  heldGroups(): Iterable<number> {
+    return this.run.states.numbers();
+  }
+
   dropGroup(group: Group): void {
     if (this.isGrouped) this.run.states.drop(group.number);
   }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
-import { TagTable } from '../../influx/tag-table.ts';
 import type { KeptPoint } from './kept-points.ts';
 import { PrefixedFields, PrefixedNames } from './prefixed-fields.ts';
 import { RowOutput } from './row-output.ts';
 import { isPresent, ungrouped } from './rows.ts';
+import { GroupTable } from './groups.ts';
 
 const parser = new LineProtocolParser();
 
@@ -24,7 +24,7 @@ interface Joining {
 
 /** Returns the joined points as text, one list per block. */
 function made(fields: PrefixedFields, joinings: readonly Joining[]): string[][] {
-  const output = new RowOutput(new TagTable());
+  const output = new RowOutput(new GroupTable());
   joinings.forEach(({ points, like }, second) => {
     points.forEach((text, part) => {
       fields.points[part] = text === undefined ? undefined : point(text);

@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts';
-import type { TagTable } from '../../influx/tag-table.ts';
 import type { Cell, ValueType } from '../../tick/lambda/column.ts';
+import type { GroupTable } from './groups.ts';
 import type { RowsBuilder } from './rows-builder.ts';
 import { RowsCollector } from './rows-collector.ts';
 
@@ -44,11 +44,11 @@ export class FieldList implements FieldSource {
  * changes.
  */
 export class RowOutput extends RowsCollector {
-  private readonly tagTable: TagTable;
+  private readonly groups: GroupTable;
 
-  constructor(tagTable: TagTable) {
+  constructor(groups: GroupTable) {
     super();
-    this.tagTable = tagTable;
+    this.groups = groups;
   }
 
   /**
@@ -59,7 +59,7 @@ export class RowOutput extends RowsCollector {
     const open = this.builder;
     const isLike = open?.name === name && open.database === database && open.retentionPolicy === retentionPolicy;
     if (isLike && fields.writeTo(open)) return open;
-    const made = this.begin({ name, database, retentionPolicy, tagTable: this.tagTable });
+    const made = this.begin({ name, database, retentionPolicy, tagTable: this.groups.tags });
     const isWritten = fields.writeTo(made);
     assert(isWritten, 'a row must fit into an empty block');
     return made;

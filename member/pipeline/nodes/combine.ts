@@ -106,6 +106,11 @@ class CombineMachine extends MomentMachine<CombineNode> {
     this.emitParts(this.output.take());
   }
 
+  override *heldGroups(): Iterable<number> {
+    yield* super.heldGroups();
+    for (const predicate of this.predicates) yield* predicate.heldGroups();
+  }
+
   override onDeleteGroup(group: Group): void {
     for (const predicate of this.predicates) predicate.dropGroup(group);
     super.onDeleteGroup(group);

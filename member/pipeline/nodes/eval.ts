@@ -95,6 +95,11 @@ class EvalMachine extends GroupMachine<EvalNode> {
     this.emitBatch(new PartBatch(batch.header, made));
   }
 
+  override *heldGroups(): Iterable<number> {
+    yield* super.heldGroups();
+    yield* this.expressions.heldGroups();
+  }
+
   protected override forget(group: Group): void {
     this.expressions.dropGroup(group);
   }

@@ -122,6 +122,10 @@ class GroupByMachine extends Machine<GroupByNode> {
     this.emitDeleteGroup(group);
   }
 
+  override heldGroups(): Iterable<number> {
+    return this.buffered.keys();
+  }
+
   override cardinality(): number {
     return this.buffered.size;
   }

@@ -107,7 +107,7 @@ class KapacitorLoopbackMachine extends Machine<KapacitorLoopbackNode> {
 
   private tagged(old: TagSet): TagSet {
     let made = this.known.get(old);
-    if (made === undefined) {
+    if (made === undefined || !this.context.groups.tags.has(made)) {
       made = this.retagger.with(old, this.node.tags);
       this.known.set(old, made);
     }

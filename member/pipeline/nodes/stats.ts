@@ -74,7 +74,7 @@ export class StatsNode extends PipelineNode {
 
 export class StatsMachine extends Machine<StatsNode> {
   private readonly intervalMs: Millis = Number(this.node.intervalNs) / 1e6;
-  private readonly output = new RowOutput(this.context.groups.tags);
+  private readonly output = new RowOutput(this.context.groups);
   private readonly fields = new FieldList();
   private counts = new GroupCounts();
   private deadline = never;
@@ -131,12 +131,18 @@ export class StatsMachine extends Machine<StatsNode> {
     this.remember();
   }
 
+  override *heldGroups(): Iterable<number> {
+    yield* this.remembered.keys();
+    for (const [group] of this.counts.entries()) yield group;
+  }
+
   /** Stops reporting a group, until its next point. */
   forget(group: Group): void {
     this.hasForgotten ||= group !== this.context.groups.none;
     this.counts.delete(group);
     this.remembered.delete(group.number);
     this.context.memory?.saveNow(group.number);
+    this.context.groups.noteDeleted();
     this.emitDeleteGroup(group);
   }
 

@@ -84,6 +84,14 @@ class UnionMachine extends Machine<UnionNode> {
     this.emitLastBarriers();
   }
 
+  override *heldGroups(): Iterable<number> {
+    for (const item of this.sources.flatMap(({ waiting }) => waiting)) {
+      for (const { number } of item.deleted ?? []) yield number;
+      if (item.kind !== 'rows') yield (item.kind === 'batch' ? item.batch.header : item.barrier).group.number;
+      else for (let i = item.next; i < item.count; i++) yield item.rows.groups[item.selected[i] ?? 0] ?? 0;
+    }
+  }
+
   /** Passes on everything that is still waiting. */
   override finish(): void {
     this.emitReady(true);

@@ -58,6 +58,11 @@ class WhereMachine extends GroupMachine<WhereNode> {
     this.emitBatch(new PartBatch(batch.header, parts));
   }
 
+  override *heldGroups(): Iterable<number> {
+    yield* super.heldGroups();
+    yield* this.predicate.heldGroups();
+  }
+
   protected override forget(group: Group): void {
     this.predicate.dropGroup(group);
   }

@@ -21,6 +21,10 @@ export class LambdaStates {
     return (this.groups[group] ??= newFunctionState());
   }
 
+  *numbers(): Iterable<number> {
+    for (let group = 0; group < this.groups.length; group++) if (this.groups[group] !== undefined) yield group;
+  }
+
   /** Call this when a group has ended. If the group appears again later, it starts with a new state. */
   drop(group: number): void {
     this.groups[group] = undefined;

@@ -33,7 +33,7 @@ export class EventMarks {
    * row.
    */
   onRows(rows: Rows, selected: Int32Array, marks: readonly EventMark[]): readonly RowSelection[] {
-    const output = new RowOutput(this.groups.tags);
+    const output = new RowOutput(this.groups);
     for (const [index, mark] of marks.entries()) {
       const row = selected[index] ?? 0;
       const tags = this.tagsWith(tagsAt(rows, row), mark);
@@ -47,7 +47,7 @@ export class EventMarks {
     const { header } = batch;
     const tags = this.tagsWith(header.tags, mark);
     const group = this.groups.ofBatch(header.name, tags, header.group.dimensions.byName);
-    const output = new RowOutput(this.groups.tags);
+    const output = new RowOutput(this.groups);
     forEachPoint(batch, (rows, row) => {
       const pointTags = this.tagsWith(tagsAt(rows, row), mark);
       this.addRow(output, rows, row, mark, pointTags, group.number);

@@ -46,7 +46,7 @@ interface Change {
 export class AutoscaleMachine extends GroupMachine<AutoscaleNode> {
   private readonly cluster: ScalingCluster;
   private readonly expression: ReplicasExpression;
-  private readonly output = new RowOutput(this.context.groups.tags);
+  private readonly output = new RowOutput(this.context.groups);
   private readonly states = new Map<string, ResourceState>();
   private readonly waiting = new Queue<Waiting>();
   /** True while a request to the scaled cluster is in flight. */

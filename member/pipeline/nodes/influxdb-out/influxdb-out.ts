@@ -134,6 +134,11 @@ class InfluxdbOutMachine extends Machine<InfluxdbOutNode> {
     this.writeAll();
   }
 
+  /** Its queue refers to no groups. */
+  override postponesSweep(): boolean {
+    return false;
+  }
+
   override backlog(): number {
     return this.outbox.backlog();
   }

@@ -24,7 +24,7 @@ interface Running {
 export class TransformationMachine extends InfluxqlMachine {
   private readonly transformation: Transformation;
   private readonly running = new GroupStates<Running>();
-  private readonly output = new RowOutput(this.context.groups.tags);
+  private readonly output = new RowOutput(this.context.groups);
   private readonly fields = new FieldList();
 
   constructor(context: MachineContext, node: InfluxqlNode, transformation: Transformation) {

@@ -20,6 +20,8 @@ import { JoinOn } from './join-on.ts';
 export class JoinMachine extends Machine<JoinNode> {
   private readonly fill: Fill;
   private readonly groups = new GroupStates<JoinGroup>();
+  /** The groups in the order of their arrival. Their numbers don't tell it, because those are used again. */
+  private readonly order = new Set<number>();
   private readonly on: JoinOn | undefined;
   /**
    * The dimensions listed in `on()`. `byName` is used for input that is grouped by measurement, `plain` for all other
@@ -30,7 +32,7 @@ export class JoinMachine extends Machine<JoinNode> {
    * Maps each group to the coarser group that has only the `on()` dimensions. Not used when grouping by measurement.
    */
   private readonly commonGroups = new GroupStates<Group>();
-  private readonly output = new RowOutput(this.context.groups.tags);
+  private readonly output = new RowOutput(this.context.groups);
   private readonly turn = new RehousingTurn();
   /** The fields of the point that is being joined. */
   private readonly fields: PrefixedFields;
@@ -88,6 +90,7 @@ export class JoinMachine extends Machine<JoinNode> {
     this.on?.delete(group.number, this.commonGroup(group.name, group).number);
     if (this.node.deletesAll === true) this.on?.forgetMarks();
     this.commonGroups.delete(group);
+    this.order.delete(group.number);
     this.flush();
     this.emitDeleteGroup(group);
     this.emitDeleteRenamed(group, this.node.streamName);
@@ -98,7 +101,7 @@ export class JoinMachine extends Machine<JoinNode> {
   }
 
   override finish(): void {
-    for (let number = 0; number < this.context.groups.size; number++) {
+    for (const number of this.order) {
       this.emitting = this.context.groups.at(number);
       this.groups.get(number)?.finish(this.emit);
     }
@@ -108,6 +111,13 @@ export class JoinMachine extends Machine<JoinNode> {
   private *waiting(): Iterable<KeptPoint> {
     for (const group of this.groups.values()) yield* group.points();
     if (this.on !== undefined) yield* this.on.points();
+  }
+
+  override *heldGroups(): Iterable<number> {
+    yield* this.order;
+    yield* this.commonGroups.numbers();
+    for (const { number } of this.commonGroups.values()) yield number;
+    if (this.on !== undefined) yield* this.on.heldGroups();
   }
 
   override cardinality(): number {
@@ -144,6 +154,7 @@ export class JoinMachine extends Machine<JoinNode> {
     if (found === undefined) {
       found = new JoinGroup(this.node.names.length);
       this.groups.set(group.number, found);
+      this.order.add(group.number);
     }
     return found;
   }
@@ -190,7 +201,7 @@ export class JoinMachine extends Machine<JoinNode> {
     const { seconds, nanos } = set.time;
     const group = groups.ofBatch(name, first.header.tags, first.header.group.dimensions.byName);
     const cursors = set.values.map((value) => new BatchCursor(value?.kind === 'batch' ? value.batch : undefined));
-    const output = new RowOutput(groups.tags);
+    const output = new RowOutput(groups);
     const { fields } = this;
     for (;;) {
       for (const cursor of cursors) cursor.time = this.timeOf(cursor.head);

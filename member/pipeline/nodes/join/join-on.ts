@@ -71,6 +71,13 @@ export class JoinOn {
     for (const { marks } of this.waiting.values()) marks.clear();
   }
 
+  *heldGroups(): Iterable<number> {
+    for (const [common, { specific, general }] of this.waiting) {
+      yield common;
+      for (const { group } of [...specific, ...general]) yield group;
+    }
+  }
+
   *points(): Iterable<KeptPoint> {
     for (const { specific, general } of this.waiting.values()) {
       for (const { value } of [...specific, ...general]) if (value.kind === 'point') yield value;

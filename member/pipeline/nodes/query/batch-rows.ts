@@ -14,7 +14,7 @@ import { zeroTimeSeconds } from '../../engine/times.ts';
 export function batchOf(batch: QueriedBatch, groups: GroupTable): Batch {
   const tags = groups.tags.internRecord(batch.tags);
   const group = groups.ofBatch(batch.name, tags, batch.byName);
-  const output = new RowOutput(groups.tags);
+  const output = new RowOutput(groups);
   for (const [index, timeNs] of batch.timesNs.entries()) {
     const block = output.rowWith(batch.name, { writeTo: (into) => putFields(into, batch, index) });
     const own = batch.pointTags?.[index];

@@ -110,6 +110,7 @@ class SideloadMachine extends Machine<SideloadNode> {
   private readonly retagger = new Retagger(this.context.groups);
   private source: SideloadSource | undefined;
   private files: SideloadFiles = new Map();
+  private sweeps = 0;
   private loaded = new WeakMap<TagSet, Loaded>();
   /** What arrived before the first values did. With the defaults in their place, it could raise false alerts. */
   private held: (() => void)[] | undefined;
@@ -216,10 +217,12 @@ class SideloadMachine extends Machine<SideloadNode> {
     return { rows, selected, count };
   }
 
-  /** Clears the cache of loaded values (one entry per tag set) if the files have been reloaded. */
+  /** Clears the cache of loaded values (one entry per tag set) after a reload of the files, or a sweep. */
   private refresh(): void {
     const files = this.source?.files();
-    if (files === undefined || files === this.files) return;
+    const { sweeps } = this.context.groups;
+    if (files === undefined || (files === this.files && sweeps === this.sweeps)) return;
+    this.sweeps = sweeps;
     this.files = files;
     this.loaded = new WeakMap();
   }

@@ -97,6 +97,7 @@ export class PointWriter {
    */
   private readonly inStream: (Uint8Array | undefined)[] = [];
   private readonly inBatch: (Uint8Array | undefined)[] = [];
+  private sweeps = 0;
   private tagTable: TagTable | undefined;
   private tags: (Uint8Array | undefined)[] = [];
 
@@ -111,6 +112,10 @@ export class PointWriter {
    * support, writes nothing and returns false.
    */
   write(rows: Rows, row: number, batchGroup?: Group): boolean {
+    if (this.sweeps !== this.groups.sweeps) {
+      this.sweeps = this.groups.sweeps;
+      this.inStream.length = this.inBatch.length = 0;
+    }
     const { writer } = this;
     if (rows.fields.some(({ column }) => !isSupported(column.type) && isPresent(column, row))) return false;
     writer.fork().uint32(sized(messageField.point)).fork();

@@ -79,6 +79,10 @@ export class UdfMachine extends Machine<UdfNode> {
     return this.input.waiting + (this.isFinishing() ? 1 : 0);
   }
 
+  override postponesSweep(): boolean {
+    return super.postponesSweep() || this.output.isInBatch;
+  }
+
   override finish(): void {
     this.isFinished = true;
     this.endInput();

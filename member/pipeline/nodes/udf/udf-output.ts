@@ -29,7 +29,11 @@ export class UdfOutput {
     this.groups = groups;
     this.provides = provides;
     this.sink = sink;
-    this.rows = new RowOutput(groups.tags);
+    this.rows = new RowOutput(groups);
+  }
+
+  get isInBatch(): boolean {
+    return this.begin !== undefined;
   }
 
   /** Returns an error if the message is not allowed in the current state. */

@@ -13,7 +13,7 @@ const cases = 500;
 const patienceMs = 120_000;
 
 test(
-  'random scripts with every node and random data throw nothing, and give the same result when repeated',
+  'random scripts with every node and random data throw nothing, and give the same result when repeated with sweeps',
   () => {
     const run = new Set<string>();
     const differing: number[] = [];
@@ -22,7 +22,7 @@ test(
       try {
         const { outcome, digest } = playFuzzCase(fuzzCase);
         if (outcome === 'ran' || outcome === 'ended') for (const name of nodesOf(fuzzCase.script)) run.add(name);
-        if (index % 8 === 0 && playFuzzCase(randomCase(seed, index)).digest !== digest) differing.push(index);
+        if (index % 4 === 0 && playFuzzCase(randomCase(seed, index), true).digest !== digest) differing.push(index);
       } catch (error) {
         throw new Error(`npm run fuzz -- --seed ${seed} --case ${index}`, { cause: error });
       }

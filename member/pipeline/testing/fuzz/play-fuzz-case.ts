@@ -36,7 +36,8 @@ const wakesPerPass = 300;
 /** How long processing may continue after the last input. */
 const endingMs: Millis = 600_000;
 
-export function playFuzzCase({ script, functions, steps }: FuzzCase): FuzzResult {
+/** With `sweeps`, unused groups are freed after every step. That must not change the result. */
+export function playFuzzCase({ script, functions, steps }: FuzzCase, sweeps = false): FuzzResult {
   const text = scriptText(script);
   checkFormat(text);
   const world = new FakeWorld();
@@ -54,7 +55,10 @@ export function playFuzzCase({ script, functions, steps }: FuzzCase): FuzzResult
     return { outcome: 'not started', digest: digestOf(started.error), points: 0, functionItems: 0 };
   }
   const player = new Player(defined.value, started.value, world, own);
-  for (const step of steps) player.take(step);
+  for (const step of steps) {
+    player.take(step);
+    if (sweeps) player.sweep();
+  }
   return player.finish();
 }
 
@@ -157,6 +161,10 @@ class Player {
         break;
     }
     if (!this.isHolding) this.world.answerAll();
+  }
+
+  sweep(): void {
+    this.run.sweep();
   }
 
   finish(): FuzzResult {
