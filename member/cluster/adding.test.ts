@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { warningTexts } from '../base/warning.ts';
 import { CoreWorld, type CoreBox, type CoreOverrides } from './testing/core-world.ts';
 import { ownVersionRanges } from './versions.ts';
 
@@ -386,7 +387,7 @@ describe('adding a member', () => {
       setting: 'redundancy',
       values: { [a.id]: 2, [b.id]: 3 },
     });
-    expect(a.up.warnings()).toEqual([
+    expect(warningTexts(a.up.warnings())).toEqual([
       'members differ in redundancy, and the largest value applies: a:9091 has 2, b:9091 has 3',
       'members differ in delay-per-member, and the largest value applies: a:9091 has 2s, b:9091 has 5s',
     ]);

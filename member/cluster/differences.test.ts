@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { warningKeys } from '../base/warning.ts';
 import { findDifferences, findInlineTasks } from './differences.ts';
 
 const task = (id, digest = 'x', members = []) => ({ id, digest, members });
 const member = (id, tasks, options = []) => ({ id, api: `${id}.example.com:9092`, setup: tasks && { tasks, options } });
 const find = (members, redundancy = 0, uses = []) => findDifferences({ members, redundancy, uses });
-const subjects = (...given) => find(...given).flatMap((difference) => difference.subjects);
+const subjects = (...given) => find(...given).flatMap(warningKeys);
 
 describe('tasks', () => {
   test('names a member that lacks many tasks in one warning', () => {
@@ -70,7 +71,7 @@ describe('services', () => {
   const members = [member('k1', [], pager('new')), member('k2', [], pager('old')), member('k3', [], pager('new'))];
 
   test('names the option, once for all handlers', () => {
-    expect(find(members, 2, [...use(), ...use({ owners: ['k2', 'k3'] })])).toEqual([
+    expect(find(members, 2, [...use(), ...use({ owners: ['k2', 'k3'] })])).toMatchObject([
       {
         text: expect.stringContaining(
           'owners differ in [pagerduty2] routing-key: one version on k1.example.com:9092 and k3.example.com:9092, another on k2.example.com:9092;',

@@ -1,6 +1,8 @@
 /** Compares the members' setups, and says what differs (rule D41). A member whose setup is unknown causes no warning. */
 import { grouped } from '../base/grouped.ts';
 import { belongsAt } from '../base/placement.ts';
+import { warning, type Warning } from '../base/warning.ts';
+import type { WarningCode } from '../base/warnings.ts';
 import type { ReportedUser } from './logins.ts';
 import type { Setup, SetupOption, SetupTask } from './setup.ts';
 
@@ -16,12 +18,6 @@ export interface ServiceUse extends Pick<SetupOption, 'section' | 'element'> {
   readonly owners: readonly string[];
   /** The options for which the handler has values of its own. */
   readonly overridden: readonly string[];
-}
-
-export interface Difference {
-  readonly text: string;
-  /** One for each task or option that the text is about. A subject stays the same while that one differs. */
-  readonly subjects: readonly string[];
 }
 
 export interface Comparison {
@@ -42,7 +38,7 @@ type Belongs = (copy: Copy, api: string) => boolean;
 
 const mostNamed = 3;
 
-export function findDifferences({ members, redundancy, uses }: Comparison): readonly Difference[] {
+export function findDifferences({ members, redundancy, uses }: Comparison): readonly Warning[] {
   const copies = members.flatMap(({ api, setup }) => setup?.tasks.map((task) => ({ ...task, api })) ?? []);
   const tasks = [...grouped(copies, ({ id }) => id)];
   const belongs = rememberingBelongs();
@@ -54,11 +50,11 @@ export function findDifferences({ members, redundancy, uses }: Comparison): read
   const scarce = find((own) => lackingMembers(own, members, redundancy || members.length, belongs));
   const unlike = find((own) => unlikeCopies(own, belongs));
   return [
-    ...about('task', scarce, 'too few', ['runs', 'run'], (names, where) => [
+    ...about('task', scarce, 'task-on-too-few', ['runs', 'run'], (names, where) => [
       `on fewer members than redundancy asks for: ${names} (not running on ${where})`,
       'define and enable each task there, or give it a list of members',
     ]),
-    ...about('task', unlike, 'unlike', ['differs', 'differ'], (names, where) => [
+    ...about('task', unlike, 'tasks-differ', ['differs', 'differ'], (names, where) => [
       `between members: ${names} (${where})`,
       'define and reload the same version everywhere, or give each version a list of members',
     ]),
@@ -79,27 +75,25 @@ export function findInlineTasks(members: readonly ComparedMember[], areAllKnown:
   const find = (isMeant: (count: number) => boolean): readonly Finding[] =>
     tasks.filter(([, own]) => isMeant(own.length)).map(([name, own]) => ({ name, where: addresses(own) }));
   const advice = 'publish to a topic, and move the handlers there';
-  const alone = about(
+  const alone = sentences(
     'task',
     find((count) => count === 1 && areAllKnown),
-    'alone',
     ['has', 'have'],
     (names, where) => [
       `handlers in the script, and nobody is told while one member is down: ${names} (only on ${where})`,
       advice,
     ],
   );
-  const copied = about(
+  const copied = sentences(
     'task',
     find((count) => count > 1),
-    'copied',
     ['has', 'have'],
     (names, where) => [
       `handlers in the script, so each of several members sends every alert: ${names} (on ${where})`,
       advice,
     ],
   );
-  return [...alone, ...copied].map(({ text }) => text);
+  return [...alone, ...copied].map(({ summary, rest }) => summary + rest);
 }
 
 /** Many tasks have the same patterns, and compiling them is the slow part. */
@@ -133,13 +127,20 @@ function unlikeCopies(copies: readonly Copy[], belongs: Belongs): string | null 
   return camps(copies.filter((one) => copies.some((other) => clashes(one, other))));
 }
 
+type Verb = readonly [singular: string, plural: string];
+type Say = (names: string, where: string) => readonly [problem: string, advice: string];
+
 function about(
   noun: 'task' | 'user',
   findings: readonly Finding[],
-  kind: string,
-  [singular, plural]: readonly [string, string],
-  say: (names: string, where: string) => readonly [problem: string, advice: string],
-): readonly Difference[] {
+  code: WarningCode,
+  verb: Verb,
+  say: Say,
+): readonly Warning[] {
+  return sentences(noun, findings, verb, say).map(({ ids, summary, rest }) => warning(code, ids, summary, rest));
+}
+
+function sentences(noun: 'task' | 'user', findings: readonly Finding[], [singular, plural]: Verb, say: Say) {
   return Array.from(
     grouped(findings, ({ where }) => where),
     ([where, own]) => {
@@ -147,14 +148,14 @@ function about(
       const rest = ids.length > mostNamed ? ` and ${ids.length - mostNamed} more` : '';
       const count = ids.length === 1 ? `1 ${noun} ${singular}` : `${ids.length} ${noun}s ${plural}`;
       const [problem, advice] = say(ids.slice(0, mostNamed).join(', ') + rest, where);
-      return { text: `${count} ${problem}; ${advice}`, subjects: ids.map((id) => `${kind}: ${id}`) };
+      return { ids, summary: `${count} ${problem}`, rest: `; ${advice}` };
     },
   );
 }
 
 const sourceNames = { file: 'a users file', meta: 'a meta service', none: 'no check of logins' } as const;
 
-function aboutSources(members: readonly ComparedMember[]): readonly Difference[] {
+function aboutSources(members: readonly ComparedMember[]): readonly Warning[] {
   const sources = members.flatMap(({ api, setup }) => {
     const source = setup?.logins?.source ?? 'intended';
     return source === 'intended' ? [] : [{ api, source: sourceNames[source] }];
@@ -165,11 +166,11 @@ function aboutSources(members: readonly ComparedMember[]): readonly Difference[]
   );
   if (groups.length < 2) return [];
   const advice = 'give all the same [http] auth-enabled and [auth], or list users in [cluster] intended-differences';
-  return [{ text: `members differ in who may log in: ${groups.sort().join(', ')}; ${advice}`, subjects: ['logins'] }];
+  return [warning('logins-differ', [], `members differ in who may log in: ${groups.sort().join(', ')}`, `; ${advice}`)];
 }
 
 /** Each member's hash has its own salt, so passwords are compared only by the command that has set them. */
-function aboutUsers(members: readonly ComparedMember[]): readonly Difference[] {
+function aboutUsers(members: readonly ComparedMember[]): readonly Warning[] {
   const files = members.flatMap(({ api, setup }) =>
     setup?.logins?.source === 'file' ? [{ api, ...setup.logins }] : [],
   );
@@ -188,22 +189,22 @@ function aboutUsers(members: readonly ComparedMember[]): readonly Difference[] {
     find((own) => camps(own.map((one) => ({ api: one.api, digest: one[field] }))));
   const partial = find((own) => (files.every(({ api }) => own.some((one) => one.api === api)) ? null : addresses(own)));
   return [
-    ...about('user', partial, 'partial user', ['exists', 'exist'], (names, where) => [
+    ...about('user', partial, 'user-on-some', ['exists', 'exist'], (names, where) => [
       `on some members only: ${names} (on ${where})`,
       'run kapacitorctl user add or kapacitorctl user remove, or list users.NAME in [cluster] intended-differences',
     ]),
-    ...about('user', unlike('permissions'), 'permissions', ['has', 'have'], (names, where) => [
+    ...about('user', unlike('permissions'), 'permissions-differ', ['has', 'have'], (names, where) => [
       `permissions that differ between members: ${names} (${where})`,
       'run kapacitorctl user permissions',
     ]),
-    ...about('user', unlike('passwordId'), 'password', ['has', 'have'], (names, where) => [
+    ...about('user', unlike('passwordId'), 'passwords-differ', ['has', 'have'], (names, where) => [
       `a password that was not set on all members at once, and may differ: ${names} (${where})`,
       'run kapacitorctl user password',
     ]),
   ];
 }
 
-function aboutServices(members: readonly ComparedMember[], uses: readonly ServiceUse[]): readonly Difference[] {
+function aboutServices(members: readonly ComparedMember[], uses: readonly ServiceUse[]): readonly Warning[] {
   const distinct = new Map(uses.map((use) => [JSON.stringify({ ...use, owners: use.owners.toSorted() }), use]));
   return [...grouped([...distinct.values()], placeOf)].flatMap(([place, own]) => {
     const concerned = grouped(
@@ -216,26 +217,27 @@ function aboutServices(members: readonly ComparedMember[], uses: readonly Servic
     });
     return Array.from(
       grouped(findings, ({ where }) => where),
-      ([where, found]) => ({
-        text:
-          `owners differ in ${place} ${found.map(({ name }) => name).join(', ')}: ${where}; an alert may go to the wrong ` +
-          'place or nowhere, so set the same value everywhere, or list the option in [cluster] intended-differences',
-        subjects: found.map(({ name }) => `${place} ${name}`),
-      }),
+      ([where, found]) =>
+        warning(
+          'services-differ',
+          found.map(({ name }) => `${place} ${name}`),
+          `owners differ in ${place} ${found.map(({ name }) => name).join(', ')}: ${where}`,
+          '; an alert may go to the wrong place or nowhere, so set the same value everywhere, or list the option in [cluster] intended-differences',
+        ),
     );
   });
 }
 
 /** Only the members on which a task reads the folder are compared. */
-function aboutSideloads(members: readonly ComparedMember[]): readonly Difference[] {
+function aboutSideloads(members: readonly ComparedMember[]): readonly Warning[] {
   const copies = members.flatMap(({ api, setup }) => setup?.sideloads?.map((one) => ({ ...one, api })) ?? []);
   return [...grouped(copies, ({ source }) => source)].flatMap(([source, own]) => {
     const where = camps(own);
     if (where === null) return [];
-    const text =
-      `members have loaded different sideload files: ${source} (${where}); copy the same files to each and reload ` +
-      'them, or list "sideload" in [cluster] intended-differences';
-    return [{ text, subjects: [`sideload: ${source}`] }];
+    const summary = `members have loaded different sideload files: ${source} (${where})`;
+    const advice =
+      '; copy the same files to each and reload them, or list "sideload" in [cluster] intended-differences';
+    return [warning('sideloads-differ', [source], summary, advice)];
   });
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { randomBelow, seededRandom, shuffle } from '../base/random.ts';
+import { warningTexts } from '../base/warning.ts';
 import { inFoundingOrder } from './founding.ts';
 import { CoreWorld, type CoreBox } from './testing/core-world.ts';
 
@@ -29,7 +30,7 @@ describe('D37: founding', () => {
     const { world, boxes } = formed();
     expect([sizes(boxes), clusters(world).size]).toEqual([[3, 3, 3], 1]);
     world.runFor(120_000);
-    expect(boxes.flatMap((box) => [...box.up.warnings(), ...logged(box)])).toEqual([]);
+    expect(boxes.flatMap((box) => [...warningTexts(box.up.warnings()), ...logged(box)])).toEqual([]);
   });
 
   test('members behind one name form one cluster, although it lists each of them alone at first', () => {
@@ -169,7 +170,11 @@ describe('D37: joining', () => {
     const d = world.start('d', { ...seeking(['a', 'e']), joinSecret: 'other' });
     world.runFor(30_000);
     const warning = expect.stringContaining('(a:9091: has another join secret; e:9091: connection refused)');
-    expect([sizes([...boxes, d]), d.up.warnings(), logged(d)]).toEqual([[3, 3, 3, 1], [warning], [warning]]);
+    expect([sizes([...boxes, d]), warningTexts(d.up.warnings()), logged(d)]).toEqual([
+      [3, 3, 3, 1],
+      [warning],
+      [warning],
+    ]);
   });
 
   test('D10: a removed member stays out, also after a restart, until a user adds it', () => {
@@ -180,7 +185,10 @@ describe('D37: joining', () => {
     world.crash(c);
     world.start('c');
     world.runFor(70_000);
-    expect([sizes(boxes), c.up.warnings()]).toEqual([[2, 2, 1], [expect.stringContaining('it was removed')]]);
+    expect([sizes(boxes), warningTexts(c.up.warnings())]).toEqual([
+      [2, 2, 1],
+      [expect.stringContaining('it was removed')],
+    ]);
     world.ask(a, { kind: 'add-member', rpc: c.rpc });
     world.runFor(1_000);
     expect(sizes(boxes)).toEqual([3, 3, 3]);
@@ -223,7 +231,7 @@ describe('D37: joining', () => {
     world.start('a');
     world.runFor(61_000);
     for (const box of [a, b])
-      expect(box.up.warnings()).toContainEqual(expect.stringContaining('belongs to another cluster'));
+      expect(warningTexts(box.up.warnings())).toContainEqual(expect.stringContaining('belongs to another cluster'));
   });
 });
 

@@ -4,6 +4,7 @@
  * with the usual `member add`. `founding.ts` decides what happens if nobody has a cluster yet.
  */
 import { earliest, never, type Millis } from '../base/deadline.ts';
+import { quoting, warning, warningTexts, type Warning } from '../base/warning.ts';
 import type { Adder } from './adding.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
@@ -163,7 +164,7 @@ export class Discovery {
     const found = this.#places.map((one) => one.found);
     const other = this.#places[memberToAdd(found, context.upMs >= patienceMs) ?? -1];
     if (other !== undefined && !this.#places.some((one) => this.#disagrees(one))) this.#adder.addSeeker(other.address);
-    const [reason] = this.#hasLogged ? [] : this.warnings();
+    const [reason] = this.#hasLogged ? [] : warningTexts(this.warnings());
     if (reason === undefined) return;
     this.#hasLogged = true;
     context.observe({ kind: 'health-warning', reason });
@@ -174,7 +175,7 @@ export class Discovery {
     return clusterId !== undefined && (isSeeking || (isRemoved && departed.has(clusterId)));
   }
 
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     const { isInitialized, isSeeking, identity, options } = this.#context;
     const others = this.#places.filter(({ found }) => found !== 'self');
     if (others.length === 0) return [];
@@ -182,19 +183,29 @@ export class Discovery {
       return others
         .filter(({ clusterId }) => clusterId !== undefined && clusterId !== identity.clusterId)
         .map(({ address }) => describeSecondCluster(address));
-    if (this.#isWaiting)
-      return isSeeking ? [] : [`this member sends no alerts to topics' handlers, because ${removed}`];
-    if (!isSeeking)
-      return [`this member ignores [rpc] join-addresses, because ${options.clusteringRefusal ?? removed}`];
+    if (this.#isWaiting) return isSeeking ? [] : [describeRemoval()];
+    if (!isSeeking) return [describeIgnoring(options.clusteringRefusal ?? removed + addAgain)];
     const notes = others.map((one) => `${one.address}: ${this.#disagrees(one) ? otherAnswers : one.note}`).join('; ');
-    return [`this member has not found its cluster, and sends its alerts alone (${notes})`];
+    return [
+      warning(
+        'cluster-not-found',
+        [],
+        'this member has not found its cluster, and sends its alerts alone',
+        ` (${notes})`,
+      ),
+    ];
   }
 
   /** Not empty if the cluster keeps this member out, because it is too old (rule D7). */
-  versionMismatches(): readonly string[] {
+  versionMismatches(): readonly Warning[] {
     return this.#places.flatMap(({ address, mismatch }) =>
       this.#context.isSeeking && mismatch !== undefined && isOlder(mismatch)
-        ? `cannot join the cluster at ${address}: ${describeVersionMismatch(mismatch)}. Upgrade this member`
+        ? warning(
+            'too-old-to-join',
+            [address],
+            `cannot join the cluster at ${address}`,
+            `: ${describeVersionMismatch(mismatch)}. Upgrade this member`,
+          )
         : [],
     );
   }
@@ -245,7 +256,8 @@ export class Discovery {
 }
 
 const otherAnswers = 'gets other addresses from DNS';
-const removed = 'it was removed from its cluster; add it with `kapacitorctl member add`, or empty its data folder';
+const removed = 'it was removed from its cluster';
+const addAgain = '; add it with `kapacitorctl member add`, or empty its data folder';
 
 function describeFailure(result: CallResult): string {
   if (result.ok || result.error.kind === 'timeout') return 'no answer';
@@ -254,9 +266,19 @@ function describeFailure(result: CallResult): string {
   return failure.kind === 'unreachable' ? failure.reason : `refuses the call: ${failure.refusal.kind}`;
 }
 
-function describeSecondCluster(address: string): string {
-  return (
-    `${address} is in [rpc] join-addresses, but belongs to another cluster, so alerts may be sent twice. Correct the ` +
-    'list, or restart the members of one cluster with empty data folders'
+function describeRemoval(): Warning {
+  return warning('member-removed', [], `this member sends no alerts to topics' handlers, because ${removed}`, addAgain);
+}
+
+function describeIgnoring(reason: string): Warning {
+  return quoting('join-addresses-ignored', [], 'this member ignores [rpc] join-addresses, because ', reason);
+}
+
+function describeSecondCluster(address: string): Warning {
+  return warning(
+    'second-cluster',
+    [address],
+    `${address} is in [rpc] join-addresses, but belongs to another cluster, so alerts may be sent twice`,
+    '. Correct the list, or restart the members of one cluster with empty data folders',
   );
 }

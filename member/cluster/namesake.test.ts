@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { warningTexts } from '../base/warning.ts';
 import { CoreWorld, type CoreBox } from './testing/core-world.ts';
 
 /** A and B form a cluster. A2 runs on a copy of A's data folder. */
@@ -22,7 +23,9 @@ describe('two members with the same member ID', () => {
     const before = b.up.wayTo(a.id)?.address;
     world.runFor(1_000);
     expect(a2.stayedOut).toContain('the member at a:9091 is running and has the same member ID');
-    expect(a.up.warnings()).toEqual([expect.stringContaining('the member at a2:9091 has the same member ID')]);
+    expect(warningTexts(a.up.warnings())).toEqual([
+      expect.stringContaining('the member at a2:9091 has the same member ID'),
+    ]);
     expect(b.up.wayTo(a.id)?.address).toBe(before);
     expect(b.list().toSorted()).toEqual(['a alive', 'b alive']);
   });
@@ -76,7 +79,7 @@ describe('two members with the same member ID', () => {
     for (const box of [a, a2]) {
       const told = box.observations.flatMap((one) => (one.kind === 'health-warning' ? [one.reason] : []));
       expect(told.filter(isOfIt)).toHaveLength(1);
-      expect(box.up.warnings().filter(isOfIt)).toHaveLength(1);
+      expect(warningTexts(box.up.warnings()).filter(isOfIt)).toHaveLength(1);
     }
   });
 

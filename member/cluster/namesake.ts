@@ -5,6 +5,7 @@
  * also learns of the conflict, and it keeps running with a warning.
  */
 import type { Millis } from '../base/deadline.ts';
+import { warning, type Warning } from '../base/warning.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { HelloRequest } from './messages.ts';
@@ -74,10 +75,10 @@ export class Namesake {
     if (!this.#isNamesake(other)) return;
     const isKnown = this.#seen?.rpc === rpc && nowMs < this.#seen.untilMs;
     this.#seen = { rpc, untilMs: nowMs + rememberedMs };
-    if (!isKnown) this.#context.observe({ kind: 'health-warning', reason: describeNamesake(rpc) });
+    if (!isKnown) this.#context.observe({ kind: 'health-warning', reason: describeNamesake(rpc).text });
   }
 
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     const seen = this.#seen;
     return seen === undefined || this.#context.nowMs >= seen.untilMs ? [] : [describeNamesake(seen.rpc)];
   }
@@ -92,10 +93,12 @@ export class Namesake {
   }
 }
 
-function describeNamesake(rpc: string): string {
-  return (
-    `the member at ${rpc} has the same member ID as this one, since one runs on a copy of the other's data folder: ` +
-    'stop one of them, and start it again with an empty data folder'
+function describeNamesake(rpc: string): Warning {
+  return warning(
+    'same-member-id',
+    [rpc],
+    `the member at ${rpc} has the same member ID as this one, since one runs on a copy of the other's data folder`,
+    ': stop one of them, and start it again with an empty data folder',
   );
 }
 

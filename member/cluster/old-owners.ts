@@ -3,7 +3,8 @@
  * can't prepare, and then completes its events unsent. Nobody can stop it, so the others say so.
  */
 import { releaseOf, since } from '../base/cluster-version.ts';
-import type { ComparedMember, Difference, ServiceUse } from './differences.ts';
+import { warning, type Warning } from '../base/warning.ts';
+import type { ComparedMember, ServiceUse } from './differences.ts';
 
 export interface VersionedMember extends ComparedMember {
   readonly version: number;
@@ -24,7 +25,7 @@ export class OldOwners {
   /** By member ID, its run and the handlers that it has dropped. A corrected configuration doesn't bring them back. */
   readonly #dropped = new Map<string, { readonly run: string; readonly names: Set<string> }>();
 
-  findLosses(members: readonly VersionedMember[], handlers: readonly JudgedHandler[]): readonly Difference[] {
+  findLosses(members: readonly VersionedMember[], handlers: readonly JudgedHandler[]): readonly Warning[] {
     return members.flatMap((member) => {
       const unknown = handlers.filter(({ need }) => need !== null && need.version > member.version);
       return [
@@ -61,15 +62,12 @@ function loss(
   handlers: readonly JudgedHandler[],
   cause: string,
   remedy: string,
-): readonly Difference[] {
+): readonly Warning[] {
   if (handlers.length === 0) return [];
   const names = handlers.map(({ name }) => name);
   const rest = names.length > mostNamed ? ` and ${names.length - mostNamed} more` : '';
   const listed = names.slice(0, mostNamed).join(', ') + rest;
-  return [
-    {
-      text: `the member at ${api} runs ${releaseOf(version)}, and can lose the alerts of ${listed}, because ${cause}; ${remedy}`,
-      subjects: names.map((name) => `${api} loses the alerts of ${name}`),
-    },
-  ];
+  const summary = `the member at ${api} runs ${releaseOf(version)}, and can lose the alerts of ${listed}, because ${cause}`;
+  const subjects = names.map((name) => `${api} loses the alerts of ${name}`);
+  return [warning('old-owner-loses-alerts', subjects, summary, `; ${remedy}`)];
 }

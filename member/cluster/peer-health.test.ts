@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { warningTexts } from '../base/warning.ts';
 import { CoreWorld, type CoreBox, type CoreOverrides } from './testing/core-world.ts';
 
 function pair(overrides: CoreOverrides = {}): { world: CoreWorld; a: CoreBox; b: CoreBox } {
@@ -14,10 +15,12 @@ const told = (box: CoreBox): readonly string[] =>
 
 test('warns about a member that gossip sees but that does not answer calls, until it answers', () => {
   const { world, a, b } = pair();
-  expect([a.up.warnings(), b.up.warnings()]).toEqual([[], []]);
+  expect([warningTexts(a.up.warnings()), warningTexts(b.up.warnings())]).toEqual([[], []]);
   world.fate = (from) => (from === a ? 'lose-request' : 'deliver');
   world.runFor(60_000);
-  expect(a.up.warnings()).toEqual([expect.stringContaining("the RPC service at b:9091 can't be reached from here")]);
+  expect(warningTexts(a.up.warnings())).toEqual([
+    expect.stringContaining("the RPC service at b:9091 can't be reached from here"),
+  ]);
   expect(b.up.warnings()).toEqual([]);
   world.fate = () => 'deliver';
   world.runFor(30_000);
@@ -29,7 +32,7 @@ test('does not warn about a dead member, because its status already shows that',
   const { world, a, b } = pair();
   world.crash(b);
   world.runFor(60_000);
-  expect([a.up.warnings(), told(a)]).toEqual([[], []]);
+  expect([warningTexts(a.up.warnings()), told(a)]).toEqual([[], []]);
 });
 
 test('does not warn about a member that has just come back and is not answering yet', () => {
@@ -46,14 +49,14 @@ test('does not warn about a member that has just come back and is not answering 
   world.runFor(60_000);
   world.start('b');
   world.runFor(3_000);
-  expect([a.up.warnings(), told(a)]).toEqual([[], []]);
+  expect([warningTexts(a.up.warnings()), told(a)]).toEqual([[], []]);
 });
 
 test('warns about an address that leads to a different member', () => {
   const { world, a, b } = pair();
   world.resolve = (from, address) => (from === a && address === b.rpc ? a.rpc : address);
   world.runFor(60_000);
-  expect(a.up.warnings()).toEqual([
+  expect(warningTexts(a.up.warnings())).toEqual([
     expect.stringContaining(`the address b:9091 belongs to member ${b.id}, but leads to this member itself from here`),
   ]);
   expect(b.up.warnings()).toEqual([]);
@@ -66,13 +69,13 @@ test.each([
   'a clock that differs by %i ms causes a warning on both members until it is corrected',
   (clockOffsetMs, difference) => {
     const { world, a, b } = pair({ clockOffsetMs });
-    expect(a.up.warnings()).toEqual([
+    expect(warningTexts(a.up.warnings())).toEqual([
       `the clock of this member is 1m0s ${difference} that of the member at b:9091: synchronize the clocks of both hosts with NTP`,
     ]);
     expect(b.up.warnings()).toHaveLength(1);
     b.clockOffsetMs = 0;
     world.runFor(60_000);
-    expect([a.up.warnings(), b.up.warnings()]).toEqual([[], []]);
+    expect([warningTexts(a.up.warnings()), warningTexts(b.up.warnings())]).toEqual([[], []]);
   },
 );
 

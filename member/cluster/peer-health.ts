@@ -6,6 +6,7 @@
 import { formatGoDuration } from '../base/duration.ts';
 import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
+import { warning, type Warning } from '../base/warning.ts';
 import type { CallPurpose } from './call-purpose.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
@@ -33,7 +34,7 @@ interface Peer {
   checkedMs: Millis;
   /** The version mismatch that each of the two sources has shown last, or null. */
   readonly mismatch: Record<'gossip' | 'calls', VersionMismatch | null>;
-  readonly warnings: Map<Trouble, string>;
+  readonly warnings: Map<Trouble, Warning>;
 }
 
 export class PeerHealth {
@@ -44,12 +45,12 @@ export class PeerHealth {
     this.#context = context;
   }
 
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     return this.#warningsAbout(['calls', 'address', 'clock', 'older']);
   }
 
   /** One message for each member that is too new for this one. Only the older side is unhealthy (rule D7). */
-  versionMismatches(): readonly string[] {
+  versionMismatches(): readonly Warning[] {
     return this.#warningsAbout(['newer']);
   }
 
@@ -60,7 +61,7 @@ export class PeerHealth {
     return known?.service === 'rpc' ? known.theirs.max : undefined;
   }
 
-  #warningsAbout(troubles: readonly Trouble[]): readonly string[] {
+  #warningsAbout(troubles: readonly Trouble[]): readonly Warning[] {
     return [...this.#peers].flatMap(([member, { warnings }]) =>
       this.#context.membership.get(member) === undefined ? [] : troubles.flatMap((one) => warnings.get(one) ?? []),
     );
@@ -169,43 +170,52 @@ export class PeerHealth {
     return peer;
   }
 
-  /** A null `text` means the problem is resolved. */
-  #tell({ warnings }: Peer, trouble: Trouble, text: string | null): void {
-    const before = warnings.get(trouble);
-    if (before === (text ?? undefined)) return;
+  /** A null `found` means the problem is resolved. */
+  #tell({ warnings }: Peer, trouble: Trouble, found: Warning | null): void {
+    const before = warnings.get(trouble)?.text;
+    if (before === found?.text) return;
     if (before !== undefined) this.#context.observe({ kind: 'health-restored', reason: before });
-    if (text === null) warnings.delete(trouble);
+    if (found === null) warnings.delete(trouble);
     else {
-      warnings.set(trouble, text);
-      this.#context.observe({ kind: 'health-warning', reason: text });
+      warnings.set(trouble, found);
+      this.#context.observe({ kind: 'health-warning', reason: found.text });
     }
   }
 }
 
-function describeSilence(rpc: string): string {
-  return (
-    `the RPC service at ${rpc} can't be reached from here, although gossip reaches that member: alerts may arrive late or twice; ` +
-    'let members connect to this port over TCP'
+function describeSilence(rpc: string): Warning {
+  return warning(
+    'rpc-unreachable',
+    [rpc],
+    `the RPC service at ${rpc} can't be reached from here, although gossip reaches that member`,
+    ': alerts may arrive late or twice; let members connect to this port over TCP',
   );
 }
 
-function describeNewer(rpc: string, mismatch: VersionMismatch): string {
-  return `cannot work with the member at ${rpc}: ${describeVersionMismatch(mismatch)}. Alerts may arrive twice; upgrade this member`;
+function describeNewer(rpc: string, mismatch: VersionMismatch): Warning {
+  const rest = `: ${describeVersionMismatch(mismatch)}. Alerts may arrive twice; upgrade this member`;
+  return warning('too-old-for-peer', [rpc], `cannot work with the member at ${rpc}`, rest);
 }
 
-function describeOlder(rpc: string, mismatch: VersionMismatch): string {
-  return `the member at ${rpc} is too old, and is kept out: ${describeVersionMismatch(mismatch)}. Alerts may arrive twice; upgrade or stop it`;
+function describeOlder(rpc: string, mismatch: VersionMismatch): Warning {
+  const rest = `: ${describeVersionMismatch(mismatch)}. Alerts may arrive twice; upgrade or stop it`;
+  return warning('peer-too-old', [rpc], `the member at ${rpc} is too old, and is kept out`, rest);
 }
 
-function describeAddress(rpc: string, member: MemberId, who: string): string {
-  return (
-    `the address ${rpc} belongs to member ${member}, but leads to ${who} from here: alerts may arrive late or twice; ` +
-    'set hostname to a name that resolves to that member on every host'
-  );
+function describeAddress(rpc: string, member: MemberId, who: string): Warning {
+  const summary = `the address ${rpc} belongs to member ${member}, but leads to ${who} from here`;
+  const rest = ': alerts may arrive late or twice; set hostname to a name that resolves to that member on every host';
+  return { ...warning('address-misleads', [rpc], summary, rest), idParts: [rpc, member, who] };
 }
 
-function describeClock(rpc: string, aheadMs: number): string {
+/** It has no subject, because one wrong clock makes every member find a difference. */
+function describeClock(rpc: string, aheadMs: number): Warning {
   const difference = formatGoDuration(BigInt(Math.round(Math.abs(aheadMs) / 1_000)) * 1_000_000_000n);
   const where = `${difference} ${aheadMs > 0 ? 'ahead of' : 'behind'} that of the member at ${rpc}`;
-  return `the clock of this member is ${where}: synchronize the clocks of both hosts with NTP`;
+  return warning(
+    'clocks-differ',
+    [],
+    `the clock of this member is ${where}`,
+    ': synchronize the clocks of both hosts with NTP',
+  );
 }

@@ -1,4 +1,5 @@
 import { formatGoDuration } from '../base/duration.ts';
+import { warning, type Warning } from '../base/warning.ts';
 import type { MemberRecord } from './member-record.ts';
 
 export interface AgreedSettings {
@@ -40,13 +41,14 @@ export function findSettingsMismatches(members: readonly MemberRecord[]): readon
  * Returns one warning per setting that differs. Members are named by RPC address, so that operators can identify the
  * host.
  */
-export function settingsWarnings(members: readonly MemberRecord[]): string[] {
+export function settingsWarnings(members: readonly MemberRecord[]): readonly Warning[] {
   return findSettingsMismatches(members).map(({ setting }) => {
     const values = members.map(({ rpc, redundancy, delayPerMemberMs }) => {
       const value =
         setting === 'redundancy' ? redundancy : formatGoDuration(BigInt(Math.round(delayPerMemberMs * 1e6)));
       return `${rpc} has ${value}`;
     });
-    return `members differ in ${setting}, and the largest value applies: ${values.sort().join(', ')}`;
+    const summary = `members differ in ${setting}, and the largest value applies`;
+    return warning('settings-differ', [setting], summary, `: ${values.sort().join(', ')}`);
   });
 }

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { ownVersion, releaseOf } from '../base/cluster-version.ts';
 import { version } from '../base/version.ts';
+import { warningTexts } from '../base/warning.ts';
 import { CoreWorld } from './testing/core-world.ts';
 import { ownVersionRanges } from './versions.ts';
 
@@ -47,24 +48,36 @@ test('a member may go back while another one still has its release', () => {
   const { boxes, install, releases } = cluster(5, 5);
   const [a, b] = boxes;
   for (const max of [6, 5]) install(b, max);
-  expect([releases(a), a.up.warnings(), b.up.versionMismatches()]).toEqual([['a 0.4.0', 'b 0.4.0'], [], []]);
+  expect([releases(a), warningTexts(a.up.warnings()), warningTexts(b.up.versionMismatches())]).toEqual([
+    ['a 0.4.0', 'b 0.4.0'],
+    [],
+    [],
+  ]);
 });
 
 test('a member that goes back below the version is kept out, and only it is unhealthy', () => {
   const { boxes, install, releases } = cluster(6, 6, 6);
   const [a, b, c] = boxes;
   install(c, 5);
-  expect([a.up.version(), a.up.versionMismatches(), b.up.versionMismatches()]).toEqual([6, [], []]);
-  expect(a.up.warnings()).toEqual([
+  expect([a.up.version(), warningTexts(a.up.versionMismatches()), warningTexts(b.up.versionMismatches())]).toEqual([
+    6,
+    [],
+    [],
+  ]);
+  expect(warningTexts(a.up.warnings())).toEqual([
     expect.stringMatching(/^the member at c:9091 is too old, .* It runs 0.4.0, and this cluster needs 0.5.0 or later/),
   ]);
   expect(releases(a)).toContain('c 0.4.0');
-  expect(c.up.versionMismatches()).toEqual([
+  expect(warningTexts(c.up.versionMismatches())).toEqual([
     expect.stringContaining('this member speaks 5, the other one 6. Alerts may arrive twice; upgrade this member'),
     expect.anything(),
   ]);
   install(c, 6);
-  expect([a.up.warnings(), c.up.versionMismatches(), releases(a)[2]]).toEqual([[], [], 'c release 6']);
+  expect([warningTexts(a.up.warnings()), warningTexts(c.up.versionMismatches()), releases(a)[2]]).toEqual([
+    [],
+    [],
+    'c release 6',
+  ]);
 });
 
 test('a call that names no versions is refused once every member names them', () => {
@@ -99,6 +112,8 @@ test('a member that looks for a cluster that is too new for it is unhealthy', ()
   world.runFor(20_000);
   const c = world.start('c', { ...seeking, ...at(6) });
   world.runFor(20_000);
-  expect([a.up.members().length, a.up.versionMismatches()]).toEqual([2, []]);
-  expect(c.up.versionMismatches()[0]).toMatch(/^cannot join the cluster at a:9091: .* Upgrade this member$/);
+  expect([a.up.members().length, warningTexts(a.up.versionMismatches())]).toEqual([2, []]);
+  expect(warningTexts(c.up.versionMismatches())[0]).toMatch(
+    /^cannot join the cluster at a:9091: .* Upgrade this member$/,
+  );
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { LaterWarnings, subjectOf } from './later-warnings.ts';
+import { LaterWarnings } from './later-warnings.ts';
 
 /** Each word is one write of the statistics, and each letter in it a subject. Returns the open numbers of each. */
 function openNumbers(writes: string): string[] {
   const later = new LaterWarnings();
   return writes.split(' ').map((word) => {
-    const all = later.statistics([{ subjects: word.replace('-', '').split('') }]);
+    const all = later.statistics(word.replace('-', '').split(''));
     expect(all).toHaveLength(8);
     return all
       .flatMap(({ tags, values }) => (values.open === 1 ? [tags.number] : []))
@@ -25,26 +25,4 @@ test('notices a warning that replaces another between two writes', () => {
 test('lets a warning wait until a number has been reported as free', () => {
   const open = openNumbers('a ab abc abcd abcde abcdef abcdefg abcdefgh abcdefghi abcdefghij acdefghij acdefghij');
   expect(open.slice(-3)).toEqual(['23456789', '3456789', '23456789']);
-});
-
-test.each([
-  [
-    'handler "h" of topic "t" has 1 event waiting (the oldest, "a", for 5s)',
-    'handler "h" of topic "t" has given up on 2 events',
-  ],
-  ['[load] has 3 more problems; see the log', '[load] has 14 more problems; see the log'],
-  [
-    'points are dated in the future: "a" was 5 minutes ahead',
-    'points are dated in the future: "b" was 6 minutes ahead',
-  ],
-])('keeps the subject of %s while its figures change', (one, other) => {
-  expect(subjectOf(one)).toBe(subjectOf(other));
-});
-
-test('gives other handlers and other members other subjects', () => {
-  const texts = ['1', '2'].flatMap((n) => [
-    `handler "h${n}" of topic "t" has 1 event waiting`,
-    `the RPC service at 10.0.0.${n}:9091 can't be reached`,
-  ]);
-  expect(new Set(texts.map(subjectOf)).size).toBe(4);
 });

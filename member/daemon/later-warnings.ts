@@ -16,9 +16,8 @@ export class LaterWarnings {
   );
   #told = new Set<string>();
 
-  /** Call this once for each write of the statistics, with all warnings that count. */
-  statistics(warnings: readonly { readonly subjects: readonly string[] }[]): readonly Statistic[] {
-    const subjects = warnings.flatMap((warning) => warning.subjects);
+  /** Call this once for each write of the statistics, with the keys of all warnings that count. */
+  statistics(subjects: readonly string[]): readonly Statistic[] {
     const current = new Set(subjects);
     const fresh = [...current].filter((subject) => !this.#told.has(subject));
     const isFirst = this.#told.size === 0;
@@ -40,13 +39,4 @@ export class LaterWarnings {
       values: { open: Math.min(held.length, 1) },
     }));
   }
-}
-
-/**
- * What a warning is about, without the parts that change while it lasts. Those are counts, and whatever follows a colon,
- * a semicolon or a bracket.
- */
-export function subjectOf(warning: string): string {
-  const handler = /^handler ".*?" of topic ".*?"(?= has )/.exec(warning)?.[0];
-  return handler ?? warning.replace(/(: |; | \().*/s, '').replace(/(?<=^| )\d+(?= )/g, 'N');
 }

@@ -1,23 +1,21 @@
 /** What a member tells monitoring tools: through `/debug/vars`, `/health`, `/metrics` and `[stats]`. */
 import { version } from '../base/version.ts';
+import { warningKeys, warningTexts } from '../base/warning.ts';
 import type { debugVarsRoutes } from '../shell/http/routes/debug-vars.ts';
 import type { HealthApi } from '../shell/http/routes/health.ts';
 import { handlerErrors } from '../shell/statistics/cluster-statistics.ts';
-import { memberStatistics, type MemberFigures, type Statistic } from '../shell/statistics/statistics.ts';
+import {
+  memberStatistics,
+  warningStatistics,
+  type MemberFigures,
+  type Statistic,
+} from '../shell/statistics/statistics.ts';
 import { LaterWarnings } from './later-warnings.ts';
-import { OpenProblems } from './open-problems.ts';
+import { OpenProblems, type RaisedAlert } from './open-problems.ts';
 import type { Evidence } from './problem-evidence.ts';
 import { problemsOf, type Findings } from './problems.ts';
 import type { Parts } from './services.ts';
-import {
-  healthProblems,
-  lastingWarnings,
-  memberWarnings,
-  publicLacks,
-  publicWarnings,
-  warningsOf,
-  warningsOfTasks,
-} from './warnings.ts';
+import { healthProblems, lastingWarnings, ownWarnings, publicLacks, publicWarnings, warningsOf } from './warnings.ts';
 
 export function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
   const { options, member } = parts;
@@ -37,11 +35,12 @@ export function healthApi(parts: Parts): HealthApi {
     clusterId: () => parts.member.clusterId(),
     problems: () => healthProblems(parts),
     lacks: () => publicLacks(parts.member.lacks(), parts.live.current()),
-    warnings: () => publicWarnings(warningsOf(parts), parts.live.current()),
+    warnings: () => publicWarnings(warningTexts(warningsOf(parts)), parts.live.current()),
     statistics: () => [
       ...allStatistics(parts),
       ...handlerErrors(parts.member.topics.handlerBacklogs()),
       ...releases(parts),
+      ...warningStatistics(lastingWarnings(parts)),
     ],
   };
 }
@@ -61,16 +60,16 @@ export function writtenStatistics(parts: Parts): () => readonly Statistic[] {
   const open = new OpenProblems(raisedProblems(parts));
   return () => [
     ...allStatistics(parts),
-    ...later.statistics(lastingWarnings(parts)),
+    ...later.statistics(lastingWarnings(parts).flatMap(warningKeys)),
     ...open.statistics(problemsOf(findingsOf(parts)), evidenceOf(parts)),
   ];
 }
 
 /** The open alerts that `problems.tick` has raised from this member's points. */
-function raisedProblems({ member }: Parts): ConstructorParameters<typeof OpenProblems>[0] {
+function raisedProblems({ member }: Parts): readonly RaisedAlert[] {
   return member.topics.firing().flatMap(({ tags = {}, message, level }) => {
     const name = tags['server_id'] === member.memberId ? tags['problem'] : undefined;
-    return name === undefined ? [] : { name, text: message, isCritical: level === 'CRITICAL' };
+    return name === undefined ? [] : { name, tags, text: message, isCritical: level === 'CRITICAL' };
   });
 }
 
@@ -89,8 +88,7 @@ function findingsOf(parts: Parts): Findings {
     self: members.find(({ id }) => id === member.memberId)?.api ?? options.config.hostname,
     dead: members.filter(({ status }) => status === 'dead').map(({ api }) => api),
     backlogs: member.topics.handlerBacklogs(),
-    warnings: memberWarnings(parts),
-    tasks: warningsOfTasks(parts),
+    warnings: ownWarnings(parts),
     differences: member.setups.differences(),
     lastingDifferences: member.setups.lasting(),
   };
@@ -103,7 +101,7 @@ function allStatistics(parts: Parts): readonly Statistic[] {
 function runningStatistics(parts: Parts): readonly Statistic[] {
   const expiresMs = parts.options.api.certificateExpiresMs();
   return [
-    { name: 'health', tags: {}, values: { warnings: lastingWarnings(parts).length } },
+    { name: 'health', tags: {}, values: { warnings: warningTexts(lastingWarnings(parts)).length } },
     ...(expiresMs === undefined ? [] : [{ name: 'https_certificate', tags: {}, values: { expires_ms: expiresMs } }]),
     ...parts.statistics(),
   ];

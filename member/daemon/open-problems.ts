@@ -2,6 +2,9 @@
  * Turns problems into the points that `problems.tick` reads. A member writes points only for the problems that it has
  * had itself, so that it never ends one that only another member can see.
  */
+import { crc32 } from 'node:zlib';
+import { grouped } from '../base/grouped.ts';
+import { codeOfSentence } from '../base/older-warnings.ts';
 import type { Statistic } from '../shell/statistics/statistics.ts';
 import { lacksEvidence, type Evidence } from './problem-evidence.ts';
 import type { Problem } from './problems.ts';
@@ -10,27 +13,45 @@ import type { Problem } from './problems.ts';
 const quietWrites = 6;
 /** While a member writes the end, another one that is a few writes behind can't raise the alert again (rule D33). */
 const endingWrites = 6;
+/** An alert about more subjects than this doesn't list them. */
+const mostListed = 100;
+
+export interface RaisedAlert {
+  readonly name: string;
+  /** Those of the point that has raised it. Before 0.6.0, they had neither `code` nor `subjects`. */
+  readonly tags: Readonly<Record<string, string>>;
+  readonly text: string;
+  readonly isCritical: boolean;
+}
 
 interface Open {
   /** Null for an alert from before this member's start, until its problem has been seen again. */
   subjects: readonly string[] | null;
-  problem: Pick<Problem, 'text' | 'ending' | 'isCritical'>;
+  /** The checksums of its subjects, by which it finds them again after a restart. Empty if they are unknown. */
+  readonly checksums: string;
+  problem: Pick<Problem, 'text' | 'ending' | 'isCritical'> & { readonly code: string };
   missing: number;
   /** When the problem was last seen, in the member's running time. */
   seenMs: number;
 }
 
 export class OpenProblems {
-  /** By the ID of the alert, which is the first of the subjects that began together. */
+  /** By the ID of the alert, which is a shared one or else the first of the subjects that began together. */
   readonly #open = new Map<string, Open>();
   #lastSeen: ReadonlySet<string> = new Set();
 
   /** `alerts` are those that this member had raised before it started. */
-  constructor(alerts: readonly { readonly name: string; readonly text: string; readonly isCritical: boolean }[]) {
-    for (const { name, text, isCritical } of alerts)
+  constructor(alerts: readonly RaisedAlert[]) {
+    for (const { name, tags, text, isCritical } of alerts)
       this.#open.set(name, {
         subjects: null,
-        problem: { text, ending: `this is over: ${name}`, isCritical },
+        checksums: tags['subjects'] ?? '',
+        problem: {
+          code: tags['code'] ?? codeOfSentence(text) ?? '',
+          text,
+          ending: `this is over: ${name}`,
+          isCritical,
+        },
         missing: 0,
         seenMs: 0,
       });
@@ -41,26 +62,34 @@ export class OpenProblems {
     const bySubject = new Map(problems.flatMap((problem) => problem.subjects.map((one) => [one, problem] as const)));
     for (const [name, open] of this.#open) this.#follow(name, open, bySubject, evidence);
     const told = new Set([...this.#open].flatMap(([name, { subjects }]) => subjects ?? [name]));
-    for (const problem of problems.filter(({ isDue }) => isDue)) {
-      const fresh = problem.subjects.filter((subject) => !told.has(subject)).sort();
+    const news = problems.filter(({ isDue, subjects }) => isDue && subjects.some((subject) => !told.has(subject)));
+    for (const alike of grouped(news, (problem) => problem.sharedId ?? problem).values()) {
+      const fresh = alike.flatMap(({ subjects }) => subjects.filter((subject) => !told.has(subject))).sort();
       // Waiting one write lets a passing problem go by, and lets the subjects of one cause gather.
-      if (fresh[0] === undefined || !fresh.every((subject) => this.#lastSeen.has(subject))) continue;
-      const earlier = this.#open.get(fresh[0])?.subjects ?? [];
-      this.#open.set(fresh[0], { subjects: [...earlier, ...fresh], problem, missing: 0, seenMs: evidence.upMs });
+      if (fresh.every((subject) => this.#lastSeen.has(subject))) this.#raise(fresh, alike, evidence.upMs);
     }
     this.#lastSeen = new Set(problems.flatMap(({ subjects, isDue }) => (isDue ? subjects : [])));
     return [nothingWrong, ...Array.from(this.#open, ([name, open]) => pointOf(name, open))];
   }
 
+  #raise(fresh: readonly string[], [problem]: readonly Problem[], upMs: number): void {
+    if (problem === undefined || fresh[0] === undefined) return;
+    const { sharedId } = problem;
+    const name = sharedId === undefined || this.#open.has(sharedId) ? fresh[0] : sharedId;
+    const subjects = [...(this.#open.get(name)?.subjects ?? []), ...fresh];
+    const checksums = subjects.length > mostListed ? '' : subjects.map(checksumOf).join('.');
+    this.#open.set(name, { subjects, checksums, problem, missing: 0, seenMs: upMs });
+  }
+
   #follow(name: string, open: Open, bySubject: ReadonlyMap<string, Problem>, evidence: Evidence): void {
     const facts = {
-      text: open.problem.text,
+      code: open.problem.code,
       isInherited: open.subjects === null,
       missingMs: evidence.upMs - open.seenMs,
     };
     const mayLast = (subject: string): boolean =>
       bySubject.has(subject) || lacksEvidence({ ...facts, subject }, evidence);
-    const lasting = (open.subjects ?? bySubject.get(name)?.subjects ?? [name]).filter(mayLast);
+    const lasting = (open.subjects ?? inheritedSubjects(name, open, bySubject)).filter(mayLast);
     const [problem] = lasting.flatMap((subject) => bySubject.get(subject) ?? []);
     const hasEnded = open.missing >= quietWrites;
     if (problem !== undefined && (problem.isDue || !hasEnded))
@@ -68,6 +97,21 @@ export class OpenProblems {
     else if (lasting.length > 0 && !hasEnded) open.missing = 0;
     else if (++open.missing >= quietWrites + endingWrites) this.#open.delete(name);
   }
+}
+
+const checksumOf = (subject: string): string => crc32(subject).toString(36);
+
+/** A subject that has come with the restart is left out, so that it raises its own alert. */
+function inheritedSubjects(
+  name: string,
+  { checksums }: Open,
+  bySubject: ReadonlyMap<string, Problem>,
+): readonly string[] {
+  const listed = new Set(checksums.split('.'));
+  const own = [...bySubject].filter(([subject, problem]) =>
+    checksums === '' ? problem.sharedId === name || problem === bySubject.get(name) : listed.has(checksumOf(subject)),
+  );
+  return own.length === 0 ? [name] : own.map(([subject]) => subject);
 }
 
 /** Without it, the task of a healthy member would look as if it got no data. */
@@ -78,8 +122,9 @@ const nothingWrong: Statistic = {
   texts: { text: '' },
 };
 
-function pointOf(name: string, { problem: { text, ending, isCritical }, missing }: Open): Statistic {
+function pointOf(name: string, { problem: { code, text, ending, isCritical }, checksums, missing }: Open): Statistic {
   const isOver = missing >= quietWrites;
   const severity = isOver ? 0 : isCritical ? 2 : 1;
-  return { name: 'problems', tags: { problem: name }, values: { severity }, texts: { text: isOver ? ending : text } };
+  const tags = { problem: name, code, subjects: checksums };
+  return { name: 'problems', tags, values: { severity }, texts: { text: isOver ? ending : text } };
 }

@@ -2,6 +2,7 @@
  * A restart or a reload makes a member forget why it has raised a problem. That it no longer sees the problem then says
  * nothing, so the alert stays open until the member could have seen it again.
  */
+import { isWarningCode, warningKinds } from '../base/warnings.ts';
 
 export interface Evidence {
   /** How long this member has been running. */
@@ -14,7 +15,8 @@ export interface Evidence {
 
 export interface MissingProblem {
   readonly subject: string;
-  readonly text: string;
+  /** Empty if it is unknown. */
+  readonly code: string;
   /** True if its alert is from before this member's start, and the member has not seen it since. */
   readonly isInherited: boolean;
   readonly missingMs: number;
@@ -22,22 +24,14 @@ export interface MissingProblem {
 
 const hourMs = 3_600_000;
 
-/** How long after a start a problem may take to show again, or would have lasted. */
-const memories: readonly (readonly [text: RegExp, ms: number])[] = [
-  [/has given up on|points are dated in the future/, hourMs],
-  [/no task reads/, 300_000],
-  [/the clock of this member|the RPC service at|the address .* belongs to|is too old/, 60_000],
-];
-const ofComparison = /differs? (in|between)|on fewer members|can lose the alerts/;
-
 export function lacksEvidence(problem: MissingProblem, { upMs, isCompared, working }: Evidence): boolean {
-  const { subject, text, isInherited, missingMs } = problem;
-  const task = /^failing on every point: (.*)/s.exec(subject)?.[1];
-  if (task !== undefined) {
-    const nodes = working(task);
+  const { subject, code, isInherited, missingMs } = problem;
+  if (!isWarningCode(code)) return false;
+  const { id, needsComparison = false, returnsWithinMs = 0 } = warningKinds[code];
+  if (code === 'task-failing') {
+    const nodes = working(subject.slice(id('').length));
     // A filter may keep all points from a node for ever.
     return nodes === 'unknown' || (nodes === 'some' && missingMs < hourMs);
   }
-  if (!isInherited) return false;
-  return (!isCompared && ofComparison.test(text)) || memories.some(([words, ms]) => upMs < ms && words.test(text));
+  return isInherited && (upMs < returnsWithinMs || (needsComparison && !isCompared));
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { subjectOf } from './later-warnings.ts';
+import { quoting, warning } from '../base/warning.ts';
+import { loadWarnings } from '../shell/load/load-problems.ts';
 import { OpenProblems } from './open-problems.ts';
 import { byHost, from, TaskBench } from '../sim/testing/task-bench.ts';
 import { problemsOf } from './problems.ts';
@@ -9,11 +10,9 @@ const nothing = {
   dead: [],
   backlogs: [],
   warnings: [],
-  tasks: [],
   differences: [],
   lastingDifferences: [],
 };
-const warning = (text: string) => ({ text, subjects: [subjectOf(text)] });
 const backlog = (topic: string, ageMs: number, isFailing = true) => ({
   topic,
   handler: 'pager',
@@ -26,9 +25,10 @@ const backlog = (topic: string, ageMs: number, isFailing = true) => ({
 });
 
 test('a receiver that is down is one problem, which has its status and no secret', () => {
-  const warnings = [warning('handler "pager" of topic "cpu" has 2 events waiting; last error: s3cr3t')];
+  const warnings = [warning('handler-behind', ['cpu/pager'], 'it has 2 events waiting', '; last error: s3cr3t')];
   expect(problemsOf({ ...nothing, warnings, backlogs: [backlog('cpu', 45_000), backlog('disk', 1_000)] })).toEqual([
     {
+      code: 'handler-behind',
       subjects: ['the post handler pager'],
       text: 'the post handler pager of topics cpu, disk has been unable to deliver 4 alerts for 45 s (status 503); kapacitor history lists them, with the error',
       ending: 'the post handler pager of topics cpu, disk has no alerts waiting any more',
@@ -50,7 +50,7 @@ test('a failure is due after 30 s, and a wait without a failure after a minute',
 });
 
 test('alerts that wait for a dead owner are part of that problem', () => {
-  const warnings = [warning('alerts are not being sent, because no owner of topic "cpu" answers: start an owner')];
+  const warnings = [warning('no-owner', ['cpu'], 'alerts are not being sent')];
   expect(problemsOf({ ...nothing, warnings, dead: ['b:9092'] })).toMatchObject([
     { text: expect.stringContaining('b:9092 is dead, and alerts are not being sent') },
   ]);
@@ -58,12 +58,12 @@ test('alerts that wait for a dead owner are part of that problem', () => {
 });
 
 test.for([
-  ['cannot write to the store: s3cr3t', 2],
-  ["the RPC service at c:9091 can't be reached from here: open it", 1],
-  ['the clock of this member is 9s ahead of that of the member at c:9091: use NTP', 1],
-  ["the handler h of topic t can't send, because [slack] is not enabled", 1],
-])('if two members warn "%s", that is %i alerts', ([text, count]) => {
-  const all = ['a:9092', 'b:9092'].flatMap((self) => problemsOf({ ...nothing, self, warnings: [warning(text)] }));
+  [quoting('store-unwritable', [], '', 'cannot write to the store: s3cr3t'), 2],
+  [warning('rpc-unreachable', ['c:9091'], 'no calls'), 1],
+  [warning('clocks-differ', [], 'the clock is wrong'), 1],
+  [quoting('handler-unusable', ['h of topic t'], '', '[slack] is not enabled'), 1],
+])('if two members have the warning %j, that is %i alerts', ([one, count]) => {
+  const all = ['a:9092', 'b:9092'].flatMap((self) => problemsOf({ ...nothing, self, warnings: [one] }));
   expect(new Set(all.flatMap(({ subjects }) => subjects)).size).toBe(count);
   expect(JSON.stringify(all)).not.toContain('s3cr3t');
 });
@@ -72,7 +72,7 @@ const settled = { upMs: 86_400_000, isCompared: true, working: () => 'all' };
 
 /** Each word is one write, and each letter in it a subject of one problem. Returns the alerts that are open after each. */
 function openAlerts(writes: string, inherited: string[] = []): string {
-  const open = new OpenProblems(inherited.map((name) => ({ name, text: '', isCritical: false })));
+  const open = new OpenProblems(inherited.map((name) => ({ name, tags: {}, text: '', isCritical: false })));
   const openAfter = (word: string): string =>
     open
       .statistics(
@@ -119,15 +119,15 @@ function lasts(open: OpenProblems, evidence): boolean {
 const failing = 'failing on every point: cpu';
 
 test.for([
-  [failing, '', { working: () => 'unknown' }],
-  [failing, '', { working: () => 'some', upMs: 60_000 }],
+  [failing, '1 task is failing on every point on a:9092: cpu', { working: () => 'unknown' }],
+  [failing, '1 task is failing on every point on a:9092: cpu', { working: () => 'some', upMs: 60_000 }],
   ['x', 'the post handler pager of topic t has given up on 2 alerts', { upMs: 600_000 }],
   ['x', 'on a:9092, points are dated in the future, which stops windows until that time', { upMs: 600_000 }],
   ['x', 'on a:9092, no task reads the points written to "d"."rp"', { upMs: 60_000 }],
   ['x', 'on a:9092, the clock of this member is 9s ahead', { upMs: 10_000 }],
   ['x', '1 task differs between members: cpu', { isCompared: false }],
-])('after a restart, the alert "%s %s" ends only on evidence', ([name, text, lacking]) => {
-  const open = new OpenProblems([{ name, text, isCritical: false }]);
+])('after an upgrade, the alert "%s %s" ends only on evidence', ([name, text, lacking]) => {
+  const open = new OpenProblems([{ name, tags: {}, text, isCritical: false }]);
   expect([lasts(open, lacking), lasts(open, {})]).toEqual([true, false]);
 });
 
@@ -137,7 +137,40 @@ test.for([
   [undefined, false],
 ])('after a reload, the alert of a failing task whose working nodes are %s lasts: %s', ([nodes, isOpen]) => {
   const open = new OpenProblems([]);
-  const problem = { subjects: [failing], text: '', ending: '', isCritical: false, isDue: true };
+  const problem = { code: 'task-failing', subjects: [failing], text: '', ending: '', isCritical: false, isDue: true };
   for (let write = 0; write < 2; write++) open.statistics([problem], settled);
   expect(lasts(open, { working: () => nodes })).toBe(isOpen);
+});
+
+/** The open alerts after eight writes in which these task files are broken. */
+function withBroken(open: OpenProblems, ...files: string[]) {
+  const warnings = loadWarnings(
+    files.map((subject) => ({ error: 'failed to load tasks: s3cr3t', about: { code: 'task-file-broken', subject } })),
+  );
+  const writes = Array.from({ length: 8 }, () => open.statistics(problemsOf({ ...nothing, warnings }), settled));
+  return writes
+    .at(-1)
+    .flatMap(({ tags, values, texts }) =>
+      values.severity > 0 ? [{ name: tags.problem, tags, text: texts.text, isCritical: false }] : [],
+    );
+}
+
+const names = (alerts) => alerts.map(({ name }) => name);
+const [first, second] = ['[load] failed to load tasks on a:9092', '[load] failed to load tasks: c.tick on a:9092'];
+
+test('files that break together are one alert, and a later one gets its own, which outlasts the first', () => {
+  const open = new OpenProblems([]);
+  expect(names(withBroken(open, 'a.tick', 'b.tick'))).toEqual([first]);
+  expect(names(withBroken(open, 'a.tick', 'b.tick', 'c.tick'))).toEqual([first, second]);
+  expect(withBroken(open, 'c.tick')).toMatchObject([{ name: second, text: expect.stringContaining('tasks: c.tick;') }]);
+});
+
+test('a file that breaks during a restart gets its own alert too', () => {
+  const before = withBroken(new OpenProblems([]), 'a.tick', 'b.tick');
+  expect(names(withBroken(new OpenProblems(before), 'b.tick', 'c.tick'))).toEqual([first, second]);
+});
+
+test('the alert that 0.5.0 has raised for two broken files neither ends nor pages again', () => {
+  const open = new OpenProblems([{ name: first, tags: {}, text: '', isCritical: false }]);
+  expect(names(withBroken(open, 'a.tick', 'b.tick'))).toEqual([first]);
 });

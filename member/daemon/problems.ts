@@ -5,11 +5,15 @@
 import type { HandlerBacklog } from '../alerts/delivery/handler-backlogs.ts';
 import { lengthText } from '../base/duration.ts';
 import { grouped } from '../base/grouped.ts';
-import type { Warning } from './warnings.ts';
+import { hasSharedId, warningKeys, type Warning } from '../base/warning.ts';
+import { warningKinds, type WarningCode } from '../base/warnings.ts';
 
 export interface Problem {
+  readonly code: WarningCode | 'member-dead';
   /** Several if it is about several tasks or options. They stay the same while the text changes. */
   readonly subjects: readonly string[];
+  /** The ID of the first alert about any of these subjects. Otherwise, and for later ones, the subject is the ID. */
+  readonly sharedId?: string;
   readonly text: string;
   /** The message of its recovery. */
   readonly ending: string;
@@ -24,7 +28,6 @@ export interface Findings {
   readonly dead: readonly string[];
   readonly backlogs: readonly HandlerBacklog[];
   readonly warnings: readonly Warning[];
-  readonly tasks: readonly Warning[];
   readonly differences: readonly Warning[];
   readonly lastingDifferences: readonly Warning[];
 }
@@ -35,28 +38,25 @@ const lossLastsMs = 3_600_000;
 const mostNamed = 3;
 
 export function problemsOf(findings: Findings): readonly Problem[] {
-  const { self, dead, backlogs, warnings, tasks, differences, lastingDifferences } = findings;
-  const hasNoOwner = warnings.some(({ text }) => noOwner.test(text));
-  const isExplained = ({ text }: Warning): boolean =>
-    aboutBacklog.test(text) || (dead.length > 0 && noOwner.test(text));
+  const { self, dead, backlogs, warnings, differences, lastingDifferences } = findings;
+  const hasNoOwner = warnings.some(({ code }) => code === 'no-owner');
+  const isExplained = ({ code }: Warning): boolean =>
+    code === 'handler-behind' || code === 'handler-gave-up' || (dead.length > 0 && code === 'no-owner');
   return [
     ...dead.map((address) => deadMember(address, hasNoOwner)),
     ...[...grouped(backlogs.filter(isTroubled), ({ kind, handler }) => `the ${kind} handler ${handler}`)].map(
       failingHandler,
     ),
-    ...warnings.filter((warning) => !isExplained(warning)).map((warning) => ofWarning(warning, self)),
-    ...tasks.map(({ text, subjects }) => {
-      const names = listed(subjects.map((subject) => subject.replace(/^.*?: /, '')));
-      return warningOf(subjects, `${headOf(text)} on ${self}: ${names}; kapacitor show TASK has the error`);
-    }),
-    ...lastingDifferences.map(({ text, subjects }) => warningOf(subjects, text)),
-    ...differences.map(({ text, subjects }) => ({ ...warningOf(subjects, text), isDue: false })),
+    ...warnings.filter((one) => !isExplained(one)).map((one) => ofWarning(one, self, messageOf(one, self))),
+    ...lastingDifferences.map((one) => ofWarning(one, self, [one.summary, one.text])),
+    ...differences.map((one) => ({ ...ofWarning(one, self, [one.summary, one.text]), isDue: false })),
   ];
 }
 
 function deadMember(address: string, hasNoOwner: boolean): Problem {
   const effect = hasNoOwner ? ', and alerts are not being sent, because their topic has no living owner' : '';
   return {
+    code: 'member-dead',
     subjects: [`the member ${address}`],
     text: `the member ${address} is dead${effect}; start it, or remove it with kapacitorctl member remove`,
     ending: `the member ${address} is no longer listed as dead`,
@@ -85,11 +85,13 @@ function failingHandler([subject, own]: readonly [string, readonly HandlerBacklo
     ...(lost > 0 ? [`has given up on ${alerts(lost)}${lossCause}`] : []),
   ];
   const name = `${subject} of ${own.length === 1 ? 'topic' : 'topics'} ${listed(own.map(({ topic }) => topic))}`;
+  const code = lost > 0 ? 'handler-gave-up' : 'handler-behind';
   return {
-    subjects: [subject],
+    code,
+    subjects: [warningKinds[code].id(subject)],
     text: `${name} ${troubles.join(', and ')}; kapacitor history lists them, with the error`,
     ending: `${name} has no alerts waiting${lost > 0 ? ', and has given up on none for an hour' : ' any more'}`,
-    isCritical: true,
+    isCritical: warningKinds[code].severity === 'critical',
     isDue: own.some((one) => hasWaited(one) || hasLost(one)),
   };
 }
@@ -103,28 +105,31 @@ function causeText(error: string | null | undefined, lead = ''): string {
 const harmlessCause =
   /\b(?:status|code):? [1-5]\d\d\b|\bE(?:CONN(?:REFUSED|RESET)|NOTFOUND|TIMEDOUT|HOSTUNREACH)\b|connection refused|no such host|timeout|timed out/;
 
-const aboutBacklog = /^handler "|^\d+ more handlers have problems/;
-const noOwner = /^alerts are not being sent/;
-/** The warnings that all members give alike, or that one member's fault makes all others give. */
-const ofCluster =
-  /^(members differ in|the (group )?handler |the RPC service at|alerts are not being sent|points are dated in the future|no task reads)/;
+type Message = readonly [short: string, whole: string];
 
-function ofWarning({ text, subjects }: Warning, self: string): Problem {
-  const head = headOf(text);
-  const details = head === text ? '' : `; ${self}/kapacitor/v1/cluster has the details`;
-  // If one clock is wrong, every member finds a difference.
-  if (text.startsWith('the clock of this member')) return warningOf(['the clocks differ'], `on ${self}, ${text}`);
-  const own = subjects.map((subject) => (ofCluster.test(text) ? headOf(subject) : `${headOf(subject)} on ${self}`));
-  return { ...warningOf(own, `on ${self}, ${head}${details}`), isCritical: noOwner.test(text) };
+function messageOf({ code, subjects, summary, text }: Warning, self: string): Message {
+  if (code === 'task-stopped' || code === 'task-failing') {
+    const short = `${summary} on ${self}: ${listed(subjects)}`;
+    return [short, `${short}; kapacitor show TASK has the error`];
+  }
+  const short = `on ${self}, ${summary}${hasSharedId(code) && subjects.length > 0 ? `: ${listed(subjects)}` : ''}`;
+  if (code === 'clocks-differ') return [short, `on ${self}, ${text}`];
+  return [short, summary === text ? short : `${short}; ${self}/kapacitor/v1/cluster has the details`];
 }
 
-function warningOf(subjects: readonly string[], text: string): Problem {
-  return { subjects, text, ending: `this is over: ${text.replace(/; .*/s, '')}`, isCritical: false, isDue: true };
-}
-
-/** A warning says what is wrong, and quotes the cause after a colon. */
-function headOf(warning: string): string {
-  return warning.replace(/(: |:\/\/).*/s, '');
+function ofWarning(warning: Warning, self: string, [short, text]: Message): Problem {
+  const { code } = warning;
+  const { id, scope, severity } = warningKinds[code];
+  const scoped = (key: string): string => (scope === 'cluster' ? key : `${key} on ${self}`);
+  return {
+    code,
+    subjects: warningKeys(warning).map(scoped),
+    ...(hasSharedId(code) && { sharedId: scoped(id()) }),
+    text,
+    ending: `this is over: ${short}`,
+    isCritical: severity === 'critical',
+    isDue: severity !== 'passing',
+  };
 }
 
 function listed(names: readonly string[]): string {

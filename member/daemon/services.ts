@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { timerMs } from '../base/duration.ts';
+import { warningTexts } from '../base/warning.ts';
 import type { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { hasRealLogins, isSectionName, pageUrlOf, type MemberConfig } from '../config/config.ts';
@@ -253,7 +254,7 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
 
 async function finishStart(parts: Parts): Promise<Services> {
   const { options, live, member, access } = parts;
-  for (const { text } of lastingWarnings(parts)) parts.clusterLog.warn(text);
+  for (const text of warningTexts(lastingWarnings(parts))) parts.clusterLog.warn(text);
   const services = servicesOf(parts);
   await parts.load?.load();
   member.setups.start({ ...setupSource(parts.tasks, parts.sideloads, () => live.current()), logins: access.logins });
@@ -543,7 +544,7 @@ function routesOf(parts: Parts): readonly Route[] {
       remove: changes.removeMember,
       rotateKeys: changes.rotateKeys,
       setAside: () => listSetAside(options.config.data_dir),
-      warnings: () => warningsOf(parts),
+      warnings: () => warningTexts(warningsOf(parts)),
       comparison: () => member.setups.comparison(),
       loaded: () => parts.load?.definitions() ?? [],
       sources: () => sourcesOf(live.current(), parts.sideloads),

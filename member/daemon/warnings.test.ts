@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { warningTexts } from '../base/warning.ts';
 import { readConfig } from './config-file.ts';
 import { setUpMistakes } from './warnings.ts';
 
@@ -14,7 +15,7 @@ function mistakes({ secret, host = '10.0.0.1', name = 'kapacitor-1', isInCluster
     addresses: { gossip: `${name}:9090` },
     gossip: { advertise: { host, port: 9090 } },
   };
-  return setUpMistakes(setUp, isInCluster).join();
+  return warningTexts(setUpMistakes(setUp, isInCluster)).join();
 }
 
 interface Example {

@@ -1,4 +1,6 @@
 /** A member's warnings and health problems, for operators and monitoring tools. */
+import { quoting, warning, warningTexts, type Warning } from '../base/warning.ts';
+import { warningKinds } from '../base/warnings.ts';
 import type { AlertHandlers } from '../shell/handlers/alert-handlers.ts';
 import { pageObstacle, type MemberConfig } from '../config/config.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
@@ -13,12 +15,11 @@ import type { DurableStore } from '../shell/store/lmdb-store.ts';
 import type { TaskApi } from '../shell/tasks/task-api.ts';
 import { taskWarnings } from '../tasks/task-warnings.ts';
 import type { Member } from './compose/member.ts';
-import { subjectOf } from './later-warnings.ts';
 
 interface WarningParts {
   readonly options: SetUp & {
     readonly store: Pick<DurableStore, 'boltPath'>;
-    readonly api: { warnings(): readonly string[] };
+    readonly api: { warnings(): readonly Warning[] };
   };
   readonly intake: Pick<Intake, 'unread' | 'future'>;
   readonly enduring: EnduringStore;
@@ -29,13 +30,7 @@ interface WarningParts {
   readonly live: LiveConfig;
   readonly keepers: InfluxKeepers;
   readonly load: LoadService | null;
-  readonly access: { readonly logins: { warnings(): readonly string[] } };
-}
-
-/** A text may change while its warning lasts. Its subjects say what it is about, and stay the same. */
-export interface Warning {
-  readonly text: string;
-  readonly subjects: readonly string[];
+  readonly access: { readonly logins: { warnings(): readonly Warning[] } };
 }
 
 interface SetUp {
@@ -45,9 +40,9 @@ interface SetUp {
 }
 
 /** Problems that do not stop the member, but that people and monitoring tools should know about. */
-export function warningsOf(parts: WarningParts): readonly string[] {
+export function warningsOf(parts: WarningParts): readonly Warning[] {
   const { setups, tasks } = parts.member;
-  return [...[...ownWarnings(parts), ...setups.differences()].map(({ text }) => text), ...tasks.warmUpWarnings()];
+  return [...ownWarnings(parts), ...setups.differences(), ...tasks.warmUpWarnings()];
 }
 
 /** The warnings that don't pass by themselves. Monitoring counts only these, so that a restart or a rollout pages nobody. */
@@ -55,24 +50,20 @@ export function lastingWarnings(parts: WarningParts): readonly Warning[] {
   return [...ownWarnings(parts), ...parts.member.setups.lasting()];
 }
 
-function ownWarnings(parts: WarningParts): readonly Warning[] {
-  return [...memberWarnings(parts), ...warningsOfTasks(parts)];
-}
-
-export function warningsOfTasks({ tasks }: WarningParts): readonly Warning[] {
-  return taskWarnings(tasks.catalog().tasks.values(), tasks.view.runner);
-}
-
-export function memberWarnings(parts: WarningParts): readonly Warning[] {
+/** Those that this member finds without comparing itself with the others. */
+export function ownWarnings(parts: WarningParts): readonly Warning[] {
   const { member, tasks, live, keepers, load, options } = parts;
   const isInCluster = member.clusterView().state !== 'uninitialized';
+  const pageIsOff = pageObstacle(live.current());
   const mistakes = [...setUpMistakes(options, isInCluster), ...sharedSubscription(isInCluster, live.current())];
-  const texts = [
-    ...healthProblems(parts),
+  return [
+    ...parts.enduring.warnings(),
+    ...parts.memory.warnings(),
+    ...member.versionMismatches(),
     ...member.warnings(),
     ...handlerWarnings(parts),
     ...mistakes,
-    ...[pageObstacle(live.current())].filter((obstacle) => obstacle !== null),
+    ...(pageIsOff === null ? [] : [quoting('page-needs-logins', [], '', pageIsOff)]),
     ...(tasks.catalog().tasks.size === 0 ? leftBehind(options.store.boltPath) : []),
     ...parts.intake.unread.warnings(),
     ...parts.intake.future.warnings(),
@@ -80,24 +71,31 @@ export function memberWarnings(parts: WarningParts): readonly Warning[] {
     ...options.api.warnings(),
     ...parts.access.logins.warnings(),
     ...(load?.warnings() ?? []),
+    ...taskWarnings(tasks.catalog().tasks.values(), tasks.view.runner),
   ];
-  return texts.map((text) => ({ text, subjects: [subjectOf(text)] }));
 }
 
 /** Otherwise the first sign would be a lost page. */
-function handlerWarnings({ member, handlers }: WarningParts): readonly string[] {
+function handlerWarnings({ member, handlers }: WarningParts): readonly Warning[] {
   return member.handlers.all().flatMap((spec) => {
     const reason = handlers.obstacle(spec);
-    return reason === null ? [] : [`the handler ${spec.id} of topic ${spec.topic} can't send, because ${reason}`];
+    const name = `${spec.id} of topic ${spec.topic}`;
+    return reason === null
+      ? []
+      : quoting('handler-unusable', [name], `the handler ${name} can't send, because `, reason);
   });
 }
 
 /** A member that has replaced an original looks healthy, although it runs none of the original's tasks. */
-function leftBehind(boltPath: string | undefined): readonly string[] {
+function leftBehind(boltPath: string | undefined): readonly Warning[] {
   if (boltPath === undefined) return [];
   return [
-    `this member has no tasks, and can't read the original Kapacitor's database ${boltPath}: start the original on ` +
-      'another port, and run kapacitor-lab import --from ITS_URL --to THIS_URL',
+    warning(
+      'original-not-imported',
+      [boltPath],
+      `this member has no tasks, and can't read the original Kapacitor's database ${boltPath}`,
+      ': start the original on another port, and run kapacitor-lab import --from ITS_URL --to THIS_URL',
+    ),
   ];
 }
 
@@ -118,24 +116,25 @@ function isOpen(http: MemberConfig['http']): boolean {
 }
 
 /** Reasons why this member can't be relied on right now. */
-export function healthProblems({
-  enduring,
-  memory,
-  member,
-}: Pick<WarningParts, 'enduring' | 'memory' | 'member'>): readonly string[] {
-  return [...enduring.warnings(), ...memory.warnings(), ...member.versionMismatches()];
+export function healthProblems(parts: WarningParts): readonly string[] {
+  return warningTexts(ownWarnings(parts).filter(({ code }) => warningKinds[code].failsHealth));
 }
 
 /**
  * Warns about subscription mode `cluster`. In that mode all members share one subscription, so each receives only some
  * of the points (rule D4).
  */
-function sharedSubscription(isInCluster: boolean, config: MemberConfig): readonly string[] {
+function sharedSubscription(isInCluster: boolean, config: MemberConfig): readonly Warning[] {
   const shared = config.influxdb.filter((element) => element.enabled && element['subscription-mode'] === 'cluster');
   if (!isInCluster || shared.length === 0) return [];
   const names = shared.map((element) => JSON.stringify(element.name)).join(', ');
   return [
-    `[[influxdb]] ${names} subscription-mode = "cluster": set it to "server", because each member of a cluster needs its own subscription`,
+    warning(
+      'subscription-shared',
+      [names],
+      `[[influxdb]] ${names} subscription-mode = "cluster"`,
+      ': set it to "server", because each member of a cluster needs its own subscription',
+    ),
   ];
 }
 
@@ -143,21 +142,30 @@ function sharedSubscription(isInCluster: boolean, config: MemberConfig): readonl
  * Finds mistakes in the cluster setup. A member with a join secret is presumably meant to join a cluster, so it is
  * checked even before it has joined one.
  */
-export function setUpMistakes({ config, addresses, gossip }: SetUp, isInCluster: boolean): readonly string[] {
+export function setUpMistakes({ config, addresses, gossip }: SetUp, isInCluster: boolean): readonly Warning[] {
   const secret = config.rpc['join-secret'];
-  const mistakes: string[] = [];
+  const mistakes: Warning[] = [];
   // The placeholder secret from resources/server/kapacitor.conf.
   if (secret === 'CHANGE ME')
     mistakes.push(
-      '[rpc] join-secret is still "CHANGE ME", which anyone can guess: set it to the same random text on all members ' +
-        'and restart them',
+      warning(
+        'join-secret-default',
+        [],
+        '[rpc] join-secret is still "CHANGE ME", which anyone can guess',
+        ': set it to the same random text on all members and restart them',
+      ),
     );
   const named = parseListenAddress(addresses.gossip);
   const { host } = gossip.advertise;
   if ((isInCluster || secret !== '') && named.ok && !isLoopback(named.value.host) && isLoopback(host))
-    mistakes.push(
-      `${named.value.host} resolves to ${host} on this host, so the other members can't reach this one: correct /etc/hosts ` +
-        'and restart this member',
-    );
+    mistakes.push({
+      ...warning(
+        'name-is-loopback',
+        [named.value.host],
+        `${named.value.host} resolves to ${host} on this host, so the other members can't reach this one`,
+        ': correct /etc/hosts and restart this member',
+      ),
+      idParts: [named.value.host, host],
+    });
   return mistakes;
 }

@@ -1,5 +1,6 @@
 /** An `aggregate` handler keeps its events on all owners until their summary is published. */
 import { describe, expect, test } from 'vitest';
+import { warningTexts } from '../base/warning.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
 const script = `${from}|alert().crit(lambda: "v" > 5)${byHost.replace("'alerts'", "'hosts'")}`;
@@ -86,7 +87,7 @@ test('events that wait for their summary are no backlog, and show on members tha
   await bench.write(0, { a: 9 }, undefined, 120_000);
   for (const index of [0, 1, 2]) {
     expect(bench.shown(index, 'hosts')).toEqual(['a=CRITICAL']);
-    expect(cluster.member(index).warnings().join()).not.toContain('waiting');
+    expect(warningTexts(cluster.member(index).warnings()).join()).not.toContain('waiting');
     expect(cluster.member(index).topics.waiting()).toEqual({ owned: 0, unsent: 0, queued: 0, oldestMs: 0 });
   }
 });

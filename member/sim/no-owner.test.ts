@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { warningTexts } from '../base/warning.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
 test('an alert that reaches no owner is listed and warned of, until an owner returns and sends it', async () => {
@@ -6,7 +7,7 @@ test('an alert that reaches no owner is listed and warned of, until an owner ret
   const { cluster } = bench;
   const [first, second, other] = cluster.ranked('alerts');
   const firing = () => cluster.member(other).topics.firing();
-  const warnings = () => cluster.member(other).warnings().join();
+  const warnings = () => warningTexts(cluster.member(other).warnings()).join();
   cluster.crash(first);
   cluster.crash(second);
   await bench.feed(3, { a: 9 });

@@ -1,5 +1,6 @@
 /** Members have names, get a new IP address with each start, and DNS gives the old one for 30 s (rules D2, D37). */
 import { describe, expect, test } from 'vitest';
+import { warningTexts } from '../base/warning.ts';
 import { isolate, silenceFor } from './silence-run.ts';
 import { delayPerMemberMs } from './task-cluster.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
@@ -86,7 +87,9 @@ describe('a newcomer whose cluster answers', () => {
     expect(bench.told()).toEqual([]);
     await bench.wait(15_000);
     expect(bench.told()).toEqual(['a=CRITICAL']);
-    expect(bench.cluster.member(2).warnings()).toEqual([expect.stringContaining('sends its alerts alone')]);
+    expect(warningTexts(bench.cluster.member(2).warnings())).toEqual([
+      expect.stringContaining('sends its alerts alone'),
+    ]);
   });
 });
 

@@ -1,5 +1,6 @@
 /** One member can't overrule those that know better (rule D33). */
 import { expect, test } from 'vitest';
+import { warningTexts } from '../base/warning.ts';
 import { delayPerMemberMs } from './task-cluster.ts';
 import { runTasks } from './task-run.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
@@ -19,17 +20,19 @@ test('a member that gets no data says so, and pages for nobody whom the others h
   await bench.feed(12, { a: 1, b: 1 });
   await bench.feed(20, { a: 1 }, [1, 2]);
   expect(bench.told()).toEqual(['b=CRITICAL']);
-  expect(bench.cluster.member(0).warnings()[0]).toMatch(/^this member gets no data for "db"."rp" while other/);
+  expect(warningTexts(bench.cluster.member(0).warnings())[0]).toMatch(
+    /^this member gets no data for "db"."rp" while other/,
+  );
   expect(bench.cluster.member(1).warnings()).toEqual([]);
   await bench.feed(12, { a: 1 });
-  expect([bench.told(), bench.cluster.member(0).warnings()]).toEqual([['b=CRITICAL'], []]);
+  expect([bench.told(), warningTexts(bench.cluster.member(0).warnings())]).toEqual([['b=CRITICAL'], []]);
 });
 
 test('a silence that all members share is no gap', async () => {
   const bench = await TaskBench.open(3, { t: threshold });
   await bench.feed(5, { a: 1 });
   await bench.wait(60_000);
-  expect([0, 1, 2].flatMap((index) => bench.cluster.member(index).warnings())).toEqual([]);
+  expect([0, 1, 2].flatMap((index) => warningTexts(bench.cluster.member(index).warnings()))).toEqual([]);
 });
 
 test.for([

@@ -1,6 +1,7 @@
 /** Restarts and edits change nothing for the person on call (rule D32). */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { warningTexts } from '../base/warning.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
 const hot = `|alert().crit(lambda: "v" > 5)`;
@@ -61,7 +62,7 @@ describe.for(Object.entries(interruptions))('%s', ([, interrupt]) => {
     for (let second = 0; second <= 60; second += 10) await bench.write(second, { a: 9 });
     await interrupt(bench, summed);
     await bench.write(70, { a: 1 });
-    expect(bench.cluster.member(0).tasks.warmUpWarnings()).toEqual([
+    expect(warningTexts(bench.cluster.member(0).tasks.warmUpWarnings())).toEqual([
       expect.stringContaining('1 task is warming up: t;'),
     ]);
     for (let second = 80; second <= 140; second += 10) await bench.write(second, { a: 1 });

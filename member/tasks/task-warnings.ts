@@ -1,15 +1,13 @@
 /** The warnings that a member gives about its tasks. Each names only the first few, because there may be thousands. */
+import { warning, type Warning } from '../base/warning.ts';
+import type { WarningCode } from '../base/warnings.ts';
 import type { Task } from './task.ts';
 import type { TaskRunner } from './task-runner.ts';
 
 const mostNamed = 3;
 const longestErrorLength = 200;
 
-/** `subjects` has an entry for every task that the texts are about. */
-export function taskWarnings(
-  tasks: Iterable<Task>,
-  runner: TaskRunner,
-): readonly { readonly text: string; readonly subjects: readonly string[] }[] {
+export function taskWarnings(tasks: Iterable<Task>, runner: TaskRunner): readonly Warning[] {
   const stopped = new Map<string, string>();
   const failing = new Map<string, string>();
   for (const { id, status, error } of tasks) {
@@ -17,24 +15,24 @@ export function taskWarnings(
     if (node !== undefined) failing.set(id, `${node.name}: ${shortened(node.error)}`);
     else if (status === 'enabled' && error !== '' && !runner.isExecuting(id)) stopped.set(id, shortened(error));
   }
-  const about = (errors: ReadonlyMap<string, string>, state: string, advice: string) =>
-    aboutTasks(
-      Array.from(errors, ([id, error]) => `${id} (${error})`),
-      state,
-      advice,
-    ).map((text) => ({ text, subjects: Array.from(errors.keys(), (id) => `${state}: ${id}`) }));
   return [
-    ...about(stopped, 'stopped with an error', 'correct the script and reload'),
-    ...about(failing, 'failing on every point', 'check the names and types of the fields'),
+    ...aboutTasks('task-stopped', stopped, 'stopped with an error', 'correct the script and reload'),
+    ...aboutTasks('task-failing', failing, 'failing on every point', 'check the names and types of the fields'),
   ];
 }
 
-/** Returns no warning if there are no such tasks. */
-export function aboutTasks(tasks: readonly string[], state: string, advice: string): readonly string[] {
-  if (tasks.length === 0) return [];
-  const count = tasks.length === 1 ? '1 task is' : `${tasks.length} tasks are`;
-  const rest = tasks.length > mostNamed ? ` and ${tasks.length - mostNamed} more` : '';
-  return [`${count} ${state}: ${tasks.slice(0, mostNamed).join(', ')}${rest}; ${advice}`];
+/** `errors` has each task's error, which may be empty. Returns no warning if there are no such tasks. */
+export function aboutTasks(
+  code: WarningCode,
+  errors: ReadonlyMap<string, string>,
+  state: string,
+  advice: string,
+): readonly Warning[] {
+  if (errors.size === 0) return [];
+  const summary = `${errors.size === 1 ? '1 task is' : `${errors.size} tasks are`} ${state}`;
+  const named = [...errors].slice(0, mostNamed).map(([id, error]) => (error === '' ? id : `${id} (${error})`));
+  const rest = errors.size > mostNamed ? ` and ${errors.size - mostNamed} more` : '';
+  return [warning(code, [...errors.keys()], summary, `: ${named.join(', ')}${rest}; ${advice}`)];
 }
 
 function shortened(error: string): string {

@@ -1,6 +1,7 @@
 /** A member that is the only sender of its events, and receivers that fail (rule D18). */
 import { describe, expect, test } from 'vitest';
 import type { JsonValue } from '../../base/store.ts';
+import { warningTexts } from '../../base/warning.ts';
 import { mayStop } from '../ownership/graceful-stop.ts';
 import type { AlertsEvent, AlertsOptions, AlertsOutput, RestoredTables } from '../step/alerts-io.ts';
 import type { AlertEvent, HandlerSpec } from '../model/event.ts';
@@ -172,7 +173,7 @@ describe('retries', () => {
         ['db OK'],
         ['db CRITICAL refused'],
       ]);
-      expect(backlogWarnings(handlerBacklogs(member.bench.state))).toEqual([
+      expect(warningTexts(backlogWarnings(handlerBacklogs(member.bench.state)))).toEqual([
         'handler "h" of topic "cpu" has given up on 1 event; last error: status 400: bad',
       ]);
     },
@@ -194,7 +195,7 @@ describe('a long outage', () => {
     for (const level of ['CRITICAL', 'OK', 'WARNING'] as const) member.publish('db', level);
     member.pass(59 * minuteMs);
     expect(member.dropped).toEqual([]);
-    expect(backlogWarnings(handlerBacklogs(member.bench.state))).toEqual([
+    expect(warningTexts(backlogWarnings(handlerBacklogs(member.bench.state)))).toEqual([
       'handler "h" of topic "cpu" has 3 events waiting (the oldest, "db", for 59m0s); last error: connection refused',
     ]);
     member.pass(22 * hourMs);

@@ -1,6 +1,7 @@
 /** Reports what each handler has not delivered, so that nothing is delayed or given up silently (rule D18). */
 import type { Millis } from '../../base/deadline.ts';
 import { formatGoDuration } from '../../base/duration.ts';
+import { warning, type Warning } from '../../base/warning.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepState } from '../step/state.ts';
 import type { HandlerQueue } from './delivery.ts';
@@ -71,23 +72,27 @@ function backlogOf(state: StepState, queue: HandlerQueue): HandlerBacklog {
   };
 }
 
-export function backlogWarnings(backlogs: readonly HandlerBacklog[]): readonly string[] {
+export function backlogWarnings(backlogs: readonly HandlerBacklog[]): readonly Warning[] {
   const warnings = backlogs.flatMap(({ topic, handler, waiting, oldest, isFailing, lastError, givenUp }) => {
     const problems: string[] = [];
     if (oldest !== null && (isFailing || oldest.ageMs >= slowMs)) {
       const age = formatGoDuration(BigInt(Math.round(oldest.ageMs / 1_000)) * 1_000_000_000n);
       problems.push(`has ${events(waiting)} waiting (the oldest, ${JSON.stringify(oldest.event)}, for ${age})`);
     }
+    const code = problems.length > 0 ? 'handler-behind' : 'handler-gave-up';
     if (givenUp.count > 0 && givenUp.agoMs < givenUpWarningMs)
       problems.push(`has given up on ${events(givenUp.count)}`);
     if (problems.length === 0) return [];
     const cause = (isFailing ? lastError?.message : givenUp.error) ?? null;
     const error = cause === null ? '' : `; last error: ${cause}`;
-    return [`handler ${JSON.stringify(handler)} of topic ${JSON.stringify(topic)} ${problems.join(' and ')}${error}`];
+    const summary = `handler ${JSON.stringify(handler)} of topic ${JSON.stringify(topic)} ${problems.join(' and ')}`;
+    return [warning(code, [`${topic}/${handler}`], summary, error)];
   });
   if (warnings.length <= mostWarnings + 1) return warnings;
   const rest = `${warnings.length - mostWarnings} more handlers have problems; GET /kapacitor/v1/cluster/topics lists them`;
-  return [...warnings.slice(0, mostWarnings), rest];
+  return warnings.map((one, index) =>
+    index < mostWarnings ? one : { ...one, text: index === mostWarnings ? rest : '' },
+  );
 }
 
 function events(count: number): string {

@@ -1,4 +1,5 @@
 /** Finds the `group` handlers, and follows events from one topic to the next. */
+import { warning, type Warning } from '../../base/warning.ts';
 import type { GroupHandler } from '../delivery/group-name.ts';
 import type { DeliveryState } from '../delivery/state.ts';
 import type { HandlerEffect, HandlerSpec } from '../model/event.ts';
@@ -59,11 +60,12 @@ export function groupRefusal(state: DeliveryState, spec: HandlerSpec, replaced: 
 }
 
 /** Two members can each define half of a cycle at the same time. */
-export function groupWarnings(state: DeliveryState): readonly string[] {
+export function groupWarnings(state: DeliveryState): readonly Warning[] {
   return groupHandlers(state).flatMap(({ queue: { spec }, effect }) => {
-    const name = `the group handler ${spec.id} of topic ${spec.topic}`;
+    const name = `${spec.id} of topic ${spec.topic}`;
     const cycle = findCycle(state, spec, effect);
     if (cycle === null) return [];
-    return [`${name} is part of a cycle (${cycle.join(' -> ')}), so it leaves out other groups: remove the cycle`];
+    const summary = `the group handler ${name} is part of a cycle (${cycle.join(' -> ')}), so it leaves out other groups`;
+    return [warning('group-cycle', [name], summary, ': remove the cycle')];
   });
 }

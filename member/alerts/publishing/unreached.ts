@@ -1,4 +1,5 @@
 /** The events that this member has published, and that no owner of their topic has. Nothing sends them until one does. */
+import { warning, type Warning } from '../../base/warning.ts';
 import { canAnswer } from '../peers/reachability.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepState } from '../step/state.ts';
@@ -16,12 +17,14 @@ export function unreachedEvents(state: OutboxState): readonly OutboxEntry[] {
 }
 
 /** The text has no count, so that the log has it once. */
-export function unreachedWarnings(state: OutboxState): readonly string[] {
-  const topics = [
-    ...new Set(unreachedEvents(state).map(({ publication }) => JSON.stringify(publication.topic))),
-  ].sort();
+export function unreachedWarnings(state: OutboxState): readonly Warning[] {
+  const topics = [...new Set(unreachedEvents(state).map(({ publication }) => publication.topic))].sort();
   if (topics.length === 0) return [];
-  const names = topics.slice(0, 3).join(', ') + (topics.length > 3 ? ` and ${topics.length - 3} more` : '');
-  const which = topics.length === 1 ? `topic ${names}` : `topics ${names}`;
-  return [`alerts are not being sent, because no owner of ${which} answers: start an owner, or remove the dead ones`];
+  const names = topics.slice(0, 3).map((topic) => JSON.stringify(topic));
+  const which = (more: number | string): string =>
+    `${topics.length === 1 ? 'topic' : 'topics'} ${names.join(', ')}${topics.length > 3 ? ` and ${more} more` : ''}`;
+  const summary = `alerts are not being sent, because no owner of ${which(topics.length - 3)} answers`;
+  return [
+    { ...warning('no-owner', topics, summary, ': start an owner, or remove the dead ones'), idParts: [which('N')] },
+  ];
 }

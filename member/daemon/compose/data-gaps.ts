@@ -4,6 +4,7 @@
  */
 import type { Arrival, Source } from '../../alerts/publishing/opinions.ts';
 import { never, type Millis } from '../../base/deadline.ts';
+import { warning, type Warning } from '../../base/warning.ts';
 import { askAll, type OpinionPeers } from './opinion-peers.ts';
 import type { ClockPort, Timer } from './ports.ts';
 
@@ -96,13 +97,14 @@ export class DataGaps {
     return this.#flows.get(db)?.get(rp)?.isBlind === true;
   }
 
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     return this.#all()
       .filter(({ isBlind }) => isBlind)
-      .map(
-        ({ db, rp }) =>
-          `this member gets no data for ${JSON.stringify(db)}.${JSON.stringify(rp)} while other members do: check its subscription`,
-      );
+      .map(({ db, rp }) => {
+        const source = `${JSON.stringify(db)}.${JSON.stringify(rp)}`;
+        const summary = `this member gets no data for ${source} while other members do`;
+        return warning('data-gap', [source], summary, ': check its subscription');
+      });
   }
 
   stop(): void {

@@ -17,6 +17,7 @@ import {
 import { placeAfterSeconds } from '../../alerts/publishing/place.ts';
 import { eventState, headForNode, publishedState, topicEvents } from '../../alerts/queries.ts';
 import type { SeenState } from '../../alerts/ownership/seen.ts';
+import type { Warning } from '../../base/warning.ts';
 import type { AttachedAlert, AttachedRun, LiveTask } from '../../pipeline/live-task.ts';
 import { memoryTable, TaskMemories } from '../../tasks/task-memories.ts';
 import { aboutTasks } from '../../tasks/task-warnings.ts';
@@ -197,7 +198,7 @@ export class LiveTasks implements TasksApi {
     };
   }
 
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     return this.#gaps.warnings();
   }
 
@@ -206,10 +207,11 @@ export class LiveTasks implements TasksApi {
     return this.#watched.isFetching ? ['this member is fetching the hosts that its deadmen must watch'] : [];
   }
 
-  warmUpWarnings(): readonly string[] {
+  warmUpWarnings(): readonly Warning[] {
     const warming = [...this.#runs].filter(([, { run }]) => run.isWarmingUp()).map(([task]) => task);
     return aboutTasks(
-      warming,
+      'task-warming-up',
+      new Map(warming.map((task) => [task, ''])),
       'warming up',
       'until their windows have filled, this member may raise such alerts but not end them',
     );

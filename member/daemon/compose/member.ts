@@ -14,6 +14,7 @@ import type { SeenState } from '../../alerts/ownership/seen.ts';
 import type { ClusterTopics, ClusterView } from '../../api/cluster-routes.ts';
 import type { FiringAlert, RefusedRecoveries } from '../../api/firing.ts';
 import type { GroupOutlook } from '../../api/silences.ts';
+import type { Warning } from '../../base/warning.ts';
 import type { ClusterOptions } from '../../cluster/cluster-io.ts';
 import type { VersionRanges } from '../../cluster/versions.ts';
 import type { GossipSettings } from '../../gossip/settings.ts';
@@ -152,7 +153,7 @@ export interface TasksApi {
   /** Deletes what a task that is not running remembers. This member then never sends what was held back of it. */
   forget(task: string): void;
   /** Names the tasks that are warming up (rule D32). */
-  warmUpWarnings(): readonly string[];
+  warmUpWarnings(): readonly Warning[];
 }
 
 export interface ObservationsApi {
@@ -190,7 +191,7 @@ export interface Member {
    * Non-fatal problems, such as mismatched settings (rule D6) or a missing join secret (rule D28). Used for the health
    * check and the log.
    */
-  warnings(): readonly string[];
+  warnings(): readonly Warning[];
   /** Whether this member still has to find its cluster, or to catch up with its alerts. */
   isBehind(): boolean;
   /** Secrets for this purpose that all members of the cluster share, derived from its keys. The one in use comes first. */
@@ -198,7 +199,7 @@ export interface Member {
   /** What this member still lacks before it can stand in for another one. */
   lacks(): readonly string[];
   /** One message for each member that has no version in common with this one (rule D7). */
-  versionMismatches(): readonly string[];
+  versionMismatches(): readonly Warning[];
   /** `rpcAddress` is the `host:port` of the new member's RPC service. */
   addMember(rpcAddress: string): Promise<Result<AddedMember, OperationError>>;
   removeMember(id: string): Promise<Result<RemovedMember, OperationError>>;

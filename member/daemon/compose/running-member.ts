@@ -12,6 +12,7 @@ import type { PeerRequest } from '../../alerts/wire/messages.ts';
 import { possibleHolders } from '../../alerts/peers/reachability.ts';
 import type { InhibitingAlert, Publication } from '../../alerts/model/publication.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
+import { warning, warningTexts, type Warning } from '../../base/warning.ts';
 import type { ClusterError } from '../../cluster/cluster-io.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Refusal } from '../../cluster/credentials.ts';
@@ -44,12 +45,20 @@ import { topicsApi } from './topics-api.ts';
 
 const metadataTimeoutMs = 1_000;
 const setupTimeoutMs = 10_000;
-const tooManyStates =
-  'topics hold more alert IDs than fit in memory, so the state of the oldest ones is discarded: give the member more memory, or use IDs that repeat';
+const tooManyStates = warning(
+  'too-many-alert-ids',
+  [],
+  'topics hold more alert IDs than fit in memory, so the state of the oldest ones is discarded',
+  ': give the member more memory, or use IDs that repeat',
+);
 
 const behind = 'this member has not caught up with the alerts of the other members';
-const noRetries =
-  '[alert] handler-retry-for = "0s": an alert is lost if its one attempt fails; remove the option to retry for a day';
+const noRetries = warning(
+  'no-retries',
+  [],
+  '[alert] handler-retry-for = "0s"',
+  ': an alert is lost if its one attempt fails; remove the option to retry for a day',
+);
 
 /**
  * How long shutdown waits for the other members to be notified. Members that miss the notification detect the shutdown
@@ -153,7 +162,7 @@ export class RunningMember implements Member {
   lacks(): readonly string[] {
     if (this.#cluster.core.isLooking) return ['this member has not found its cluster'];
     if (this.#cluster.core.isWaiting) return ['this member was removed from its cluster'];
-    return [...(this.isBehind() ? [behind] : []), ...this.tasks.lacks(), ...this.tasks.warmUpWarnings()];
+    return [...(this.isBehind() ? [behind] : []), ...this.tasks.lacks(), ...warningTexts(this.tasks.warmUpWarnings())];
   }
 
   isBehind(): boolean {
@@ -168,11 +177,11 @@ export class RunningMember implements Member {
     return Array.from(all, (secret) => this.#ports.cipher.mac(secret, purpose));
   }
 
-  versionMismatches(): readonly string[] {
+  versionMismatches(): readonly Warning[] {
     return this.#cluster.core.versionMismatches();
   }
 
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     return [
       ...this.#cluster.core.warnings(),
       ...(this.#alerts.state.hasForgottenStates ? [tooManyStates] : []),

@@ -1,5 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { expect, test } from 'vitest';
+import { warningKeys } from '../../base/warning.ts';
 import { SetupWatch } from './setup-watch.ts';
 
 const graceMs = 900_000;
@@ -62,7 +63,7 @@ test('makes no call while nothing changes, and sends only keyed digests', () => 
 
 test('warns at once, but counts and logs each task only after its own 15 minutes', () => {
   const { setups, watches, observed, pass } = cluster({ a: setupOf('t'), b: setupOf() });
-  const lasting = () => watches.b.lasting().flatMap(({ subjects }) => subjects);
+  const lasting = () => watches.b.lasting().flatMap(warningKeys);
   expect([watches.b.comparison().result, lasting()]).toEqual(['different', []]);
   pass(840_000);
   setups.a = setupOf('t', 'u');
@@ -108,5 +109,5 @@ test("another member's restart neither ends a lasting warning nor raises one", (
   pass(60_000);
   start('b');
   pass(60_000);
-  expect([watches.a.lasting().flatMap(({ subjects }) => subjects), observed]).toEqual([['too few: u'], []]);
+  expect([watches.a.lasting().flatMap(warningKeys), observed]).toEqual([['too few: u'], []]);
 });

@@ -6,13 +6,13 @@ import { since } from '../../base/cluster-version.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Observation } from '../../base/observation.ts';
+import { warningKeys, type Warning } from '../../base/warning.ts';
 import type { Cluster, SeenMember } from '../../cluster/cluster.ts';
 import {
   findDifferences,
   findInlineTasks,
   mayDiffer,
   type ComparedMember,
-  type Difference,
   type ServiceUse,
 } from '../../cluster/differences.ts';
 import type { ReportedUser } from '../../cluster/logins.ts';
@@ -54,9 +54,9 @@ export class SetupWatch {
   /** The setups that were compared last. Null if the members or the handlers have changed since. */
   #compared: readonly (Setup | null)[] | null = null;
   #members: readonly ComparedMember[] = [];
-  #differences: readonly Difference[] = [];
+  #differences: readonly Warning[] = [];
   #sinceMs = new Map<string, Millis>();
-  #lasting: readonly Difference[] = [];
+  #lasting: readonly Warning[] = [];
 
   constructor(options: SetupWatchOptions) {
     this.#options = options;
@@ -127,7 +127,7 @@ export class SetupWatch {
     return this.#running?.exchange.answer(from, request) ?? { kind: 'setup', version: '', tasks: [], options: [] };
   }
 
-  differences(): readonly Difference[] {
+  differences(): readonly Warning[] {
     return this.#differences;
   }
 
@@ -138,7 +138,7 @@ export class SetupWatch {
   }
 
   /** The differences that have outlasted the grace period, each with only the subjects that have. */
-  lasting(): readonly Difference[] {
+  lasting(): readonly Warning[] {
     return this.#lasting;
   }
 
@@ -209,8 +209,8 @@ export class SetupWatch {
       ...findDifferences({ members, redundancy: cluster.settings().redundancy, uses }),
     ];
     const nowMs = this.#options.clock.nowMs();
-    const subjects = this.#differences.flatMap((difference) => difference.subjects);
-    this.#sinceMs = new Map(subjects.map((subject) => [subject, this.#sinceMs.get(subject) ?? nowMs]));
+    const keys = this.#differences.flatMap(warningKeys);
+    this.#sinceMs = new Map(keys.map((key) => [key, this.#sinceMs.get(key) ?? nowMs]));
   }
 
   /** Only lasting differences are logged, because a rollout would fill the log with passing ones. */
@@ -218,9 +218,9 @@ export class SetupWatch {
     const { clock, observe } = this.#options;
     const latestMs = clock.nowMs() - graceMs;
     const before = this.#lasting.map(({ text }) => text);
-    this.#lasting = this.#differences.flatMap(({ text, subjects }) => {
-      const old = subjects.filter((subject) => (this.#sinceMs.get(subject) ?? Infinity) <= latestMs);
-      return old.length === 0 ? [] : [{ text, subjects: old }];
+    this.#lasting = this.#differences.flatMap((difference) => {
+      const isOld = warningKeys(difference).map((key) => (this.#sinceMs.get(key) ?? Infinity) <= latestMs);
+      return isOld.includes(true) ? { ...difference, subjects: difference.subjects.filter((_, at) => isOld[at]) } : [];
     });
     const now = this.#lasting.map(({ text }) => text);
     for (const reason of before) if (!now.includes(reason)) observe({ kind: 'health-restored', reason });

@@ -11,6 +11,7 @@ import { Socket, type AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import type { Warning } from '../../base/warning.ts';
 import type { AuditLog } from '../log/audit-log.ts';
 import { localTime } from '../log/log-text.ts';
 import type { Logger } from '../log/log.ts';
@@ -80,7 +81,7 @@ export interface ApiServer {
    * such as log sessions and streams.
    */
   close(limitMs: number): Promise<void>;
-  warnings(): readonly string[];
+  warnings(): readonly Warning[];
   /** When the certificate in use expires. Undefined without HTTPS. */
   certificateExpiresMs(): number | undefined;
 }

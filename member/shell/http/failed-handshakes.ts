@@ -1,3 +1,5 @@
+import { warning, type Warning } from '../../base/warning.ts';
+
 const recentMs = 300_000;
 const leastFailures = 3;
 
@@ -10,15 +12,25 @@ export class FailedHandshakes {
     if (code.startsWith('ERR_SSL_')) this.#latest = [...this.#latest, { atMs, code }].slice(-leastFailures);
   }
 
-  warnings(nowMs: number): readonly string[] {
+  warnings(nowMs: number): readonly Warning[] {
     const code = this.#latest.filter(({ atMs }) => nowMs - atMs < recentMs)[leastFailures - 1]?.code;
     if (code === undefined) return [];
     return code === 'ERR_SSL_HTTP_REQUEST'
       ? [
-          'plain HTTP keeps arriving at the HTTPS port, so points may be lost: use https in writers and in subscription-protocol',
+          warning(
+            'plain-http',
+            [],
+            'plain HTTP keeps arriving at the HTTPS port, so points may be lost',
+            ': use https in writers and in subscription-protocol',
+          ),
         ]
       : [
-          `TLS handshakes keep failing (${code}), so points may be lost: make InfluxDB and other writers trust the certificate, and check [tls]`,
+          warning(
+            'handshakes-fail',
+            [],
+            `TLS handshakes keep failing (${code}), so points may be lost`,
+            ': make InfluxDB and other writers trust the certificate, and check [tls]',
+          ),
         ];
   }
 }

@@ -3,6 +3,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { warningTexts } from '../../base/warning.ts';
 import { selfSigned } from '../testing/self-signed.ts';
 import { HttpsCertificate } from './https-certificate.ts';
 
@@ -44,10 +45,10 @@ test.each<[string, (files: Files) => void, RegExp]>([
   spoil(files);
   for (let look = 0; look < 3; look++) expect(certificate.renew(now)).toBe(false);
   expect([certificate.tlsOptions, certificate.expiresMs]).toEqual([before, endOf(2030)]);
-  expect(certificate.warnings(now)).toEqual([expect.stringMatching(cause)]);
+  expect(warningTexts(certificate.warnings(now))).toEqual([expect.stringMatching(cause)]);
   expect(logger.error).toHaveBeenCalledOnce();
   selfSigned(files.folder, 2031);
-  expect([certificate.renew(now), certificate.warnings(now)]).toEqual([true, []]);
+  expect([certificate.renew(now), warningTexts(certificate.warnings(now))]).toEqual([true, []]);
 });
 
 test('does not warn if it looks between the writing of the certificate and of its key', () => {
@@ -56,7 +57,7 @@ test('does not warn if it looks between the writing of the certificate and of it
   selfSigned(folder, 2031);
   const newKey = readFileSync(key);
   writeFileSync(key, oldKey);
-  expect([certificate.renew(now), certificate.warnings(now)]).toEqual([false, []]);
+  expect([certificate.renew(now), warningTexts(certificate.warnings(now))]).toEqual([false, []]);
   writeFileSync(key, newKey);
   expect(certificate.renew(now)).toBe(true);
 });
@@ -69,7 +70,7 @@ test('waits with a certificate until it is valid', () => {
 
 test('warns from 14 days before the certificate expires', () => {
   const { cert, certificate } = open();
-  const warningsAt = (days: number) => certificate.warnings(endOf(2030) + days * 86_400_000);
+  const warningsAt = (days: number) => warningTexts(certificate.warnings(endOf(2030) + days * 86_400_000));
   const advice = `it is valid until 2030-12-31T23:59:59Z; renew ${cert}`;
   expect(warningsAt(-14.1)).toEqual([]);
   expect(warningsAt(-13.9)).toEqual([`the HTTPS certificate expires soon: ${advice}`]);

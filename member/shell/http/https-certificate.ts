@@ -5,6 +5,7 @@ import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { readTextFile } from '../../base/text-file.ts';
+import { warning, type Warning } from '../../base/warning.ts';
 import type { Logger } from '../log/log.ts';
 
 export interface CertificateSource {
@@ -66,19 +67,26 @@ export class HttpsCertificate {
     return true;
   }
 
-  warnings(nowMs: number): readonly string[] {
+  warnings(nowMs: number): readonly Warning[] {
     const { certFile } = this.#source;
     const { fromMs, untilMs } = this.#current;
-    const warnings: string[] = [];
+    const warnings: Warning[] = [];
     if (this.#lastingProblem !== undefined)
       warnings.push(
-        `the new HTTPS certificate can't be used, so this member keeps the old one: ${this.#lastingProblem}; ` +
-          `correct ${certFile} or its key before you restart this member`,
+        warning(
+          'certificate-unusable',
+          [],
+          "the new HTTPS certificate can't be used, so this member keeps the old one",
+          `: ${this.#lastingProblem}; correct ${certFile} or its key before you restart this member`,
+        ),
       );
-    const advice = `it is valid until ${timeText(untilMs)}; renew ${certFile}`;
-    if (nowMs > untilMs) warnings.push(`the HTTPS certificate has expired, so points may be lost: ${advice}`);
+    const advice = `: it is valid until ${timeText(untilMs)}; renew ${certFile}`;
+    if (nowMs > untilMs)
+      warnings.push(
+        warning('certificate-expired', [], 'the HTTPS certificate has expired, so points may be lost', advice),
+      );
     else if (untilMs - nowMs < Math.min(longestNoticeMs, noticeShareOfLife * (untilMs - fromMs)))
-      warnings.push(`the HTTPS certificate expires soon: ${advice}`);
+      warnings.push(warning('certificate-expires', [], 'the HTTPS certificate expires soon', advice));
     return warnings;
   }
 

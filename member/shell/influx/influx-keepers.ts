@@ -4,6 +4,7 @@
  */
 import { timerMs } from '../../base/duration.ts';
 import type { Result } from '../../base/result.ts';
+import { warning, type Warning } from '../../base/warning.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import { builtInInfluxUrl } from '../../config/schema/core.ts';
 import type { InfluxClusters } from '../outgoing/outgoing-ports.ts';
@@ -43,7 +44,7 @@ export interface InfluxKeepers {
   /** POST /subscriptions: checks all subscriptions now. */
   sync(): Promise<void>;
   count(): number;
-  warnings(): readonly string[];
+  warnings(): readonly Warning[];
   close(): void;
 }
 
@@ -143,7 +144,7 @@ function isSentToTls(element: Element, { config, apiPort }: KeepersOptions): boo
   return config().http['https-enabled'] && [0, apiPort].includes(element['http-port']);
 }
 
-function plainToTls(options: KeepersOptions): readonly string[] {
+function plainToTls(options: KeepersOptions): readonly Warning[] {
   return options
     .config()
     .influxdb.filter(
@@ -153,9 +154,13 @@ function plainToTls(options: KeepersOptions): readonly string[] {
         one['subscription-protocol'] === 'http' &&
         isSentToTls(one, options),
     )
-    .map(
-      ({ name }) =>
-        `[[influxdb]] "${name}" subscription-protocol = "http": set it to "https", because this member's port takes only HTTPS`,
+    .map(({ name }) =>
+      warning(
+        'subscription-without-tls',
+        [name],
+        `[[influxdb]] "${name}" subscription-protocol = "http"`,
+        `: set it to "https", because this member's port takes only HTTPS`,
+      ),
     );
 }
 

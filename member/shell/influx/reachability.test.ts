@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { err, ok } from '../../base/result.ts';
+import { warningTexts } from '../../base/warning.ts';
 import { watchReachability } from './reachability.ts';
 
 test('warns of an InfluxDB that stays unreachable, until it answers', async () => {
@@ -10,7 +11,7 @@ test('warns of an InfluxDB that stays unreachable, until it answers', async () =
   await vi.advanceTimersByTimeAsync(10_000);
   expect(watch.warnings()).toEqual([]);
   await vi.advanceTimersByTimeAsync(10_000);
-  expect(watch.warnings()).toEqual([
+  expect(warningTexts(watch.warnings())).toEqual([
     `[[influxdb]] "prod" can't be reached, so tasks may get no data: getaddrinfo ENOTFOUND influxbd`,
   ]);
   answer = ok(undefined);

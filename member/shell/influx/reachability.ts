@@ -1,8 +1,9 @@
 /** Warns of an InfluxDB that doesn't answer, whether it is meant for subscriptions or only for queries. */
+import { warning, type Warning } from '../../base/warning.ts';
 import type { InfluxClient } from './influx-client.ts';
 
 export interface ReachabilityWatch {
-  warnings(): readonly string[];
+  warnings(): readonly Warning[];
   close(): void;
 }
 
@@ -24,7 +25,14 @@ export function watchReachability(name: string, client: Pick<InfluxClient, 'reac
     warnings: () =>
       failures < failuresForWarning
         ? []
-        : [`[[influxdb]] "${name}" can't be reached, so tasks may get no data: ${error}`],
+        : [
+            warning(
+              'influxdb-unreachable',
+              [name],
+              `[[influxdb]] "${name}" can't be reached, so tasks may get no data`,
+              `: ${error}`,
+            ),
+          ],
     close: () => clearInterval(timer),
   };
 }

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { err, ok } from '../../base/result.ts';
+import { warningTexts } from '../../base/warning.ts';
 import { createLog } from '../log/log.ts';
 import type { InfluxClient, InfluxSeries } from './influx-client.ts';
 import { startSubscriptionKeeper } from './subscription-keeper.ts';
@@ -68,7 +69,7 @@ test.for(['not implemented: SHOW SUBSCRIPTIONS', 'error in InfluxQL statement: p
     onTestFinished(() => keeper.close());
     await keeper.sync();
     const advice = [expect.stringMatching(/Telegraf.*disable-subscriptions = true/)];
-    expect([keeper.warnings(), lines]).toEqual([advice, advice]);
+    expect([warningTexts(keeper.warnings()), lines]).toEqual([advice, advice]);
     answer = ok([]);
     await keeper.sync();
     expect(keeper.warnings()).toEqual([]);

@@ -3,6 +3,7 @@
  * incorrect. Checks them periodically, backing off while InfluxDB is not responding. During an outage, the member logs
  * the failure and keeps running.
  */
+import { warning, type Warning } from '../../base/warning.ts';
 import { quoteName } from '../../influx/influxql/print.ts';
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -16,7 +17,7 @@ export interface SubscriptionKeeper {
   /** Number of this member's subscriptions at the last check. */
   count(): number;
   /** Warnings from the last check about problems that make this member receive no points, or the same ones twice. */
-  warnings(): readonly string[];
+  warnings(): readonly Warning[];
   close(): void;
 }
 
@@ -41,9 +42,12 @@ export interface KeeperOptions {
 
 /** InfluxDB 2 knows the statement and doesn't implement it. InfluxDB 3 can't parse it. */
 const lacksSubscriptions = /^SHOW SUBSCRIPTIONS: .*(not implemented|invalid SHOW statement|pars(ing|e) error)/is;
-const noSubscriptions =
-  'InfluxDB has no subscriptions from version 2 on, so it sends this member no points: let Telegraf write to every ' +
-  'member, and set disable-subscriptions = true in [[influxdb]]';
+const noSubscriptions = warning(
+  'no-subscriptions',
+  [],
+  'InfluxDB has no subscriptions from version 2 on, so it sends this member no points',
+  ': let Telegraf write to every member, and set disable-subscriptions = true in [[influxdb]]',
+);
 
 const firstPauseMs = 250;
 const longestPauseMs = 5_000;
@@ -73,7 +77,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
     }
     count = plan.subscribed.length;
     for (const subscription of plan.foreign)
-      if (!foreign.some(({ name }) => name === subscription.name)) logger.error(describeForeign(subscription));
+      if (!foreign.some(({ name }) => name === subscription.name)) logger.error(describeForeign(subscription).text);
     foreign = plan.foreign;
     return ok(undefined);
   };
@@ -81,7 +85,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
     const wasUnsupported = isUnsupported;
     isUnsupported = !result.ok && lacksSubscriptions.test(result.error);
     if (isUnsupported) {
-      if (!wasUnsupported) logger.error(noSubscriptions);
+      if (!wasUnsupported) logger.error(noSubscriptions.text);
       return schedule(options.syncIntervalMs);
     }
     if (result.ok) {
@@ -147,11 +151,11 @@ function oneAtATime<T>(work: () => Promise<T>): () => Promise<T> {
   return run;
 }
 
-function describeForeign(subscription: Subscription): string {
-  return (
-    `the subscription ${subscription.name} also sends the points of ${subscription.db}.${subscription.rp} to this member, ` +
-    `so they arrive twice; unless another program needs it, run: ${dropStatement(subscription)}`
-  );
+function describeForeign(subscription: Subscription): Warning {
+  const { name, db, rp } = subscription;
+  const summary = `the subscription ${name} also sends the points of ${db}.${rp} to this member, so they arrive twice`;
+  const advice = `; unless another program needs it, run: ${dropStatement(subscription)}`;
+  return { ...warning('subscription-twice', [name], summary, advice), idParts: [name, `${db}.${rp}`] };
 }
 
 export interface InfluxState {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { warningTexts } from '../../base/warning.ts';
 import { FuturePoints } from './future-points.ts';
 
 const tagTable = { at: (id) => ({ toRecord: () => ({ host: `h${id}` }) }) };
@@ -10,7 +11,7 @@ test('names a series that is more than ten minutes ahead, for an hour', () => {
   future.check(body(0, 1_600));
   expect(future.warnings()).toEqual([]);
   future.check(body(1_000, 4_600));
-  expect(future.warnings()).toEqual([expect.stringContaining('"cpu,host=h1" was 60 minutes ahead')]);
+  expect(warningTexts(future.warnings())).toEqual([expect.stringContaining('"cpu,host=h1" was 60 minutes ahead')]);
   wallMs += 3_600_000;
   expect(future.warnings()).toEqual([]);
 });

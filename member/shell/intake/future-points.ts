@@ -1,5 +1,6 @@
 /** Warns of written points that are dated far ahead. One such point stops its group's windows until that time. */
 import { farSeconds } from '../../alerts/publishing/place.ts';
+import { warning, type Warning } from '../../base/warning.ts';
 import type { Block, WriteBody } from '../../influx/block.ts';
 
 /** A warning ends this long after the last such point. */
@@ -32,13 +33,12 @@ export class FuturePoints {
     }
   }
 
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     const { last } = this;
     if (last === undefined || this.wallMs() - last.atMs >= recentMs) return [];
-    return [
-      `points are dated in the future, which stops windows until that time: ${JSON.stringify(last.series)} was ` +
-        `${Math.round(last.aheadSeconds / 60)} minutes ahead; check its writer's clock and precision`,
-    ];
+    const example = `${JSON.stringify(last.series)} was ${Math.round(last.aheadSeconds / 60)} minutes ahead`;
+    const summary = 'points are dated in the future, which stops windows until that time';
+    return [warning('points-from-future', [], summary, `: ${example}; check its writer's clock and precision`)];
   }
 }
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { warningTexts } from '../../base/warning.ts';
 import { UnreadPoints } from './unread-points.ts';
 
 test('warns about another policy only while the tasks have had no points, and for five minutes', () => {
@@ -9,7 +10,9 @@ test('warns about another policy only while the tasks have had no points, and fo
     () => nowMs,
   );
   unread.count(3, 'd', 'week', 0);
-  expect(unread.warnings()).toEqual([expect.stringContaining('written to "d"."week", while tasks read "d"."autogen"')]);
+  expect(warningTexts(unread.warnings())).toEqual([
+    expect.stringContaining('written to "d"."week", while tasks read "d"."autogen"'),
+  ]);
   nowMs = 300_000;
   expect(unread.warnings()).toEqual([]);
   unread.count(1, 'd', 'week', nowMs);

@@ -1,4 +1,5 @@
 /** Counts the written points that no task reads, and warns if they were probably meant for a task. */
+import { warning, type Warning } from '../../base/warning.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
 import type { Statistic } from '../statistics/statistics.ts';
 
@@ -47,7 +48,7 @@ export class UnreadPoints {
    * InfluxDB's subscriptions send every database and policy, so unread points are normal. They are a mistake if tasks
    * read the same database, and the points have no policy or those tasks have never received any.
    */
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     const { runner } = this;
     const recent = [...this.counts.values()].filter(
       ({ db, rp, lastMs }) => this.now() - lastMs < recentMs && runner.targets(db, rp).length === 0,
@@ -62,7 +63,9 @@ export class UnreadPoints {
         rp === ''
           ? `write with rp=${wanted}, or set default-retention-policy`
           : "correct the writer or the tasks' dbrp";
-      return [`no task reads the points written to ${written}, while tasks read "${db}"."${wanted}": ${advice}`];
+      const read = `"${db}"."${wanted}"`;
+      const summary = `no task reads the points written to ${written}, while tasks read ${read}`;
+      return [{ ...warning('points-unread', [written], summary, `: ${advice}`), idParts: [written, read] }];
     });
     return warnings.slice(0, mostWarnings);
   }

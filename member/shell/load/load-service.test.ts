@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue } from '../../base/store.ts';
+import { warningTexts } from '../../base/warning.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import { formatExpression } from '../../tick/syntax/printer.ts';
 import { parseLambda } from '../../tick/syntax/parser.ts';
@@ -235,10 +236,13 @@ describe('[load]', () => {
         'invalid TICKscript: line 1 char 8: no method or property "frm" on *pipeline.StreamNode',
     );
     expect([...member.catalog.tasks.keys(), ...member.specs.keys()]).toEqual(['a', 'd', 'system/h', 'cpu/j']);
-    expect(service.warnings()).toEqual([expect.stringContaining('a.tick'), expect.stringContaining('h.yaml')]);
+    expect(warningTexts(service.warnings())).toEqual([
+      expect.stringContaining('a.tick'),
+      expect.stringContaining('h.yaml'),
+    ]);
     put({ 'tasks/a.tick': tick('a'), 'handlers/h.yaml': handler('h') });
     await load();
-    expect([service.errorCount, service.warnings()]).toEqual([1, []]);
+    expect([service.errorCount, warningTexts(service.warnings())]).toEqual([1, []]);
   });
 
   test.for([
@@ -262,7 +266,7 @@ describe('[load]', () => {
     expect(await load()).toBeInstanceOf(Array);
     const fresh = new FakeMember();
     await fresh.service(dir, logger).load();
-    expect([member.catalog, service.warnings()]).toEqual([fresh.catalog, []]);
+    expect([member.catalog, warningTexts(service.warnings())]).toEqual([fresh.catalog, []]);
   });
 
   test('a template that one of its tasks cannot run is a warning, and that task keeps running', async () => {
@@ -331,7 +335,7 @@ describe('[load]', () => {
     put({ 'handlers/h.yaml': handler('h') });
     member.isOvertaken = true;
     await load();
-    expect([service.warnings(), service.definitions().length]).toEqual([[], 1]);
+    expect([warningTexts(service.warnings()), service.definitions().length]).toEqual([[], 1]);
   });
 
   test.each([

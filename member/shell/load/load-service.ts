@@ -22,6 +22,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { StoreWrite } from '../../base/store.ts';
 import type { DecodedText } from '../../base/text-decoding.ts';
 import { readTextFile } from '../../base/text-file.ts';
+import type { Warning } from '../../base/warning.ts';
 import {
   handlerDefinition,
   handlerKeys,
@@ -46,6 +47,7 @@ import { createTopicHandler, replaceTopicHandler, type TopicHandlers } from '../
 import type { Logger } from '../log/log.ts';
 import type { DurableStore } from '../store/lmdb-store.ts';
 import { laterDocuments } from '../yaml/go-yaml.ts';
+import { loadWarnings, type LoadProblem } from './load-problems.ts';
 import { readDocument } from './read-document.ts';
 
 export interface LoadOptions {
@@ -62,7 +64,6 @@ type Done = Result<void, string>;
 
 const done: Done = ok(undefined);
 const defaultRetryMs = 5_000;
-const mostWarnings = 5;
 
 export class LoadService {
   private readonly options: LoadOptions;
@@ -81,7 +82,7 @@ export class LoadService {
   private isClosed = false;
   private errors = 0;
   /** What went wrong in the last load. */
-  private problems: string[] = [];
+  private problems: LoadProblem[] = [];
   /** The folders in which the current load could not tell which items the files define. */
   private unknown = new Set<LoadFolder>();
   /** Templates that were saved although the tasks that use them could not run them, with their scripts. */
@@ -113,11 +114,8 @@ export class LoadService {
     return this.errors;
   }
 
-  warnings(): readonly string[] {
-    const { problems } = this;
-    const shown = problems.slice(0, mostWarnings).map((problem) => `[load] ${problem}; correct it and reload`);
-    const rest = problems.length - shown.length;
-    return rest === 0 ? shown : [...shown, `[load] has ${rest} more problems; see the log`];
+  warnings(): readonly Warning[] {
+    return loadWarnings(this.problems);
   }
 
   /** Resolves to the first error, once every file has been tried. Only one load runs at a time. */
@@ -156,16 +154,16 @@ export class LoadService {
       for (const folder of loadFolders) await this.loadFolder(folder);
       await this.removeMissing();
       await this.applyTemplates();
-    } else this.failed(names.error);
+    } else this.failed({ error: names.error });
     const [first] = this.problems;
     if (first === undefined) return done;
     this.errors++;
-    return err(first);
+    return err(first.error);
   }
 
-  private failed(error: string, message = 'failed to load new files'): void {
-    this.problems.push(error);
-    this.options.logger.error(message, ['err', error]);
+  private failed(problem: LoadProblem, message = 'failed to load new files'): void {
+    this.problems.push(problem);
+    this.options.logger.error(message, ['err', problem.error]);
   }
 
   private async loadFolder(folder: LoadFolder): Promise<void> {
@@ -174,9 +172,10 @@ export class LoadService {
     const names = listFolder(dir);
     if (names === undefined) return;
     const prefix = folder === 'tasks' ? 'failed to load tasks: ' : '';
+    const code = folder === 'tasks' ? 'task-file-broken' : 'file-broken';
     if (!names.ok) {
       this.unknown.add(folder);
-      return this.failed(prefix + names.error);
+      return this.failed({ error: prefix + names.error });
     }
     for (const name of names.value.folders) this.skip(dir, name, 'subfolders are not loaded');
     for (const name of names.value.files) this.skip(dir, name, skipReason(folder, name));
@@ -185,7 +184,7 @@ export class LoadService {
       this.options.logger.debug('loading object from file', ['object', objectOf(file)], ['file', path]);
       const loaded = await this.loadFile(file, path);
       if (loaded.ok) continue;
-      this.failed(`${prefix}failed to load file ${path}: ${loaded.error}`);
+      this.failed({ error: `${prefix}failed to load file ${path}: ${loaded.error}`, about: { code, subject: path } });
       // A handler's ID is inside its file.
       if (file.folder === 'handlers') this.unknown.add(folder);
       else this.seen.add(itemKey({ folder, topic: '', id: file.id }));
@@ -263,7 +262,11 @@ export class LoadService {
         (task) => task.templateId === id && task.script !== script,
       );
       const made = isCurrent && isBehind ? await tasks.patchTemplate(id, { script }) : undefined;
-      if (made?.ok === false) this.failed(`failed to load the template ${id}: ${made.error.message}`);
+      if (made?.ok === false)
+        this.failed({
+          error: `failed to load the template ${id}: ${made.error.message}`,
+          about: { code: 'template-unusable', subject: id },
+        });
       else this.unapplied.delete(id);
     }
   }
@@ -326,7 +329,7 @@ export class LoadService {
       for (const [key, item] of this.items) {
         if (item.folder !== folder || this.seen.has(key) || this.unknown.has(folder)) continue;
         const removed = await this.orLater(key, () => this.remove(key, item));
-        if (!removed.ok) this.failed(removed.error, 'failed to remove missing');
+        if (!removed.ok) this.failed({ error: removed.error }, 'failed to remove missing');
       }
     }
   }
@@ -373,7 +376,7 @@ export class LoadService {
       if (result.ok) this.options.logger.info('done, after waiting for the cluster', ['what', key]);
       else {
         this.errors++;
-        this.failed(result.error);
+        this.failed({ error: result.error });
       }
     }
     if (this.waiting.size > 0) this.scheduleRetry();

@@ -3,6 +3,7 @@
  * For example, a task may group by a tag that has a new value for each request. Without this limit, such a task would
  * crash the member, and crash it again after each restart.
  */
+import { warning, type Warning } from '../../base/warning.ts';
 import { stoppedForMemory } from '../../base/work.ts';
 import type { TaskService } from '../tasks/task-service.ts';
 import { watchHeap } from './heap.ts';
@@ -29,10 +30,17 @@ export class MemoryLimiter {
       this.tasks.endLargest((groups) => `${stoppedForMemory}: it keeps state for ${groups} groups. ${advice}`);
   }
 
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     return [...this.tasks.catalog().tasks.values()]
       .filter(({ status, error }) => status === 'enabled' && error.includes(stoppedForMemory))
-      .map(({ id }) => `the task ${id} was ${stoppedForMemory}. ${advice}, then disable and enable the task`);
+      .map(({ id }) =>
+        warning(
+          'task-out-of-memory',
+          [id],
+          `the task ${id} was ${stoppedForMemory}`,
+          `. ${advice}, then disable and enable the task`,
+        ),
+      );
   }
 
   dispose(): void {

@@ -17,6 +17,7 @@ const metrics: readonly Metric[] = [
   gauge('members', ['members', 'members'], 'Members of the cluster by status, as this member sees them.'),
   gauge('member_info', ['member_info', 'info'], 'Always 1. The labels name each member and its release.'),
   gauge('warnings', ['health', 'warnings'], 'Warnings of this member; GET /kapacitor/v1/cluster lists them.'),
+  gauge('warning', ['warning', 'subjects'], 'How many files, tasks or other things have the warning with this code.'),
   gauge(
     'https_certificate_expiry_timestamp_seconds',
     ['https_certificate', 'expires_ms', 1_000],

@@ -1,5 +1,7 @@
 /** The member's statistics. `debug/vars` shows them, and `[stats]` writes them as points that tasks can read. */
+import { grouped } from '../../base/grouped.ts';
 import { onOneLine } from '../../base/terminal-text.ts';
+import type { Warning } from '../../base/warning.ts';
 import type { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import type { EdgeStats, RunStats } from '../../pipeline/run.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
@@ -112,6 +114,18 @@ export function memberStatistics(figures: MemberFigures): readonly Statistic[] {
       },
     },
   ];
+}
+
+/** Counts the subjects of each code. They are no tags, because there may be thousands. */
+export function warningStatistics(warnings: readonly Warning[]): readonly Statistic[] {
+  return Array.from(
+    grouped(warnings, ({ code }) => code),
+    ([code, own]) => ({
+      name: 'warning',
+      tags: { code },
+      values: { subjects: own.reduce((sum, { subjects }) => sum + Math.max(subjects.length, 1), 0) },
+    }),
+  );
 }
 
 /**

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { err, ok } from '../../base/result.ts';
 import type { JsonValue, StoreWrite } from '../../base/store.ts';
+import { warningTexts } from '../../base/warning.ts';
 import { createLog } from '../log/log.ts';
 import { EnduringStore } from './enduring-store.ts';
 
@@ -42,7 +43,7 @@ test('while the disk is full the member continues and warns, and then everything
   expect(await commit(['kept', 2])).toEqual(ok(undefined));
   await commit(['kept', 3], ['gone', null], ['new', 1], ['short', 1]);
   await commit(['short', null]);
-  expect(store.warnings()).toEqual([expect.stringMatching(/No space left on device\. Alerts continue/)]);
+  expect(warningTexts(store.warnings())).toEqual([expect.stringMatching(/No space left on device\. Alerts continue/)]);
   await vi.advanceTimersByTimeAsync(60_000);
   expect([...disk]).toEqual([
     ['kept', 1],
@@ -54,7 +55,7 @@ test('while the disk is full the member continues and warns, and then everything
     ['kept', 3],
     ['new', 1],
   ]);
-  expect([store.warnings(), vi.getTimerCount()]).toEqual([[], 0]);
+  expect([warningTexts(store.warnings()), vi.getTimerCount()]).toEqual([[], 0]);
   expect(lines.map((line) => /msg="([^"]*)"/.exec(line)?.[1])).toEqual([
     'cannot save anything; alerts continue',
     'saving works again; all changes are saved',

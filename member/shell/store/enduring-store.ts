@@ -6,6 +6,7 @@
  */
 import { ok, type Result } from '../../base/result.ts';
 import type { StoreBatch, StoreWrite } from '../../base/store.ts';
+import { quoting, type Warning } from '../../base/warning.ts';
 import type { Logger } from '../log/log.ts';
 import type { DurableStore } from './lmdb-store.ts';
 
@@ -45,11 +46,10 @@ export class EnduringStore {
   };
 
   /** Warnings for the member's health check. Empty as long as all data is on disk. */
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     if (this.failure === undefined) return [];
-    return [
-      `${this.failure}. Alerts continue, but a crash would lose everything that has changed since; free some disk space`,
-    ];
+    const effect = 'Alerts continue, but a crash would lose everything that has changed since; free some disk space';
+    return [quoting('store-unwritable', [], '', `${this.failure}. ${effect}`)];
   }
 
   /** Tests the disk by writing a small row. Returns the error message if the write fails. */

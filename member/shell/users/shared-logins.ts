@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { since } from '../../base/cluster-version.ts';
 import { matchesAny } from '../../base/placement.ts';
 import { ok } from '../../base/result.ts';
+import { warning, type Warning } from '../../base/warning.ts';
 import {
   isRemoved,
   mergeEndings,
@@ -158,14 +159,18 @@ export class SharedLogins {
   }
 
   /** Names the removed users that the file still lists, because it is read-only or was put back. */
-  warnings(): readonly string[] {
+  warnings(): readonly Warning[] {
     this.revision();
     const file = this.#file;
     const names = file?.list().users.flatMap((user) => (this.#isRemoved(user) ? [user.name] : [])) ?? [];
     if (file === undefined || names.length === 0) return [];
     return [
-      `the users file still lists users who were removed, and can't log in: ${names.join(', ')}; delete them from ` +
-        `${file.path}, or set an entry's "added" to the present time to let that user in again`,
+      warning(
+        'removed-users-listed',
+        [],
+        "the users file still lists users who were removed, and can't log in",
+        `: ${names.join(', ')}; delete them from ${file.path}, or set an entry's "added" to the present time to let that user in again`,
+      ),
     ];
   }
 

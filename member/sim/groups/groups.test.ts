@@ -1,6 +1,7 @@
 /** One page for one cause: what the receiver of a `group` handler's topic is told (rule D39). */
 import { describe, expect, test } from 'vitest';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
+import { warningTexts } from '../../base/warning.ts';
 import { isolate } from '../silence-run.ts';
 import { handler, options, r1, Racks, recovered, scripts } from '../testing/racks.ts';
 import { TaskBench } from '../testing/task-bench.ts';
@@ -328,7 +329,9 @@ describe('cycles', () => {
     cluster.world.track(cluster.member(1).handlers.create(forward('alerts', 'hosts')), () => undefined);
     await racks.create(handler);
     await racks.within(2);
-    expect(cluster.member(2).warnings()).toContainEqual(expect.stringContaining('(hosts -> alerts -> hosts)'));
+    expect(warningTexts(cluster.member(2).warnings())).toContainEqual(
+      expect.stringContaining('(hosts -> alerts -> hosts)'),
+    );
     await racks.set({ a: 9 });
     expect(await racks.within(130)).toEqual(['rack=r1 is CRITICAL: 1 alert (a)']);
     await racks.set({ a: 1 });

@@ -1,0 +1,37 @@
+/** Members before 0.6.0 give their warnings, and the messages of their problems, only as sentences. This reads those. */
+import type { WarningCode } from './warnings.ts';
+
+/** The first match counts. A warning that is missing here is taken for a risk. */
+const sentences: readonly (readonly [WarningCode, RegExp])[] = [
+  ['handler-behind', /^handler .* events? waiting|^\d+ more handlers/],
+  ['handler-gave-up', /has given up on/],
+  ['task-file-broken', /\[load\] failed to load tasks/],
+  ['task-stopped', /^\d+ tasks? \w+ stopped with an error/],
+  ['task-failing', /^\d+ tasks? \w+ failing on every point/],
+  ['task-warming-up', /^\d+ tasks? \w+ warming up/],
+  ['task-on-too-few', /^\d+ tasks? runs? on fewer members/],
+  ['tasks-differ', /^\d+ tasks? differs? between members/],
+  ['permissions-differ', /permissions that differ/],
+  ['user-on-some', /on some members only/],
+  ['passwords-differ', /a password that was not set/],
+  ['logins-differ', /members differ in who/],
+  ['settings-differ', /members differ in/],
+  ['services-differ', /^owners differ in/],
+  ['old-owner-loses-alerts', /can lose the alerts/],
+  ['handler-unusable', /can't send, because/],
+  ['no-owner', /because no owner of/],
+  ['influxdb-unreachable', /can't be reached, so tasks/],
+  ['data-gap', /gets no data for/],
+  ['points-from-future', /points are dated in the future/],
+  ['points-unread', /no task reads/],
+  ['clocks-differ', /the clock of this member/],
+  ['rpc-unreachable', /the RPC service at/],
+  ['address-misleads', /the address .* belongs to/],
+  ['peer-too-old', /is too old/],
+  ['certificate-expires', /certificate expires soon/],
+  ['join-secret-empty', /join-secret is/],
+];
+
+export function codeOfSentence(text: string): WarningCode | undefined {
+  return sentences.find(([, words]) => words.test(text))?.[0];
+}

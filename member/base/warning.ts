@@ -1,0 +1,46 @@
+/** A member's warning. Its code and subjects identify it, so its words may change. `warnings.ts` says what each code means. */
+import { warningKinds, type WarningCode } from './warnings.ts';
+
+export interface Warning {
+  readonly code: WarningCode;
+  /** The files, tasks, handlers or members that it is about. One that is added later raises another alert. */
+  readonly subjects: readonly string[];
+  /** Every reader sees this, so it quotes no error (rule D27). */
+  readonly summary: string;
+  /** The whole sentence, which may quote an error and so a secret. Empty if another warning only counts this one. */
+  readonly text: string;
+  /** What the ID of its alert names, if that is not just the subject. */
+  readonly idParts?: readonly string[];
+}
+
+/** `rest` continues the summary, and begins with its own punctuation. */
+export function warning(code: WarningCode, subjects: readonly string[], summary: string, rest = ''): Warning {
+  return { code, subjects, summary, text: summary + rest };
+}
+
+/**
+ * A warning whose words end in an error. The summary and the ID leave out the error's cause, which follows a colon or stands
+ * in brackets, and may hold a secret.
+ */
+export function quoting(code: WarningCode, subjects: readonly string[], lead: string, error: string): Warning {
+  const head = error.replace(/(: |:\/\/|; | \().*/s, '');
+  const idParts = [...subjects, head.replace(/(?<=^| )\d+(?= )/g, 'N')];
+  return { code, subjects, summary: lead + head, text: lead + error, idParts };
+}
+
+export function warningTexts(warnings: readonly Warning[]): readonly string[] {
+  return warnings.flatMap(({ text }) => (text === '' ? [] : text));
+}
+
+/** One for each subject, and the same on every member. They don't change while the warning lasts. */
+export function warningKeys({ code, subjects, idParts }: Warning): readonly string[] {
+  const { id } = warningKinds[code];
+  if (idParts !== undefined || subjects.length === 0) return [id(...(idParts ?? []))];
+  return subjects.map((subject) => (hasSharedId(code) ? `${id()}: ${subject}` : id(subject)));
+}
+
+/** Whether the ID of this code's alert is the same for all subjects. */
+export function hasSharedId(code: WarningCode): boolean {
+  const { id } = warningKinds[code];
+  return id('a') === id('b');
+}

@@ -1,0 +1,489 @@
+/** What each warning means. The API, the metrics, `problems.tick`, the app and the manual all read this table. */
+
+/**
+ * What a warning does to alerts. `stops`: some don't get through. `member`: the same if every member has it, and otherwise
+ * the others stand in. `risks`: some may be late, doubled or lost.
+ */
+export const impacts = ['stops', 'member', 'risks', 'none'] as const;
+export type Impact = (typeof impacts)[number];
+
+export interface WarningKind {
+  readonly meaning: string;
+  /** The ID of its alert in `problems.tick`. Never reword one: an upgrade would end the open alert, and page again. */
+  readonly id: (...parts: readonly string[]) => string;
+  readonly impact: Impact;
+  readonly effect: string;
+  readonly remedy: string;
+  /** The level of its alert, which is otherwise WARNING. One that is `passing` raises none, and monitoring doesn't count it. */
+  readonly severity?: 'critical' | 'passing';
+  /** All members that have it raise one alert together. Otherwise, each raises its own. */
+  readonly scope?: 'cluster';
+  readonly failsHealth?: true;
+  /** How long after a start it may take to show again, or would have lasted. */
+  readonly returnsWithinMs?: number;
+  /** After a start, it shows again only once all members have been compared. */
+  readonly needsComparison?: true;
+}
+
+const [minuteMs, hourMs] = [60_000, 3_600_000];
+const compared = { scope: 'cluster', needsComparison: true } as const;
+
+const kinds = {
+  // Receivers and handlers
+  'handler-behind': {
+    meaning: 'A handler has alerts waiting for its receiver.',
+    id: (handler) => handler,
+    impact: 'stops',
+    effect: 'Alerts are late.',
+    remedy: 'Repair the receiver or the handler. The history has the error.',
+    severity: 'critical',
+    scope: 'cluster',
+  },
+  'handler-gave-up': {
+    meaning: 'A handler has given up on an alert in the last hour.',
+    id: (handler) => handler,
+    impact: 'none',
+    effect: 'The receiver has missed that alert. The history lists it.',
+    remedy: 'Repair the receiver or the handler, and send the alert again.',
+    severity: 'critical',
+    scope: 'cluster',
+    returnsWithinMs: hourMs,
+  },
+  'handler-unusable': {
+    meaning: "A handler can't send from this member, for example because its service is off.",
+    id: (handler, why) => `the handler ${handler} can't send, because ${why}`,
+    impact: 'member',
+    effect: 'Other owners must send its alerts. If none can, they are lost.',
+    remedy: 'Correct the handler or kapacitor.conf.',
+    scope: 'cluster',
+  },
+  'no-owner': {
+    meaning: 'No owner of a topic answers.',
+    id: (topics) => `alerts are not being sent, because no owner of ${topics} answers`,
+    impact: 'stops',
+    effect: "The topic's alerts wait on this member, for up to an hour.",
+    remedy: 'Start an owner, or remove the dead ones.',
+    severity: 'critical',
+    scope: 'cluster',
+  },
+  'group-cycle': {
+    meaning: 'A group handler gets its own alerts back.',
+    id: (handler) => `the group handler ${handler} is part of a cycle`,
+    impact: 'risks',
+    effect: 'Its groups may be incomplete.',
+    remedy: 'Change one handler of the cycle.',
+    scope: 'cluster',
+  },
+  'no-retries': {
+    meaning: 'Handlers never retry.',
+    id: () => '[alert] handler-retry-for = "0s"',
+    impact: 'risks',
+    effect: 'An alert is lost if its one attempt fails.',
+    remedy: 'Remove [alert] handler-retry-for.',
+  },
+
+  // Tasks and their files
+  'task-stopped': {
+    meaning: 'A task has stopped with an error.',
+    id: (task) => `stopped with an error: ${task}`,
+    impact: 'member',
+    effect: 'Its alerts are missing.',
+    remedy: 'Correct the script, and reload it. kapacitor show TASK has the error.',
+    scope: 'cluster',
+  },
+  'task-failing': {
+    meaning: 'A task fails on every point.',
+    id: (task) => `failing on every point: ${task}`,
+    impact: 'member',
+    effect: 'Its alerts are missing.',
+    remedy: 'Check the names and types of its fields. kapacitor show TASK has the error.',
+    scope: 'cluster',
+  },
+  'task-out-of-memory': {
+    meaning: 'A task was stopped, because the memory is nearly full.',
+    id: (task) =>
+      `the task ${task} was stopped, because the memory of this member is nearly full. Group by tags with fewer values, or give Node more memory with NODE_OPTIONS=--max-old-space-size, then disable and enable the task`,
+    impact: 'member',
+    effect: 'Its alerts are missing here.',
+    remedy: 'Group by tags with fewer values, or add memory. Then disable and enable the task.',
+    failsHealth: true,
+  },
+  'task-warming-up': {
+    meaning: 'A task has started, and lacks earlier data.',
+    id: (task) => `warming up: ${task}`,
+    impact: 'none',
+    effect: "This member can't end its alerts yet.",
+    remedy: 'Wait until its longest window has filled.',
+    severity: 'passing',
+  },
+  'task-file-broken': {
+    meaning: "A task's file in the [load] folder can't be loaded.",
+    id: () => '[load] failed to load tasks',
+    impact: 'member',
+    effect: 'What the file defined before keeps running. A new rule is missing.',
+    remedy: 'Correct the file, and reload.',
+  },
+  'file-broken': {
+    meaning: "A template's or handler's file in the [load] folder can't be loaded.",
+    id: (path) => `[load] failed to load file ${path}`,
+    impact: 'risks',
+    effect: 'What the file defined before stays. A new one is missing.',
+    remedy: 'Correct the file, and reload.',
+  },
+  'template-unusable': {
+    meaning: "The tasks of a template in the [load] folder can't run its new version.",
+    id: (template) => `[load] failed to load the template ${template}`,
+    impact: 'risks',
+    effect: 'They keep the old version.',
+    remedy: "Correct the template or the tasks' vars, and reload.",
+  },
+  'load-failed': {
+    meaning: 'Something else went wrong while the [load] folder was read.',
+    id: (error) => `[load] ${error}`,
+    impact: 'risks',
+    effect: 'What runs may differ from the folder.',
+    remedy: 'Read the log, correct the cause, and reload.',
+  },
+  'original-not-imported': {
+    meaning: "The member has no tasks, and its folder holds the original's database.",
+    id: (path) => `this member has no tasks, and can't read the original Kapacitor's database ${path}`,
+    impact: 'member',
+    effect: "The original's tasks don't run.",
+    remedy: 'Copy them with kapacitor-lab import.',
+  },
+
+  // Data
+  'influxdb-unreachable': {
+    meaning: 'An InfluxDB has failed to answer twice in a row, 10 s apart.',
+    id: (name) => `[[influxdb]] "${name}" can't be reached, so tasks may get no data`,
+    impact: 'member',
+    effect: 'Tasks may get no data.',
+    remedy: 'Start InfluxDB, correct its urls, or set enabled = false.',
+    returnsWithinMs: minuteMs,
+  },
+  'no-subscriptions': {
+    meaning: 'InfluxDB is of version 2 or later, which has no subscriptions.',
+    id: () => 'InfluxDB has no subscriptions from version N on, so it sends this member no points',
+    impact: 'risks',
+    effect: 'Stream tasks get no points from it.',
+    remedy: 'Let Telegraf write to every member, and set disable-subscriptions = true.',
+  },
+  'subscription-twice': {
+    meaning: 'A second subscription sends the same points to this member.',
+    id: (name, source) =>
+      `the subscription ${name} also sends the points of ${source} to this member, so they arrive twice`,
+    impact: 'risks',
+    effect: 'Points and alerts arrive twice.',
+    remedy: 'Drop it with the statement shown. If it returns, two members share a hostname.',
+  },
+  'subscription-shared': {
+    meaning: 'The members share one subscription.',
+    id: (names) => `[[influxdb]] ${names} subscription-mode = "cluster"`,
+    impact: 'risks',
+    effect: 'Each member sees only some points.',
+    remedy: 'Set subscription-mode = "server", and restart.',
+  },
+  'subscription-without-tls': {
+    meaning: 'A subscription sends plain HTTP to the HTTPS port.',
+    id: (name) => `[[influxdb]] "${name}" subscription-protocol = "http"`,
+    impact: 'member',
+    effect: "Points don't arrive.",
+    remedy: 'Remove subscription-protocol.',
+  },
+  'data-gap': {
+    meaning: 'This member gets no data for a database, while others do.',
+    id: (source) => `this member gets no data for ${source} while other members do`,
+    impact: 'risks',
+    effect: 'The others alert without it.',
+    remedy: "Check its subscription, or the writer's list of addresses.",
+  },
+  'points-unread': {
+    meaning: "In the last five minutes, points came for a retention policy that the database's tasks don't read.",
+    id: (written, read) => `no task reads the points written to ${written}, while tasks read ${read}`,
+    impact: 'risks',
+    effect: 'Those tasks miss these points.',
+    remedy: "Correct the writer's retention policy, or the tasks' dbrp.",
+    scope: 'cluster',
+    returnsWithinMs: 5 * minuteMs,
+  },
+  'points-from-future': {
+    meaning: 'In the last hour, points came that are dated in the future.',
+    id: () => 'points are dated in the future, which stops windows until that time',
+    impact: 'risks',
+    effect: 'The windows of such a series give no results until that time has come.',
+    remedy: "Correct the writer's clock or precision, then disable and enable the tasks.",
+    scope: 'cluster',
+    returnsWithinMs: hourMs,
+  },
+
+  // The cluster
+  'rpc-unreachable': {
+    meaning: "Gossip reaches another member, but calls don't.",
+    id: (rpc) => `the RPC service at ${rpc} can't be reached from here, although gossip reaches that member`,
+    impact: 'risks',
+    effect: 'Alerts arrive late or twice.',
+    remedy: 'Open the RPC port between all members, and check the name.',
+    scope: 'cluster',
+    returnsWithinMs: minuteMs,
+  },
+  'address-misleads': {
+    meaning: "A member's address leads to another one.",
+    id: (rpc, member, other) => `the address ${rpc} belongs to member ${member}, but leads to ${other} from here`,
+    impact: 'risks',
+    effect: 'Alerts arrive late or twice.',
+    remedy: "Correct /etc/hosts here, or that member's hostname.",
+    returnsWithinMs: minuteMs,
+  },
+  'name-is-loopback': {
+    meaning: "This member's name resolves to a loopback address.",
+    id: (name, ip) => `${name} resolves to ${ip} on this host, so the other members can't reach this one`,
+    impact: 'risks',
+    effect: "Others can't reach the member.",
+    remedy: 'Correct /etc/hosts, and restart.',
+  },
+  'clocks-differ': {
+    meaning: 'Clocks differ by more than 5 s.',
+    id: () => 'the clocks differ',
+    impact: 'risks',
+    effect: 'Members may misjudge how old an alert is.',
+    remedy: 'Synchronize the clocks with NTP.',
+    scope: 'cluster',
+    returnsWithinMs: minuteMs,
+  },
+  'same-member-id': {
+    meaning: 'A copy of this data folder is running too.',
+    id: (rpc) =>
+      `the member at ${rpc} has the same member ID as this one, since one runs on a copy of the other's data folder`,
+    impact: 'risks',
+    effect: 'Alerts may arrive twice.',
+    remedy: 'Stop the copy, empty its data folder, and add it again.',
+  },
+  'cluster-not-found': {
+    meaning: 'No join address has led to a cluster.',
+    id: () => 'this member has not found its cluster, and sends its alerts alone',
+    impact: 'risks',
+    effect: 'Alerts may arrive twice.',
+    remedy: 'Check [rpc] join-addresses and join-secret.',
+  },
+  'second-cluster': {
+    meaning: 'A join address belongs to another cluster.',
+    id: (address) =>
+      `${address} is in [rpc] join-addresses, but belongs to another cluster, so alerts may be sent twice. Correct the list, or restart the members of one cluster with empty data folders`,
+    impact: 'risks',
+    effect: 'Alerts may arrive twice.',
+    remedy: 'Correct the list, or restart the members of one cluster with empty data folders.',
+  },
+  'member-removed': {
+    meaning: 'This member was removed, and its old cluster still answers.',
+    id: () => "this member sends no alerts to topics' handlers, because it was removed from its cluster",
+    impact: 'member',
+    effect: "It sends no alerts to topics' handlers.",
+    remedy: 'Stop it, add it with kapacitorctl member add, or empty its data folder.',
+  },
+  'join-addresses-ignored': {
+    meaning: 'This member was removed, or may not form a cluster.',
+    id: (why) => `this member ignores [rpc] join-addresses, because ${why}`,
+    impact: 'risks',
+    effect: 'It sends its alerts alone.',
+    remedy: 'Add it with kapacitorctl member add, or remove [rpc] join-addresses.',
+  },
+  'peer-too-old': {
+    meaning: 'Another member is too old, and is kept out.',
+    id: (rpc) => `the member at ${rpc} is too old, and is kept out`,
+    impact: 'risks',
+    effect: 'It sends its alerts alone, so they may arrive twice.',
+    remedy: 'Upgrade or stop it.',
+    returnsWithinMs: minuteMs,
+  },
+  'too-old-for-peer': {
+    meaning: 'This member is too old for another one.',
+    id: (rpc) => `cannot work with the member at ${rpc}`,
+    impact: 'risks',
+    effect: 'Alerts may arrive twice.',
+    remedy: 'Upgrade this member.',
+    failsHealth: true,
+  },
+  'too-old-to-join': {
+    meaning: 'This member is too old for the cluster at a join address.',
+    id: (address) => `cannot join the cluster at ${address}`,
+    impact: 'risks',
+    effect: 'Alerts may arrive twice.',
+    remedy: 'Upgrade this member.',
+    failsHealth: true,
+  },
+
+  // Members that differ
+  'settings-differ': {
+    meaning: 'Members differ in redundancy or delay-per-member.',
+    id: (setting) => `members differ in ${setting}, and the largest value applies`,
+    impact: 'none',
+    effect: 'The largest value applies.',
+    remedy: 'Make [alert] the same everywhere, and restart.',
+    ...compared,
+  },
+  'task-on-too-few': {
+    meaning: 'A task runs on fewer members than redundancy asks for.',
+    id: (task) => `too few: ${task}`,
+    impact: 'risks',
+    effect: 'Its alerts stop if those few members fail.',
+    remedy: 'Define and enable it on the named members, or give it a list of members.',
+    ...compared,
+  },
+  'tasks-differ': {
+    meaning: 'Members run different versions of a task.',
+    id: (task) => `unlike: ${task}`,
+    impact: 'risks',
+    effect: 'They may disagree about its alerts.',
+    remedy: 'Define the same version everywhere, and reload it.',
+    ...compared,
+  },
+  'services-differ': {
+    meaning: "A topic's owners have different settings for a service.",
+    id: (option) => option,
+    impact: 'risks',
+    effect: 'Where an alert goes depends on which owner sends it.',
+    remedy: 'Set the same value everywhere, or list it in [cluster] intended-differences.',
+    ...compared,
+  },
+  'sideloads-differ': {
+    meaning: 'Members have loaded different sideload files.',
+    id: (source) => `sideload: ${source}`,
+    impact: 'risks',
+    effect: 'They may disagree about alerts.',
+    remedy: 'Copy the same files to each member, and reload them.',
+    ...compared,
+  },
+  'old-owner-loses-alerts': {
+    meaning: "A member of an earlier release can't run a handler.",
+    id: (loss) => loss,
+    impact: 'risks',
+    effect: 'That member drops these alerts.',
+    remedy: 'Upgrade it, or do what the warning says.',
+    ...compared,
+  },
+  'logins-differ': {
+    meaning: 'Members differ in how they check logins.',
+    id: () => 'logins',
+    impact: 'none',
+    effect: 'A login works on only some members.',
+    remedy: 'Give all the same [http] auth-enabled and [auth].',
+    ...compared,
+  },
+  'user-on-some': {
+    meaning: 'A user exists on only some members.',
+    id: (user) => `partial user: ${user}`,
+    impact: 'none',
+    effect: 'The login works only there.',
+    remedy: 'Run kapacitorctl user add, or kapacitorctl user remove.',
+    ...compared,
+  },
+  'permissions-differ': {
+    meaning: "A user's permissions differ between members.",
+    id: (user) => `permissions: ${user}`,
+    impact: 'none',
+    effect: 'The login opens more on some members.',
+    remedy: 'Run kapacitorctl user permissions.',
+    ...compared,
+  },
+  'passwords-differ': {
+    meaning: "A user's password was not set on all members at once.",
+    id: (user) => `password: ${user}`,
+    impact: 'none',
+    effect: 'It may work on only some members.',
+    remedy: 'Run kapacitorctl user password.',
+    ...compared,
+  },
+
+  // Certificates and access
+  'plain-http': {
+    meaning: 'Plain HTTP has kept arriving at the HTTPS port in the last five minutes.',
+    id: () => 'plain HTTP keeps arriving at the HTTPS port, so points may be lost',
+    impact: 'risks',
+    effect: "Those points don't arrive.",
+    remedy: "Use https in the writers' URLs.",
+  },
+  'handshakes-fail': {
+    meaning: 'TLS handshakes have kept failing in the last five minutes.',
+    id: () => 'TLS handshakes keep failing',
+    impact: 'risks',
+    effect: 'Points may not arrive.',
+    remedy: 'Make InfluxDB and other writers trust the certificate.',
+  },
+  'certificate-expires': {
+    meaning: 'The HTTPS certificate expires soon.',
+    id: () => 'the HTTPS certificate expires soon',
+    impact: 'none',
+    effect: 'Writers will then refuse to send points.',
+    remedy: 'Renew the certificate.',
+  },
+  'certificate-expired': {
+    meaning: 'The HTTPS certificate has expired.',
+    id: () => 'the HTTPS certificate has expired, so points may be lost',
+    impact: 'member',
+    effect: 'Writers refuse to send points.',
+    remedy: 'Renew the certificate.',
+  },
+  'certificate-unusable': {
+    meaning: "The new HTTPS certificate can't be used.",
+    id: () => "the new HTTPS certificate can't be used, so this member keeps the old one",
+    impact: 'none',
+    effect: 'The member keeps the old one, but may not start again.',
+    remedy: 'Correct the certificate or its key.',
+  },
+  'join-secret-empty': {
+    meaning: 'The RPC port is open, and there is no join secret.',
+    id: () =>
+      'the RPC service is reachable from outside and [rpc] join-secret is empty, so any member can add this one to its cluster, until it has tasks or handlers or an hour has passed',
+    impact: 'none',
+    effect: 'Strangers can add this member to their cluster.',
+    remedy: 'Set [rpc] join-secret, and restart.',
+  },
+  'join-secret-default': {
+    meaning: 'The join secret is still "CHANGE ME".',
+    id: () => '[rpc] join-secret is still "CHANGE ME", which anyone can guess',
+    impact: 'none',
+    effect: 'Strangers can add this member to their cluster.',
+    remedy: 'Set [rpc] join-secret, and restart.',
+  },
+  'removed-users-listed': {
+    meaning: 'The users file lists users who were removed.',
+    id: () => "the users file still lists users who were removed, and can't log in",
+    impact: 'none',
+    effect: "They can't log in.",
+    remedy: 'Delete them from the file.',
+  },
+  'page-needs-logins': {
+    meaning: 'The on-call page has an address, but the member checks no logins.',
+    id: () =>
+      '[http] page-url is set, but the on-call page is off and alerts have no link, because the page needs real logins',
+    impact: 'none',
+    effect: 'The page is off, and alerts have no link.',
+    remedy: 'Set [http] auth-enabled, without [auth] accept-any-user.',
+  },
+
+  // The machine
+  'store-unwritable': {
+    meaning: 'A write to the store has failed.',
+    id: (error) => error,
+    impact: 'risks',
+    effect: 'Alerts continue, changes are refused, and a crash loses recent state.',
+    remedy: 'Free disk space. Monitor it too, because this appears only after a write fails.',
+    failsHealth: true,
+  },
+  'too-many-alert-ids': {
+    meaning: 'Topics hold more alert IDs than fit in memory.',
+    id: () => 'topics hold more alert IDs than fit in memory, so the state of the oldest ones is discarded',
+    impact: 'risks',
+    effect: 'Recoveries of old alerts may be missing.',
+    remedy: 'Take request IDs and the like out of .id(), or add memory.',
+  },
+} satisfies Record<string, WarningKind>;
+
+export type WarningCode = keyof typeof kinds;
+export const warningKinds: Readonly<Record<WarningCode, WarningKind>> = kinds;
+
+export function isWarningCode(code: string): code is WarningCode {
+  return Object.hasOwn(kinds, code);
+}
+
+export const warningCodes = Object.keys(kinds).filter(isWarningCode);
