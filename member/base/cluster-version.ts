@@ -4,7 +4,7 @@
  */
 
 /** The RPC version of this release. */
-export const ownVersion = 6;
+export const ownVersion = 7;
 
 /** The version from which members have each ability. */
 export const since = {
@@ -35,9 +35,18 @@ export const since = {
   acknowledgedInGroups: 6,
   /** A setup names the member's users and what has ended their access. The page's cookie holds no password. */
   logins: 6,
+  /** An alert ends when its series is gone. An older member would raise it again. */
+  goneSeries: 7,
 } as const;
 
-const firstReleases: Readonly<Record<number, string>> = { 2: '0.1.0', 3: '0.2.0', 4: '0.3.0', 5: '0.4.0', 6: '0.5.0' };
+const firstReleases: Readonly<Record<number, string>> = {
+  2: '0.1.0',
+  3: '0.2.0',
+  4: '0.3.0',
+  5: '0.4.0',
+  6: '0.5.0',
+  7: '0.6.0',
+};
 
 /** The first release with this RPC version. */
 export function releaseOf(version: number): string {
