@@ -16,6 +16,7 @@ import type { Graph, PipelineNode } from './graph/node.ts';
 import { timeFunction } from './graph/time-dimension.ts';
 import { graphText, walkOrder } from './graph/walk.ts';
 import { AlertNode, numberAlerts } from './nodes/alert/alert.ts';
+import { applyGoneVars } from './nodes/alert/gone-vars.ts';
 import { watchedField } from './nodes/alert/watched-field.ts';
 import { BatchNode } from './nodes/batch.ts';
 import { addDeadman } from './nodes/deadman.ts';
@@ -85,6 +86,8 @@ function define(script: string, options: DefineOptions): Result<PipelineDefiniti
     if (problem !== undefined) return refuse(problem);
   }
   if (nodes.length <= 1 && options.isTemplate !== true) return refuse('task does nothing');
+  const gone = applyGoneVars(nodes, type, evaluation);
+  if (!gone.ok) return refuse(gone.error);
   numberAlerts(nodes);
   return ok(definitionOf(program, type, nodes, evaluation));
 }

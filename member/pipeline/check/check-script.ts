@@ -15,6 +15,7 @@ import { QueryNode } from '../nodes/query/query.ts';
 import { alertTraps } from './alert-traps.ts';
 import { databaseTraps } from './database-traps.ts';
 import { refused, type Checked, type CheckOptions, type Finding, type Span } from './finding.ts';
+import { goneTraps } from './gone-traps.ts';
 import { lambdaTraps, quotedFields } from './lambda-traps.ts';
 import { laterCallsIn, originalDifferences } from './original-differences.ts';
 import { plainError } from './plain-error.ts';
@@ -66,6 +67,7 @@ function trapsIn(definition: PipelineDefinition, text: ScriptText, options: Chec
   return [
     ...lambdaTraps(checked),
     ...alertTraps(checked),
+    ...goneTraps(checked),
     ...timingTraps(checked),
     ...databaseTraps(checked),
     ...(options.original === undefined ? [] : originalDifferences(checked, options.original)),

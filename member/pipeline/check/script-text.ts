@@ -47,6 +47,11 @@ export class ScriptText {
     return token !== undefined && offsetOf(this.script, line, char) === token.from ? token : undefined;
   }
 
+  /** Each place where this name is written. */
+  spansOf(name: string): readonly Span[] {
+    return this.tokens.filter(({ text }) => text === name);
+  }
+
   /** The call whose name starts at `from`, followed by the properties that are set on it. */
   callsAt(from: number): readonly (CallText & { readonly text: string })[] {
     const calls: (CallText & { readonly text: string })[] = [];

@@ -20,6 +20,10 @@ export class GroupCounts {
     this.counts[group] = before + points;
   }
 
+  of(group: number): number {
+    return this.counts[group] ?? 0;
+  }
+
   has(group: number): boolean {
     return this.seen.has(group);
   }

@@ -76,6 +76,7 @@ export class StatsMachine extends Machine<StatsNode> {
   private readonly intervalMs: Millis = Number(this.node.intervalNs) / 1e6;
   private readonly output = new RowOutput(this.context.groups);
   private readonly fields = new FieldList();
+  private readonly feedsDifference = this.node.children.every(({ kind }) => kind === 'difference');
   private counts = new GroupCounts();
   private deadline = never;
   /**
@@ -84,17 +85,23 @@ export class StatsMachine extends Machine<StatsNode> {
    * rate would then be half the true one.
    */
   private startNs: bigint | undefined;
-  /** The groups that the task's memory lists. */
-  private readonly remembered = new Set<number>();
+  /** The groups that the task's memory lists, each with the count that was last reported. */
+  private readonly remembered = new Map<number, number>();
+  /**
+   * True until the first report after a restart, if a `difference` takes that report only as its start. The remembered
+   * groups then report 0, or their first points would count as silence.
+   */
+  private owesBaseline = this.feedsDifference;
   /** True once a person has cleared a group. Having no groups left is then no news. */
   private hasForgotten = false;
 
   override start(): Result<void, string> {
     this.watch();
-    const stateOf = (group: number) => (this.remembered.has(group) ? true : null);
-    for (const [{ number }] of this.context.memory?.restore(stateOf) ?? []) {
-      this.remembered.add(number);
-      this.counts.add(number, 0);
+    const { memory } = this.context;
+    for (const [{ number }, saved] of memory?.restore((group) => this.savedOf(group)) ?? []) {
+      this.remembered.set(number, 0);
+      this.counts.add(number, this.owesBaseline && typeof saved === 'number' ? saved : 0);
+      if (saved !== true) memory?.touch(number);
     }
     const { clock } = this.context.environment;
     const { isAligned, intervalNs } = this.node;
@@ -118,8 +125,12 @@ export class StatsMachine extends Machine<StatsNode> {
     let isEmpty = true;
     for (const [number, points] of this.counts.entries()) {
       isEmpty = false;
-      this.addPoint(groups.at(number), points, time);
+      const isRemembered = this.remembered.has(number);
+      const reported = isRemembered && this.owesBaseline ? 0 : points;
+      if (isRemembered) this.remembered.set(number, reported);
+      this.addPoint(groups.at(number), reported, time);
     }
+    this.owesBaseline = false;
     this.remember();
     if (isEmpty && !this.hasForgotten) this.addPoint(groups.none, 0, time);
     this.emitParts(this.output.take());
@@ -129,6 +140,9 @@ export class StatsMachine extends Machine<StatsNode> {
   override finish(): void {
     this.deadline = never;
     this.remember();
+    if (!this.feedsDifference) return;
+    for (const [group, reported] of this.remembered)
+      if (this.counts.of(group) > reported) this.context.memory?.touch(group);
   }
 
   override *heldGroups(): Iterable<number> {
@@ -166,17 +180,25 @@ export class StatsMachine extends Machine<StatsNode> {
     };
   }
 
+  /** A task that stops also saves how many points it has not reported yet. */
+  private savedOf(group: number): number | true | null {
+    const reported = this.remembered.get(group);
+    if (reported === undefined) return null;
+    const unreported = this.deadline === never ? this.counts.of(group) - reported : 0;
+    return unreported > 0 ? unreported : true;
+  }
+
   private remember(): void {
     const { memory } = this.context;
     if (memory === undefined) return;
-    for (const group of this.remembered) {
+    for (const group of this.remembered.keys()) {
       if (this.counts.has(group)) continue;
       this.remembered.delete(group);
       memory.touch(group);
     }
-    for (const [group] of this.counts.entries()) {
+    for (const [group, points] of this.counts.entries()) {
       if (this.remembered.has(group)) continue;
-      this.remembered.add(group);
+      this.remembered.set(group, points);
       memory.touch(group);
     }
   }

@@ -59,6 +59,8 @@ export interface Evaluation {
    * returned it.
    */
   readonly objects: ReadonlyMap<ScriptObject, Position>;
+  /** The value that a variable has got, from the script or from the caller. */
+  readonly varValue: (name: string) => Result<ScriptValue, string>;
   /** The value of the last statement, if it is an object. */
   readonly last: ScriptObject | undefined;
 }
@@ -78,7 +80,8 @@ export function evaluate(
     const done = attempt(() => evaluator.statement(statement));
     if (!done.ok && options.skipsErrors !== true) return done;
   }
-  return ok({ declared: evaluator.declared, objects: evaluator.objects, last: evaluator.last });
+  const { declared, objects, last } = evaluator;
+  return ok({ declared, objects, last, varValue: (name) => evaluator.scope.get(name) });
 }
 
 /** Part of a statement: a value, or something that resolves to a value when it is used. */
@@ -91,7 +94,7 @@ class Evaluator {
   readonly declared = new Map<string, Var>();
   readonly objects = new Map<ScriptObject, Position>();
   last: ScriptObject | undefined;
-  private readonly scope: RunningScope;
+  readonly scope: RunningScope;
   private readonly options: EvaluateOptions;
 
   constructor(scope: Scope, options: EvaluateOptions) {

@@ -5,11 +5,13 @@ import { levelOfRank } from '../../../alerts/model/level.ts';
 import type { EventOrigin } from '../../../alerts/model/register.ts';
 import type { Inhibitor } from '../../../alerts/publishing/inhibitors.ts';
 import { farNs, placeAfterSeconds } from '../../../alerts/publishing/place.ts';
+import type { TagSet } from '../../../influx/tag-table.ts';
 import { GroupStates } from '../../engine/group-states.ts';
 import type { Group } from '../../engine/groups.ts';
 import type { MachineContext } from '../../engine/machine.ts';
 import { AlertState, isSavedAlert } from './alert-state.ts';
 import type { AlertNode } from './alert.ts';
+import { GoneGroups } from './gone-groups.ts';
 
 /** The topics that an alert node publishes to. Each name is empty if there is no such topic. */
 export interface NodeTopics {
@@ -21,6 +23,8 @@ export interface NodeTopics {
 
 export class AlertGroups {
   readonly states = new GroupStates<AlertState>();
+  /** Undefined unless the script asks for the alerts of gone groups to end. */
+  readonly gone: GoneGroups | undefined;
   private readonly context: MachineContext;
   private readonly node: AlertNode;
   private readonly topics: NodeTopics;
@@ -33,6 +37,7 @@ export class AlertGroups {
     this.context = context;
     this.node = node;
     this.topics = topics;
+    this.gone = node.gone && new GoneGroups(node.gone);
   }
 
   /** Takes over the open alerts of the task's earlier run. Returns those that were cleared in the meantime. */
@@ -46,6 +51,7 @@ export class AlertGroups {
       // If its topics were deleted, nobody knows of the alert any more, so it is sent again.
       const isKnown = stored.length === 0 || stored.some((one) => one !== undefined);
       state.resume(isKnown ? saved : { ...saved, sent: 0 }, environment.clock.monotonicMs());
+      if (state.isOpen) this.gone?.watch(state, 0);
       // Repeats are not saved, but the topic has the last one.
       const { level, placeNs = state.sentNs } = stored.at(-1) ?? {};
       if (level === levelOfRank(state.sent) && placeNs > state.sentNs) state.sentNs = placeNs;
@@ -73,11 +79,19 @@ export class AlertGroups {
     return this.index.get(groupId);
   }
 
+  /** The tags of the group's last event. Handlers may match on more of them than the group has. */
+  lastTags({ named, id, group }: AlertState): TagSet {
+    if (named !== undefined) return named.tags;
+    const origin = this.storedStates(id).find((one) => one?.origin?.group === group.id)?.origin;
+    return origin ? this.context.groups.tags.internRecord(origin.tags) : group.tags;
+  }
+
   /** Returns false if the group is unknown. */
   delete(group: Group): boolean {
     const state = this.states.delete(group);
     if (state === undefined) return false;
     this.index?.delete(group.id);
+    this.gone?.delete(state);
     this.removeInhibitors(state.inhibitors);
     state.waiting = undefined;
     if (state.isOpen || state.isPushed) this.context.memory?.saveNow(group.number);

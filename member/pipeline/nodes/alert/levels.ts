@@ -2,7 +2,7 @@ import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import type { LambdaWorld } from '../../environment.ts';
 import { Predicate } from '../../engine/predicate.ts';
-import type { Rows } from '../../engine/rows.ts';
+import { allRows, type Rows } from '../../engine/rows.ts';
 import type { AlertNode } from './alert.ts';
 
 /** OK is 0, INFO is 1, WARNING is 2 and CRITICAL is 3. */
@@ -78,6 +78,16 @@ export class Levels {
     return isUnknown && lower < current ? unknownLevel : lower;
   }
 
+  /** The level of a block's only row. It leaves the current block as it is. Stateful lambdas can't be run twice. */
+  ofOther(rows: Rows, current: LevelRank): LevelRank {
+    if ([...this.levels, ...this.resets].some((one) => one?.predicate.program.isStateful)) return unknownLevel;
+    const copy = (one: Condition | undefined) => one && new Condition(one.predicate);
+    const other = new Levels(this.levels.map(copy), this.resets.map(copy));
+    other.begin(rows, allRows(1), 1);
+    // The real point has reported the same errors.
+    return other.of(0, current, () => undefined);
+  }
+
   /**
    * Checks the levels from `start` down to, but not including, `stop`. Returns the first whose expression is true, or 0
    * if there is none.
@@ -104,7 +114,7 @@ const isError = 2;
  * Kapacitor 1.5.4.
  */
 class Condition {
-  private readonly predicate: Predicate;
+  readonly predicate: Predicate;
   private rows: Rows | undefined;
   private selected: Int32Array = new Int32Array(0);
   private count = 0;
