@@ -7,7 +7,7 @@ import { inboxFaultOf, inboxModes, isInboxFault } from '../contract/inbox-faults
 import { healingOf, memberFaultsOf, type MemberChange } from '../contract/member-faults.ts';
 import type { RequestInput, RequestName } from '../contract/requests.ts';
 import { incident as incidents } from '../contract/sample-data.ts';
-import { isRuleId, ruleIncidents } from '../contract/shipped-rules.ts';
+import { isIncidentRule, ruleIncidents } from '../contract/shipped-rules.ts';
 import type { HostState } from '../contract/state.ts';
 import type { ClientCommand } from './arguments.ts';
 import { durationMs } from './duration-argument.ts';
@@ -145,7 +145,7 @@ export function outcomeText(call: FaultCall, value: unknown): string | null {
       return `faults healed: ${String(answer['healed'])}`;
     case 'data.incident': {
       const { host, incident } = call.input;
-      if (isRuleId(incident)) return `${host} ${ruleIncidents[incident].does}.\n${String(answer['note'])}`;
+      if (isIncidentRule(incident)) return `${host} ${ruleIncidents[incident].does}.\n${String(answer['note'])}`;
       return `${host} ${incidentWords[incident ?? 'none']}.`;
     }
     case 'data.series':

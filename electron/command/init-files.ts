@@ -106,9 +106,9 @@ series: |
   system,host=web-01|web-02,rack=r1 load1: 1 for 5m, gap for 70m, 1 for 10m
 handlers:
   infra/on_call:
-    - { time: 2026-01-01T00:09:30Z, level: CRITICAL, request: 'web-02 has sent no data for 3m' }
-    - { time: 2026-01-01T01:09:30Z, level: CRITICAL, request: Reminder }
-    - { time: 2026-01-01T01:18:30Z, level: OK }
+    - { time: 2026-01-01T00:12:00Z, level: CRITICAL, request: 'web-02 has sent no data for 7m' }
+    - { time: 2026-01-01T01:12:00Z, level: CRITICAL, request: Reminder }
+    - { time: 2026-01-01T01:16:00Z, level: OK }
 `,
 
   'environments/staging.yaml': `# For every task that has a var of this name.

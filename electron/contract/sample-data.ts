@@ -4,7 +4,7 @@
  * data written so far, plus the next minute. Has no side effects.
  */
 import { z } from 'zod';
-import { isRuleId, ruleId, ruleIncidents } from './shipped-rules.ts';
+import { isIncidentRule, incidentRule, ruleIncidents } from './shipped-rules.ts';
 
 export const hosts: readonly string[] = ['web-01', 'web-02', 'web-03', 'web-04', 'web-05', 'web-06'];
 
@@ -36,7 +36,7 @@ export const mostRecentLength = 16_000_000;
  * `hot`: idle CPU is below all the sample tasks' thresholds. `gap`: the host sends no data. `flapping`: the host
  * alternates between hot and normal every six seconds. The others make the shipped rule of that name fire.
  */
-export const incident = z.enum(['hot', 'gap', 'flapping', ...ruleId.options]);
+export const incident = z.enum(['hot', 'gap', 'flapping', ...incidentRule.options]);
 export type Incident = z.infer<typeof incident>;
 
 /** Whether a host with this incident sends nothing. */
@@ -46,7 +46,7 @@ export function isSilent(kind: string | null | undefined): boolean {
 
 /** What a host with this incident does, such as `has a full disk`. Empty for an incident of a newer release. */
 export function incidentText(kind: string): string {
-  if (isRuleId(kind)) return ruleIncidents[kind].does;
+  if (isIncidentRule(kind)) return ruleIncidents[kind].does;
   return { hot: 'is busy', gap: 'is silent', flapping: 'flaps' }[kind] ?? '';
 }
 

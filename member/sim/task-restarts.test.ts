@@ -94,12 +94,58 @@ test('a level is on disk as soon as its event is', async () => {
   expect(bench.toldAt()).toEqual(['a=CRITICAL@20', 'a=OK@40']);
 });
 
-test('an edited threshold is judged on the next data', async () => {
+test('an edited threshold is judged on the next full window', async () => {
   const bench = await TaskBench.open(1, { t: summed });
   for (let second = 0; second <= 60; second += 10) await bench.write(second, { a: 9 });
   bench.cluster.define('t', summed.replace('> 40', '> 400'));
-  for (const second of [70, 80]) await bench.write(second, { a: 9 });
-  expect(bench.toldAt()).toEqual(['a=CRITICAL@50', 'a=OK@80']);
+  for (let second = 70; second <= 140; second += 10) await bench.write(second, { a: 9 });
+  expect(bench.toldAt()).toEqual(['a=CRITICAL@50', 'a=OK@130']);
+});
+
+describe.for([1, 3])('an edit during an incident, with %i members,', (count) => {
+  const held = (warn: number, crit: number, hold = 20): string => `${from}
+    |stateDuration(lambda: "v" > ${warn}).as('w')|stateDuration(lambda: "v" > ${crit}).as('c')
+    |alert().warn(lambda: "w" >= ${hold}).crit(lambda: "c" >= ${hold})${byHost}`;
+
+  test.for([20, 3_600])(
+    'lowers it at once to the level of the new limits, if they must hold for %i s',
+    async (hold) => {
+      const bench = await TaskBench.open(count, { t: held(3, 5, hold) });
+      for (const second of [-2 * hold, -hold]) await bench.write(second, { a: 9 });
+      bench.cluster.define('t', held(4, 10, hold));
+      for (const second of [1 - hold, -hold / 2, 10]) await bench.write(second, { a: 9 });
+      expect(bench.toldAt()).toEqual([`a=CRITICAL@${-hold}`, `a=WARNING@${1 - hold}`]);
+    },
+  );
+
+  test('does not delay its recovery', async () => {
+    const script = `${from}|stateDuration(lambda: "v" > 5).as('bad')|stateDuration(lambda: "v" <= 5).as('good')
+      |alert().crit(lambda: "bad" >= 10).critReset(lambda: "good" >= 20)${byHost}`;
+    const bench = await TaskBench.open(count, { t: script });
+    for (const second of [0, 10, 20]) await bench.write(second, { a: second < 20 ? 9 : 1 });
+    bench.cluster.define('t', `${script}.details('new')`);
+    for (const second of [30, 40, 50]) await bench.write(second, { a: 1 });
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@10', 'a=OK@40']);
+  });
+});
+
+test('a difference of stats misses no point just before or after a reload', async () => {
+  const script = `${from}|stats(2s).align()|difference('emitted')|stateCount(lambda: "difference" == 0)
+    |alert().crit(lambda: "state_count" >= 7)${byHost}`;
+  const bench = await TaskBench.open(1, { t: script });
+  for (let round = 0; round < 4; round++) {
+    await bench.write(10 * round, { before: 1 }, undefined, 1);
+    if (round === 2) bench.cluster.define('t', script);
+    await bench.write(10 * round, { after: 1 }, undefined, 10_000);
+  }
+  expect(bench.told()).toEqual([]);
+});
+
+test('state of two points does not count as warming up', async () => {
+  const bench = await TaskBench.open(1, { t: `${from}|derivative('v')${hot}${byHost}` });
+  await bench.write(0, { a: 1 });
+  await bench.restart();
+  expect(bench.cluster.member(0).tasks.warmUpWarnings()).toEqual([]);
 });
 
 test('an alert that is added above another one gets none of its state', async () => {

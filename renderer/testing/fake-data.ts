@@ -2,7 +2,7 @@
 import { samplePlace } from '../../electron/contract/lab-series.ts';
 import type { HostCalls } from '../../electron/contract/requests.ts';
 import { incidentAt, withIncident, withShape, type IncidentSpan } from '../../electron/contract/sample-data.ts';
-import { isRuleId } from '../../electron/contract/shipped-rules.ts';
+import { isIncidentRule } from '../../electron/contract/shipped-rules.ts';
 import type { FakeCluster } from './fake-cluster.ts';
 
 type DataAnswers = Pick<HostCalls, 'data.incident' | 'data.shape' | 'data.series'>;
@@ -23,7 +23,7 @@ export function dataAnswers(cluster: () => FakeCluster, audit: (line: string) =>
     'data.incident': async ({ host, incident }) => {
       change(host, (spans, second) => withIncident(spans, incident, second));
       raise(host, incident === 'hot' ? 'CRITICAL' : 'OK');
-      return isRuleId(incident) ? { note: `The lab has defined the task ${incident}.` } : null;
+      return isIncidentRule(incident) ? { note: `The lab has defined the task ${incident}.` } : null;
     },
     'data.shape': async ({ host, shape, afterSeconds }) => {
       audit(`kapacitor-lab data ${host} ${shape}`);

@@ -5,7 +5,7 @@ import { samplePlace, type DescribedSeries } from '../../contract/lab-series.ts'
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import type { DataSource } from '../../contract/state.ts';
 import { hosts, inputSeconds, type Incident, type Shape } from '../../contract/sample-data.ts';
-import { isRuleId } from '../../contract/shipped-rules.ts';
+import { isIncidentRule } from '../../contract/shipped-rules.ts';
 import { Generator, queueLimit, type DataTarget } from './generator.ts';
 import { createDatabase, findInfluxd, influxSpec } from './influx-process.ts';
 import { httpCall } from '../../watch/http-call.ts';
@@ -120,7 +120,7 @@ export class LabData {
         const lastPointAt = points > 0 ? at : before.lastPointAt;
         const value = { ...before, ...this.generator.shown, pointsPerSecond: points, lastPointAt };
         this.context.store.changeRoutinely({ part: 'data', value });
-        this.rules.follow(value.hosts.map(({ incident }) => incident).filter(isRuleId), at);
+        this.rules.follow(value.hosts.map(({ incident }) => incident).filter(isIncidentRule), at);
       },
     });
     return this.generator;
@@ -130,7 +130,7 @@ export class LabData {
   async incident(host: string, incident: Incident | null): Promise<Result<RequestOutput<'data.incident'>, LabError>> {
     const canBegin = this.change(() => (hosts.includes(host) ? ok(undefined) : noHost(host)));
     if (!canBegin.ok) return canBegin;
-    const prepared = isRuleId(incident) ? await this.rules.prepare(incident) : null;
+    const prepared = isIncidentRule(incident) ? await this.rules.prepare(incident) : null;
     if (prepared?.ok === false) return failure('refused', prepared.error);
     // A deadman misses only the hosts that it has seen.
     if (incident === 'host_silent' && prepared?.value.hasRestarted === true) await pause((inputSeconds + 1) * 1_000);

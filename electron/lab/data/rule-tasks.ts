@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { isMadeFrom, ruleIncidents, shortTimesText, type RuleId } from '../../contract/shipped-rules.ts';
+import { isMadeFrom, ruleIncidents, shortTimesText, type IncidentRule } from '../../contract/shipped-rules.ts';
 import { taskRequests } from '../../contract/task-requests.ts';
 import { taskSchema, type TaskDefinition } from '../../deploy/server/definitions.ts';
 import { jsonOf } from '../../watch/http-call.ts';
@@ -34,11 +34,11 @@ interface Readied {
 export class RuleTasks {
   private readonly context: LabContext;
   /** The rules that need short times, and until when. */
-  private readonly wanted = new Map<RuleId, number>();
+  private readonly wanted = new Map<IncidentRule, number>();
   /** For each member, the rules that were wanted when its tasks were last put in order. */
   private readonly settled = new Map<string, string>();
   /** The rules whose incident lasts. Only these are defined where they are missing. */
-  private active: readonly RuleId[] = [];
+  private active: readonly IncidentRule[] = [];
   private turn: Promise<unknown> = Promise.resolve();
   private nextLookAt = 0;
 
@@ -47,7 +47,7 @@ export class RuleTasks {
   }
 
   /** Call this before the rule's incident begins. `note` tells the user what the lab has changed. */
-  prepare(rule: RuleId): Promise<Result<{ readonly note: string; readonly hasRestarted: boolean }, string>> {
+  prepare(rule: IncidentRule): Promise<Result<{ readonly note: string; readonly hasRestarted: boolean }, string>> {
     return this.inTurn(async () => {
       this.wanted.set(rule, Date.now() + lingerMs);
       const all: Readied[] = [];
@@ -61,7 +61,7 @@ export class RuleTasks {
   }
 
   /** Call this every second with the rules that have an incident. It also catches up members that were down. */
-  follow(active: readonly RuleId[], now: number): void {
+  follow(active: readonly IncidentRule[], now: number): void {
     this.active = active;
     // A member that has missed a recovery asks the others about it when it returns. Putting the times back restarts
     // their tasks, and they could then not vouch for the recovery (rule D33). So that waits until all faults have ended.
@@ -103,8 +103,8 @@ export class RuleTasks {
 
   private async settle(
     member: PlannedMember,
-    active: readonly RuleId[],
-  ): Promise<Result<ReadonlyMap<RuleId, Readied>, string>> {
+    active: readonly IncidentRule[],
+  ): Promise<Result<ReadonlyMap<IncidentRule, Readied>, string>> {
     const [key, rules] = [this.key, [...this.wanted.keys()]];
     const client = clientOf(this.context.plan, member);
     const failed = (error: string) => err(`the times of the rules could not be set on ${member.name}: ${error}`);
@@ -112,7 +112,7 @@ export class RuleTasks {
     if (!answer.ok) return failed(answer.error);
     const tasks = taskList.safeParse(answer.value).data?.tasks;
     if (tasks === undefined) return failed('it does not list its tasks as expected');
-    const found = new Map<RuleId, Readied>();
+    const found = new Map<IncidentRule, Readied>();
     for (const rule of rules) {
       const readied = await this.ready(client, rule, tasks, active.includes(rule));
       if (!readied.ok) return failed(readied.error);
@@ -129,7 +129,7 @@ export class RuleTasks {
 
   private async ready(
     client: MemberClient,
-    rule: RuleId,
+    rule: IncidentRule,
     all: readonly TaskDefinition[],
     isActive: boolean,
   ): Promise<Result<Readied, string>> {
@@ -177,7 +177,7 @@ export class RuleTasks {
     return ok(true);
   }
 
-  private async noteOn(rule: RuleId, all: readonly Readied[]): Promise<string> {
+  private async noteOn(rule: IncidentRule, all: readonly Readied[]): Promise<string> {
     if (all.length === 0) return 'No member is running, so no alert is raised yet.';
     const tasks = new Map(all.flatMap((one) => one.tasks).map((task) => [task.id, task]));
     if (tasks.size === 0) return `Your task ${rule} is not the ready-made rule, so the lab leaves its times alone.`;

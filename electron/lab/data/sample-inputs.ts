@@ -47,7 +47,7 @@ function resourcesOf(n: number, incident: Incident | null): readonly Input[] {
   const memory = incident === 'memory_full' ? steady(97) : wave(38 + 3 * n, 46 + 3 * n);
   const filling: Course = (scale) => `${scale(62)} to ${scale(100)} over 80m`;
   const space =
-    incident === 'disk_filling' ? filling : incident === 'disk_full' ? steady(97) : wave(35 + 3 * n, 36 + 3 * n);
+    incident === 'disk_filling' ? filling : incident === 'disk_full' ? steady(97) : wave(35 + 3 * n, 35.1 + 3 * n);
   const inodes = steady(incident === 'inodes_full' ? 99 : 12 + n);
   const load = incident === 'load_high' ? 'between 13 and 15' : 'between 0.6 and 1.1';
   const uptime = incident === 'host_rebooted' ? 20 : (12 + 5 * n) * 86_400;

@@ -9,7 +9,14 @@ import { hasPassed, runTestsIn } from '../../../member/shell/script-tests/test-f
 import { jsonVars } from '../../../member/tasks/json-vars.ts';
 import { testLimits } from '../../../member/tasks/script-tests/run-test.ts';
 import { inputs, inputSeconds, pointsPerSecond, type IncidentSpan } from '../../contract/sample-data.ts';
-import { isMadeFrom, ruleFacts, ruleId, ruleIncidents, type RuleId } from '../../contract/shipped-rules.ts';
+import {
+  incidentRule,
+  isMadeFrom,
+  ruleFacts,
+  ruleId,
+  ruleIncidents,
+  type RuleId,
+} from '../../contract/shipped-rules.ts';
 import { ruleFiles, shippedScript } from './rule-files.ts';
 import { sampleLines } from './sample-inputs.ts';
 import { withShortTimes } from './short-times.ts';
@@ -50,11 +57,11 @@ test('the folder has exactly the files of the listed rules', () => {
 });
 
 test('each rule is recognised under another name, and as no other rule', () => {
-  const found = ruleId.options.map((id) => {
+  const found = incidentRule.options.map((id) => {
     const task = { id: 'mine', script: shippedScript(resources, id) };
-    return ruleId.options.filter((rule) => isMadeFrom(rule, shippedScript(resources, rule), task)).join();
+    return incidentRule.options.filter((rule) => isMadeFrom(rule, shippedScript(resources, rule), task)).join();
   });
-  expect(found).toEqual(ruleId.options);
+  expect(found).toEqual(incidentRule.options);
   expect(isMadeFrom('disk_full', shippedScript(resources, 'disk_full'), { id: 'disk_full', script: 'stream' })).toBe(
     false,
   );
@@ -86,13 +93,13 @@ test('every second has the same number of points, and a silent host sends none',
 
 describe('an hour of quiet data', () => {
   const hour = sampleData(start, 3_600);
-  test.each(ruleId.options)('raises no alert and no error in %s, even with short times', (rule) => {
+  test.each(incidentRule.options)('raises no alert and no error in %s, even with short times', (rule) => {
     const quiet = { alerts: [], errors: [], isFed: true };
     expect([played(rule, hour, {}), played(rule, hour, ruleIncidents[rule].times)]).toEqual([quiet, quiet]);
   });
 });
 
-describe.each(ruleId.options)('the incident of %s', (rule) => {
+describe.each(incidentRule.options)('the incident of %s', (rule) => {
   /** The task starts when the incident is raised. Only a deadman gets time to see the host first. */
   const lead = rule === 'host_silent' ? inputSeconds + 1 : 0;
 
@@ -110,7 +117,7 @@ describe.each(ruleId.options)('the incident of %s', (rule) => {
 
   test('makes no other rule fire', () => {
     const lines = sampleData(start, 120, [{ incident: rule, from: start + 30, until: start + 90 }]);
-    const others = ruleId.options.filter((other) => other !== rule);
+    const others = incidentRule.options.filter((other) => other !== rule);
     expect(others.flatMap((other) => played(other, lines, ruleIncidents[other].times).alerts)).toEqual([]);
   });
 });

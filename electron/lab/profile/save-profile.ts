@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { explainConfig } from '../../../member/config/config.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
-import { isRuleId } from '../../contract/shipped-rules.ts';
+import { isIncidentRule } from '../../contract/shipped-rules.ts';
 import type { HostState, ProcessState } from '../../contract/state.ts';
 import { memberState } from '../../watch/member-state.ts';
 import { definitionsOf } from '../comparison.ts';
@@ -36,7 +36,7 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
     text.ok && readScenario(name, text.value).ok ? { name, text: text.value } : [],
   );
   const data = describeData(store.state);
-  const needsVersion3 = data.series !== undefined || data.incidents.some(({ incident }) => isRuleId(incident));
+  const needsVersion3 = data.series !== undefined || data.incidents.some(({ incident }) => isIncidentRule(incident));
   const profile: Profile = {
     profile: needsVersion3 ? 3 : scenarios.length > 0 ? 2 : 1,
     redundancy: plan.redundancy,

@@ -4,7 +4,7 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
 import type { MemberChange } from '../../contract/member-faults.ts';
 import type { ActiveFault } from '../../contract/state.ts';
-import { isRuleId, rulesTopic } from '../../contract/shipped-rules.ts';
+import { isIncidentRule, rulesTopic } from '../../contract/shipped-rules.ts';
 import { isPaused } from '../../contract/stoppage.ts';
 import type { Direction } from '../faults/fault-book.ts';
 import type { Lab } from '../lab.ts';
@@ -35,7 +35,9 @@ export class ScenarioDeeds {
       const { host, kind } = deed.incident;
       const raise = (): Done => lab.faults.incident(host, kind === 'none' ? null : kind);
       // The lab would add the task and a handler too, but then they would stay after the scenario.
-      const readied = isRuleId(kind) ? [() => this.alerts.define(kind), () => this.alerts.notify(rulesTopic)] : [];
+      const readied = isIncidentRule(kind)
+        ? [() => this.alerts.define(kind), () => this.alerts.notify(rulesTopic)]
+        : [];
       return inOrder([() => this.resumeData(), ...readied, raise]);
     }
     if ('series' in deed) return this.write(deed.series.name, deed.series.text);

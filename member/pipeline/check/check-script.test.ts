@@ -22,8 +22,13 @@ const options = {
 };
 const rules = (script, more = {}) => findProblems(script, { ...options, ...more }).map(({ rule }) => rule);
 
+const gone = (name, tag) =>
+  `var ${name} = 10m\nvar alertsGoneWithin = ['${tag}']\n${cpu}|alert().crit(lambda: TRUE).topic('t')`;
+
 // Each row has the rule, a script with the trap, and one without it. Null stands for the result of the offered fix.
 const traps = [
+  ['gone-vars', gone('alertEndsWhenGone', 'host'), null],
+  ['gone-vars', gone('alertsEndWhenGone', 'hots'), gone('alertsEndWhenGone', 'host')],
   ['mixed-types', `${cpu}|eval(lambda: "idle" * 100).as('x')`, null],
   ['mixed-types', `${cpu}|eval(lambda: "procs" / 2.0).as('x')`, null],
   ['mixed-types', `// größe\nvar n = 2\n${cpu}${minute}|mean('x')|where(lambda: "mean" * n > 1)`, null],

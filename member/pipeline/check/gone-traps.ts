@@ -10,11 +10,12 @@ export function* goneTraps({
   spanOf,
 }: Checked): Generator<Finding> {
   const missing = Object.values(goneVars).filter((name) => !declaredVars.has(name));
+  const isAsked = [...declaredVars.keys()].some((name) => resembles(name, goneVars.after));
   for (const name of declaredVars.keys()) {
-    const meant = missing.find((one) => resembles(name, one));
+    const meant = name === goneVars.after ? undefined : missing.find((one) => resembles(name, one));
     const [span, ...uses] = meant !== undefined || name === goneVars.within ? text.spansOf(name) : [];
     if (span === undefined || uses.length > 0) continue;
-    if (name === goneVars.within && missing.length > 0)
+    if (name === goneVars.within && !isAsked)
       yield warning('gone-vars', span, `This var has no effect without ${goneVars.after}.`);
     else if (meant !== undefined)
       yield warning('gone-vars', span, `This var has no effect. Did you mean ${meant}?`, {
@@ -37,5 +38,5 @@ export function* goneTraps({
 /** Whether the name has all words of the known one but one. */
 function resembles(name: string, known: string): boolean {
   const words = known.split(/s?(?=[A-Z])/).map((word) => word.toLowerCase());
-  return name !== goneVars.after && words.filter((word) => !name.toLowerCase().includes(word)).length <= 1;
+  return words.filter((word) => !name.toLowerCase().includes(word)).length <= 1;
 }

@@ -2,7 +2,7 @@ import { Activity, Flame, Pause, Play, Wind } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { z } from 'zod';
 import { rackOf, shape as shapes, type Shape } from '../../../electron/contract/sample-data.ts';
-import { isRuleId } from '../../../electron/contract/shipped-rules.ts';
+import { isIncidentRule } from '../../../electron/contract/shipped-rules.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useIsLost } from '../../shared/app/lab-context.tsx';
@@ -242,7 +242,7 @@ function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps):
   const shape = shapeOf(host, second);
   const words = shapeWords(host, second);
   const busy = hostLine(host, writing, second).values[pastSeconds] ?? null;
-  const isHot = host.incident === 'hot' || isRuleId(host.incident);
+  const isHot = host.incident === 'hot' || isIncidentRule(host.incident);
   const name = host.host;
   return (
     <div

@@ -9,7 +9,7 @@ import {
   type Shape,
   type Span,
 } from '../../../electron/contract/sample-data.ts';
-import { isRuleId } from '../../../electron/contract/shipped-rules.ts';
+import { isIncidentRule } from '../../../electron/contract/shipped-rules.ts';
 import type { AlertRecord, DataSource } from '../../../electron/contract/state.ts';
 
 export type DataHost = DataSource['hosts'][number];
@@ -50,7 +50,7 @@ const coming = {
 export function shapeWords({ spans }: DataHost, second: number): string {
   const span = currentSpan(spans, second);
   if (span === undefined) return 'steady';
-  if (isRuleId(span.incident)) return incidentText(span.incident);
+  if (isIncidentRule(span.incident)) return incidentText(span.incident);
   if (span.from > second) return `${coming[span.incident]} in ${span.from - second} s`;
   if (span.until !== null) return `${going[span.incident]}, ${span.until - second} s left`;
   return span.incident === 'flapping' ? `changes every ${flapSeconds} s` : going[span.incident];

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { ruleId, ruleIncidents } from '../../../electron/contract/shipped-rules.ts';
+import { incidentRule, ruleIncidents } from '../../../electron/contract/shipped-rules.ts';
 import { useIsLost } from '../../shared/app/lab-context.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -11,7 +11,7 @@ import type { DataHost } from './host-data.ts';
 export function IncidentMenu({ host: { host, incident } }: { readonly host: DataHost }): ReactElement {
   const [actions, isLost] = [useActions(), useIsLost()];
   const label = `Incidents for ${host}`;
-  const items = ruleId.options.map((rule) => ({
+  const items = incidentRule.options.map((rule) => ({
     name: ruleIncidents[rule].name,
     detail: rule,
     isChecked: rule === incident,

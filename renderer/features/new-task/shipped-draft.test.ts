@@ -7,7 +7,7 @@ import { filledScript, shippedRows } from './shipped-draft.ts';
 test.each(ruleId.options)('%s shows each of its vars, and stays as it is until one is changed', (rule) => {
   const script = shippedScript(rule);
   const rows = shippedRows(script, {});
-  expect(rows.map(({ name }) => name)).toEqual(script.match(/(?<=^var )\w+/gm));
+  expect(rows.map(({ name }) => name)).toEqual(script.match(/(?<=^var )(?!alerts)\w+/gm));
   expect(rows.filter(({ error, isMissing }) => error !== null || isMissing)).toEqual([]);
   expect(filledScript(script, rows, { db: 'telegraf', rp: 'autogen' })).toBe(script);
 });

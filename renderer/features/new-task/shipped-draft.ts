@@ -3,8 +3,8 @@ import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import type { Dbrp, ScriptVar } from '../../shared/api/tasks.ts';
 import { templateRows, type TemplateRow } from '../../shared/rules/template-vars.ts';
 
-/** Each var of a shipped rule has one line of comment above it. */
-const declaration = /^\/\/ (.*)\nvar (\w+) = (.*)$/gm;
+/** Each var of a shipped rule has one line of comment above it. `alertsEndWhenGone` only repeats another var. */
+const declaration = /^\/\/ (.*)\nvar (?!alerts)(\w+) = (.*)$/gm;
 
 export function shippedRows(script: string, typed: Readonly<Record<string, string>>): readonly TemplateRow[] {
   const vars = Array.from(script.matchAll(declaration), ([, description = '', name = '', literal = '']) => [

@@ -1,7 +1,7 @@
 /** Above a task that was made from a shipped rule: raises that rule's incident in the lab, and ends it. */
 import { Flame, Wind } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { isMadeFrom, ruleId, ruleIncidents, shortTimesText } from '../../../electron/contract/shipped-rules.ts';
+import { isMadeFrom, incidentRule, ruleIncidents, shortTimesText } from '../../../electron/contract/shipped-rules.ts';
 import { useCanBreak, useHost, useIsLost } from '../../shared/app/lab-context.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { shippedScript } from '../../shared/rules/shipped-scripts.ts';
@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx';
 export function RuleIncident({ id, script }: { readonly id: string; readonly script: string }): ReactElement | null {
   const [actions, canBreak, isLost] = [useActions(), useCanBreak(), useIsLost()];
   const hosts = useHost(({ data }) => data.hosts);
-  const rule = ruleId.options.find((one) => isMadeFrom(one, shippedScript(one), { id, script }));
+  const rule = incidentRule.options.find((one) => isMadeFrom(one, shippedScript(one), { id, script }));
   const calm = hosts.filter(({ incident }) => incident === null);
   const hit = hosts.find(({ incident }) => incident === rule);
   const host = (hit ?? calm.find((one) => one.host === 'web-03') ?? calm[0] ?? hosts[0])?.host;

@@ -1,4 +1,4 @@
-# An expired certificate has a negative expiry, and its successor has other tags. The rest of the chain is ignored.
+# An expired certificate has a negative expiry, and its successor has other tags. An intermediate one is ignored.
 script: ../tasks/cert_expiring.tick
 series: |
   every 10m
@@ -6,7 +6,7 @@ series: |
     expiry: -172800i falling 1/s for 1h, gap
   x509_cert,host=win-01,source=C:\certs\shop.pem,common_name=shop.example.com,serial_number=2
     expiry: gap for 1h, 7776000i for 30m
-  x509_cert,host=win-01,source=C:\certs\shop.pem,common_name=Old\ Root,type=root expiry: 86400i
+  x509_cert,host=win-01,source=C:\certs\shop.pem,common_name=Old\ CA,type=intermediate expiry: 86400i
 alerts:
   - time: 2026-01-01T00:10:00Z
     level: CRITICAL

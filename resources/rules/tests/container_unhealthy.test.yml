@@ -8,7 +8,7 @@ alerts:
   - time: 2026-01-01T00:04:00Z
     level: CRITICAL
     id: container_unhealthy:web-01:shop
-    message: "CRITICAL: the container shop on web-01 has been unhealthy for 2m"
+    message: "CRITICAL: the container shop on web-01 is unhealthy"
   - time: 2026-01-01T00:13:00Z
     level: OK
     id: container_unhealthy:web-01:shop

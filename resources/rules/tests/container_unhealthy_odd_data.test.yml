@@ -9,8 +9,8 @@ alerts:
   - time: 2026-01-01T00:02:00Z
     level: CRITICAL
     id: container_unhealthy:web-01:shop-1
-    message: "CRITICAL: the container shop-1 on web-01 has been unhealthy for 2m"
+    message: "CRITICAL: the container shop-1 on web-01 is unhealthy"
   - time: 2026-01-01T00:14:30Z
     level: OK
     id: container_unhealthy:web-01:shop-1
-    message: "OK: the container shop-1 on web-01 is no longer reported"
+    message: "OK: container_unhealthy:web-01:shop-1 is no longer reported"

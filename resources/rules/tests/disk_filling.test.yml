@@ -3,17 +3,17 @@ script: ../tasks/disk_filling.tick
 series: |
   every 1m
   disk,host=db-01,path=/var,fstype=ext4,mode=rw
-    used_percent: 65 for 30m, rising 2/h for 2h, rising 8/h for 2h, 50 for 90m
+    used_percent: 65 for 30m, rising 2/h for 4h, rising 8/h for 2h, 50 for 4h
 alerts:
-  - time: 2026-01-01T01:40:00Z
+  - time: 2026-01-01T04:00:00Z
     level: WARNING
     id: disk_filling:db-01:/var
-    message: "WARNING: /var on db-01 is 67% full, and will be full in 16.4 hours"
-  - time: 2026-01-01T03:50:00Z
+    message: "WARNING: /var on db-01 is 72% full, and will be full in 14.0 hours"
+  - time: 2026-01-01T05:40:00Z
     level: CRITICAL
     id: disk_filling:db-01:/var
-    message: "CRITICAL: /var on db-01 is 80% full, and will be full in 2.6 hours"
-  - time: 2026-01-01T05:40:00Z
+    message: "CRITICAL: /var on db-01 is 82% full, and will be full in 2.2 hours"
+  - time: 2026-01-01T09:00:00Z
     level: OK
     id: disk_filling:db-01:/var
     message: "OK: /var on db-01 is 50% full, and is no longer filling up fast"

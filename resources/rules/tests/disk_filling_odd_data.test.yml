@@ -7,7 +7,7 @@ series: |
   disk,host=db-01,path=/mnt/image,fstype=ext4,mode=ro used_percent: 100
   disk,host=win-01,path=\C:,fstype=NTFS,mode=rw used_percent: 80 to 100 over 2h, 100 for 3h
 alerts:
-  - time: 2026-01-01T01:20:00Z
+  - time: 2026-01-01T01:10:00Z
     level: CRITICAL
     id: "disk_filling:win-01:\\C:"
-    message: "CRITICAL: \\C: on win-01 is 93% full, and will be full in 0.7 hours"
+    message: "CRITICAL: \\C: on win-01 is 92% full, and will be full in 0.8 hours"

@@ -1,10 +1,11 @@
-# A boot loop is one alert, and points without the uptime are skipped.
+# A boot loop is one alert. Ephemeral hosts, and points without the uptime, are skipped.
 script: ../tasks/host_rebooted.tick
 series: |
   every 30s
   system,host=web-01 load1: 1
   system,host=web-01
     uptime: 864000i rising 1/s for 2m, 3 times (gap for 1m, 30i rising 1/s for 3m), rising 1/s for 15m
+  system,host=job-17,ephemeral=true uptime: 30i rising 1/s
 alerts:
   - time: 2026-01-01T00:03:30Z
     level: WARNING

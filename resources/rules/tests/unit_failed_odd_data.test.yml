@@ -8,8 +8,8 @@ alerts:
   - time: 2026-01-01T00:02:00Z
     level: CRITICAL
     id: unit_failed:web-01:backup@home.service
-    message: "CRITICAL: backup@home.service on web-01 failed at least 2m ago"
+    message: "CRITICAL: backup@home.service on web-01 has failed"
   - time: 2026-01-01T00:14:30Z
     level: OK
     id: unit_failed:web-01:backup@home.service
-    message: "OK: backup@home.service on web-01 is no longer reported"
+    message: "OK: unit_failed:web-01:backup@home.service is no longer reported"
