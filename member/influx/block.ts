@@ -51,7 +51,10 @@ export interface Block {
 export interface WriteBody {
   readonly blocks: readonly Block[];
   readonly runs: readonly number[];
+  /** The number of points, including the skipped ones. */
   readonly rowCount: number;
+  /** The valid points that are in no block, because nobody reads their measurement. */
+  readonly skipped?: readonly Pick<Block, 'name' | 'length'>[];
   /** How many lines of the write could not be parsed. */
   readonly invalidLines?: number;
 }

@@ -16,7 +16,7 @@ const bodyAllowance = 256 * 1024 * 1024;
 export const maxFields = 10_000;
 
 /** The approximate size in bytes of each kind of object that the parser creates, not counting its rows. */
-export const costs = { block: 1_000, column: 300, series: 250, measurement: 1_500, field: 400 } as const;
+export const costs = { block: 1_000, column: 300, series: 250, table: 3_000, measurement: 500, field: 400 } as const;
 
 /** Thrown inside the parser, which catches it and returns an error for the whole body. */
 export class BodyTooCostly extends Error {}

@@ -2,6 +2,7 @@ import { assert } from '../../base/assert.ts';
 import { grown } from '../../base/grown.ts';
 import type { Block, Field, FieldType } from '../block.ts';
 import { ColumnBuilder } from '../column-builder.ts';
+import type { TagTable } from '../tag-table.ts';
 import { costs, type Allowance } from './allowance.ts';
 import type { Measurement } from './measurement.ts';
 
@@ -9,7 +10,7 @@ import type { Measurement } from './measurement.ts';
 export const maxBlockRows = 8192;
 /** Maximum number of cells (rows times columns) in a block. A block with many columns has fewer rows. */
 const maxCells = 1_000_000;
-const minCapacity = 8;
+const minCapacity = 2;
 const bytesPerCell = 8;
 const bytesPerRow = 16;
 
@@ -26,11 +27,8 @@ export class BlockBuilder {
   limit = maxBlockRows;
   private readonly allowance: Allowance;
   /** The columns, indexed by each field's position in the measurement. */
-  private readonly columns: (ColumnBuilder | undefined)[] = [];
-  /** The indexes of the fields that have a column. */
-  private readonly used: number[] = [];
-  /** Whether `used` is in ascending order, as it usually is. */
-  private isInOrder = true;
+  private readonly columns: (ColumnBuilder | undefined)[];
+  private columnCount = 0;
   private capacity: number;
   private seconds: Float64Array;
   private nanos: Int32Array;
@@ -41,7 +39,8 @@ export class BlockBuilder {
       minCapacity,
       Math.min(rows, maxBlockRows, maxCells / (measurement.fields.length + 1)) | 0,
     );
-    allowance.take(costs.block + capacity * bytesPerRow);
+    allowance.take(costs.block + capacity * bytesPerRow + measurement.fields.length * bytesPerCell);
+    this.columns = new Array<ColumnBuilder | undefined>(measurement.fields.length);
     this.measurement = measurement;
     this.index = index;
     this.capacity = capacity;
@@ -60,12 +59,11 @@ export class BlockBuilder {
     if (known !== undefined && known.type === type) return known;
     if (known !== undefined && known.hasRowsBefore(this.rows)) return undefined;
     if (known === undefined) {
-      while (this.capacity > minCapacity && this.capacity * (this.used.length + 1) > maxCells) {
+      while (this.capacity > minCapacity && this.capacity * (this.columnCount + 1) > maxCells) {
         if (this.rows > 0) return undefined;
         this.capacity = this.capacity >> 1;
       }
-      if (field < this.columns.length) this.isInOrder = false;
-      this.used.push(field);
+      this.columnCount++;
     }
     this.allowance.take(costs.column + this.capacity * bytesPerCell);
     const made = new ColumnBuilder(type, this.capacity);
@@ -83,11 +81,10 @@ export class BlockBuilder {
     if (this.rows === this.capacity) this.grow();
   }
 
-  finish(database: string, retentionPolicy: string): Block {
+  finish(database: string, retentionPolicy: string, tagTable: TagTable): Block {
     assert(this.rows > 0, 'a block must have at least one row');
     const fields: Field[] = [];
-    if (!this.isInOrder) this.used.sort((a, b) => a - b);
-    for (const index of this.used) {
+    for (let index = 0; index < this.columns.length; index++) {
       const column = this.columns[index]?.finish(this.rows);
       const known = this.measurement.fields[index];
       if (column !== undefined && known !== undefined) fields.push({ name: known.name, column });
@@ -99,19 +96,19 @@ export class BlockBuilder {
       length: this.rows,
       seconds: this.seconds,
       nanos: this.nanos,
-      tagTable: this.measurement.tagTable,
+      tagTable,
       tagIds: this.tagIds,
       fields,
     };
   }
 
   private grow(): void {
-    if (2 * this.capacity * this.used.length > maxCells) {
+    if (2 * this.capacity * this.columnCount > maxCells) {
       this.limit = this.rows;
       return;
     }
     this.capacity *= 2;
-    this.allowance.take(this.capacity * (bytesPerRow + this.used.length * bytesPerCell));
+    this.allowance.take(this.capacity * (bytesPerRow + this.columnCount * bytesPerCell));
     this.seconds = grown(this.seconds, this.capacity);
     this.nanos = grown(this.nanos, this.capacity);
     this.tagIds = grown(this.tagIds, this.capacity);

@@ -20,3 +20,36 @@ export function isDigit(byte: number): boolean {
 export function isBlank(byte: number | undefined): boolean {
   return byte === space || byte === 0x09 || byte === 0;
 }
+
+const plainBytes = new Uint8Array(256).map((_, byte) =>
+  Number(byte > space && ![comma, equals, quote, backslash].includes(byte)),
+);
+
+/** The index of the first byte from `start` on that is a control character or has a special meaning in names. */
+export function plainEnd(buffer: Uint8Array, start: number): number {
+  const { length } = buffer;
+  const isPlain = plainBytes;
+  let i = start;
+  while (i < length && isPlain[buffer[i] ?? 0] === 1) i++;
+  return i;
+}
+
+export function digitsEnd(buffer: Uint8Array, start: number): number {
+  const { length } = buffer;
+  let i = start;
+  while (i < length && isDigit(buffer[i] ?? 0)) i++;
+  return i;
+}
+
+/** The index of the quote that ends a string, or -1 if a backslash or the buffer's end comes first. */
+export function plainStringEnd(buffer: Uint8Array, start: number): number {
+  for (let i = start; i < buffer.length; i++) {
+    const byte = buffer[i];
+    if (byte === quote) return i;
+    if (byte === backslash) break;
+  }
+  return -1;
+}
+
+/** Longer series keys (the measurement and tags) take the slow path, which enforces the actual maximum length. */
+export const maxPlainKeyLength = 4096;

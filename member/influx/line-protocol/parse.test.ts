@@ -31,6 +31,11 @@ function parsed(body: string, precision: Precision = 'n', parser = new LineProto
   return result.ok ? pointsOf(result.value) : result.error;
 }
 
+function countUnread(body: string): number | string {
+  const result = new LineProtocolParser().parse(bytes(body), { ...request(), isRead: () => false });
+  return result.ok ? result.value.rowCount : result.error;
+}
+
 /** Returns the points in the same order as in the body. */
 function pointsOf(body: WriteBody): PlainPoint[] {
   const reached = body.blocks.map(() => 0);
@@ -185,15 +190,49 @@ describe('points', () => {
     ]);
   });
 
-  test('a table with too many series is replaced, and existing blocks stay readable', () => {
-    const parser = new LineProtocolParser({ seriesLimit: 10 });
-    const body = (start: number): string =>
-      Array.from({ length: 20 }, (_, index) => `m,t=${start + index} v=1 1`).join('\n');
-    const first = parser.parse(bytes(body(0)), request());
-    expect(parser.seriesCount).toBe(20);
-    expect(parsed(body(100), 'n', parser)).toHaveLength(20);
-    expect(parser.seriesCount).toBe(20);
-    expect(first.ok && pointsOf(first.value)[3]?.tags).toEqual({ t: '3' });
+  test('bodies that are parsed together share blocks, but no line', () => {
+    const parser = new LineProtocolParser();
+    const { value } = parser.parseTogether(['m v=1 1\nn v=2 1', 'm v=3 2'].map(bytes), request());
+    expect(pointsOf(value)).toEqual(parsed('m v=1 1\nn v=2 1\nm v=3 2'));
+    expect(value.blocks).toHaveLength(2);
+    expect(parser.parseTogether(['m s="a\n', 'b" 1'].map(bytes), request()).error).toContain('unbalanced quotes');
+  });
+
+  test('a measurement that nobody reads is only counted', () => {
+    const parser = new LineProtocolParser();
+    const body = bytes('n,a=1,ab=2 v=-1.5,s="x y",b=true,i=1700000000123456789i 1\nm v=1 1\nn v=2u');
+    const { value } = parser.parse(body, { ...request(), isRead: (name) => name === 'm' });
+    expect(pointsOf(value)).toEqual(parsed('m v=1 1'));
+    expect([value.rowCount, value.skipped, parser.seriesCount]).toEqual([3, [{ name: 'n', length: 2 }], 1]);
+  });
+});
+
+describe('the cache of series', () => {
+  const report = (host: number, name = 'm'): string =>
+    Array.from({ length: 100 }, (_, unit) => `${name},host=${host},unit=${unit} v=${unit} 1`).join('\n');
+  const write = (parser: LineProtocolParser, body: string, hour = 0): WriteBody =>
+    parser.parse(bytes(body), { ...request(), nowNs: BigInt(hour) * 3_600_000_000_000n }).value;
+
+  test('a fleet that is too large for it keeps the part that fits, and the rest needs little memory', () => {
+    const parser = new LineProtocolParser({ seriesLimit: 999 });
+    const [first, second] = [0, 1].map((hour) =>
+      Array.from({ length: 60 }, (_, host) => write(parser, report(host), hour)),
+    );
+    const tables = second.map(({ blocks }) => blocks[0].tagTable);
+    expect(tables.filter((table) => table === first[0].blocks[0].tagTable)).toHaveLength(10);
+    expect(Math.max(...tables.map(({ size }) => size))).toBeLessThan(2_000);
+    expect(parser.seriesCount).toBe(1_000);
+    expect(pointsOf(first[20])).toEqual(parsed(report(20)));
+  });
+
+  test('series that have gone are forgotten, and other measurements keep their tables', () => {
+    const parser = new LineProtocolParser();
+    const steady = new Set();
+    for (let hour = 0; hour < 20; hour++) {
+      steady.add(write(parser, `${report(0, 'steady')}\n${report(hour)}`, hour).blocks[0].tagTable);
+      expect(parser.seriesCount).toBeLessThanOrEqual(300);
+    }
+    expect(steady.size).toBe(1);
   });
 });
 
@@ -238,6 +277,7 @@ describe("refuses invalid lines with the original's error messages", () => {
 
   test.each(refusals)('%j', (line, reason) => {
     expect(parsed(line)).toBe(`unable to parse '${line}': ${reason}`);
+    expect(countUnread(line)).toBe(parsed(line));
   });
 
   test('names all bad lines, and keeps nothing from the body', () => {
@@ -324,6 +364,55 @@ describe('the fast reader gives the same results as the complete one', () => {
         expect(parsed(body, precision)).toEqual(reference(body, precision));
       }),
       { numRuns: 500 },
+    );
+  });
+
+  test('for a line of Telegraf with a few wrong bytes, whether or not it is read', () => {
+    const usual = 'm,a=1,ab=2,b=3 v=15.093066022591781,s="x y",b=t,i=-922337203685477580i,u=7u 1700000000\n';
+    const edit = fc.tuple(fc.nat(usual.length), fc.nat(1), fc.constantFrom('', ...' ,="\\\n\r\t.-#09abeiu'.split('')));
+    fc.assert(
+      fc.property(fc.array(fc.noBias(edit), { minLength: 1, maxLength: 3 }), (edits) => {
+        const edited = edits.reduce((text, [at, cut, put]) => text.slice(0, at) + put + text.slice(at + cut), usual);
+        const body = usual + usual + edited + usual;
+        const expected = reference(body, 'n');
+        expect(parsed(body)).toEqual(expected);
+        expect(countUnread(body)).toBe(typeof expected === 'string' ? expected : expected.length);
+      }),
+      { numRuns: 2_000, seed: 1 },
+    );
+  });
+
+  test('for long numbers, also those that lie halfway between two doubles', () => {
+    const withDot = (digits: bigint, decimals: number): string => {
+      const text = String(digits).padStart(decimals + 1, '0');
+      return `${text.slice(0, text.length - decimals)}.${text.slice(text.length - decimals)}`;
+    };
+    const digits = fc.integer({ min: 14, max: 24 }).chain((count) => fc.bigInt(0n, 10n ** BigInt(count)));
+    const number = fc.oneof(
+      fc.tuple(digits, fc.nat(25)).map(([all, decimals]) => withDot(all, decimals)),
+      fc
+        .tuple(fc.bigInt(2n ** 52n, 2n ** 53n), fc.nat(8), fc.bigInt(-1n, 1n))
+        .map(([mantissa, shift, off]) => withDot((2n * mantissa + 1n) * 5n ** BigInt(shift) + off, shift)),
+    );
+    const integer = fc.oneof(fc.bigInt(0n, 2n ** 63n - 1n), fc.bigInt(2n ** 53n - 3n, 2n ** 53n + 3n));
+    const body = fc
+      .sample(fc.tuple(fc.constantFrom('', '-'), number, integer), { numRuns: 5_000, seed: 1, unbiased: true })
+      .map(([sign, float, int]) => `m f=${sign}${float},i=${sign}${int}i 1`)
+      .join('\n');
+    expect(parsed(body)).toHaveLength(5_000);
+    expect(parsed(body)).toEqual(reference(body, 'n'));
+  });
+
+  test('for bodies that are parsed together while the cache is full', () => {
+    const body = fc.array(good, { maxLength: 8 }).map((lines) => lines.join('\n'));
+    fc.assert(
+      fc.property(body, fc.array(body, { maxLength: 4 }), (first, bodies) => {
+        const parser = new LineProtocolParser({ seriesLimit: 1 });
+        parsed(first, 'n', parser);
+        const together = parser.parseTogether(bodies.map(bytes), request());
+        expect(pointsOf(together.value)).toEqual(reference(bodies.join('\n'), 'n'));
+      }),
+      { numRuns: 200, seed: 1 },
     );
   });
 

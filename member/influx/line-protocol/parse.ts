@@ -3,7 +3,7 @@
  * per point.
  *
  * A `LineProtocolParser` lasts for the member's lifetime and caches the series and field names that it has seen.
- * Typical lines are read in a single pass. Any other line (with escapes, quotes in names, exponents, huge numbers or
+ * Typical lines are read in a single pass. Any other line (with escapes, quotes in names, exponents or
  * errors) is reread from the start by `scan-line.ts`, which implements all the rules of Kapacitor 1.5.4.
  * Unlike 1.5.4, the parser also accepts CRLF, byte order marks, UTF-16 and Windows-1252.
  */
@@ -12,33 +12,29 @@ import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import { decodeMixed, markLength, withoutUtf16 } from '../../base/text-decoding.ts';
 import type { Block, FieldType, FieldValue, WriteBody } from '../block.ts';
-import { Allowance, BodyTooCostly, costs, maxFields } from './allowance.ts';
+import { Allowance, BodyTooCostly, maxFields } from './allowance.ts';
 import { BlockBuilder } from './block-builder.ts';
 import {
   backslash,
   carriageReturn,
   comma,
-  dot,
   equals,
   hash,
   isBlank,
-  letterI,
-  letterU,
-  minus,
+  maxPlainKeyLength,
   newline,
-  quote,
+  plainEnd,
   space,
 } from './bytes.ts';
-import type { ColumnBuilder } from '../column-builder.ts';
+import { LineCursor } from './line-cursor.ts';
 import type { Measurement } from './measurement.ts';
-import { RecentTexts } from './recent-texts.ts';
-import { areSame, viewOf } from './same-bytes.ts';
-import { booleanOf } from './scan-value.ts';
-import { lineEnd, scanLine } from './scan-line.ts';
+import { hashOf } from './same-bytes.ts';
+import { lineEnd, scanLine, unescapeName } from './scan-line.ts';
 import type { ScannedLine } from './scan-line.ts';
-import { autoRangeSeconds, defaultTime } from './scan-time.ts';
-import type { PointTime, ReadPrecision } from './scan-time.ts';
-import { hashOf, hashStart, SeriesTable } from './series-table.ts';
+import type { ReadPrecision } from './scan-time.ts';
+import { SeriesCache, type SeriesLimits } from './series-cache.ts';
+import type { SeriesTable } from './series-table.ts';
+import { skipTagsAndFields } from './skip-line.ts';
 
 export interface ParseRequest {
   readonly database: string;
@@ -46,69 +42,58 @@ export interface ParseRequest {
   readonly precision: ReadPrecision;
   /** The default timestamp for lines that have none, in nanoseconds since 1970. */
   readonly nowNs: bigint;
+  /** If this says no, the measurement's lines may be only checked and counted. By default, all are read. */
+  readonly isRead?: (measurement: string) => boolean;
 }
 
-/**
- * When the series table has more entries than this, it is replaced with an empty one, because most of the series are
- * probably no longer used.
- */
-const defaultSeriesLimit = 1_000_000;
-/** A second limit on the series table, in bytes, because series keys may be long. */
-const defaultSeriesBytesLimit = 400_000_000;
-/** If a measurement has more fields than this, a field is looked up by name instead of by a linear search. */
-const comparedFields = 64;
+/** One measurement's share of what is being parsed. */
+interface Share {
+  readonly measurement: Measurement;
+  readonly isRead: boolean;
+  /** The table that the builder's rows refer to. */
+  table: SeriesTable | undefined;
+  builder: BlockBuilder | undefined;
+  rows: number;
+  skipped: number;
+  /** The share of the line that came after this measurement's last line. */
+  next: Share | undefined;
+}
+
 /** How many bytes of an invalid line are quoted in the error response. */
 const quotedLineLimit = 16_384;
 /** Parsing stops once the error messages for one request body reach this total length. */
 const errorsLimit = 262_144;
-/** Typical length of a line in bytes, to estimate the number of rows in a body. */
-const typicalLineBytes = 100;
-const maxExactDigits = 15;
-const leastAutoSeconds = autoRangeSeconds / 1_000;
-/** Longer series keys (the measurement and tags) take the slow path, which enforces the actual maximum length. */
-const maxPlainKeyLength = 4096;
-const noBytes = new Uint8Array(0);
-const noView = viewOf(noBytes);
+/** A block has a little more room than it is expected to need, because growing copies every column. */
+const spareRows = 1.05;
+const shortLineBytes = 40;
+const noRequest: ParseRequest = { database: '', retentionPolicy: '', precision: 'n', nowNs: 0n };
 
 export class LineProtocolParser {
-  private series = new SeriesTable();
-  private readonly seriesLimit: number;
-  private readonly seriesBytesLimit: number;
-  private buffer: Uint8Array = noBytes;
-  private view = noView;
-  private position = 0;
-  private previousSeries = -1;
-  private nowNs = 0n;
-  /** The time of lines without a timestamp. Computed for the first such line, because most bodies have none. */
-  private fallbackTime: PointTime | undefined;
-  private precision: ReadPrecision = 'n';
-  private seconds = 0;
-  private nanos = 0;
+  private readonly cache: SeriesCache;
+  private readonly cursor = new LineCursor();
+  private request = noRequest;
+  private totalBytes = 0;
   private blocks: (Block | undefined)[] = [];
-  private builders = new Map<Measurement, BlockBuilder>();
-  private current: BlockBuilder | undefined;
+  private shares = new Map<string, Share>();
+  private previous: Share | undefined;
   private runs: number[] = [];
   private rowCount = 0;
   private errors: string[] = [];
   private errorsLength = 0;
   private readonly allowance = new Allowance();
-  /** True if a measurement has so many fields that the next request body must start with a new series table. */
+  /** True if a measurement has so many fields that the next request body must start with an empty cache. */
   private isTooWide = false;
   /** The tag keys of the current line. The array is reused, because most lines have the same number of tags. */
   private readonly tagKeys: string[] = [];
   private readonly tagValues: string[] = [];
-  private readonly texts = new RecentTexts();
-  private database = '';
-  private retentionPolicy = '';
 
-  constructor(options: { readonly seriesLimit?: number; readonly seriesBytesLimit?: number } = {}) {
-    this.seriesLimit = options.seriesLimit ?? defaultSeriesLimit;
-    this.seriesBytesLimit = options.seriesBytesLimit ?? defaultSeriesBytesLimit;
+  constructor(limits: SeriesLimits = {}) {
+    this.cache = new SeriesCache(limits, this.allowance);
   }
 
-  /** Number of known series. Tests use it to check when the series table is replaced. */
+  /** The number of cached series. */
   get seriesCount(): number {
-    return this.series.size;
+    return this.cache.size;
   }
 
   /**
@@ -116,9 +101,14 @@ export class LineProtocolParser {
    * each invalid line: `unable to parse 'LINE': REASON`.
    */
   parse(body: Uint8Array, request: ParseRequest): Result<WriteBody, string> {
-    this.begin(withoutUtf16(body), request);
+    return this.parseTogether([body], request);
+  }
+
+  /** Like `parse`, for several bodies whose points share blocks. No line continues from one body into the next. */
+  parseTogether(bodies: readonly Uint8Array[], request: ParseRequest): Result<WriteBody, string> {
+    this.begin(bodies, request);
     try {
-      this.readLines();
+      for (const body of bodies) this.readLines(withoutUtf16(body));
     } catch (error) {
       if (!(error instanceof BodyTooCostly)) throw error;
       this.errors.push(error.message);
@@ -126,33 +116,27 @@ export class LineProtocolParser {
     return this.end();
   }
 
-  private readLines(): void {
-    const { buffer } = this;
-    const { length } = buffer;
-    while (this.position < length) {
-      const byte = buffer[this.position];
-      if (byte === newline) this.position++;
-      else if (!this.readCommonLine()) this.readAnyLine();
+  private readLines(body: Uint8Array): void {
+    const { cursor } = this;
+    const { length } = body;
+    cursor.open(body, this.request);
+    // The last body's series may have overflowed, while this one's are cached.
+    if (this.previous !== undefined)
+      for (const share of this.shares.values()) this.changeTable(share, share.measurement.series ?? share.table);
+    while (cursor.position < length) {
+      const start = cursor.position;
+      if (body[start] === newline) cursor.position++;
+      else if (!this.readCommonLine(start)) this.readAnyLine(start);
     }
   }
 
-  private begin(body: Uint8Array, request: ParseRequest): void {
-    if (this.series.size > this.seriesLimit || this.series.weight > this.seriesBytesLimit || this.isTooWide) {
-      this.series = new SeriesTable();
-      this.isTooWide = false;
-    }
+  private begin(bodies: readonly Uint8Array[], request: ParseRequest): void {
+    if (this.isTooWide) this.cache.clear();
+    this.isTooWide = false;
+    this.cache.tidy(request.nowNs);
     this.allowance.renew();
-    this.buffer = body;
-    this.view = viewOf(body);
-    this.position = 0;
-    this.previousSeries = -1;
-    this.precision = request.precision;
-    this.nowNs = request.nowNs;
-    this.fallbackTime = undefined;
-    this.database = request.database;
-    this.retentionPolicy = request.retentionPolicy;
-    this.blocks = [];
-    this.current = undefined;
+    this.request = request;
+    this.totalBytes = bodies.reduce((sum, { length }) => sum + length, 0);
     this.runs = [];
     this.rowCount = 0;
     this.errors = [];
@@ -160,93 +144,107 @@ export class LineProtocolParser {
   }
 
   private end(): Result<WriteBody, string> {
-    if (this.errors.length === 0) for (const builder of this.builders.values()) this.finish(builder);
     const { blocks, runs, rowCount, errors } = this;
-    this.buffer = noBytes;
-    this.view = noView;
+    const skipped: Pick<Block, 'name' | 'length'>[] = [];
+    for (const share of errors.length === 0 ? this.shares.values() : []) {
+      this.cut(share);
+      share.measurement.rowsPerByte = share.rows / this.totalBytes;
+      if (share.skipped > 0) skipped.push({ name: share.measurement.name, length: share.skipped });
+    }
+    this.cursor.close();
     this.blocks = [];
     // Create a new `Map` instead of clearing the old one. When a `Map` is cleared, V8 links its old internal table to
     // the new table. Once any table in that chain reaches the old generation, all later tables and their contents
     // survive minor garbage collections.
-    this.builders = new Map();
-    this.current = undefined;
+    this.shares = new Map();
+    this.previous = undefined;
     if (errors.length > 0) return err(errors.join('\n'));
-    return ok({ blocks: blocks.filter((block) => block !== undefined), runs, rowCount });
-  }
-
-  private finish(builder: BlockBuilder): void {
-    if (builder.rows > 0) this.blocks[builder.index] = builder.finish(this.database, this.retentionPolicy);
+    return ok({ blocks: blocks.filter((block) => block !== undefined), runs, rowCount, skipped });
   }
 
   // ---- fast path: typical lines ----
 
-  /**
-   * The fast path. Reads the line at `position` and advances past it. If the line needs the slow path, returns false
-   * with no lasting side effects.
-   */
-  private readCommonLine(): boolean {
-    const start = this.position;
-    const entry = this.readKey();
-    if (entry >= 0) {
-      const builder = this.builderOf(this.series.measurementAt(entry));
-      if (this.readFields(builder) && this.readTime()) {
-        this.endRow(builder, this.series.tagIdAt(entry));
-        return true;
-      }
-    }
-    this.position = start;
-    return false;
+  /** Reads the line at `start` and advances past it. If the line needs the slow path, returns false and adds no row. */
+  private readCommonLine(start: number): boolean {
+    const { buffer, view } = this.cursor;
+    const expected = this.previous?.next;
+    const guessed = expected?.table?.guess(buffer, view, start) ?? -1;
+    if (expected !== undefined && guessed >= 0) return this.readRow(expected, guessed, start);
+
+    const nameEnd = plainEnd(buffer, start);
+    const isPlain = buffer[nameEnd] === comma || buffer[nameEnd] === space;
+    const name = this.readMeasurement(start, isPlain ? nameEnd : separatorAt(buffer, start, comma), isPlain);
+    if (name === undefined) return false;
+    const share = this.shareOf(name);
+    if (this.previous !== undefined) this.previous.next = share;
+    if (!share.isRead && isPlain && this.skipRow(share, nameEnd)) return true;
+    const entry = this.readKey(share, start);
+    return entry >= 0 && this.readRow(share, entry, start);
+  }
+
+  private readMeasurement(start: number, end: number, isPlain: boolean): string | undefined {
+    const { buffer, texts } = this.cursor;
+    const first = buffer[start];
+    if (end <= start || end - start > maxPlainKeyLength) return undefined;
+    if (isBlank(first) || first === hash || markLength(buffer, start) > 0) return undefined;
+    return isPlain ? texts.read(buffer, start, end) : unescapeName(buffer.subarray(start, end));
+  }
+
+  private skipRow(share: Share, nameEnd: number): boolean {
+    const { cursor } = this;
+    cursor.position = skipTagsAndFields(cursor.buffer, nameEnd);
+    if (cursor.position < 0 || !cursor.readTime()) return false;
+    this.previous = share;
+    share.skipped++;
+    this.rowCount++;
+    return true;
+  }
+
+  private readRow(share: Share, entry: number, start: number): boolean {
+    const { cursor } = this;
+    const builder = this.builderOf(share);
+    cursor.position = start + this.tableOf(share).keyLength(entry) + 1;
+    if (!cursor.readFields(builder) || !cursor.readTime()) return false;
+    this.endRow(share, builder, entry);
+    return true;
   }
 
   /**
-   * Reads the line's series key (the measurement and tags) and returns its entry in the series table. Returns -1 if the
-   * line needs the slow path.
+   * Reads the line's series key (the measurement and tags) and returns its entry in the share's table. Returns -1 if
+   * the line needs the slow path.
    */
-  private readKey(): number {
-    const { buffer, view, series, previousSeries } = this;
-    const start = this.position;
-    const guessed = series.guess(previousSeries, buffer, view, start);
-    if (guessed >= 0) {
-      this.position = start + series.keyLength(guessed) + 1;
-      this.previousSeries = guessed;
-      return guessed;
-    }
-    let i = start;
-    let keyHash = hashStart;
-    for (;;) {
-      const byte = buffer[i];
-      if (byte === space) break;
-      // The fast path can handle an escaped space, comma or equals sign, because the series key is looked up with its
-      // backslashes intact. Any other backslash needs the slow path, because the rules get complicated: for example,
-      // Kapacitor 1.5.4 unescapes a double backslash in several passes.
-      if (byte === backslash && buffer[i + 1] !== space && buffer[i + 1] !== comma && buffer[i + 1] !== equals)
-        return -1;
-      if (byte === undefined || byte === newline) return -1;
-      keyHash = Math.imul(keyHash ^ byte, 0x01000193);
-      if (byte === backslash) keyHash = Math.imul(keyHash ^ (buffer[++i] ?? 0), 0x01000193);
-      i++;
-    }
-    let entry = series.find(buffer, start, i, keyHash);
-    if (entry < 0) entry = this.addPlainKey(start, i, keyHash);
-    if (entry < 0) return -1;
-    this.position = i + 1;
-    this.follow(entry);
-    return entry;
+  private readKey(share: Share, start: number): number {
+    const { buffer, view } = this.cursor;
+    const guessed = this.tableOf(share).guess(buffer, view, start);
+    if (guessed >= 0) return guessed;
+    const end = separatorAt(buffer, start, space);
+    if (end < 0) return -1;
+    const keyHash = hashOf(view, start, end);
+    const entry = this.findSeries(share, start, end, keyHash);
+    return entry >= 0 ? entry : this.addPlainKey(share, start, end, keyHash);
+  }
+
+  /** Returns -1 if the series is new. The share's table then has room for it. */
+  private findSeries(share: Share, start: number, end: number, keyHash: number): number {
+    const { view } = this.cursor;
+    const entry = this.tableOf(share).find(view, start, end, keyHash);
+    if (entry >= 0) return entry;
+    const other = this.cache.tableWithRoom(share.measurement);
+    if (other === share.table) return -1;
+    this.changeTable(share, other);
+    return other.find(view, start, end, keyHash);
   }
 
   /**
-   * Adds a new series key to the series table and returns its entry. Returns -1 if the key needs the slow path, for
+   * Adds a new series key to the share's table and returns its entry. Returns -1 if the key needs the slow path, for
    * example because it contains escapes, unsorted tags or an empty tag.
    */
-  private addPlainKey(start: number, end: number, keyHash: number): number {
-    const { buffer, texts, tagKeys, tagValues } = this;
-    const first = buffer[start];
-    if (end - start > maxPlainKeyLength || isBlank(first) || first === hash) return -1;
-    if (markLength(buffer, start) > 0) return -1;
+  private addPlainKey(share: Share, start: number, end: number, keyHash: number): number {
+    const { tagKeys, tagValues } = this;
+    const { buffer, texts } = this.cursor;
+    if (end - start > maxPlainKeyLength) return -1;
     if (indexIn(buffer, backslash, start, end) < end) return -1;
     let stop = indexIn(buffer, comma, start, end);
-    if (stop === start) return -1;
-    const name = texts.read(buffer, start, stop);
     let count = 0;
     while (stop < end) {
       const begin = stop + 1;
@@ -260,218 +258,24 @@ export class LineProtocolParser {
       count++;
     }
     if (tagKeys.length > count) tagKeys.length = tagValues.length = count;
-    return this.addSeries(buffer, start, end, keyHash, name, tagKeys, tagValues);
-  }
-
-  private addSeries(...series: Parameters<SeriesTable['add']>): number {
-    const before = this.series.weight;
-    const entry = this.series.add(...series);
-    this.allowance.take(this.series.weight - before);
-    return entry;
-  }
-
-  private follow(entry: number): void {
-    if (this.previousSeries >= 0) this.series.setFollower(this.previousSeries, entry);
-    this.previousSeries = entry;
-  }
-
-  /** Reads the fields, including the space or newline after them. */
-  private readFields(builder: BlockBuilder): boolean {
-    const buffer = this.buffer;
-    const { measurement } = builder;
-    let guess = 0;
-    for (;;) {
-      const field = this.readName(measurement, guess);
-      if (field < 0) return false;
-      const first = buffer[this.position] ?? 0;
-      const isRead =
-        first === quote
-          ? this.readString(builder, field)
-          : (first >= 0x30 && first <= 0x39) || first === minus
-            ? this.readNumber(builder, field)
-            : this.readBoolean(builder, field);
-      if (!isRead) return false;
-      const next = buffer[this.position];
-      if (next !== comma) return next === undefined || next === newline || next === space;
-      this.position++;
-      guess = field + 1;
-    }
-  }
-
-  /**
-   * Reads a field name and its equals sign. Returns the field's index, or -1 if the line needs the slow path. First
-   * tries `guess`, the index of the field that usually comes next.
-   */
-  private readName(measurement: Measurement, guess: number): number {
-    const { buffer, view, position } = this;
-    const bytes = measurement.fields[guess]?.bytes;
-    if (bytes !== undefined) {
-      const length = bytes.byteLength;
-      if (buffer[position + length] === equals && areSame(bytes, 0, view, position, length)) {
-        this.position = position + length + 1;
-        return guess;
-      }
-    }
-    return this.searchName(measurement);
-  }
-
-  private searchName(measurement: Measurement): number {
-    const { buffer, view, position } = this;
-    let end = position;
-    for (; buffer[end] !== equals; end++) {
-      const byte = buffer[end];
-      if (
-        byte === undefined ||
-        byte === newline ||
-        byte === space ||
-        byte === comma ||
-        byte === backslash ||
-        byte === quote
-      )
-        return -1;
-    }
-    if (end === position || isBlank(buffer[position])) return -1;
-    this.position = end + 1;
-    const known = measurement.fields;
-    if (known.length > comparedFields) {
-      const index = measurement.knownIndex(this.texts.read(buffer, position, end)) ?? -1;
-      return known[index]?.bytes === undefined ? -1 : index;
-    }
-    for (let index = 0; index < known.length; index++) {
-      const bytes = known[index]?.bytes;
-      if (bytes === undefined || bytes.byteLength !== end - position) continue;
-      if (areSame(bytes, 0, view, position, bytes.byteLength)) return index;
-    }
-    return -1;
-  }
-
-  /** Reads a number of up to 15 digits, which may contain a decimal point. An `i` or `u` suffix marks an integer. */
-  private readNumber(builder: BlockBuilder, field: number): boolean {
-    const buffer = this.buffer;
-    let i = this.position;
-    const isNegative = buffer[i] === minus;
-    if (isNegative) i++;
-    const firstDigit = i;
-    let value = 0;
-    let byte = buffer[i] ?? 0;
-    while (byte >= 0x30 && byte <= 0x39) {
-      value = value * 10 + (byte - 0x30);
-      byte = buffer[++i] ?? 0;
-    }
-    let digits = i - firstDigit;
-    if (digits === 0) return false;
-    if (byte === letterI) {
-      if (digits > maxExactDigits) return false;
-      this.position = i + 1;
-      return this.putNumber(builder.column(field, 'int'), builder, isNegative && value !== 0 ? -value : value);
-    }
-    if (byte === dot) {
-      const firstDecimal = ++i;
-      byte = buffer[i] ?? 0;
-      while (byte >= 0x30 && byte <= 0x39) {
-        value = value * 10 + (byte - 0x30);
-        byte = buffer[++i] ?? 0;
-      }
-      const decimals = i - firstDecimal;
-      digits += decimals;
-      if (digits > maxExactDigits) return false;
-      value /= powersOfTen[decimals] ?? 1;
-    } else if (digits > maxExactDigits) return false;
-    else if (byte === letterU && !isNegative) {
-      this.position = i + 1;
-      return this.putNumber(builder.column(field, 'int'), builder, value);
-    }
-    this.position = i;
-    return this.putNumber(builder.column(field, 'float'), builder, isNegative ? -value : value);
-  }
-
-  private putNumber(column: ColumnBuilder | undefined, builder: BlockBuilder, value: number): boolean {
-    if (column === undefined) return false;
-    column.setNumber(builder.rows, value);
-    return true;
-  }
-
-  private readString(builder: BlockBuilder, field: number): boolean {
-    const buffer = this.buffer;
-    const start = this.position + 1;
-    let i = start;
-    for (let byte = buffer[i]; byte !== quote; byte = buffer[++i])
-      if (byte === undefined || byte === backslash) return false;
-    const column = builder.column(field, 'string');
-    if (column === undefined) return false;
-    column.setCell(builder.rows, this.texts.read(buffer, start, i));
-    this.position = i + 1;
-    return true;
-  }
-
-  private readBoolean(builder: BlockBuilder, field: number): boolean {
-    const buffer = this.buffer;
-    let i = this.position;
-    for (
-      let byte = buffer[i];
-      byte !== undefined && byte !== comma && byte !== space && byte !== newline;
-      byte = buffer[++i]
-    ) {
-      if (i - this.position > 5) return false;
-    }
-    const value = booleanOf(this.texts.read(buffer, this.position, i));
-    const column = value === undefined ? undefined : builder.column(field, 'bool');
-    if (value === undefined || column === undefined) return false;
-    column.setCell(builder.rows, value);
-    this.position = i;
-    return true;
-  }
-
-  /** Reads the optional timestamp and the newline. */
-  private readTime(): boolean {
-    const buffer = this.buffer;
-    let i = this.position;
-    while (buffer[i] === space) i++;
-    const start = i;
-    let byte = buffer[i] ?? newline;
-    if (byte === newline) {
-      this.setTime(undefined);
-      this.position = i + 1;
-      return true;
-    }
-    while (byte >= 0x30 && byte <= 0x39) byte = buffer[++i] ?? newline;
-    const fraction = fractionDigits[this.precision];
-    const digits = i - start - fraction;
-    if (byte !== newline || fraction < 0 || i === start || digits > 10) return false;
-    let seconds = 0;
-    let nanos = 0;
-    const point = Math.max(start, i - fraction);
-    for (let k = start; k < point; k++) seconds = seconds * 10 + ((buffer[k] ?? 0) - 0x30);
-    for (let k = point; k < i; k++) nanos = nanos * 10 + ((buffer[k] ?? 0) - 0x30);
-    // Timestamps near or above the 64-bit limit take the slow path, which does an exact range check.
-    if (seconds > 9_223_372_035) return false;
-    // So do those that `auto` doesn't read as nanoseconds.
-    if (seconds < leastAutoSeconds && this.precision === 'auto') return false;
-    this.seconds = seconds;
-    this.nanos = nanos * (nanosPerUnit[this.precision] ?? 1);
-    this.position = i + 1;
-    return true;
-  }
-
-  private setTime(given: PointTime | undefined): void {
-    const time = given ?? (this.fallbackTime ??= defaultTime(this.nowNs, this.precision));
-    this.seconds = time.seconds;
-    this.nanos = time.nanos;
+    this.cache.countSeries(end - start);
+    return this.tableOf(share).add(buffer, start, end, keyHash, tagKeys, tagValues);
   }
 
   // ---- slow path: all other lines ----
 
-  private readAnyLine(): void {
+  private readAnyLine(position: number): void {
+    const { buffer } = this.cursor;
     // A body that was joined from several files can have a byte order mark before any line.
-    let start = this.position + markLength(this.buffer, this.position);
-    let end = lineEnd(this.buffer, start);
-    this.position = end + 1;
-    if (this.buffer[end - 1] === carriageReturn) end--;
-    while (start < end && isBlank(this.buffer[start])) start++;
-    if (start >= end || this.buffer[start] === hash) return;
-    const line = this.buffer.subarray(start, end);
-    const scanned = scanLine(line, this.precision);
-    if (scanned.ok) this.addLine(scanned.value);
+    let start = position + markLength(buffer, position);
+    let end = lineEnd(buffer, start);
+    this.cursor.position = end + 1;
+    if (buffer[end - 1] === carriageReturn) end--;
+    while (start < end && isBlank(buffer[start])) start++;
+    if (start >= end || buffer[start] === hash) return;
+    const line = buffer.subarray(start, end);
+    const scanned = scanLine(line, this.request.precision);
+    if (scanned.ok) this.addLine(scanned.value, start);
     else this.addError(line, scanned.error);
   }
 
@@ -481,29 +285,29 @@ export class LineProtocolParser {
     const text = `unable to parse '${quoted}': ${reason.slice(0, quotedLineLimit)}`;
     this.errors.push(text);
     this.errorsLength += text.length;
-    if (this.errorsLength < errorsLimit || this.position >= this.buffer.length) return;
-    this.errors.push(
-      `the remaining ${this.buffer.length - this.position} bytes were skipped because there were too many errors`,
-    );
-    this.position = this.buffer.length;
+    const remaining = this.cursor.buffer.length - this.cursor.position;
+    if (this.errorsLength < errorsLimit || remaining <= 0) return;
+    this.errors.push(`the remaining ${remaining} bytes were skipped because there were too many errors`);
+    this.cursor.position += remaining;
   }
 
-  private addLine(line: ScannedLine): void {
-    const keyHash = hashOf(line.key);
-    let entry = this.series.find(line.key, 0, line.key.length, keyHash);
+  private addLine(line: ScannedLine, start: number): void {
+    const { buffer, view } = this.cursor;
+    const share = this.shareOf(line.measurement);
+    const end = start + line.key.length;
+    const keyHash = hashOf(view, start, end);
+    let entry = this.findSeries(share, start, end, keyHash);
     if (entry < 0) {
-      const { key, tagKeys, tagValues } = line;
-      entry = this.addSeries(key, 0, key.length, keyHash, line.measurement, tagKeys, tagValues);
+      this.cache.countSeries(end - start);
+      entry = this.tableOf(share).add(buffer, start, end, keyHash, line.tagKeys, line.tagValues);
     }
-    this.follow(entry);
-    const measurement = this.series.measurementAt(entry);
-    if (!this.putFields(this.builderOf(measurement), line)) {
+    if (!this.putFields(this.builderOf(share), line)) {
       // A field has changed its type within the body, so the earlier rows become a separate block.
-      this.cut(measurement);
-      this.putFields(this.builderOf(measurement), line);
+      this.cut(share);
+      this.putFields(this.builderOf(share), line);
     }
-    this.setTime(line.time);
-    this.endRow(this.builderOf(measurement), this.series.tagIdAt(entry));
+    this.cursor.setTime(line.time);
+    this.endRow(share, this.builderOf(share), entry);
   }
 
   private putFields(builder: BlockBuilder, line: ScannedLine): boolean {
@@ -522,43 +326,85 @@ export class LineProtocolParser {
     // current request may add another `maxFields`.
     if (count >= 2 * maxFields)
       throw new BodyTooCostly(`measurement '${measurement.name.slice(0, 100)}' has more than ${maxFields} fields`);
-    this.allowance.take(costs.field);
-    this.series.weight += costs.field;
-    return measurement.addField(name);
+    return this.cache.addField(measurement, name);
   }
 
   // ---- rows and blocks ----
 
-  private builderOf(measurement: Measurement): BlockBuilder {
-    if (this.current?.measurement === measurement) return this.current;
-    let builder = this.builders.get(measurement);
-    if (builder === undefined) {
-      // Estimates how many of the remaining rows belong to this measurement.
-      const rest = (this.buffer.length - this.position) / typicalLineBytes / (this.builders.size + 1);
-      builder = new BlockBuilder(measurement, this.blocks.length, Math.ceil(rest), this.allowance);
-      this.blocks.push(undefined);
-      this.builders.set(measurement, builder);
+  private shareOf(name: string): Share {
+    let share = this.shares.get(name);
+    if (share === undefined) {
+      const measurement = this.cache.measurement(name);
+      const isRead = this.request.isRead?.(name) ?? true;
+      share = { measurement, isRead, table: undefined, builder: undefined, rows: 0, skipped: 0, next: undefined };
+      this.shares.set(name, share);
     }
-    this.current = builder;
-    return builder;
+    return share;
   }
 
-  private endRow(builder: BlockBuilder, tagId: number): void {
-    const runs = this.runs;
-    if (runs[runs.length - 2] === builder.index) runs[runs.length - 1] = (runs[runs.length - 1] ?? 0) + 1;
+  private tableOf(share: Share): SeriesTable {
+    return (share.table ??= this.cache.tableOf(share.measurement));
+  }
+
+  /** A block has only one table of tags, so this ends the block. */
+  private changeTable(share: Share, table: SeriesTable | undefined): void {
+    if (table === share.table) return;
+    this.cut(share);
+    share.table = table;
+  }
+
+  private builderOf(share: Share): BlockBuilder {
+    return (share.builder ??= this.newBuilder(share));
+  }
+
+  private newBuilder({ measurement, rows }: Share): BlockBuilder {
+    const expected = Math.round(spareRows * measurement.rowsPerByte * this.totalBytes) + 1 - rows;
+    // The estimate can be far too high, so the more blocks a body has, the less it may reserve for another one.
+    const affordable = this.totalBytes / shortLineBytes / (this.blocks.length + 1);
+    return new BlockBuilder(
+      measurement,
+      this.blocks.push(undefined) - 1,
+      Math.min(expected, affordable),
+      this.allowance,
+    );
+  }
+
+  private endRow(share: Share, builder: BlockBuilder, entry: number): void {
+    const { runs, cursor } = this;
+    const last = runs.length - 1;
+    if (last > 0 && runs[last - 1] === builder.index) runs[last] = (runs[last] ?? 0) + 1;
     else runs.push(builder.index, 1);
-    builder.endRow(tagId, this.seconds, this.nanos);
+    builder.endRow(this.tableOf(share).use(entry), cursor.seconds, cursor.nanos);
+    this.previous = share;
     this.rowCount++;
-    if (builder.rows === builder.limit) this.cut(builder.measurement);
+    if (builder.rows === builder.limit) this.cut(share);
   }
 
-  private cut(measurement: Measurement): void {
-    const builder = this.builders.get(measurement);
-    if (builder === undefined) return;
-    this.finish(builder);
-    this.builders.delete(measurement);
-    this.current = undefined;
+  private cut(share: Share): void {
+    const { builder } = share;
+    share.builder = undefined;
+    if (builder === undefined || builder.rows === 0) return;
+    share.rows += builder.rows;
+    const { database, retentionPolicy } = this.request;
+    this.blocks[builder.index] = builder.finish(database, retentionPolicy, this.tableOf(share).tags);
   }
+}
+
+/**
+ * The index of the next unescaped space or `separator`, or -1 if the line needs the slow path. An escaped space, comma
+ * or equals sign is fine, because a key is looked up with its backslashes. The rules for any other backslash are
+ * complicated: for example, Kapacitor 1.5.4 unescapes a double backslash in several passes.
+ */
+function separatorAt(buffer: Uint8Array, start: number, separator: number): number {
+  for (let i = start; i < buffer.length; i++) {
+    const byte = buffer[i];
+    if (byte === space || byte === separator) return i;
+    if (byte === newline) break;
+    if (byte !== backslash) continue;
+    const escaped = buffer[++i];
+    if (escaped !== space && escaped !== comma && escaped !== equals) break;
+  }
+  return -1;
 }
 
 /** Index of a byte between `start` and `end - 1`, or `end` if it is not there. */
@@ -576,20 +422,3 @@ function put(builder: BlockBuilder, field: number, type: FieldType, value: Field
   else column.setCell(builder.rows, value);
   return true;
 }
-
-/** All of these can be represented exactly as doubles. */
-const powersOfTen: readonly number[] = [
-  1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15,
-];
-
-/** The number of sub-second digits in a timestamp. -1 if the unit is longer than a second. */
-const fractionDigits: Readonly<Record<ReadPrecision, number>> = { n: 9, u: 6, ms: 3, s: 0, m: -1, h: -1, auto: 9 };
-const nanosPerUnit: Readonly<Record<ReadPrecision, number>> = {
-  n: 1,
-  u: 1000,
-  ms: 1_000_000,
-  s: 1,
-  m: 1,
-  h: 1,
-  auto: 1,
-};

@@ -234,6 +234,6 @@ function unescapeTag(bytes: Uint8Array): string {
 }
 
 /** In measurement and field names, a backslash escapes a comma, a space, an equals sign or a double quote. */
-function unescapeName(bytes: Uint8Array): string {
+export function unescapeName(bytes: Uint8Array): string {
   return decodeMixed(bytes).replaceAll(/\\([," =])/g, '$1');
 }

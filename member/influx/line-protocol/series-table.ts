@@ -1,54 +1,64 @@
 import { grown } from '../../base/grown.ts';
-import { costs } from './allowance.ts';
+import { TagTable } from '../tag-table.ts';
 import { space } from './bytes.ts';
-import { Measurement } from './measurement.ts';
 import { areSame, viewOf } from './same-bytes.ts';
 
+const firstCapacity = 8;
+
 /**
- * Looks up a line's series by the bytes of its key, without creating a string. This is an open-addressing hash table
+ * Looks up a measurement's series by the bytes of its key, without creating a string. It is an open-addressing hash table
  * that stores the bytes for comparison. A key written in several ways (with tags in a different order) has one entry
  * per variant, all with the same tag set.
  */
 export class SeriesTable {
-  private readonly measurements = new Map<string, Measurement>();
-  private readonly measurementOf: Measurement[] = [];
-  private tagIdOf = new Uint32Array(1024);
+  readonly tags = new TagTable();
+  private tagIdOf = new Uint32Array(firstCapacity);
   /** Where each entry's bytes start in `pool`. They end where the next entry starts. */
-  private starts = new Uint32Array(1025);
-  private pool = new Uint8Array(32 * 1024);
+  private starts = new Uint32Array(firstCapacity + 1);
+  private pool = new Uint8Array(64);
   private view = viewOf(this.pool);
-  private hashes = new Int32Array(1024);
+  private hashes = new Int32Array(firstCapacity);
   /**
    * For each series, the series that followed it last time. Clients tend to send series in the same order, so `guess`
    * tries the follower first.
    */
-  private followers = new Int32Array(1024);
-  private slots = new Int32Array(4096).fill(-1);
+  private followers = new Int32Array(firstCapacity);
+  private slots = new Int32Array(2 * firstCapacity).fill(-1);
   private count = 0;
-  /** Estimated memory for series and measurements, in bytes. */
-  weight = 0;
+  private previous = 0;
+  /** 1 for each entry that was used since `takeUnusedCount`. */
+  private used = new Uint8Array(firstCapacity);
 
   get size(): number {
     return this.count;
   }
 
-  measurementAt(entry: number): Measurement {
-    const found = this.measurementOf[entry];
-    if (found === undefined) throw new RangeError(`no series ${entry}`);
-    return found;
+  get keyBytes(): number {
+    return this.starts[this.count] ?? 0;
   }
 
-  tagIdAt(entry: number): number {
+  /** Notes that a line has this series, and returns the ID of its tags. */
+  use(entry: number): number {
+    this.followers[this.previous] = entry;
+    this.previous = entry;
+    this.used[entry] = 1;
     return this.tagIdOf[entry] ?? 0;
   }
 
+  /** How many entries have not been used since the last call. */
+  takeUnusedCount(): number {
+    const unused = this.used.reduce((rest, isUsed) => rest - isUsed, this.count);
+    this.used.fill(0);
+    return unused;
+  }
+
   /**
-   * Guesses this line's series from the previous line's (`previous`), assuming the same order as last time. Returns the
-   * guessed entry if its key is in the buffer at `position`, followed by a space. Otherwise returns -1.
+   * Guesses this line's series from the previous one, assuming the same order as last time. Returns the guessed entry
+   * if its key is in the buffer at `position`, followed by a space. Otherwise returns -1.
    */
-  guess(previous: number, buffer: Uint8Array, view: DataView, position: number): number {
-    if (previous < 0) return -1;
-    const entry = this.followers[previous] ?? 0;
+  guess(buffer: Uint8Array, view: DataView, position: number): number {
+    if (this.count === 0) return -1;
+    const entry = this.followers[this.previous] ?? 0;
     const start = this.starts[entry] ?? 0;
     const length = (this.starts[entry + 1] ?? 0) - start;
     // Check for the space after the key first. If it is there, the whole key lies within the buffer, so the comparison
@@ -60,19 +70,15 @@ export class SeriesTable {
     return (this.starts[entry + 1] ?? 0) - (this.starts[entry] ?? 0);
   }
 
-  setFollower(previous: number, entry: number): void {
-    this.followers[previous] = entry;
-  }
-
   /** Finds the entry for the key from `position` to `end` with the given hash. Returns -1 if it is new. */
-  find(buffer: Uint8Array, position: number, end: number, hash: number): number {
+  find(view: DataView, position: number, end: number, hash: number): number {
     const mask = this.slots.length - 1;
     const length = end - position;
-    for (let slot = spread(hash) & mask; ; slot = (slot + 1) & mask) {
+    for (let slot = hash & mask; ; slot = (slot + 1) & mask) {
       const entry = this.slots[slot] ?? -1;
       if (entry < 0) return -1;
-      if (this.hashes[entry] === hash && this.keyLength(entry) === length && this.isKey(entry, buffer, position))
-        return entry;
+      if (this.hashes[entry] !== hash || this.keyLength(entry) !== length) continue;
+      if (areSame(this.view, this.starts[entry] ?? 0, view, position, length)) return entry;
     }
   }
 
@@ -85,13 +91,11 @@ export class SeriesTable {
     position: number,
     end: number,
     hash: number,
-    measurement: string,
     tagKeys: readonly string[],
     tagValues: readonly string[],
   ): number {
     const entry = this.count++;
     const length = end - position;
-    this.weight += costs.series + 2 * length;
     this.reserve(length);
     const start = this.starts[entry] ?? 0;
     const pool = this.pool;
@@ -99,33 +103,12 @@ export class SeriesTable {
     for (let i = 0; i < length; i++) pool[start + i] = buffer[position + i] ?? 0;
     this.starts[entry + 1] = start + length;
     this.hashes[entry] = hash;
-    const owner = this.measurement(measurement);
-    this.measurementOf.push(owner);
     // Copy the values, because the tag table keeps the array. The copy is also smaller: `slice` allocates the exact
     // length, whereas V8 reserves at least 17 elements for an array grown with `push`.
-    this.tagIdOf[entry] = owner.tagTable.number(tagKeys, tagValues.slice());
+    this.tagIdOf[entry] = this.tags.number(tagKeys, tagValues.slice());
     this.followers[entry] = entry;
     this.place(entry);
     return entry;
-  }
-
-  private measurement(name: string): Measurement {
-    let found = this.measurements.get(name);
-    if (found === undefined) {
-      found = new Measurement(name);
-      this.weight += costs.measurement;
-      this.measurements.set(name, found);
-    }
-    return found;
-  }
-
-  private isKey(entry: number, buffer: Uint8Array, position: number): boolean {
-    const start = this.starts[entry] ?? 0;
-    const length = this.keyLength(entry);
-    const pool = this.pool;
-    let i = 0;
-    while (i < length && pool[start + i] === buffer[position + i]) i++;
-    return i === length;
   }
 
   private place(entry: number): void {
@@ -138,7 +121,7 @@ export class SeriesTable {
 
   private fill(entry: number): void {
     const mask = this.slots.length - 1;
-    let slot = spread(this.hashes[entry] ?? 0) & mask;
+    let slot = (this.hashes[entry] ?? 0) & mask;
     while ((this.slots[slot] ?? -1) >= 0) slot = (slot + 1) & mask;
     this.slots[slot] = entry;
   }
@@ -149,6 +132,7 @@ export class SeriesTable {
       this.hashes = grown(this.hashes, capacity);
       this.followers = grown(this.followers, capacity);
       this.tagIdOf = grown(this.tagIdOf, capacity);
+      this.used = grown(this.used, capacity);
       this.starts = grown(this.starts, capacity + 1);
     }
     const used = this.starts[this.count - 1] ?? 0;
@@ -157,22 +141,4 @@ export class SeriesTable {
       this.view = viewOf(this.pool);
     }
   }
-}
-
-/**
- * Mixes the bits of a hash. This is needed because FNV gives similar low bits to keys that differ only in their last
- * byte.
- */
-function spread(hash: number): number {
-  const mixed = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
-  return mixed ^ (mixed >>> 13);
-}
-
-export const hashStart = 0x811c9dc5 | 0;
-
-/** FNV-1a. The fast path in `parse.ts` computes the same hash inline. */
-export function hashOf(bytes: Uint8Array): number {
-  let hash = hashStart;
-  for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);
-  return hash;
 }
