@@ -58,12 +58,14 @@ import type { AlertRedirect } from '../api/private-channel.ts';
 import { startMember } from './compose/start-member.ts';
 import { createAlertHandlers } from '../shell/handlers/alert-handlers.ts';
 import { ClusterLog } from '../shell/log/cluster-log.ts';
-import { createDataNotices, type DataNotices } from '../shell/intake/data-notices.ts';
+import type { DataNotices } from '../shell/intake/data-notices.ts';
 import { createAlertPort } from './compose/alert-port.ts';
 import { globalHandlers } from './global-handlers.ts';
 import { createInfluxKeepers, type InfluxKeepers } from '../shell/influx/influx-keepers.ts';
 import { openInputs } from '../shell/intake/inputs.ts';
-import { Intake, type IntakeWay } from '../shell/intake/intake.ts';
+import type { Intake, IntakeWay } from '../shell/intake/intake.ts';
+import type { WriteQueue } from '../shell/intake/write-queue.ts';
+import { startIntake, watchEventLoop } from './intake.ts';
 import { createLanguage } from '../shell/tasks/language.ts';
 import { LiveConfig } from '../shell/config/live-config.ts';
 import { belongingsOf } from './belongings.ts';
@@ -168,6 +170,7 @@ interface Base {
 interface Running {
   readonly tasks: TaskService;
   readonly intake: Intake;
+  readonly writes: WriteQueue;
   readonly notices: DataNotices;
   readonly recordings: Recordings;
   readonly sideloads: SideloadSources;
@@ -331,7 +334,6 @@ function startTasks(base: Base): Running {
     forget: (task) => member.tasks.forget(task),
     settled,
   });
-  const notices = createDataNotices((observation) => member.observations.add(observation));
   const recordings = startRecordings({
     dir: config.replay.dir,
     store: options.store,
@@ -342,17 +344,11 @@ function startTasks(base: Base): Running {
     influx: base.clusters.port,
     deleteInlineTopic: (topic) => member.deleteInlineTopic(topic),
   });
-  const intake = new Intake({
-    runner,
-    now: systemClock.nowMs,
-    received: notices.count,
-    written: (db, rp) => member.tasks.dataArrived(db, rp),
-    tap: recordings.take,
-    settled,
-  });
+  const { intake, writes, notices } = startIntake({ parser: options.parser, member, runner, recordings, settled });
   const load = createLoad(base, tasks);
-  const statistics = createStatistics(base, { runner, tasks, intake, load });
-  return { tasks, intake, notices, recordings, sideloads, timer, load, memory: new MemoryLimiter(tasks), statistics };
+  const statistics = createStatistics(base, { runner, tasks, intake, writes, load });
+  const memory = new MemoryLimiter(tasks);
+  return { tasks, intake, writes, notices, recordings, sideloads, timer, load, memory, statistics };
 }
 
 function webAccess({ sender, live }: Base): WebAccess {
@@ -361,7 +357,13 @@ function webAccess({ sender, live }: Base): WebAccess {
 
 function createStatistics(
   base: Base,
-  { runner, tasks, intake, load }: Pick<Running, 'tasks' | 'intake' | 'load'> & { readonly runner: TaskRunner },
+  {
+    runner,
+    tasks,
+    intake,
+    writes,
+    load,
+  }: Pick<Running, 'tasks' | 'intake' | 'writes' | 'load'> & { readonly runner: TaskRunner },
 ): Running['statistics'] {
   const { member, options } = base;
   const clusterStatistics = new ClusterStatistics(member);
@@ -369,6 +371,7 @@ function createStatistics(
   return () => [
     ...clusterStatistics.read(),
     ...intake.statistics(),
+    writes.statistic(),
     ...statisticsOf({
       runner,
       taskOf: (id) => tasks.catalog().tasks.get(id),
@@ -427,7 +430,7 @@ function servicesOf(parts: Parts): Services {
   const { config } = options;
   const { stats } = config;
   const writes = writeApi(parts);
-  const stopping: { dispose(): void }[] = [];
+  const stopping: { dispose(): void }[] = [watchEventLoop(parts.writes)];
   if (stats.enabled) {
     stopping.push(
       startStatsWriter({
@@ -510,13 +513,8 @@ function pageOf({ options: { config }, member, access }: Parts): OnCallPage | un
   });
 }
 
-function writeApi({ options, intake }: Parts): WriteApi {
-  return {
-    accept: intake.accept,
-    parser: options.parser,
-    defaultRetentionPolicy: options.config['default-retention-policy'],
-    nowNs: systemClock.wallNs,
-  };
+function writeApi({ options, writes }: Parts): WriteApi {
+  return { writes, defaultRetentionPolicy: options.config['default-retention-policy'] };
 }
 
 function routesOf(parts: Parts): readonly Route[] {

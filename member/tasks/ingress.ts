@@ -13,7 +13,8 @@ export class Ingress {
 
   count(body: WriteBody, db: string, rp: string): void {
     const measurements = child(child(this.byDatabase, db), rp);
-    for (const block of body.blocks) measurements.set(block.name, (measurements.get(block.name) ?? 0) + block.length);
+    for (const { name, length } of body.blocks) measurements.set(name, (measurements.get(name) ?? 0) + length);
+    for (const { name, length } of body.skipped ?? []) measurements.set(name, (measurements.get(name) ?? 0) + length);
   }
 
   /** The counts, in the order in which their first points arrived. */

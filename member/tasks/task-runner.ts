@@ -32,7 +32,15 @@ export interface TaskFailure {
 interface Running extends ContainedRun {
   readonly task: StartedTask;
   readonly categories: Categories;
+  readonly measurements: readonly string[];
   deadline: Millis;
+}
+
+/** Who reads one database and retention policy. */
+interface Route {
+  readonly targets: readonly string[];
+  /** An empty name means every measurement. */
+  readonly measurements: Set<string>;
 }
 
 /**
@@ -45,8 +53,7 @@ export class TaskRunner {
   /** In the order in which the tasks get a write, and are woken. */
   private running = new Map<string, Running>();
   private readonly received = new Ingress();
-  /** The IDs of the tasks that read each database and retention policy. */
-  private routes = new Map<string, Map<string, readonly string[]>>();
+  private routes = new Map<string, Map<string, Route>>();
   private deadline: Millis = never;
   private failures: TaskFailure[] = [];
 
@@ -61,9 +68,10 @@ export class TaskRunner {
     );
     if (!started.ok) return started;
     const categories = categoriesOf(definition);
-    const entry: Running = { task, categories, run: started.value, stack: undefined, deadline: never };
+    const { measurements } = definition;
+    const entry: Running = { task, categories, measurements, run: started.value, stack: undefined, deadline: never };
     this.running.set(task.id, entry);
-    if (categories.inhibited.length === 0) this.addRoutes(task);
+    if (categories.inhibited.length === 0) this.addRoutes(entry);
     else {
       this.running = inhibitorsFirst(this.running);
       this.reroute();
@@ -96,7 +104,12 @@ export class TaskRunner {
 
   /** The tasks that read a database and retention policy: first those that inhibit, then the others as they were started. */
   targets(db: string, rp: string): readonly string[] {
-    return this.routes.get(db)?.get(rp) ?? [];
+    return this.routes.get(db)?.get(rp)?.targets ?? [];
+  }
+
+  isRead(db: string, rp: string, measurement: string): boolean {
+    const read = this.routes.get(db)?.get(rp)?.measurements;
+    return read !== undefined && (read.has(measurement) || read.has(''));
   }
 
   /** The retention policies that running stream tasks read in this database. */
@@ -255,16 +268,19 @@ export class TaskRunner {
 
   private reroute(): void {
     this.routes = new Map();
-    for (const { task } of this.running.values()) this.addRoutes(task);
+    for (const entry of this.running.values()) this.addRoutes(entry);
   }
 
-  private addRoutes(task: StartedTask): void {
+  private addRoutes({ task, measurements: own }: Running): void {
     for (const { db, rp } of task.dbrps) {
       const targets = this.targets(db, rp);
       if (targets.at(-1) === task.id) continue;
+      const policies = this.routes.get(db) ?? new Map<string, Route>();
+      const measurements = policies.get(rp)?.measurements ?? new Set();
+      for (const name of own) measurements.add(name);
       // Create a new list, because the code that passes a write request's points to the tasks may still be using the
       // old one.
-      this.routes.set(db, (this.routes.get(db) ?? new Map<string, readonly string[]>()).set(rp, [...targets, task.id]));
+      this.routes.set(db, policies.set(rp, { targets: [...targets, task.id], measurements }));
     }
   }
 

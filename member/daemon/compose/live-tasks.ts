@@ -137,6 +137,10 @@ export class LiveTasks implements TasksApi {
     this.#gaps.arrived(db, rp);
   }
 
+  dataRefused(db: string, rp: string): void {
+    this.#noteGap({ db, rp });
+  }
+
   forget(task: string): void {
     this.#memories.forget(task);
     this.#deleted.add(task);

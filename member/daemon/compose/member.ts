@@ -150,6 +150,8 @@ export interface TasksApi {
   liveOf(task: string, act: (work: () => void) => void): LiveTask;
   /** Call this when points arrive from outside, before the tasks get them. */
   dataArrived(db: string, rp: string): void;
+  /** Refused points are a gap, after which the tasks warm up again (rule D32). */
+  dataRefused(db: string, rp: string): void;
   /** Deletes what a task that is not running remembers. This member then never sends what was held back of it. */
   forget(task: string): void;
   /** Names the tasks that are warming up (rule D32). */

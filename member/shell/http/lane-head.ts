@@ -2,6 +2,7 @@
  * The request head accepted by the fast path for writes: an HTTP/1.1 `POST` to `/write` with a content length and only
  * the headers that writers usually send. Everything else goes to the full HTTP server.
  */
+import { isFleetWriter } from '../intake/write-queue.ts';
 
 export interface LaneHead {
   /** The part after the `?`, not decoded. */
@@ -17,7 +18,6 @@ const knownLimit = 64;
 const requestLine = /^POST (?:\/kapacitor\/v1)?\/write\?([!-~]*) HTTP\/1\.1$/;
 const headerLine = /^([A-Za-z-]+): ?([ -~]*)$/;
 const harmless: ReadonlySet<string> = new Set([
-  'user-agent',
   'content-type',
   'accept',
   'accept-encoding',
@@ -93,6 +93,9 @@ export function readLaneHead(bytes: Buffer): LaneHead | 'partial' | 'foreign' {
         break;
       case 'connection':
         if (value.toLowerCase() !== 'keep-alive') return 'foreign';
+        break;
+      case 'user-agent':
+        if (isFleetWriter(value.trim())) return 'foreign';
         break;
       default:
         if (!harmless.has(name.toLowerCase())) return 'foreign';

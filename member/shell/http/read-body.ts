@@ -4,11 +4,15 @@
  */
 import type { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
-import { createGunzip } from 'node:zlib';
+import { constants, createGunzip, gunzipSync } from 'node:zlib';
 import { sizeLimits } from '../../base/size-limits.ts';
 import type { ClientLimits } from './client-limits.ts';
 
 export const largestBody = sizeLimits.writeBodyBytes;
+/** Up to this size, a body is unzipped in one step. A stream costs several times as much, but doesn't block. */
+const smallBody = 1024 * 1024;
+/** The header and the trailer. */
+const shortestGzip = 18;
 
 /** Thrown if the body can't be read. The error's message and status are used for the response. */
 export class BodyError extends Error {
@@ -21,12 +25,40 @@ export class BodyError extends Error {
 
 export function readBody(request: IncomingMessage, limits: ClientLimits, limitBytes = largestBody): Promise<Buffer> {
   if (Number(request.headers['content-length'] ?? 0) > limitBytes) return Promise.reject(tooLarge(limitBytes));
-  if (request.headers['content-encoding'] !== 'gzip') return collect(request, request, limits, limitBytes);
-  const unpacked = request.pipe(createGunzip());
-  return collect(request, unpacked, limits, limitBytes).finally(() => {
-    request.unpipe(unpacked);
-    unpacked.destroy();
-  });
+  const sent = collect(request, request, limits, limitBytes);
+  if (request.headers['content-encoding'] !== 'gzip') return sent;
+  return sent.then((zipped) => unzipSmall(zipped, limitBytes) ?? unzip(zipped, request, limits, limitBytes));
+}
+
+/** Returns undefined if the body is large or damaged. */
+function unzipSmall(zipped: Buffer, limitBytes: number): Buffer | undefined {
+  if (zipped.length < shortestGzip || zipped.length > smallBody) return undefined;
+  const maxOutputLength = Math.min(smallBody, limitBytes);
+  // The trailer states the size. It may be wrong, so it only sizes the buffer.
+  const stated = zipped.readUInt32LE(zipped.length - 4);
+  if (stated > maxOutputLength) return undefined;
+  try {
+    return gunzipSync(zipped, { maxOutputLength, chunkSize: Math.max(stated, zipped.length) + constants.Z_MIN_CHUNK });
+  } catch {
+    // `unzip` tries again, and reports what is wrong.
+    return undefined;
+  }
+}
+
+async function unzip(
+  zipped: Buffer,
+  request: IncomingMessage,
+  limits: ClientLimits,
+  limitBytes: number,
+): Promise<Buffer> {
+  if (!limits.hold(zipped.length)) throw tooMany();
+  const unzipped = createGunzip().end(zipped);
+  try {
+    return await collect(request, unzipped, limits, limitBytes);
+  } finally {
+    limits.drop(zipped.length);
+    unzipped.destroy();
+  }
 }
 
 function collect(
@@ -50,8 +82,7 @@ function collect(
     };
     const onData = (chunk: Buffer): void => {
       if (size + chunk.length > limitBytes) fail(tooLarge(limitBytes));
-      else if (!limits.hold(chunk.length))
-        fail(new BodyError('too many requests are sending their bodies at the same time; try again later', 503));
+      else if (!limits.hold(chunk.length)) fail(tooMany());
       else {
         size += chunk.length;
         chunks.push(chunk);
@@ -72,4 +103,8 @@ function collect(
 
 function tooLarge(limitBytes: number): BodyError {
   return new BodyError(`the request body is larger than ${limitBytes} bytes; send it in several requests`, 413);
+}
+
+function tooMany(): BodyError {
+  return new BodyError('too many requests are sending their bodies at the same time; try again later', 503);
 }

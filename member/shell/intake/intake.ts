@@ -11,6 +11,7 @@
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
+import { noPoints } from '../../influx/line-protocol/bad-lines.ts';
 import type { Bookmark } from '../../pipeline/engine/slices.ts';
 import { backlogLimit, type TaskRunner } from '../../tasks/task-runner.ts';
 import type { Statistic } from '../statistics/statistics.ts';
@@ -38,7 +39,7 @@ export interface IntakeOptions {
   readonly settled: () => void;
 }
 
-const sliceMs = 5;
+export const sliceMs = 5;
 const backlogPollMs = 5;
 /**
  * Limits on the number of queued rows that tasks have written back as input for other tasks. Above `circlingLimit`,
@@ -122,6 +123,14 @@ export class Intake {
       this.schedule();
     });
   };
+
+  /** Calls `done` once the tasks have all bodies that were accepted so far. Returns true if that was at once. */
+  whenDelivered(done: () => void): boolean {
+    const isDelivered = this.outside.length === 0;
+    if (isDelivered) done();
+    else this.outside.push({ body: noPoints, targets: [], hops: 0, next: 0, bookmark: { rest: [] }, done });
+    return isDelivered;
+  }
 
   /** Accepts points that a task writes back, all for one database and retention policy. Safe to call from a task. */
   readonly loopBack = (body: WriteBody): Result<void, string> => {

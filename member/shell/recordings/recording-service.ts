@@ -167,6 +167,10 @@ export class RecordingService {
     }
   }
 
+  get isRecordingStream(): boolean {
+    return this.taps.size > 0;
+  }
+
   /** Called when points arrive. */
   take(body: WriteBody): void {
     for (const [id, tap] of this.taps) {

@@ -1,11 +1,10 @@
 /** `POST /api/v2/write` and `POST /api/v3/write_lp`, for the clients of InfluxDB 2 and 3 (http-api.md#writing-points). */
-import { siftWrite, type BadLine } from '../../../influx/line-protocol/bad-lines.ts';
+import type { BadLine } from '../../../influx/line-protocol/bad-lines.ts';
 import type { ReadPrecision } from '../../../influx/line-protocol/scan-time.ts';
 import type { GoJson } from '../../json/go-json.ts';
 import { writePaths, writeTargetOf } from '../../network/write-target.ts';
 import { compact, noContent, type Exchange, type PlainReply } from '../exchange.ts';
-import { BodyError } from '../read-body.ts';
-import { allowedPoints, allowsPartial, type WriteApi } from './write-api.ts';
+import { allowsPartial, takeWrite, type WriteApi } from './write-api.ts';
 
 const shortUnits = [
   ['ns', 'n'],
@@ -62,18 +61,11 @@ export async function laterWrite(exchange: Exchange, protocol: 2 | 3, api: Write
       400,
       `the precision must be one of ${[...precisions.keys()].join(', ')}, not ${JSON.stringify(unit)}`,
     );
-  let bytes: Uint8Array;
-  try {
-    bytes = await exchange.body();
-  } catch (error) {
-    if (error instanceof BodyError) return errorOf(protocol, error.status, error.message);
-    throw error;
-  }
   // InfluxDB 2 and 3 show their own buckets and databases under the policy `autogen`.
   const retentionPolicy = policy || api.defaultRetentionPolicy || 'autogen';
-  const request = { database, retentionPolicy, precision, nowNs: api.nowNs() };
-  const { points, error, bad } = siftWrite(api.parser, bytes, request);
-  await api.accept(allowedPoints(points, query), database, retentionPolicy);
+  const taken = await takeWrite(exchange, { database, retentionPolicy, precision }, api);
+  if (!taken.ok) return errorOf(protocol, taken.error.status, taken.error.message);
+  const { error, bad } = taken.value;
   if (error === null) return noContent;
   const [first] = bad;
   if (protocol === 2 || first === undefined) return errorOf(protocol, 400, error);

@@ -1,26 +1,45 @@
-import type { WriteBody } from '../../../influx/block.ts';
-import { noPoints } from '../../../influx/line-protocol/bad-lines.ts';
-import type { LineProtocolParser } from '../../../influx/line-protocol/parse.ts';
+import { err, type Result } from '../../../base/result.ts';
+import type { WriteErrors, WriteQueue, WriteTarget } from '../../intake/write-queue.ts';
 import type { Query } from '../../network/query.ts';
+import type { Exchange } from '../exchange.ts';
+import { BodyError } from '../read-body.ts';
 
 /** What the routes that take points need from the member. */
 export interface WriteApi {
-  /**
-   * Returns undefined if every task has already processed the body. Otherwise returns a promise that resolves when the
-   * response can be sent. The delay applies backpressure to the writer.
-   */
-  accept(body: WriteBody, database: string, retentionPolicy: string): Promise<void> | undefined;
-  readonly parser: LineProtocolParser;
+  readonly writes: WriteQueue;
   readonly defaultRetentionPolicy: string;
-  readonly nowNs: () => bigint;
 }
 
 export function allowsPartial(query: Query): boolean {
   return query.get('accept_partial') !== 'false';
 }
 
-/** Leaves out all points if the write has invalid lines, and the request wants all or nothing. */
-export function allowedPoints(points: WriteBody, query: Query): WriteBody {
-  const { invalidLines = 0 } = points;
-  return invalidLines === 0 || allowsPartial(query) ? points : { ...noPoints, invalidLines };
+/** Reads the request's body, and resolves once the tasks have its points. An error means that they got none. */
+export async function takeWrite(
+  exchange: Exchange,
+  target: WriteTarget,
+  { writes }: WriteApi,
+): Promise<Result<WriteErrors, Pick<BodyError, 'status' | 'message'>>> {
+  let body: Buffer;
+  try {
+    body = await exchange.body();
+  } catch (error) {
+    if (!(error instanceof BodyError)) throw error;
+    // There was no memory to read the body, so its points can't be counted.
+    if (error.status === 503) writes.noteRefused(target, 0);
+    return err(error);
+  }
+  const { database, retentionPolicy, precision } = target;
+  // An invalid line is reported before a missing database, as in 1.5.4.
+  if (database === '') return err({ status: 400, message: writes.errorIn(target, body) ?? 'database is required' });
+  const userAgent = exchange.header('user-agent');
+  const taken = await writes.add({
+    database,
+    retentionPolicy,
+    precision,
+    body,
+    userAgent,
+    allowsPartial: allowsPartial(exchange.query),
+  });
+  return taken.ok ? taken : err({ status: 503, message: taken.error });
 }

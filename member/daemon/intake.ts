@@ -1,0 +1,55 @@
+/** Connects arriving points to the member's tasks, its recordings and its memory limits. */
+import type { LineProtocolParser } from '../influx/line-protocol/parse.ts';
+import { createDataNotices } from '../shell/intake/data-notices.ts';
+import { Intake } from '../shell/intake/intake.ts';
+import { WriteQueue } from '../shell/intake/write-queue.ts';
+import { tableBytesLimit } from '../shell/memory/heap.ts';
+import { systemClock } from '../shell/time/system-clock.ts';
+import type { TaskRunner } from '../tasks/task-runner.ts';
+import type { Member } from './compose/member.ts';
+import type { Recordings } from './recordings.ts';
+
+const sampleMs = 1_000;
+
+interface IntakeParts {
+  readonly parser: LineProtocolParser;
+  readonly member: Member;
+  readonly runner: TaskRunner;
+  readonly recordings: Recordings;
+  readonly settled: () => void;
+}
+
+export function startIntake({ parser, member, runner, recordings, settled }: IntakeParts) {
+  const notices = createDataNotices((observation) => member.observations.add(observation));
+  const intake = new Intake({
+    runner,
+    now: systemClock.nowMs,
+    received: notices.count,
+    written: (db, rp) => member.tasks.dataArrived(db, rp),
+    tap: recordings.take,
+    settled,
+  });
+  const writes = new WriteQueue({
+    parser,
+    intake,
+    isRead: (db, rp, measurement) => runner.isRead(db, rp, measurement) || recordings.recordings.isRecordingStream,
+    onGap: (db, rp) => member.tasks.dataRefused(db, rp),
+    nowMs: systemClock.nowMs,
+    nowNs: systemClock.wallNs,
+    // That holds two reports from each host of the largest fleet that fits in the heap.
+    waitingBytesLimit: 3 * tableBytesLimit(),
+    resentBytesLimit: tableBytesLimit(),
+  });
+  return { intake, writes, notices };
+}
+
+/** Tells the queue how busy the main thread is. Time in which it waits for a CPU counts as busy. */
+export function watchEventLoop(writes: WriteQueue): { dispose(): void } {
+  let before = performance.eventLoopUtilization();
+  const timer = setInterval(() => {
+    const now = performance.eventLoopUtilization();
+    writes.sample(now.active - before.active, now.idle - before.idle);
+    before = now;
+  }, sampleMs);
+  return { dispose: () => clearInterval(timer) };
+}

@@ -1,0 +1,135 @@
+/**
+ * Follows how busy a member is and which writes wait, and decides when further writes are refused. The caller passes in
+ * every time, in monotonic milliseconds.
+ */
+import type { Statistic } from '../statistics/statistics.ts';
+
+/** Telegraf gives up on a write after this long, and sends it again later. */
+export const longestWaitMs = 5_000;
+/** Fewer late writes are no overload: a few writers that wait for their answers slow down by themselves. */
+const mostLateWrites = 16;
+/** What a waiting request needs beside its body. */
+const requestBytes = 4_000;
+
+/** The member is judged over this span, so that a short burst is no overload. */
+const spanMs = 30_000;
+/** One long stall, such as a suspended machine, counts for no more than this. */
+const longestSampleMs = 10_000;
+const slowWaitMs = 2_000;
+/** The shares of the span above which a warning begins, and below which it ends. */
+const busyShares = { begin: 0.8, end: 0.7 };
+const slowShares = { begin: 0.5, end: 0.1 };
+/** The warning about refused writes ends this long after the last one. */
+const recentMs = 300_000;
+
+export interface WaitingWrite {
+  readonly sinceMs: number;
+  readonly bytes: number;
+}
+
+/** Each figure is undefined while it is harmless. */
+export interface Symptoms {
+  readonly busyShare: number | undefined;
+  readonly waitMs: number | undefined;
+  readonly refusedWrites: number | undefined;
+}
+
+interface Sample {
+  readonly ms: number;
+  readonly busyShare: number;
+  readonly longestWaitMs: number;
+}
+
+export class Overload {
+  private readonly bytesLimit: number;
+  /** Oldest first. */
+  private readonly waiting: WaitingWrite[] = [];
+  private waitingBytes = 0;
+  private readonly samples: Sample[] = [];
+  private longestWaitMs = 0;
+  private isBusy = false;
+  private isSlow = false;
+  private refusedAtMs = Number.NEGATIVE_INFINITY;
+  private readonly totals = { answered: 0, waitMs: 0, busyMs: 0, refused: 0, refusedPoints: 0 };
+
+  constructor(bytesLimit: number) {
+    this.bytesLimit = bytesLimit;
+  }
+
+  /** Why a new write must be refused, if it must. One that nobody will retry is refused only for lack of memory. */
+  refusal(isRetried: boolean, nowMs: number): string | undefined {
+    const { waiting, waitingBytes } = this;
+    if (waitingBytes > this.bytesLimit) return `${Math.round(waitingBytes / 1e6)} MB of writes are waiting`;
+    if (!isRetried || waiting.length <= mostLateWrites) return undefined;
+    const isLate = nowMs - (waiting[mostLateWrites]?.sinceMs ?? nowMs) > longestWaitMs;
+    return isLate ? `${waiting.length} writes are waiting, some for more than ${longestWaitMs / 1000} s` : undefined;
+  }
+
+  noteWaiting(write: WaitingWrite): void {
+    this.waiting.push(write);
+    this.waitingBytes += write.bytes + requestBytes;
+  }
+
+  /**
+   * Every task has the write's points. One task's backlog may still hold back the answer, but that must not take the
+   * data away from the others.
+   */
+  noteDelivered(write: WaitingWrite): void {
+    this.waiting.splice(this.waiting.indexOf(write), 1);
+    this.waitingBytes -= write.bytes + requestBytes;
+  }
+
+  noteAnswered(waitMs: number): void {
+    this.totals.answered++;
+    this.totals.waitMs += waitMs;
+    this.longestWaitMs = Math.max(this.longestWaitMs, waitMs);
+  }
+
+  noteRefused(points: number, nowMs: number): void {
+    this.totals.refused++;
+    this.totals.refusedPoints += points;
+    this.refusedAtMs = nowMs;
+  }
+
+  /** Call this about once a second, with the main thread's times since the last call. */
+  sample(busyMs: number, idleMs: number, nowMs: number): void {
+    const { samples } = this;
+    const ms = Math.max(1, busyMs + idleMs);
+    const waitMs = Math.max(this.longestWaitMs, nowMs - (this.waiting[0]?.sinceMs ?? nowMs));
+    samples.push({ ms: Math.min(ms, longestSampleMs), busyShare: busyMs / ms, longestWaitMs: waitMs });
+    while (this.sum(() => 1) - (samples[0]?.ms ?? 0) >= spanMs) samples.shift();
+    this.longestWaitMs = 0;
+    this.totals.busyMs += busyMs;
+    this.isBusy = this.mean((one) => one.busyShare) > busyShares[this.isBusy ? 'end' : 'begin'];
+    this.isSlow =
+      this.mean((one) => Number(one.longestWaitMs > slowWaitMs)) > slowShares[this.isSlow ? 'end' : 'begin'];
+  }
+
+  /** What the member must warn about. */
+  symptoms(nowMs: number): Symptoms {
+    return {
+      busyShare: this.isBusy ? this.mean((one) => one.busyShare) : undefined,
+      waitMs: this.isSlow ? Math.max(...this.samples.map((one) => one.longestWaitMs)) : undefined,
+      refusedWrites: nowMs - this.refusedAtMs < recentMs ? this.totals.refused : undefined,
+    };
+  }
+
+  statistic(): Statistic {
+    const { answered, waitMs, busyMs, refused, refusedPoints } = this.totals;
+    const times = { busy_ms: Math.round(busyMs), wait_ms: Math.round(waitMs) };
+    return {
+      name: 'write_queue',
+      tags: {},
+      values: { ...times, answered, waiting: this.waiting.length, refused, refused_points: refusedPoints },
+    };
+  }
+
+  private mean(valueOf: (sample: Sample) => number): number {
+    const sampledMs = this.sum(() => 1);
+    return this.sum(valueOf) / Math.max(spanMs, sampledMs);
+  }
+
+  private sum(valueOf: (sample: Sample) => number): number {
+    return this.samples.reduce((sum, one) => sum + one.ms * valueOf(one), 0);
+  }
+}

@@ -1,0 +1,253 @@
+/**
+ * Takes HTTP writes to the intake. They wait here unparsed, and not in the kernel's buffers, so the member knows how
+ * far behind it is and can refuse further ones. A write is answered only after every task has its points.
+ *
+ * Waiting reports from different hosts are parsed together, because a task's cost is mostly for each block, not for
+ * each row.
+ */
+import { err, ok, type Result } from '../../base/result.ts';
+import type { WriteBody } from '../../influx/block.ts';
+import { noPoints, siftWrite, type SiftedWrite } from '../../influx/line-protocol/bad-lines.ts';
+import { newline } from '../../influx/line-protocol/bytes.ts';
+import type { LineProtocolParser, ParseRequest } from '../../influx/line-protocol/parse.ts';
+import { firstHost, isTelegraf, ResentLines } from '../../influx/line-protocol/resent-lines.ts';
+import type { Statistic } from '../statistics/statistics.ts';
+import { sliceMs, type Intake } from './intake.ts';
+import { longestWaitMs, Overload, type WaitingWrite } from './overload.ts';
+
+export type WriteTarget = Pick<ParseRequest, 'database' | 'retentionPolicy' | 'precision'>;
+
+export interface Write extends WriteTarget {
+  readonly body: Uint8Array;
+  readonly userAgent: string | undefined;
+  /** Whether the valid lines are kept if others are invalid. */
+  readonly allowsPartial: boolean;
+}
+
+export type WriteErrors = Pick<SiftedWrite, 'error' | 'bad'>;
+
+export interface WriteQueueOptions {
+  readonly parser: LineProtocolParser;
+  readonly intake: Pick<Intake, 'accept' | 'whenDelivered'>;
+  /** Whether a task or a recording reads this measurement. */
+  readonly isRead: (database: string, retentionPolicy: string, measurement: string) => boolean;
+  /** Called when refusals begin, and again before the tasks get the first points after them. */
+  readonly onGap: (database: string, retentionPolicy: string) => void;
+  /** Monotonic. */
+  readonly nowMs: () => number;
+  readonly nowNs: () => bigint;
+  readonly waitingBytesLimit: number;
+  readonly resentBytesLimit: number;
+}
+
+interface Queued extends WaitingWrite {
+  readonly write: Write;
+  /** Empty unless this is a host's report, which may be parsed together with others. */
+  readonly host: string;
+  readonly followsGap: boolean;
+  readonly resolve: (outcome: Result<WriteErrors, string>) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+/** InfluxDB's subscriptions send this User-Agent. They never retry. */
+const subscriptionAgent = 'InfluxDBClient';
+/** Parsing this much takes a few milliseconds. */
+const batchBytes = 512 * 1024;
+const idleSenderMs = 6 * 3_600_000;
+const noErrors: WriteErrors = { error: null, bad: [] };
+
+export class WriteQueue {
+  private readonly options: WriteQueueOptions;
+  private readonly overload: Overload;
+  private readonly resent: ResentLines;
+  private readonly queued: Queued[] = [];
+  /** The databases and policies whose last write was refused. */
+  private readonly gaps = new Set<string>();
+  /** True while `work` is scheduled, or the intake still has the last batch. */
+  private isWorking = false;
+  private resentLines = 0;
+  private sampledMs: number;
+  private sweptMs: number;
+
+  constructor(options: WriteQueueOptions) {
+    this.options = options;
+    this.overload = new Overload(options.waitingBytesLimit);
+    this.resent = new ResentLines(options.resentBytesLimit);
+    this.sampledMs = this.sweptMs = options.nowMs();
+  }
+
+  /** Resolves when the write can be answered. An error means that it was refused as a whole, and may be sent again. */
+  add(write: Write): Promise<Result<WriteErrors, string>> {
+    const { body, userAgent } = write;
+    const sinceMs = this.options.nowMs();
+    const refusal = this.overload.refusal(userAgent !== subscriptionAgent, sinceMs);
+    if (refusal !== undefined) {
+      this.noteRefused(write, lineCount(body));
+      return Promise.resolve(err(`this member is overloaded: ${refusal}; try again later`));
+    }
+    return new Promise((resolve, reject) => {
+      const host = isFleetWriter(userAgent) ? firstHost(body) : '';
+      const followsGap = this.gaps.size > 0 && this.gaps.delete(placeOf(write));
+      const entry = { write, sinceMs, bytes: body.length, host, followsGap, resolve, reject };
+      this.queued.push(entry);
+      this.overload.noteWaiting(entry);
+      if (!this.isWorking) this.schedule();
+    });
+  }
+
+  /**
+   * The fast path, which skips the queue. It declines if a line is invalid or the member is behind. Otherwise it returns
+   * undefined if the write can be answered at once.
+   */
+  addNow(target: WriteTarget, body: Uint8Array): Promise<void> | undefined | 'declined' {
+    const { overload } = this;
+    const { parser, intake, nowMs } = this.options;
+    const sinceMs = nowMs();
+    // If the samples are overdue, writes are piling up where they can't be counted.
+    if (sinceMs - this.sampledMs > longestWaitMs || overload.refusal(true, sinceMs) !== undefined) return 'declined';
+    if (this.gaps.size > 0 && this.gaps.has(placeOf(target))) return 'declined';
+    // It must not overtake a write that its sender has given up on.
+    if (this.queued.some(({ host }) => host === '')) return 'declined';
+    const parsed = parser.parse(body, this.requestFor(target));
+    if (!parsed.ok) return 'declined';
+    const pending = intake.accept(parsed.value, target.database, target.retentionPolicy);
+    if (pending === undefined) return void overload.noteAnswered(nowMs() - sinceMs);
+    const waiting = { sinceMs, bytes: body.length };
+    overload.noteWaiting(waiting);
+    intake.whenDelivered(() => overload.noteDelivered(waiting));
+    return pending.then(() => overload.noteAnswered(nowMs() - sinceMs));
+  }
+
+  /** Says what is wrong with a body, and passes on none of it. */
+  errorIn(target: WriteTarget, body: Uint8Array): string | null {
+    return siftWrite(this.options.parser, body, this.requestFor(target)).error;
+  }
+
+  noteRefused(target: WriteTarget, points: number): void {
+    this.overload.noteRefused(points, this.options.nowMs());
+    if (this.gaps.has(placeOf(target))) return;
+    this.gaps.add(placeOf(target));
+    this.options.onGap(target.database, target.retentionPolicy);
+  }
+
+  /** Call this about once a second, with the main thread's times since the last call. */
+  sample(busyMs: number, idleMs: number): void {
+    this.sampledMs = this.options.nowMs();
+    this.overload.sample(busyMs, idleMs, this.sampledMs);
+    if (this.sampledMs - this.sweptMs < idleSenderMs) return;
+    this.sweptMs = this.sampledMs;
+    this.resent.forgetIdleSenders();
+  }
+
+  statistic(): Statistic {
+    const statistic = this.overload.statistic();
+    return { ...statistic, values: { ...statistic.values, resent_lines: this.resentLines } };
+  }
+
+  private readonly schedule = (): void => {
+    this.isWorking = this.queued.length > 0;
+    if (this.isWorking) setImmediate(this.work);
+  };
+
+  private readonly work = (): void => {
+    const { intake, nowMs } = this.options;
+    const untilMs = nowMs() + sliceMs;
+    let isDelivered = true;
+    while (isDelivered && this.queued.length > 0) {
+      const batch = this.queued.splice(0, batchLength(this.queued));
+      try {
+        this.deliver(batch);
+      } catch (error) {
+        for (const { reject } of batch) reject(error);
+      }
+      isDelivered = intake.whenDelivered(() => batch.forEach((entry) => this.overload.noteDelivered(entry)));
+      if (nowMs() >= untilMs) break;
+    }
+    intake.whenDelivered(this.schedule);
+  };
+
+  private deliver(batch: readonly Queued[]): void {
+    const [first] = batch;
+    if (first === undefined) return;
+    const { parser, onGap } = this.options;
+    const request = this.requestFor(first.write);
+    if (first.followsGap) onGap(request.database, request.retentionPolicy);
+    const parts = batch.map((entry) => ({ entry, lines: this.newLines(entry.write) }));
+    const bodies = parts.map(({ lines }) => lines.rest);
+    const together = parts.length > 1 ? parser.parseTogether(bodies, request) : undefined;
+    if (together?.ok === true) return this.accept(together.value, request, batch, noErrors);
+    for (const { entry, lines } of parts) {
+      const { points, error, bad } = siftWrite(parser, lines.rest, request);
+      const isRejected = error !== null && (!entry.write.allowsPartial || points.rowCount === 0);
+      if (isRejected) lines.forget();
+      const kept = isRejected ? { ...noPoints, invalidLines: points.invalidLines ?? 0 } : points;
+      this.accept(kept, request, [entry], {
+        error,
+        bad: bad.map((line) => ({ ...line, number: line.number + lines.dropped })),
+      });
+    }
+  }
+
+  private newLines({ database, retentionPolicy, body, userAgent }: Write): ReturnType<ResentLines['take']> {
+    if (!isTelegraf(userAgent)) return { rest: body, dropped: 0, forget: () => undefined };
+    const lines = this.resent.take(database, retentionPolicy, body);
+    this.resentLines += lines.dropped;
+    return lines;
+  }
+
+  private accept(points: WriteBody, target: WriteTarget, entries: readonly Queued[], errors: WriteErrors): void {
+    const answer = (): void => {
+      const nowMs = this.options.nowMs();
+      for (const { sinceMs, resolve } of entries) {
+        this.overload.noteAnswered(nowMs - sinceMs);
+        resolve(ok(errors));
+      }
+    };
+    const pending = this.options.intake.accept(points, target.database, target.retentionPolicy);
+    if (pending === undefined) answer();
+    else void pending.then(answer);
+  }
+
+  private requestFor({ database, retentionPolicy, precision }: WriteTarget): ParseRequest {
+    const isRead = (measurement: string): boolean => this.options.isRead(database, retentionPolicy, measurement);
+    return { database, retentionPolicy, precision, nowNs: this.options.nowNs(), isRead };
+  }
+}
+
+/** Whether the writer sends hosts' reports. Its writes need the queue, so they never take the fast path. */
+export function isFleetWriter(userAgent: string | undefined): boolean {
+  return isTelegraf(userAgent) || userAgent === subscriptionAgent;
+}
+
+/**
+ * How many writes at the head of the queue can be parsed together. One host's writes stay apart, so that every task has
+ * seen its earlier report before any task gets the next. Inhibitions depend on that.
+ */
+function batchLength(queued: readonly Queued[]): number {
+  const [first] = queued;
+  if (first === undefined || first.host === '') return 1;
+  const hosts = new Set<string>();
+  let bytes = 0;
+  for (const entry of queued) {
+    bytes += entry.bytes;
+    const fits = entry.host !== '' && !hosts.has(entry.host) && !entry.followsGap && bytes <= batchBytes;
+    if (entry !== first && !(fits && haveSameTarget(entry.write, first.write))) break;
+    hosts.add(entry.host);
+  }
+  return hosts.size;
+}
+
+function haveSameTarget(a: WriteTarget, b: WriteTarget): boolean {
+  return a.database === b.database && a.retentionPolicy === b.retentionPolicy && a.precision === b.precision;
+}
+
+function placeOf({ database, retentionPolicy }: WriteTarget): string {
+  return `${database}\u0000${retentionPolicy}`;
+}
+
+function lineCount(body: Uint8Array): number {
+  let count = 0;
+  for (let at = 0; at < body.length; at = body.indexOf(newline, at) + 1 || body.length)
+    if (body[at] !== newline) count++;
+  return count;
+}
