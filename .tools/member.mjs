@@ -28,7 +28,7 @@ export async function startMember(folder, args, environment = {}) {
       if (address !== undefined) ready(`http://${address}/kapacitor/v1/`);
     });
   });
-  return { process: child, ended, log: () => log, ask: (method, path, body) => ask(method, url + path, body) };
+  return { url, process: child, ended, log: () => log, ask: (method, path, body) => ask(method, url + path, body) };
 }
 
 async function ask(method, url, body) {

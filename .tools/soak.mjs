@@ -1,19 +1,25 @@
 // Runs the built member for a long time under a normal load and watches its memory.
 //
-//   npm run soak -- [--minutes 40] [--warm-up 10] [--rate 20000] [--tasks 50] [--json FILE]
+//   npm run soak -- [--minutes 40] [--warm-up 10] [--rate 20000] [--tasks 50] [--hosts 100] [--json FILE]
+//
+// Beside the tasks, the ready-made rules watch a fleet of full Telegraf hosts. With `--tasks 0`, only the fleet runs.
 //
 // Passes if, after the warm-up, resident memory grows by less than 1 MB per 10 minutes, no task or node reports
 // an error, and every task has counted every written point. Linux only, because it reads /proc.
 //
 // If memory swings, look for objects that survive minor collections and are dropped soon afterwards, because only full
 // collections free them. The inspector's `HeapProfiler.startSampling` with `includeObjectsCollectedByMajorGC` finds them.
-import { createServer } from 'node:http';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { Agent, createServer, request as httpRequest } from 'node:http';
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { setTimeout as after } from 'node:timers/promises';
+import { tsImport } from 'tsx/esm/api';
+import { rng } from './bench/data.mjs';
 import { startMember } from './member.mjs';
+
+const { Fleet } = await tsImport('./bench/fleet.ts', import.meta.url);
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const args = process.argv.slice(2);
@@ -23,10 +29,13 @@ const option = (name, otherwise) => {
 };
 const minutes = Number(option('minutes', 40));
 const warmUp = Number(option('warm-up', Math.min(10, minutes / 4)));
-const rate = Number(option('rate', 20_000));
 const taskCount = Number(option('tasks', 50));
+const rate = taskCount === 0 ? 0 : Number(option('rate', 20_000));
+const fleetHosts = Number(option('hosts', 100));
 const jsonFile = option('json', null);
 
+const fleet = new Fleet({ isFull: true, writer: 'telegraf', random: rng(1) });
+const rules = fleetHosts === 0 ? [] : fleet.rules(join(root, 'resources/rules/tasks'));
 const hosts = 100;
 const ticksPerSecond = 20;
 const limitMbPer10Minutes = 1;
@@ -72,8 +81,10 @@ try {
       status: 'enabled',
     });
   }
-  const { written, samples } = await load();
-  const report = await judge(written, samples);
+  for (const { id, script } of rules)
+    await member.ask('POST', 'tasks', { id, script, dbrps: [{ db: 'telegraf', rp: 'autogen' }], status: 'enabled' });
+  const [{ written, samples }, reports] = await Promise.all([load(), runFleet()]);
+  const report = await judge(written, reports, samples);
   console.log(JSON.stringify(report, null, 2));
   if (jsonFile !== null) writeFileSync(jsonFile, `${JSON.stringify({ ...report, samples }, null, 1)}\n`);
 } finally {
@@ -99,11 +110,42 @@ async function load() {
     const due = begun + (tick * 1000) / ticksPerSecond;
     const late = Date.now() - due;
     if (late < 0) await after(-late);
-    await member.ask('POST', 'write?db=soak&rp=autogen', bodyAt(due, written, perTick));
+    if (perTick > 0) await member.ask('POST', 'write?db=soak&rp=autogen', bodyAt(due, written, perTick));
     written += perTick;
     if (tick % ticksPerSecond === 0) samples.push(sampleAt(tick / ticksPerSecond, Date.now() - due));
   }
   return { written, samples };
+}
+
+/** The hosts' reports are spread evenly over the interval. Returns how many the member has accepted. */
+async function runFleet() {
+  const intervalMs = 1000 * fleet.intervalSeconds;
+  const agents = Array.from({ length: fleetHosts }, () => new Agent({ keepAlive: true, maxSockets: 1 }));
+  const rounds = Math.ceil((minutes * 60_000) / intervalMs);
+  const begun = Date.now();
+  const latest = [];
+  const refusals = [];
+  for (let round = 0; round < rounds; round += 1) {
+    const bodyOf = fleet.round(Math.floor((begun + round * intervalMs) / 1000));
+    for (const [host, agent] of agents.entries()) {
+      await after(Math.max(0, begun + (round + host / fleetHosts) * intervalMs - Date.now()));
+      latest[host] = sendReport(agent, bodyOf(host)).then((status) => status === 204 || refusals.push(status));
+    }
+  }
+  await Promise.all(latest);
+  for (const agent of agents) agent.destroy();
+  if (refusals.length > 0) failures.push(`${refusals.length} of the fleet's writes failed, first: ${refusals[0]}`);
+  return rounds * fleetHosts - refusals.length;
+}
+
+/** Resolves with the status, or with the connection's error. */
+function sendReport(agent, body) {
+  return new Promise((resolve) => {
+    httpRequest(`${member.url}write?db=telegraf&rp=autogen`, { method: 'POST', agent, headers: fleet.headers })
+      .on('response', (response) => resolve(response.resume().statusCode))
+      .on('error', resolve)
+      .end(body);
+  });
 }
 
 function bodyAt(timeMs, first, count) {
@@ -129,6 +171,7 @@ function sampleAt(seconds, lateMs) {
     seconds,
     rssMb: Number(/VmRSS:\s+(\d+)/.exec(status)[1]) / 1024,
     cpuSeconds: (Number(stat[11]) + Number(stat[12])) / 100,
+    mainThreadSeconds: Number.parseInt(readFileSync(`/proc/${member.process.pid}/schedstat`, 'utf8'), 10) / 1e9,
     lateMs: Math.round(lateMs),
     delivered,
   };
@@ -136,7 +179,7 @@ function sampleAt(seconds, lateMs) {
   return sample;
 }
 
-async function judge(written, samples) {
+async function judge(written, reports, samples) {
   const { tasks } = await member.ask(
     'GET',
     'tasks?fields=script&fields=error&fields=stats&fields=executing&limit=1000',
@@ -147,28 +190,36 @@ async function judge(written, samples) {
     const nodes = stats['node-stats'];
     // Half of the points are `cpu` and half are `mem`. Scripts that read `mem` also read `cpu`, so they receive all
     // points.
-    const due = script.includes(`'mem'`) ? written : written / 2;
+    const share = script.includes(`'mem'`) ? 1 : 0.5;
+    const rule = rules.find((one) => one.id === id);
+    const due = rule === undefined ? share * written : rule.points * reports;
     complain(nodes.stream0.collected !== due, `${id}: ${nodes.stream0.collected} of ${due} points counted`);
     for (const [node, counts] of Object.entries(nodes))
       complain((counts.errors ?? 0) !== 0, `${id}: ${node} counted ${counts.errors} errors`);
   }
-  complain(tasks.length !== taskCount, `${tasks.length} of ${taskCount} tasks are there`);
+  complain(tasks.length !== taskCount + rules.length, `${tasks.length} of ${taskCount + rules.length} tasks are there`);
   const errors = member.log().match(/^.*lvl=error.*$/gm) ?? [];
   complain(errors.length > 0, `the log has ${errors.length} errors, first: ${errors[0]}`);
   const warm = samples.filter(({ seconds }) => seconds >= warmUp * 60);
   const slope = slopeOf(warm.map(({ seconds, rssMb }) => [seconds / 600, rssMb]));
   complain(!(slope < limitMbPer10Minutes), `the resident set grew by ${slope.toFixed(2)} MB per 10 minutes`);
   const last = samples.at(-1);
+  const [first = last] = warm;
+  const perSecond = (figure) => (last[figure] - first[figure]) / (last.seconds - first.seconds);
   return {
     minutes,
     warmUpMinutes: warmUp,
     tasks: tasks.length,
     pointsPerSecond: rate,
+    hosts: fleetHosts,
+    reports,
     written,
     delivered,
     rssMb: { afterWarmUp: warm[0]?.rssMb, last: last.rssMb, highest: Math.max(...samples.map(({ rssMb }) => rssMb)) },
     slopeMbPer10Minutes: slope,
-    cores: last.cpuSeconds / last.seconds,
+    cores: perSecond('cpuSeconds'),
+    mainThread: perSecond('mainThreadSeconds'),
+    storeMb: statSync(join(folder, 'kapacitor.db')).size / 1e6,
     failures,
   };
 }

@@ -36,7 +36,7 @@ async function main() {
   }
   if (flags.help || !flags.a) {
     console.error(
-      'usage: compare.mjs --a NAME=URL[,pid=N] [--b NAME=URL[,pid=N]] [--a-cmd CMD] [--b-cmd CMD] [--workload all|quick|W1,…|L] [--points N] [--runs R] [--connections C] [--rate PTS] [--json FILE] [--scratch DIR] [--collector-port P] [--no-probe] [--timeout S] [--silences N]',
+      'usage: compare.mjs --a NAME=URL[,pid=N] [--b NAME=URL[,pid=N]] [--a-cmd CMD] [--b-cmd CMD] [--workload all|quick|W1,…|L] [--points N] [--runs R] [--connections C] [--rate PTS] [--json FILE] [--scratch DIR] [--collector-port P] [--no-probe] [--timeout S] [--silences N] [--rules DIR]',
     );
     process.exit(flags.help ? 0 : 2);
   }
@@ -142,6 +142,7 @@ async function main() {
       lanes: Math.max(1, conns),
       per: w.per,
       rate,
+      rulesFolder: flags.rules ?? join(import.meta.dirname, '../../resources/rules/tasks'),
       collector,
       probe: !flags['no-probe'],
       timeout: Number(flags.timeout ?? 90) * 1000,

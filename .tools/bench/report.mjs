@@ -2,6 +2,9 @@
 
 /** What each workload does, for readers of the table. README.md has the scripts and the data. */
 const workloadNames = {
+  F1: "the ready-made rules, for 1,000 hosts with Telegraf's default inputs",
+  F2: 'the ready-made rules, for 100 hosts with 100 systemd units and 10 containers each',
+  F3: "the ready-made rules, for those 1,000 hosts through InfluxDB's subscription",
   W1: 'the simplest task, which only keeps the latest point',
   W2: 'one task that filters points and computes five new fields',
   W3: 'a mean and a percentile every 10 s, for 1,000 hosts',
@@ -18,6 +21,9 @@ const workloadNames = {
 
 /** For each workload: the gate and the goal for points per second, then those for points per CPU second. */
 const rates = {
+  F1: [1.5, 3, 3, 5],
+  F2: [3, 6, 6, 10],
+  F3: [1.5, 3, 3, 5],
   W1: [3, 5, 4, 8],
   W2: [3, 6, 5, 10],
   W3: [3, 5, 5, 8],
@@ -69,6 +75,7 @@ const tables = [
     title: 'Memory',
     about: 'The most memory that the program used during a run, in MiB.',
     rows: [
+      ...['F1', 'F2'].map((name) => row(name, 'rss', 0.5, 0.25)),
       row('W7', 'rss', 0.5, 0.25),
       row('W3', 'rss', 1, 0.7),
       ...['W1', 'W2', 'W6', 'W9b'].map((name) => row(name, 'rss', 2, 1.3)),

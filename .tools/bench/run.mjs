@@ -15,7 +15,8 @@ async function playLane(server, bodies, onWrite, paceMs) {
         if (wait > 0) await sleep(wait);
       }
       onWrite?.(i, now());
-      const r = await c.send(server.head('POST', '/write?db=bench&rp=autogen', b.buf.length), b.buf);
+      const via = b.sender === undefined ? c : await server.connOf(b.sender);
+      const r = await via.send(server.head('POST', '/write?db=bench&rp=autogen', b.buf.length, b.headers), b.buf);
       if (r.status !== 204) throw new Error(`write answered ${r.status} ${r.body.toString('utf8').slice(0, 200)}`);
     }
   } finally {
@@ -24,16 +25,18 @@ async function playLane(server, bodies, onWrite, paceMs) {
 }
 
 async function collected(server, task) {
-  const r = await server.api('GET', `/tasks/${task.id}?dot-view=attributes`);
+  const r = await server.api('GET', `/tasks/${task.id}?dot-view=attributes&script-format=raw`);
   if (r.status !== 200) throw new Error(`GET task ${task.id}: ${r.status} ${JSON.stringify(r.json)}`);
   const ns = r.json.stats?.['node-stats'] ?? {};
   let sum = 0,
+    all = 0,
     errors = 0;
   for (const [k, v] of Object.entries(ns)) {
     if (k.startsWith(task.last ?? 'http_out')) sum += v.collected;
+    all += v.collected;
     errors += v.errors ?? 0;
   }
-  return { sum, errors, executing: r.json.executing, error: r.json.error };
+  return { sum, all, errors, executing: r.json.executing, error: r.json.error };
 }
 
 async function waitCollected(server, tasks, want, limitMs) {
@@ -45,6 +48,9 @@ async function waitCollected(server, tasks, want, limitMs) {
       const c = await collected(server, tasks[i]);
       have[i] = c.sum;
       if (c.sum < want[i]) break;
+      if (tasks[i].settles && c.errors > 0) throw new Error(`${tasks[i].id}: its nodes counted ${c.errors} errors`);
+      // What a rule's last node must collect is not known, so all its counters must have come to rest.
+      if (tasks[i].settles && (await collected(server, tasks[i])).all !== c.all) break;
       if (c.sum > want[i])
         throw new Error(`${tasks[i].id}: the last node collected ${c.sum}, more than the ${want[i]} there are`);
     }
@@ -191,6 +197,7 @@ export async function runOnce(server, data, opts, sink) {
       clientCpu: (self1.user + self1.system) / 1e6,
     };
   } finally {
+    server.closeSenders();
     for (const t of tasks) await server.api('DELETE', `/tasks/${t.id}`).catch(() => {});
     if (probing) await server.api('DELETE', '/tasks/bench_probe').catch(() => {});
   }

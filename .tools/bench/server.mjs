@@ -93,11 +93,13 @@ export class Server {
     this.port = Number(u.port || 9092);
     this.base = `${u.pathname.replace(/\/$/, '')}/kapacitor/v1`;
     this.cmd = cmd;
+    this.senders = new Map();
     for (const r of rest) if (r.startsWith('pid=')) this.pid = Number(r.slice(4));
   }
-  head(method, path, len) {
+  head(method, path, len, headers = {}) {
+    const more = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
     return Buffer.from(
-      `${method} ${this.base}${path} HTTP/1.1\r\nHost: ${this.host}:${this.port}\r\n${len === undefined ? '' : `Content-Type: ${path.startsWith('/write') ? 'text/plain' : 'application/json'}\r\nContent-Length: ${len}\r\n`}\r\n`,
+      `${method} ${this.base}${path} HTTP/1.1\r\nHost: ${this.host}:${this.port}\r\n${more.join('')}${len === undefined ? '' : `Content-Type: ${path.startsWith('/write') ? 'text/plain' : 'application/json'}\r\nContent-Length: ${len}\r\n`}\r\n`,
       'latin1',
     );
   }
@@ -105,6 +107,15 @@ export class Server {
     const c = new Conn(this.host, this.port);
     await c.open();
     return c;
+  }
+  /** Each host of a fleet has a connection of its own, until `closeSenders`. */
+  async connOf(sender) {
+    if (!this.senders.has(sender)) this.senders.set(sender, await this.conn());
+    return this.senders.get(sender);
+  }
+  closeSenders() {
+    for (const c of this.senders.values()) c.close();
+    this.senders.clear();
   }
   async api(method, path, body) {
     for (let attempt = 0; ; attempt++) {

@@ -1,8 +1,14 @@
 // A workload is generated once, then played to each server: `warm` and `main` are request bodies per connection lane,
 // `expect` names the exact count the last node of each task must have collected, `verify` checks values.
+import { tsImport } from 'tsx/esm/api';
 import { close, cpuPoint, dec, Lanes, lit, NS, pad, REGIONS, rng, rowOf, T0 } from './data.mjs';
 
+const { Fleet } = await tsImport('./fleet.ts', import.meta.url);
+
 export const WORKLOADS = {
+  F1: { title: '1000 hosts, default inputs', points: 324000, per: 1, make: (o) => hosts(1000, false, 'telegraf', o) },
+  F2: { title: '100 full hosts', points: 487200, per: 1, make: (o) => hosts(100, true, 'telegraf', o) },
+  F3: { title: 'F1 by subscription', points: 324000, per: 1, make: (o) => hosts(1000, false, 'subscription', o) },
   W1: { title: 'passthrough from|httpOut', points: 400000, per: 5000, make: (o) => passthrough('m1', o) },
   W2: { title: 'where + eval, 7 lambdas', points: 250000, per: 5000, make: lambdas },
   W3: { title: 'groupBy 1000, window 10s, mean + p95', points: 250000, per: 5000, make: windows },
@@ -26,11 +32,45 @@ export const WORKLOADS = {
   W9b: { title: '5000 points per request', points: 400000, per: 5000, make: (o) => passthrough('m9b', o) },
 };
 export const ALIAS = {
+  F: ['F1', 'F2', 'F3'],
   W4: ['W4a', 'W4b'],
   W9: ['W9a', 'W9b'],
   all: [...Object.keys(WORKLOADS), 'L'],
   quick: ['W1', 'W2', 'W3', 'W5'],
 };
+
+function hosts(count, isFull, writer, { points, warm, lanes, rulesFolder }) {
+  const fleet = new Fleet({ isFull, writer, random: rng(10) });
+  const roundPoints = count * fleet.measurements.length;
+  const [warmRounds, rounds] = [warm, points].map((n) => Math.ceil(n / roundPoints));
+  const bodies = (from, to) => {
+    const made = Array.from({ length: lanes }, () => []);
+    for (let round = from; round < to; round++) {
+      const bodyOf = fleet.round(T0 + round * fleet.intervalSeconds);
+      for (let host = 0; host < count; host++)
+        made[host % lanes].push({
+          buf: bodyOf(host),
+          headers: fleet.headers,
+          sender: writer === 'telegraf' ? host : undefined,
+        });
+    }
+    return made;
+  };
+  const tasks = fleet.rules(rulesFolder).map((rule) => ({ ...rule, last: 'stream', settles: rule.points > 0 }));
+  return {
+    tasks,
+    points: rounds * roundPoints,
+    warm: bodies(0, warmRounds),
+    main: bodies(warmRounds, warmRounds + rounds),
+    expectWarm: tasks.map((rule) => rule.points * count * warmRounds),
+    expect: tasks.map((rule) => rule.points * count * (warmRounds + rounds)),
+    noprobe: true,
+    async verify(s) {
+      const { topics } = (await s.api('GET', '/alerts/topics?min-level=INFO')).json;
+      if (topics.length > 0) return `healthy hosts have raised alerts in ${topics[0].id}`;
+    },
+  };
+}
 
 function passthrough(m, { points, warm, lanes, per }) {
   const r = rng(1);
