@@ -41,7 +41,7 @@ test('a zipped body is read whole, even if its trailer understates the size', as
   await api.define(reading('m'));
   const send = (body: Buffer) =>
     fetch(`${api.url}/write?db=d&rp=r`, { method: 'POST', headers: { 'content-encoding': 'gzip' }, body });
-  const joined = (first: string | Buffer) => Buffer.concat([gzipSync(first), gzipSync('m v=1 1\n')]);
+  const joined = (first: string | Uint8Array) => Buffer.concat([gzipSync(first), gzipSync('m v=1 1\n')]);
   for (const count of [100, 200_000]) expect((await send(joined('m v=1 1\n'.repeat(count)))).status).toBe(204);
   expect(await (await send(joined('m v=1 1\n').subarray(0, -9))).text()).toBe('gzip: unexpected end of file\n');
   expect((await send(joined(Buffer.alloc(70e6, '\n')))).status).toBe(413);

@@ -111,7 +111,10 @@ export class WriteQueue {
     const parsed = parser.parse(body, this.requestFor(target));
     if (!parsed.ok) return 'declined';
     const pending = intake.accept(parsed.value, target.database, target.retentionPolicy);
-    if (pending === undefined) return void overload.noteAnswered(nowMs() - sinceMs);
+    if (pending === undefined) {
+      overload.noteAnswered(nowMs() - sinceMs);
+      return undefined;
+    }
     const waiting = { sinceMs, bytes: body.length };
     overload.noteWaiting(waiting);
     intake.whenDelivered(() => overload.noteDelivered(waiting));
