@@ -6,6 +6,7 @@ import type { Publication } from '../alerts/model/publication.ts';
 import { createAlertPort } from '../daemon/compose/alert-port.ts';
 import { VirtualTasks } from '../daemon/compose/virtual/virtual-tasks.ts';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';
+import { ResentLines } from '../influx/line-protocol/resent-lines.ts';
 import { definePipeline } from '../pipeline/define.ts';
 import type { AlertPort, InfluxPort } from '../pipeline/environment.ts';
 import type { EffectPorts } from '../pipeline/preview/effects.ts';
@@ -20,6 +21,9 @@ export class SimTasks {
   readonly runner: TaskRunner;
   readonly #tasks: VirtualTasks;
   readonly #parser = new LineProtocolParser();
+  readonly #resent = new ResentLines();
+  /** What Telegraf will send again. It is lost with the member, because resends across a restart do replay. */
+  #unanswered = '';
   readonly #effects: EffectPorts;
 
   /** `answerQuery` returns InfluxDB's answer to any query. */
@@ -86,6 +90,14 @@ export class SimTasks {
 
   delete(id: string): void {
     this.#tasks.delete(id);
+  }
+
+  /** Writes as Telegraf does. If the write times out, the member takes it, and the next one begins with the same lines. */
+  flush(lines: string, timesOut: boolean): void {
+    const body = `${this.#unanswered}${lines}\n`.trimStart();
+    this.#unanswered = timesOut ? body : '';
+    const { rest } = this.#resent.take(source.db, source.rp, new TextEncoder().encode(body));
+    this.write(new TextDecoder().decode(rest));
   }
 
   /** Timestamps are in seconds. */

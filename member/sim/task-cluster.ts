@@ -131,6 +131,11 @@ export class TaskCluster {
     for (const index of to) this.#tasks[index]?.write(lines);
   }
 
+  /** See `SimTasks.flush`. */
+  flush(lines: string, index: number, timesOut: boolean): void {
+    this.#tasks[index]?.flush(lines, timesOut);
+  }
+
   crash(index: number): void {
     this.#tasks[index] = undefined;
     this.world.crash(this.#target(index));

@@ -28,10 +28,46 @@ export function drawFleetPlan(seed: number): Plan {
     faults: drawMachineFaults(dice, base),
     actions: withResends(dice, base),
   };
-  const withData = { ...plan, points: withSparseData(dice, plan) };
+  const timeouts = drawTimeouts(new Dice(seed + 19 * 2 ** 24), members);
+  const withData = withEditedIncident(new Dice(seed + 23 * 2 ** 24), {
+    ...plan,
+    timeouts,
+    points: withSparseData(dice, plan),
+  });
   if (base.faultLevel === 'any-fault' && dice.chance(0.1)) return withPause(withData);
   const podDice = new Dice(seed + 17 * 2 ** 24);
   return base.faultLevel !== 'lag' && !base.isStarved && podDice.chance(0.3) ? inPods(podDice, withData) : withData;
+}
+
+function drawTimeouts(dice: Dice, members: Plan['members']): NonNullable<Plan['timeouts']> {
+  return members
+    .filter(() => dice.chance(0.4))
+    .map((member) => {
+      const from = dice.between(storm.from, storm.to);
+      return { member, from, to: from + dice.between(1, 10) };
+    });
+}
+
+/** Adds the task `held`, and edits it while its alert is open. As in `plan.ts`, a limit changes only if nobody lags. */
+function withEditedIncident(dice: Dice, plan: Plan): Plan {
+  const { points, actions, tasks, faultLevel, isHealthy, isStarved } = plan;
+  const isSteady = (at: number): boolean =>
+    [0, 1, 2, 3, 4, 5].every((back) => soundValue(plan, at - back) === soundValue(plan, at));
+  const seconds = [...points.keys()].filter(
+    (at) => at < storm.to && !actions.has(at) && soundValue(plan, at) > 3 && isSteady(at),
+  );
+  if (isStarved || seconds.length === 0 || dice.chance(0.4)) return plan;
+  const edit: Action = {
+    kind: 'edit',
+    task: 'held',
+    limit: isHealthy || faultLevel === 'any-fault' ? dice.pick([5, 7, 10]) : 5,
+  };
+  return { ...plan, tasks: [...tasks, 'held'], actions: new Map([...actions, [dice.pick(seconds), edit]]) };
+}
+
+/** What the host with the right clock has written in this second, or 0. */
+export function soundValue({ points }: Plan, second: number): number {
+  return points[second]?.find(({ name, host }) => name === 'm' && host === 'mute')?.value ?? 0;
 }
 
 /** Names resolve late, and one member may lose its volume for so long that its successor takes data before it has joined. */

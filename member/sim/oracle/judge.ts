@@ -9,7 +9,7 @@ import { delayPerMemberMs } from '../task-cluster.ts';
 import type { TaskRunReport } from '../task-run.ts';
 import { checkDerived } from './check-derived.ts';
 import { checkHistory } from './check-history.ts';
-import { drawFleetPlan } from './fleet.ts';
+import { drawFleetPlan, soundValue } from './fleet.ts';
 import type { Action, Plan } from './plan.ts';
 import { play, type Outcome } from './play.ts';
 import { idOf, phases, shortWindow } from './scripts.ts';
@@ -52,7 +52,7 @@ export async function judgePlan(plan: Plan): Promise<TaskRunReport> {
   const run = { plan, cluster: await play(plan, 'cluster'), reference: await play(plan, 'reference') };
   const violations = storiesOf(run).flatMap((story) => {
     const faultLevel = isRefilled(story, plan) || isRevived(story, plan) ? 'any-fault' : plan.faultLevel;
-    const problem = problemOf(story, checks[faultLevel], run);
+    const problem = problemOf(story, [...checks[faultLevel], endsOnlyWhenFine], run);
     if (problem === undefined) return [];
     const alike = story.told.findIndex(({ event }, at) => !isTwin(event, story.expected[at]?.event));
     const from = Math.max(0, (alike < 0 ? story.told.length : alike) - 2);
@@ -194,6 +194,16 @@ function fitsItsWindow({ task, id, told }: Story, { plan, cluster }: Run): strin
     return !isCleared(event) && ![5, ...limits].map(levelWith).includes(event.level);
   });
   return wrong && `has ${describe(wrong)}, which its window doesn't have`;
+}
+
+/** The reference is edited too, and would share a false OK. So both are compared with the data. */
+function endsOnlyWhenFine({ task, told, expected }: Story, { plan, cluster }: Run): string | undefined {
+  if (task !== 'held') return undefined;
+  const wrong = [...expected, ...(plan.faultLevel === 'any-fault' ? [] : told)].find(({ event }) => {
+    const second = (Number(event.timeNs / 1_000_000_000n) - cluster.firstSeconds) / plan.stride;
+    return event.level === 'OK' && !isCleared(event) && soundValue(plan, second) > 3;
+  });
+  return wrong && `has ${describe(wrong)}, although the fault goes on`;
 }
 
 /** One member's repeats are enough. Each change may bring another member to the front. */

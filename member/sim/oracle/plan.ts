@@ -72,6 +72,8 @@ export interface Plan {
   readonly hasPager: boolean;
   /** Just before this second, all members are switched off for hours. One of them returns later than the others. */
   readonly pauseAt: number | null;
+  /** When Telegraf gets no answer from a member, and so sends its lines again. The reference gets each line once. */
+  readonly timeouts?: readonly Pick<Fault, 'member' | 'from' | 'to'>[];
   /** See `WorldSettings`. */
   readonly dnsCacheMs?: number;
 }
@@ -132,7 +134,7 @@ export function drawPlan(seed: number, { members, isHealthy }: Pick<Plan, 'membe
 /** Each cut leaves something out, and is made for the plan as it is by then. */
 export function* planCuts(current: () => Plan): Iterable<Partial<Plan>> {
   const { tasks, faults, actions } = current();
-  yield* [{ hasGroup: false }, { hasPager: false }, { hasAggregate: false }];
+  yield* [{ hasGroup: false }, { hasPager: false }, { hasAggregate: false }, { timeouts: [] }];
   for (const task of tasks) yield { tasks: current().tasks.filter((other) => other !== task) };
   for (const fault of faults) yield { faults: current().faults.filter((other) => other !== fault) };
   for (const at of actions.keys())

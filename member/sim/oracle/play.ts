@@ -41,7 +41,8 @@ export async function play(plan: Plan, who: 'cluster' | 'reference'): Promise<Ou
   for (const spec of handlersOf(plan)) await cluster.finish(cluster.member(0).handlers.create(spec));
   await cluster.world.run(startMs - cluster.world.nowMs);
   for (let draw = 0; draw < (plan.round ?? 0); draw++) cluster.world.random.nextUint32();
-  const played = who === 'cluster' ? plan : { ...plan, faults: [], good: 0, isStarved: false, members: [0] };
+  const played =
+    who === 'cluster' ? plan : { ...plan, faults: [], timeouts: [], good: 0, isStarved: false, members: [0] };
   return new Player(cluster, played).play();
 }
 
@@ -172,7 +173,11 @@ class Player {
     if (isKept || fault === 'stop' || !cluster.isReady(member)) return;
     const afterMs = backlog.length > written.length ? 2 * writeJitterMs : cluster.world.between(0, writeJitterMs);
     const lines = this.#takeBacklog(member);
-    cluster.process(member).later(afterMs, () => cluster.write(lines, [member]));
+    const timeouts = this.#plan.timeouts?.filter((one) => one.member === member) ?? [];
+    const timesOut = timeouts.some(({ from, to }) => from <= this.#second && this.#second < to);
+    const send = (): void =>
+      timeouts.length > 0 ? cluster.flush(lines, member, timesOut) : cluster.write(lines, [member]);
+    cluster.process(member).later(afterMs, send);
   }
 
   #takeBacklog(member: number): string {

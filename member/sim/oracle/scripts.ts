@@ -38,7 +38,7 @@ export const commonTasks = [
   'deadman',
 ] as const;
 /** `twinM` and `twinP` share their alert IDs. */
-export const taskNames = [...commonTasks, 'sparse', 'twinM', 'twinP'] as const;
+export const taskNames = [...commonTasks, 'sparse', 'twinM', 'twinP', 'held'] as const;
 export type TaskName = (typeof taskNames)[number];
 
 export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic }: ScriptOptions): string {
@@ -49,6 +49,8 @@ export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic
   const window = (period: number, every: number): string =>
     `${sound}|window().period(${span(period)}).every(${span(every)})`;
   const levels = `|alert().warn(lambda: "v" > 3).crit(lambda: "v" > ${limit})`;
+  const lasting = (above: number, as: string): string =>
+    `|stateDuration(lambda: "v" > ${above}).unit(${span(1)}).as('${as}')`;
   const max = `|max('v').as('v')${levels}`;
   const scripts: Record<TaskName, string> = {
     parent: `${from.replace("'m'", "'p'")}|alert().crit(lambda: "v" > 5).stateChangesOnly().inhibit('child', 'h')`,
@@ -63,6 +65,8 @@ export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic
     unaligned: `${window(shortWindow, phases)}${max}`,
     // It turns a late point into a recovery that is dated slightly back, which a cluster with a fault may skip.
     duration: `${inOrder}|stateDuration(lambda: "v" > 3).unit(${span(1)})|alert().crit(lambda: "state_duration" >= 3).stateChangesOnly()`,
+    // As in the ready-made rules, each level must last. A new limit starts both durations anew.
+    held: `${inOrder}${lasting(limit, 'c')}${lasting(3, 'w')}|alert().warn(lambda: "w" >= 2).crit(lambda: "c" >= 2).stateChangesOnly()`,
     batch: `batch|query('SELECT v FROM "db"."rp".m').period(2s).every(2s).align().groupBy('h')${levels}`,
     deadman: `${from}|deadman(0.0, 2s).stateChangesOnly()`,
     sparse: `${from.replace("'m'", "'s'")}${levels}.stateChangesOnly()`,

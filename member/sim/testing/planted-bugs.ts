@@ -377,6 +377,20 @@ export const historyBugs: readonly PlantedBug[] = [
 /** Each puts something back on one machine, or loses a change that is late. The oracle must notice with a fleet's plans. */
 export const fleetBugs: readonly PlantedBug[] = [
   {
+    name: 'the lines that Telegraf sends again are taken twice',
+    file: 'influx/line-protocol/resent-lines.ts',
+    right: 'isResent ? knownStart',
+    wrong: 'false ? knownStart',
+    seed: 1,
+  },
+  {
+    name: 'an edit does not count as missed data (rule D32)',
+    file: 'pipeline/nodes/alert/alert-opinion.ts',
+    right: "memory.past !== 'none'",
+    wrong: "memory.past === 'same'",
+    seed: 1,
+  },
+  {
     name: 'a held event stays on the member that has held it',
     file: 'alerts/silences/held-event-sharing.ts',
     right: 'return !isInline &&',
