@@ -99,6 +99,15 @@ const kinds = {
     remedy: 'Check the names and types of its fields. kapacitor show TASK has the error.',
     scope: 'cluster',
   },
+  'task-growing': {
+    meaning: "A task's groups have doubled step by step, to over 10,000, and have still grown in the last three days.",
+    id: (task) => `keeping ever more groups: ${task}`,
+    impact: 'none',
+    effect: 'If that goes on, the memory fills up, and the task is stopped.',
+    remedy:
+      'Add a barrier that deletes idle groups, or group by tags with fewer values. If the fleet has grown, reload the task.',
+    scope: 'cluster',
+  },
   'task-out-of-memory': {
     meaning: 'A task was stopped, because the memory is nearly full.',
     id: (task) =>
@@ -210,8 +219,8 @@ const kinds = {
     meaning: 'In the last hour, points came that are dated in the future.',
     id: () => 'points are dated in the future, which stops windows until that time',
     impact: 'risks',
-    effect: 'The windows of such a series give no results until that time has come.',
-    remedy: "Correct the writer's clock or precision, then disable and enable the tasks.",
+    effect: 'Joins and unions may wait until that time. Other nodes recover with the next right point.',
+    remedy: "Correct the writer's clock or precision. Then disable and enable the tasks that have a join or a union.",
     scope: 'cluster',
     returnsWithinMs: hourMs,
   },

@@ -10,6 +10,7 @@ import type { LastError } from './engine/node-errors.ts';
 import type { Rows } from './engine/rows.ts';
 import type { Bookmark } from './engine/slices.ts';
 import type { PipelineEnvironment } from './environment.ts';
+import type { Growth } from './engine/group-growth.ts';
 
 export interface PipelineRun {
   /**
@@ -52,6 +53,8 @@ export interface PipelineRun {
   stats(): RunStats;
   /** The first node that fails on every point that it gets, unless the script says `.quiet()` there. */
   failingNode(): { readonly name: string; readonly error: string } | undefined;
+  /** Undefined unless the number of groups keeps growing. */
+  growth(): Growth | undefined;
   /** Which nodes have shown that they work: all, only those that have had points so far, or not even those. */
   working(): 'all' | 'some' | 'unknown';
   /** Graphviz text for a running task. */

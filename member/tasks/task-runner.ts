@@ -212,6 +212,10 @@ export class TaskRunner {
     return this.ask(id, (run) => run.stats());
   }
 
+  growth(id: string): ReturnType<PipelineRun['growth']> {
+    return this.running.get(id)?.run.growth();
+  }
+
   failingNode(id: string): ReturnType<PipelineRun['failingNode']> {
     return this.running.get(id)?.run.failingNode();
   }

@@ -10,7 +10,10 @@ const longestErrorLength = 200;
 export function taskWarnings(tasks: Iterable<Task>, runner: TaskRunner): readonly Warning[] {
   const stopped = new Map<string, string>();
   const failing = new Map<string, string>();
+  const growing = new Map<string, string>();
   for (const { id, status, error } of tasks) {
+    const growth = runner.growth(id);
+    if (growth !== undefined) growing.set(id, `from ${growth.from} to ${growth.to}`);
     const node = runner.failingNode(id);
     if (node !== undefined) failing.set(id, `${node.name}: ${shortened(node.error)}`);
     else if (status === 'enabled' && error !== '' && !runner.isExecuting(id)) stopped.set(id, shortened(error));
@@ -18,6 +21,12 @@ export function taskWarnings(tasks: Iterable<Task>, runner: TaskRunner): readonl
   return [
     ...aboutTasks('task-stopped', stopped, 'stopped with an error', 'correct the script and reload'),
     ...aboutTasks('task-failing', failing, 'failing on every point', 'check the names and types of the fields'),
+    ...aboutTasks(
+      'task-growing',
+      growing,
+      'keeping ever more groups',
+      'add |barrier().idle(6h).delete(TRUE) after each groupBy, or group by tags with fewer values',
+    ),
   ];
 }
 
