@@ -248,7 +248,7 @@ function reportText(report: BacktestReport, summary: BacktestSummary, isCompared
     .map((one) => [`  ${timeText(one.fromMs)}`, one.id, incidentText(one, isCompared)]);
   const title = isCompared
     ? `${lost} pages lost, ${gained} gained, ${missed} incidents missed`
-    : `${incidents.length} incidents`;
+    : `${incidents.length} incidents${figures.draft.warnings === 0 ? '' : ` with a page, and ${figures.draft.warnings} warnings`}`;
   return [
     headline(report),
     section('In all', [
@@ -256,6 +256,7 @@ function reportText(report: BacktestReport, summary: BacktestSummary, isCompared
       figure('pages at night, 22:00 to 07:00', ({ nightPages }) => nightPages),
       figure('flapping IDs', ({ flappingIds }) => flappingIds),
       figure('time in CRITICAL', ({ criticalMs }) => lengthText(criticalMs)),
+      figure('warnings', ({ warnings }) => warnings),
     ]),
     section(
       'Pages per day',

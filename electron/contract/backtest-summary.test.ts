@@ -17,8 +17,8 @@ it('counts pages, nights and flapping, and lists missed incidents first', () => 
   ];
   const summary = summarize({ ...emptyReport(start), reachedMs: at(1_440 + 780), changes }, at(3 * 1_440), true);
   expect(summary.figures).toEqual({
-    deployed: { pages: 5, nightPages: 4, flappingIds: 1, criticalMs: 24 * 60_000 },
-    draft: { pages: 2, nightPages: 1, flappingIds: 0, criticalMs: 97 * 60_000 },
+    deployed: { pages: 5, nightPages: 4, warnings: 0, flappingIds: 1, criticalMs: 24 * 60_000 },
+    draft: { pages: 2, nightPages: 1, warnings: 0, flappingIds: 0, criticalMs: 97 * 60_000 },
   });
   expect(summary.days.map(({ pages }) => [pages.deployed, pages.draft])).toEqual([
     [5, 1],
@@ -31,4 +31,11 @@ it('counts pages, nights and flapping, and lists missed incidents first', () => 
     'Pages once instead of 4 times',
     'New: pages once, CRITICAL for 1 h',
   ]);
+});
+
+test('counts each rise to WARNING, but no fall from CRITICAL', () => {
+  const levels = ['WARNING', 'OK', 'WARNING', 'CRITICAL', 'WARNING', 'OK'];
+  const changes = levels.map((level, at) => ({ version: 'draft', id: 'a', tags: {}, at, level }));
+  const { draft, deployed } = summarize({ ...emptyReport(0), changes }, 10).figures;
+  expect([draft.warnings, deployed.warnings]).toEqual([2, 0]);
 });

@@ -54,6 +54,8 @@ export interface Incident {
 export interface Figures {
   readonly pages: number;
   readonly nightPages: number;
+  /** How often an alert has risen to WARNING. */
+  readonly warnings: number;
   readonly flappingIds: number;
   readonly criticalMs: number;
 }
@@ -104,12 +106,13 @@ export function summarize(report: BacktestReport, toMs: number, isUtc = false): 
   const rank = (one: Incident): number =>
     isMissed(one) ? 1e9 + criticalMs(one.pages.deployed) : Math.abs(pageDifference(one));
   return {
-    figures: both((wanted) =>
-      figuresOf(
+    figures: both((wanted) => ({
+      ...figuresOf(
         pages.filter(({ version }) => version === wanted),
         isUtc,
       ),
-    ),
+      warnings: warningsIn(report.changes.filter(({ version }) => version === wanted)),
+    })),
     days,
     ids: [...byId]
       .map(([id, own]) => ({ id, pages: counts(own) }))
@@ -138,7 +141,17 @@ function pagesOf({ changes, reachedMs }: BacktestReport): readonly Page[] {
   return pages.sort((a, b) => a.fromMs - b.fromMs);
 }
 
-function figuresOf(pages: readonly Page[], isUtc: boolean): Figures {
+function warningsIn(changes: readonly LevelChange[]): number {
+  const levels = new Map<string, LevelChange['level']>();
+  let count = 0;
+  for (const { id, level } of changes) {
+    if (level === 'WARNING' && levels.get(id) !== 'CRITICAL') count++;
+    levels.set(id, level);
+  }
+  return count;
+}
+
+function figuresOf(pages: readonly Page[], isUtc: boolean): Omit<Figures, 'warnings'> {
   const hours = pages.map(({ fromMs }) => (isUtc ? new Date(fromMs).getUTCHours() : new Date(fromMs).getHours()));
   const isFlapping = (own: readonly Page[]): boolean =>
     own.some(({ fromMs }, index) => (own[index + flappingPages - 1]?.fromMs ?? Infinity) - fromMs <= hourMs);

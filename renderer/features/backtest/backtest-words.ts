@@ -11,7 +11,7 @@ export function dayText(at: number): string {
 
 export const momentText = (at: number): string => `${dayText(at)} ${hourMinute(at)}`;
 
-/** The answer in one or two sentences. */
+/** The answer in a few sentences. */
 export function story(
   { status, points }: BacktestReport,
   summary: BacktestSummary,
@@ -24,11 +24,19 @@ export function story(
   const { draft, deployed } = summary.figures;
   const start = status === 'done' ? 'The' : status === 'running' ? 'So far the' : 'In the time that was read, the';
   const lead = `${start} ${isCompared ? 'draft' : 'script'} pages `;
+  const before = !isCompared
+    ? ''
+    : draft.warnings === deployed.warnings
+      ? ', as before'
+      : ` instead of ${deployed.warnings}`;
+  const warns =
+    draft.warnings + deployed.warnings === 0 ? [] : [' It warns ', { strong: timesText(draft.warnings) + before }, '.'];
   if (!isCompared)
     return [
       lead,
       { strong: timesText(draft.pages) },
       draft.pages === 0 ? '.' : `, ${timesText(draft.nightPages)} at night.`,
+      ...warns,
     ];
   const { usualDelayMs: delayMs, missed } = summary;
   const delay =
@@ -41,5 +49,6 @@ export function story(
     { strong: count },
     `.${delay}`,
     ...(missed === 0 ? [' It misses no incident.'] : [' It misses ', { strong: counted(missed, 'incident') }, '.']),
+    ...warns,
   ];
 }
