@@ -56,7 +56,7 @@ export function readWrites(writes: readonly PreviewWrite[], options: ReadOptions
     room -= taken.length;
     const request = { database: place.db, retentionPolicy: place.rp, precision: 'n', nowNs: wallNs } as const;
     const body = parser.parse(new TextEncoder().encode(taken), request);
-    if (!body.ok) return body;
+    if (!body.ok) return err(firstErrors(body.error));
     bodies.push(body.value);
   }
   const size = bodies.reduce((sum, body) => sum + body.rowCount, 0);
@@ -169,4 +169,15 @@ function batchSample(slices: Slice[], isCut: boolean): Sample {
   slices.sort((a, b) => (a.timeNs < b.timeNs ? -1 : a.timeNs > b.timeNs ? 1 : 0));
   const notes = isCut ? [cutNote(slices.length, 'batches')] : [];
   return { startNs: slices[0]?.timeNs, size: slices.length, slices, notes };
+}
+
+const shownErrors = 3;
+
+/** The parser names each invalid line, and in a file of the wrong kind, all lines are. */
+function firstErrors(error: string): string {
+  const lines = error.split('\n');
+  const more = lines.length - shownErrors;
+  return more <= 1
+    ? error
+    : [...lines.slice(0, shownErrors), 'More lines are invalid. Is this line protocol?'].join('\n');
 }

@@ -113,7 +113,16 @@ test('reads an export from InfluxDB, and warns about a misspelt key', async () =
 });
 
 test.each([
-  ['when,v\n1,2\n', 'line 1: this looks like CSV, but its first line names no column "time"'],
+  ['timestamp,value\n', /lp: the CSV has no column .{1,2}time.*as in time,cpu.usage_idle/],
+  ['cpu v=1\n', /Is this line protocol/],
+])('a long file that begins with %j gets one short message', async (first, message) => {
+  change('web-03-runs-hot.lp', () => first + '2014-04-02 14:25:00,0.068\n'.repeat(4_000));
+  const said = JSON.stringify(await run(folder));
+  expect(said).toMatch(message);
+  expect(said.length).toBeLessThan(1_000);
+});
+
+test.each([
   ['\ncpu\tv=1\t1\n', 'line 2: line protocol separates its parts with spaces, not tabs'],
   ['cpu v=1 1772445601\n', 'line 1: times must be in nanoseconds. If this one is in seconds, add 9 zeros'],
 ])('a failed test says what is wrong with data such as %j', async (data, warning) => {

@@ -15,14 +15,14 @@ interface Cell {
 
 const isTime = (column: string): boolean => /^_?time$/i.test(column);
 
-/** Whether the first line that is not an annotation names a column of times. */
+/** Whether the first line that is not an annotation names a column of times, or can be nothing but a header. */
 export function isCsv(text: string): boolean {
   const header = /^(?:\s*(?:#|sep=).*\n)*\s*(.*)/.exec(text.slice(0, 10_000))?.[1] ?? '';
   const columns = header.split(/[,;\t]/);
   return (
     columns.length > 1 &&
     !/ [^ ,]+=/.test(header.replace(/"[^"]*"/g, '')) &&
-    columns.some((column) => isTime(column.trim().replaceAll('"', '')))
+    (columns.some((column) => isTime(column.trim().replaceAll('"', ''))) || !/=|:\s/.test(header))
   );
 }
 
@@ -30,7 +30,10 @@ export function isCsv(text: string): boolean {
 export function csvToLines(text: string, measurement: string): Result<string, string> {
   const points = new Map<string, { name: string; tags: Tags; fields: LineField[]; timeNs: bigint }>();
   let cause = '';
-  for (const { header, types, rows: written } of tablesIn(text)) {
+  const tables = tablesIn(text);
+  if (tables.length === 0)
+    return err('the CSV has no column "time"; name the columns in its first line, as in time,cpu.usage_idle');
+  for (const { header, types, rows: written } of tables) {
     const plain = withPlainNumbers(header, written, separatorOf(text));
     if (!plain.ok) return plain;
     const rows = plain.value;

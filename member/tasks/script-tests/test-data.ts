@@ -63,8 +63,6 @@ export function dataMistakes(content: string): readonly string[] {
   const line = lines[index] ?? '';
   const said = (text: string): readonly string[] => [`line ${index + 1}: ${text}`];
   if (/\t[^\t=]+=/.test(line)) return said('line protocol separates its parts with spaces, not tabs');
-  if (/[,;\t]/.test(line) && !line.includes('='))
-    return said('this looks like CSV, but its first line names no column "time"');
   return [];
 }
 
