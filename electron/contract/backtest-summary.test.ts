@@ -33,7 +33,7 @@ it('counts pages, nights and flapping, and lists missed incidents first', () => 
   ]);
 });
 
-test('counts each rise to WARNING, but no fall from CRITICAL', () => {
+it('counts each rise to WARNING, but no fall from CRITICAL', () => {
   const levels = ['WARNING', 'OK', 'WARNING', 'CRITICAL', 'WARNING', 'OK'];
   const changes = levels.map((level, at) => ({ version: 'draft', id: 'a', tags: {}, at, level }));
   const { draft, deployed } = summarize({ ...emptyReport(0), changes }, 10).figures;

@@ -1,6 +1,7 @@
 /** Converts the CSV that InfluxDB, Chronograf and Grafana export into line protocol (script-tests.md). */
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
+import { isSeries } from '../../base/series/read-series.ts';
 import { formatLine, type LineField } from '../../influx/line-protocol/write.ts';
 import { withPlainNumbers, type Row } from './csv-numbers.ts';
 
@@ -22,7 +23,7 @@ export function isCsv(text: string): boolean {
   return (
     columns.length > 1 &&
     !/ [^ ,]+=/.test(header.replace(/"[^"]*"/g, '')) &&
-    (columns.some((column) => isTime(column.trim().replaceAll('"', ''))) || !/=|:\s/.test(header))
+    (columns.some((column) => isTime(column.trim().replaceAll('"', ''))) || (!header.includes('=') && !isSeries(text)))
   );
 }
 
