@@ -7,6 +7,7 @@ import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
 import { sendingChecks } from './sending-checks.ts';
 import { trialChecks, type TrialOrder } from './trials.ts';
 import { runChecker } from './checker.ts';
+import { goneChecks } from './gone-checks.ts';
 import { OpenAlerts } from './open-alerts.ts';
 import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
 import { affectedTasks } from '../definition.ts';
@@ -111,6 +112,7 @@ async function checkChanges(
       );
   const tried = await trialChecks(changes, members, backtest, trial);
   const sending = await sendingChecks(changes, members);
+  const gone = await goneChecks(changes, members);
   const loaded = new Map(
     await Promise.all(members.map(async (member) => [member.name, await loadedBy(member)] as const)),
   );
@@ -119,6 +121,7 @@ async function checkChanges(
       ...(found.get(change) ?? []),
       ...(tried.get(change) ?? []),
       ...(sending.get(change) ?? []),
+      ...(gone.get(change) ?? []),
       ...loadChecks(change, loaded),
     ]),
   );
