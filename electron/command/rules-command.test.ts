@@ -9,6 +9,7 @@ import { hasPassed, runTestsIn } from '../../member/shell/script-tests/test-fold
 import { parseCommand } from './arguments.ts';
 import { runInit } from './init-command.ts';
 import { runRules } from './rules-command.ts';
+import { readProject } from '../../member/shell/project/read-project.ts';
 
 const resources = join(import.meta.dirname, '../../resources');
 let dir = '';
@@ -62,4 +63,46 @@ test('names the mistake in a command line', () => {
   expect(rules('add', 'disk_ful')).toBe('there is no rule "disk_ful"; did you mean disk_full?');
   expect(rules('add')).toContain('kapacitor-lab rules add disk_full');
   expect(rules('add', 'disk_full', '--project', join(dir, 'none'))).toBe(1);
+});
+
+const scriptOf = (rule: string): string => fs.readFileSync(join(dir, `tasks/${rule}.tick`), 'utf8');
+
+test('the database is chosen once, and host_silent suggests data_silent', () => {
+  rules('add', 'disk_full', '--dbrp', '"my.db".week', '--project', dir);
+  rules('add', 'host_silent', '--project', dir);
+  for (const rule of ['disk_full', 'host_silent']) expect(scriptOf(rule)).toContain('\ndbrp "my.db"."week"\n');
+  expect(printed.join()).toContain('Add data_silent too');
+});
+
+test("an environment chooses the rules' database, and their tests still pass", async () => {
+  runInit(dir, resources, output);
+  fs.appendFileSync(join(dir, 'environments/staging.yaml'), 'dbrp: metrics.week\n');
+  const { files } = readProject(dir, { environment: 'staging' });
+  expect(files.find(({ path }) => path === 'tasks/disk_full.tick').definition.body).toMatchObject({
+    dbrps: [{ db: 'metrics', rp: 'week' }],
+    script: expect.stringContaining('\ndbrp "metrics"."week"\n'),
+  });
+  for await (const { name, result } of runTestsIn(dir, expect.unreachable, { environment: 'staging', runProjectTest }))
+    expect(hasPassed(result), name).toBe(true);
+});
+
+test('names the copies that have a newer version, and shows the difference without changing them', () => {
+  rules('add', 'disk_full', 'cpu_busy', '--dbrp', 'metrics.week', '--project', dir);
+  const old = scriptOf('disk_full')
+    .replace(/\/\/ Ready-made.*\n/, '')
+    .replace('hold = 5m', 'hold = 1m');
+  fs.writeFileSync(join(dir, 'tasks/disks.tick'), old);
+  fs.writeFileSync(join(dir, 'tasks/cpu_busy.tick'), scriptOf('cpu_busy').replace('90.0', '80.0'));
+  rules('--project', dir);
+  expect(printed.at(-2)).toBe('\nThese rules of yours have a newer version:\n  tasks/disks.tick');
+  printed = [];
+  rules('diff', '--project', dir);
+  expect(printed.join().match(/^[-+].*/gm)).toEqual([
+    '--- a/tasks/disks.tick',
+    '+++ b/tasks/disks.tick',
+    '+// Ready-made rule, version 2.',
+    '-var hold = 1m',
+    '+var hold = 5m',
+  ]);
+  expect([scriptOf('disks'), rules('diff', 'ping_lost', '--project', dir)]).toEqual([old, 1]);
 });

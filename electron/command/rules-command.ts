@@ -1,42 +1,101 @@
-/** `kapacitor-lab rules`: lists the shipped rules, or copies some into a project. */
+/** `kapacitor-lab rules`: lists the shipped rules, copies some into a project, or compares its copies with them. */
 import fs from 'node:fs';
 import { posix } from 'node:path';
+import { createTwoFilesPatch } from 'diff';
+import { declaredPlace, withPlace } from '../../member/base/dbrp-statement.ts';
 import { errorText } from '../../member/base/error-text.ts';
 import { isProjectPath, loadFolderOf, pathsBelow, unloadedFolderOf } from '../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { commandLine } from '../contract/shell-word.ts';
-import { ruleFacts, ruleId, rulesTopic, type RuleId } from '../contract/shipped-rules.ts';
+import { ruleFacts, ruleId, rulesTopic, ruleVersion, type RuleId } from '../contract/shipped-rules.ts';
 import { ruleFiles, shippedScript } from '../lab/data/rule-files.ts';
 import { table } from './human.ts';
 import { writeNewFiles } from './new-files.ts';
 import { refuse, type Output } from './output.ts';
+import { ruleCopies, type RuleCopy } from './rule-copies.ts';
 import type { RulesCommand } from './script-arguments.ts';
 
-export function runRules({ added, folder }: RulesCommand, resources: string, output: Output): number {
-  if (added.length === 0) return listRules(resources, output);
-  const free = areFree(folder, added);
-  const written = free.ok ? writeNewFiles(folder, ruleFiles(resources, added)) : free;
+const needsOurMembers = 'It is not for the original Kapacitor.';
+
+export function runRules(command: RulesCommand, resources: string, output: Output): number {
+  const { action, folder } = command;
+  if (!fs.existsSync(folder))
+    return refuse(`there is no folder ${folder}; kapacitor-lab init makes a new project`, output);
+  const copies = ruleCopies(folder, resources);
+  if (!copies.ok && action === 'diff') return refuse(copies.error, output);
+  if (!copies.ok) output.trouble(copies.error);
+  const run = { list: listRules, add: addRules, diff: showDifferences }[action];
+  return run({ ...command, resources, copies: copies.ok ? copies.value : [] }, output);
+}
+
+type Order = RulesCommand & { readonly resources: string; readonly copies: readonly RuleCopy[] };
+
+function addRules({ rules, folder, place: given, resources, copies }: Order, output: Output): number {
+  // A new project's rules have the default, so any other place was chosen by the user.
+  const place =
+    given ??
+    copies
+      .flatMap(({ script }) => declaredPlace(script) ?? [])
+      .find(({ db, rp }) => db !== 'telegraf' || rp !== 'autogen');
+  const files = Object.entries(ruleFiles(resources, rules)).map(
+    ([path, text]) => [path, withPlace(text, place)] as const,
+  );
+  const free = areFree(folder, rules);
+  const written = free.ok ? writeNewFiles(folder, Object.fromEntries(files)) : free;
   if (!written.ok) return refuse(written.error, output);
-  output.event({ event: 'rules-added', dir: folder, rules: added, files: written.value });
+  output.event({ event: 'rules-added', dir: folder, rules, files: written.value });
   output.text(`Wrote these files to ${folder}:\n  ${written.value.join('\n  ')}`);
   output.text(`\nThe alerts go to the topic ${rulesTopic}. If it has no handler, add one, or change the var topic.`);
+  if (place !== undefined) output.text(`These rules read ${place.db}.${place.rp}.`);
+  if (rules.includes('host_silent') && ![...rules, ...copies.map(({ rule }) => rule)].includes('data_silent'))
+    output.text(`Add data_silent too, so that an outage pages once, and not for each host. ${needsOurMembers}`);
   output.text(`Run the tests with ${commandLine('kapacitor-lab', 'test', folder)}`);
   return 0;
 }
 
-function listRules(resources: string, output: Output): number {
-  const rules = ruleId.options.map((id) => ({ id, ...ruleFacts(shippedScript(resources, id)) }));
+function listRules({ resources, copies, folder }: Order, output: Output): number {
+  const outdated = copies.filter(({ isOutdated }) => isOutdated);
+  const rules = ruleId.options.map((id) => {
+    const script = shippedScript(resources, id);
+    const paths = outdated.filter(({ rule }) => rule === id).map(({ path }) => path);
+    return { id, ...ruleFacts(script), version: ruleVersion(script), outdated: paths };
+  });
   for (const rule of rules) output.event({ event: 'rule', ...rule });
-  const rows = rules.map(({ id, measurement, summary }) => [id, measurement, summary]);
+  const rows = rules.map(({ id, measurement, summary }) => [
+    id,
+    measurement,
+    id === 'data_silent' ? `${summary} ${needsOurMembers}` : summary,
+  ]);
   output.text(table([['Rule', 'Measurement', 'Alerts when'], ...rows]));
   output.text('\nAdd one to your project with kapacitor-lab rules add disk_full');
   output.text('See it fire in a running lab with kapacitor-lab fault incident web-03 disk_full');
+  if (outdated.length === 0) return 0;
+  output.text(`\nThese rules of yours have a newer version:\n  ${outdated.map(({ path }) => path).join('\n  ')}`);
+  output.text(
+    `See the difference with ${commandLine('kapacitor-lab', 'rules', 'diff', ...(folder === '.' ? [] : ['--project', folder]))}`,
+  );
+  return 0;
+}
+
+/** Prints a patch from each copy to the shipped rule. Without names, it takes the copies that have a newer version. */
+function showDifferences({ rules, resources, copies, folder }: Order, output: Output): number {
+  const missing = rules.find((id) => !copies.some(({ rule }) => rule === id));
+  if (missing !== undefined) return refuse(`${folder} has no copy of ${missing} in its folder tasks`, output);
+  const differing = copies
+    .filter(({ rule, isOutdated }) => (rules.length === 0 ? isOutdated : rules.includes(rule)))
+    .map((copy) => ({ ...copy, shipped: withPlace(shippedScript(resources, copy.rule), declaredPlace(copy.script)) }))
+    .filter(({ script, shipped }) => script !== shipped);
+  for (const { rule, path, script, shipped } of differing) {
+    const patch = createTwoFilesPatch(`a/${path}`, `b/${path}`, script, shipped).replace(/^=+\n|\n$/g, '');
+    output.event({ event: 'rule-difference', rule, path, patch });
+    output.text(patch);
+  }
+  if (differing.length === 0) output.text('No rule of this project has a newer version.');
   return 0;
 }
 
 /** A file's name is its task's ID in any subfolder, so a second file of that name would break the project. */
 function areFree(folder: string, rules: readonly RuleId[]): Result<void, string> {
-  if (!fs.existsSync(folder)) return err(`there is no folder ${folder}; kapacitor-lab init makes a new project`);
   try {
     const clashes = pathsBelow(fs, folder).filter((path) => rules.some((id) => definesTask(path, id)));
     return clashes.length === 0

@@ -1,4 +1,5 @@
 /** Parses the commands of `kapacitor-lab` that work on script files and project folders. Has no side effects. */
+import { parsePlace, type Place } from '../../member/base/dbrp-statement.ts';
 import { resolve } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { nearest } from '../../member/config/nearest.ts';
@@ -57,8 +58,9 @@ interface InitCommand {
 
 export interface RulesCommand {
   readonly kind: 'rules';
-  /** Empty to list the rules. */
-  readonly added: readonly RuleId[];
+  readonly action: 'list' | 'add' | 'diff';
+  readonly rules: readonly RuleId[];
+  readonly place: Place | undefined;
   readonly folder: string;
   readonly isJson: boolean;
 }
@@ -109,16 +111,20 @@ export function scriptCommand(name: Name, flags: Flags, environment: Environment
 
 function rulesCommand({ values, words: [action, ...given] }: Flags): Result<ScriptCommand, string> {
   const isAdding = action === 'add' && given.length > 0;
-  if (!isAdding && (action !== undefined || values.has('project')))
-    return err('write it as kapacitor-lab rules, or as kapacitor-lab rules add disk_full');
+  if (!isAdding && action !== undefined && action !== 'diff')
+    return err('write it as kapacitor-lab rules, as kapacitor-lab rules add disk_full, or as kapacitor-lab rules diff');
+  const dbrp = values.get('dbrp')?.at(-1);
+  if (dbrp !== undefined && !isAdding) return err('--dbrp applies only to kapacitor-lab rules add');
+  const place = dbrp === undefined ? ok(undefined) : dbrpArgument(dbrp);
+  if (!place.ok) return place;
   const unknown = given.find((word) => !isRuleId(word));
   if (unknown !== undefined) {
     const near = nearest(unknown, ruleId.options);
     const help = near === null ? 'kapacitor-lab rules lists them' : `did you mean ${near}?`;
     return err(`there is no rule ${JSON.stringify(unknown)}; ${help}`);
   }
-  const [added, folder] = [[...new Set(given.filter(isRuleId))], values.get('project')?.at(-1) || '.'];
-  return ok({ kind: 'rules', added, folder, isJson: values.has('json') });
+  const [rules, folder] = [[...new Set(given.filter(isRuleId))], values.get('project')?.at(-1) || '.'];
+  return ok({ kind: 'rules', action: action ?? 'list', rules, place: place.value, folder, isJson: values.has('json') });
 }
 
 function projectCommand(
@@ -151,9 +157,10 @@ function projectCommand(
 }
 
 export function dbrpArgument(text: string): Result<BacktestCommand['dbrps'][number], string> {
-  const parts = /^(?:"(.+)"|([^.]+))\.(?:"(.+)"|(.+))$/.exec(text);
-  if (parts === null) return err('--dbrp must be a database and a retention policy, as in telegraf.autogen');
-  return ok({ db: parts[1] ?? parts[2] ?? '', rp: parts[3] ?? parts[4] ?? '' });
+  const place = parsePlace(text);
+  return place === undefined
+    ? err('--dbrp must be a database and a retention policy, as in telegraf.autogen')
+    : ok(place);
 }
 
 function backtestCommand({ values, words: [script] }: Flags, environment: Environment): Result<ScriptCommand, string> {

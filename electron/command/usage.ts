@@ -275,12 +275,18 @@ export const commands = {
     more: ['It overwrites nothing.'],
   },
   rules: {
-    words: '[add RULE …]',
+    words: '[add RULE … | diff [RULE …]]',
     text: "List the ready-made rules for Telegraf's inputs, or add some to a project, with their tests.",
-    options: ['project', 'json'],
-    meanings: { project: option('DIR', 'the project that gets them (the current folder)') },
-    choices: ['add'],
-    more: ['It overwrites nothing. The files are then yours to change.'],
+    options: ['project', 'dbrp', 'json'],
+    meanings: {
+      project: option('DIR', 'the project (the current folder)'),
+      dbrp: option('DB.RP', "where Telegraf writes (as in the project's other rules, or telegraf.autogen)"),
+    },
+    choices: ['add', 'diff'],
+    more: [
+      'It overwrites nothing. The files are then yours to change.',
+      'The list marks those that have a newer version, and diff shows the difference.',
+    ],
   },
   test: {
     words: '[FOLDER]',

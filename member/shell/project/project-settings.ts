@@ -1,5 +1,6 @@
 /** Reads a project's settings and its environments (projects.md). Unknown keys are errors, because a typo must not deploy. */
 import { z } from 'zod';
+import { parsePlace } from '../../base/dbrp-statement.ts';
 import { newerFile } from '../../base/format-version.ts';
 import { compileGlob } from '../../base/glob.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -20,6 +21,8 @@ const influxAddress = z
   .url({ protocol: /^https?$/, error: 'must be an http or https URL, as in http://influxdb:8086', abort: true })
   .refine((text) => new URL(text).password === '', 'must have no password; set INFLUX_PASSWORD or INFLUX_TOKEN');
 
+const wrongPlace = 'must be a database and a retention policy, as in metrics.autogen';
+
 export const memberPatterns = patterns.min(1, 'must name at least one member');
 
 const settings = z.strictObject({
@@ -35,6 +38,12 @@ const environment = z.strictObject({
   version,
   /** The InfluxDB for a plan's trial and for backtests. */
   influx: influxAddress.optional(),
+  /** For every stream task whose own script declares `telegraf.autogen`. */
+  dbrp: z
+    .string(wrongPlace)
+    .transform(parsePlace)
+    .refine((place) => place !== undefined, wrongPlace)
+    .optional(),
   /** For every task whose script has such a variable. */
   vars: values,
   tasks: optional(z.record(z.string(), z.strictObject({ vars: values, members: memberPatterns.optional() })), {}),

@@ -1,4 +1,5 @@
 /** Reads a project's tasks and templates, and refuses what a member would refuse. */
+import { withPlace } from '../../base/dbrp-statement.ts';
 import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isWireObject, plainJson, type WireObject, type WireValue } from '../../base/wire-value.ts';
@@ -181,6 +182,8 @@ export function readTask(
   const places = defined.ok ? [defined.value.dbrps, given, queriedPlaces(defined.value.nodes)] : [given];
   const dbrps = places.find(({ length }) => length > 0) ?? [defaultPlace];
   const type = defined.ok ? defined.value.type : 'stream';
+  // A query names its database itself, and a template's script is shared.
+  const deployed = type === 'stream' && script.kind !== 'template' ? inPlace(script.text, dbrps, environment) : {};
   const body = {
     id,
     'template-id': settings['template-id'] ?? '',
@@ -188,6 +191,7 @@ export function readTask(
     dbrps,
     script: script.text,
     status: settings['status'] ?? 'enabled',
+    ...deployed,
   };
   const inScript = [
     ...findProblems(script.text, { ...options, vars: vars.value, dbrps }).map(withTemplateAdvice),
@@ -208,6 +212,13 @@ export function readTask(
     ...(members === undefined ? {} : { members }),
     guessesDatabase: dbrps[0] === defaultPlace,
   };
+}
+
+/** The script and the databases of a task, if the environment gives it another database. */
+function inPlace(text: string, dbrps: readonly Dbrp[], { dbrp }: Environment) {
+  const script = withPlace(text, dbrp);
+  if (dbrp === undefined || script === text) return {};
+  return { script, dbrps: dbrps.map((one) => (one.db === defaultPlace.db && one.rp === defaultPlace.rp ? dbrp : one)) };
 }
 
 const unused = (template: Source): string => `This script is not used, because the task's file names ${template.path}.`;

@@ -1,4 +1,5 @@
 /** Shows a shipped rule's vars as a form, and writes the user's values into its script. */
+import { withPlace } from '../../../member/base/dbrp-statement.ts';
 import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import type { Dbrp, ScriptVar } from '../../shared/api/tasks.ts';
 import { templateRows, type TemplateRow } from '../../shared/rules/template-vars.ts';
@@ -30,9 +31,7 @@ export function filledScript(script: string, rows: readonly TemplateRow[], place
     const changed = rows.find((row) => row.name === name)?.value ?? null;
     return changed === null ? whole : `// ${description}\nvar ${name} = ${literalOf(changed)}`;
   });
-  if (place === undefined) return filled;
-  const quoted = (name: string): string => `"${name.replaceAll('"', '\\"')}"`;
-  return filled.replace(/^dbrp .*/m, () => `dbrp ${quoted(place.db)}.${quoted(place.rp)}`);
+  return withPlace(filled, place);
 }
 
 function literalOf({ type, value }: ScriptVar): string {

@@ -1,0 +1,40 @@
+/** Finds the scripts of a project that were made from a shipped rule. */
+import fs from 'node:fs';
+import { join, posix } from 'node:path';
+import { errorText } from '../../member/base/error-text.ts';
+import { pathsBelow } from '../../member/base/project-files.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import { readTextFile } from '../../member/base/text-file.ts';
+import { ruleFacts, ruleId, ruleVersion, type RuleId } from '../contract/shipped-rules.ts';
+import { shippedScript } from '../lab/data/rule-files.ts';
+
+export interface RuleCopy {
+  readonly rule: RuleId;
+  readonly path: string;
+  readonly script: string;
+  readonly isOutdated: boolean;
+}
+
+const idTemplate = (script: string): string | undefined => /\.id\((.*)\)/.exec(script)?.[1];
+
+/** A copy has the rule's first line, or else its name and its alert ID. Only `tasks/` is searched, because the folder may be no project. */
+export function ruleCopies(folder: string, resources: string): Result<readonly RuleCopy[], string> {
+  const tasks = join(folder, 'tasks');
+  const shipped = ruleId.options.map((rule) => ({ rule, text: shippedScript(resources, rule) }));
+  const copiesAt = (path: string): readonly RuleCopy[] => {
+    const script = readTextFile(fs, join(tasks, path)).text;
+    const found =
+      shipped.find(({ text }) => ruleFacts(text).summary === ruleFacts(script).summary) ??
+      shipped.find(({ rule, text }) => rule === posix.parse(path).name && idTemplate(text) === idTemplate(script));
+    if (found === undefined) return [];
+    return [
+      { rule: found.rule, path: `tasks/${path}`, script, isOutdated: ruleVersion(script) < ruleVersion(found.text) },
+    ];
+  };
+  try {
+    const paths = fs.existsSync(tasks) ? pathsBelow(fs, tasks) : [];
+    return ok(paths.filter((path) => /(^|\/)[^./][^/]*\.tick$/.test(path)).flatMap(copiesAt));
+  } catch (error) {
+    return err(`${tasks} can't be searched for ready-made rules: ${errorText(error)}`);
+  }
+}

@@ -1,0 +1,27 @@
+/** Reads and writes the `dbrp` statement of a script, for tools that don't include the language. */
+
+export interface Place {
+  readonly db: string;
+  readonly rp: string;
+}
+
+/** Reads `telegraf.autogen`. A name with a dot needs double quotes. */
+export function parsePlace(text: string): Place | undefined {
+  const parts = /^(?:"(.+)"|([^.]+))\.(?:"(.+)"|(.+))$/.exec(text);
+  return parts === null ? undefined : { db: parts[1] ?? parts[2] ?? '', rp: parts[3] ?? parts[4] ?? '' };
+}
+
+/** The place in the script's first `dbrp` statement. */
+export function declaredPlace(script: string): Place | undefined {
+  const [, db, rp] = /^dbrp\s+"((?:\\"|[^"])+)"\."((?:\\"|[^"])+)"/m.exec(script) ?? [];
+  return db === undefined || rp === undefined
+    ? undefined
+    : { db: db.replaceAll('\\"', '"'), rp: rp.replaceAll('\\"', '"') };
+}
+
+/** Makes a script that reads `telegraf.autogen`, as the ready-made rules do, read this place instead. */
+export function withPlace(script: string, place: Place | undefined): string {
+  if (place === undefined) return script;
+  const quoted = (name: string): string => `"${name.replaceAll('"', '\\"')}"`;
+  return script.replace(/^dbrp\s+"telegraf"\."autogen"/m, () => `dbrp ${quoted(place.db)}.${quoted(place.rp)}`);
+}
