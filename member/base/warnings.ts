@@ -471,6 +471,24 @@ const kinds = {
   },
 
   // The machine
+  'member-busy': {
+    meaning: 'Over 30 s, the main thread was more than 80% busy, or writes kept waiting for more than 2 s.',
+    id: () => 'a member can barely keep up with its points',
+    impact: 'risks',
+    effect: 'Alerts may be late. With more load, writes are refused.',
+    remedy: 'Add CPU, send fewer points, or split the hosts. If it is not busy, a task waits for a slow service.',
+    scope: 'cluster',
+    returnsWithinMs: minuteMs,
+  },
+  'writes-refused': {
+    meaning: 'In the last five minutes, writes were refused because too many were waiting.',
+    id: () => 'a member is overloaded, and has refused writes',
+    impact: 'risks',
+    effect: "Alerts are late or missing. Telegraf sends the points again, but InfluxDB doesn't.",
+    remedy: 'Add CPU, send fewer points, or split the hosts.',
+    scope: 'cluster',
+    returnsWithinMs: 5 * minuteMs,
+  },
   'store-unwritable': {
     meaning: 'A write to the store has failed.',
     id: (error) => error,

@@ -8,6 +8,7 @@ import { isLoopback, parseListenAddress } from '../shell/network/listen-address.
 import type { LiveConfig } from '../shell/config/live-config.ts';
 import type { InfluxKeepers } from '../shell/influx/influx-keepers.ts';
 import type { Intake } from '../shell/intake/intake.ts';
+import type { WriteQueue } from '../shell/intake/write-queue.ts';
 import type { LoadService } from '../shell/load/load-service.ts';
 import type { MemoryLimiter } from '../shell/memory/memory-limiter.ts';
 import type { EnduringStore } from '../shell/store/enduring-store.ts';
@@ -22,6 +23,7 @@ interface WarningParts {
     readonly api: { warnings(): readonly Warning[] };
   };
   readonly intake: Pick<Intake, 'unread' | 'future'>;
+  readonly writes: Pick<WriteQueue, 'warnings'>;
   readonly enduring: EnduringStore;
   readonly memory: MemoryLimiter;
   readonly member: Member;
@@ -67,6 +69,7 @@ export function ownWarnings(parts: WarningParts): readonly Warning[] {
     ...(tasks.catalog().tasks.size === 0 ? leftBehind(options.store.boltPath) : []),
     ...parts.intake.unread.warnings(),
     ...parts.intake.future.warnings(),
+    ...parts.writes.warnings(),
     ...keepers.warnings(),
     ...options.api.warnings(),
     ...parts.access.logins.warnings(),

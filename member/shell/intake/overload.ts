@@ -2,6 +2,7 @@
  * Follows how busy a member is and which writes wait, and decides when further writes are refused. The caller passes in
  * every time, in monotonic milliseconds.
  */
+import { warning, type Warning } from '../../base/warning.ts';
 import type { Statistic } from '../statistics/statistics.ts';
 
 /** Telegraf gives up on a write after this long, and sends it again later. */
@@ -21,17 +22,11 @@ const busyShares = { begin: 0.8, end: 0.7 };
 const slowShares = { begin: 0.5, end: 0.1 };
 /** The warning about refused writes ends this long after the last one. */
 const recentMs = 300_000;
+const moreCpu = 'give it more CPU, send fewer points, or split the hosts between members';
 
 export interface WaitingWrite {
   readonly sinceMs: number;
   readonly bytes: number;
-}
-
-/** Each figure is undefined while it is harmless. */
-export interface Symptoms {
-  readonly busyShare: number | undefined;
-  readonly waitMs: number | undefined;
-  readonly refusedWrites: number | undefined;
 }
 
 interface Sample {
@@ -105,13 +100,22 @@ export class Overload {
       this.mean((one) => Number(one.longestWaitMs > slowWaitMs)) > slowShares[this.isSlow ? 'end' : 'begin'];
   }
 
-  /** What the member must warn about. */
-  symptoms(nowMs: number): Symptoms {
-    return {
-      busyShare: this.isBusy ? this.mean((one) => one.busyShare) : undefined,
-      waitMs: this.isSlow ? Math.max(...this.samples.map((one) => one.longestWaitMs)) : undefined,
-      refusedWrites: nowMs - this.refusedAtMs < recentMs ? this.totals.refused : undefined,
-    };
+  warnings(nowMs: number): readonly Warning[] {
+    const found: Warning[] = [];
+    if (this.isBusy || this.isSlow) {
+      const percent = Math.round(100 * this.mean((one) => one.busyShare));
+      const seconds = (Math.max(...this.samples.map((one) => one.longestWaitMs)) / 1000).toFixed(1);
+      const figures = `it was busy for ${percent}% of the last ${spanMs / 1000} s, and writes waited up to ${seconds} s`;
+      const advice = this.isBusy ? moreCpu : 'look for a task that waits for a slow service';
+      found.push(
+        warning('member-busy', [], 'this member can barely keep up with its points', `: ${figures}; ${advice}`),
+      );
+    }
+    if (nowMs - this.refusedAtMs < recentMs) {
+      const rest = `: ${this.totals.refused} since its start; ${moreCpu}`;
+      found.push(warning('writes-refused', [], 'this member is overloaded, and has refused writes', rest));
+    }
+    return found;
   }
 
   statistic(): Statistic {

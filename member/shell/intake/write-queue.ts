@@ -6,6 +6,7 @@
  * each row.
  */
 import { err, ok, type Result } from '../../base/result.ts';
+import type { Warning } from '../../base/warning.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import { noPoints, siftWrite, type SiftedWrite } from '../../influx/line-protocol/bad-lines.ts';
 import { newline } from '../../influx/line-protocol/bytes.ts';
@@ -140,6 +141,10 @@ export class WriteQueue {
     if (this.sampledMs - this.sweptMs < idleSenderMs) return;
     this.sweptMs = this.sampledMs;
     this.resent.forgetIdleSenders();
+  }
+
+  warnings(): readonly Warning[] {
+    return this.overload.warnings(this.options.nowMs());
   }
 
   statistic(): Statistic {
