@@ -39,7 +39,9 @@ export const ALIAS = {
   quick: ['W1', 'W2', 'W3', 'W5'],
 };
 
-function hosts(count, isFull, writer, { points, warm, lanes, rulesFolder }) {
+function hosts(count, isFull, writer, { points, warm, rulesFolder }) {
+  // Hosts don't wait for each other's answers.
+  const lanes = 20;
   const fleet = new Fleet({ isFull, writer, random: rng(10) });
   const roundPoints = count * fleet.measurements.length;
   const [warmRounds, rounds] = [warm, points].map((n) => Math.ceil(n / roundPoints));

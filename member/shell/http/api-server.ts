@@ -414,6 +414,7 @@ async function answer(
     login: user?.name,
     mayPost: (place) => user === undefined || refusalOf(user, 'POST', basePath + place, '') === null,
     hasLeft: () => request.socket.destroyed,
+    connection: request.socket,
     header: (name) => headerOf(request, name),
     body: (limitBytes) => readBody(request, serving.limits, limitBytes).then((body) => record.noteBody(body)),
   });

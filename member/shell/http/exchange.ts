@@ -22,6 +22,8 @@ export interface Exchange {
   readonly mayPost: (path: string) => boolean;
   /** True once the client has closed its connection, so that long work can stop. */
   readonly hasLeft: () => boolean;
+  /** The same object for all requests that come over one connection. */
+  readonly connection: object;
   header(name: string): string | undefined;
   /** The complete body, decompressed if it is gzip. Rejects with a `BodyError` if the body exceeds the limit. */
   body(limitBytes?: number): Promise<Buffer>;

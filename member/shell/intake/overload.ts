@@ -6,7 +6,7 @@ import { warning, type Warning } from '../../base/warning.ts';
 import type { Statistic } from '../statistics/statistics.ts';
 
 /** Telegraf gives up on a write after this long, and sends it again later. */
-export const longestWaitMs = 5_000;
+const lateMs = 5_000;
 /** Fewer late writes are no overload: a few writers that wait for their answers slow down by themselves. */
 const mostLateWrites = 16;
 /** What a waiting request needs beside its body. */
@@ -51,13 +51,13 @@ export class Overload {
     this.bytesLimit = bytesLimit;
   }
 
-  /** Why a new write must be refused, if it must. One that nobody will retry is refused only for lack of memory. */
+  /** Why a new write must be refused, if it must. One that may not be retried is refused only for lack of memory. */
   refusal(isRetried: boolean, nowMs: number): string | undefined {
     const { waiting, waitingBytes } = this;
     if (waitingBytes > this.bytesLimit) return `${Math.round(waitingBytes / 1e6)} MB of writes are waiting`;
     if (!isRetried || waiting.length <= mostLateWrites) return undefined;
-    const isLate = nowMs - (waiting[mostLateWrites]?.sinceMs ?? nowMs) > longestWaitMs;
-    return isLate ? `${waiting.length} writes are waiting, some for more than ${longestWaitMs / 1000} s` : undefined;
+    const isLate = nowMs - (waiting[mostLateWrites]?.sinceMs ?? nowMs) > lateMs;
+    return isLate ? `${waiting.length} writes are waiting, some for more than ${lateMs / 1000} s` : undefined;
   }
 
   noteWaiting(write: WaitingWrite): void {

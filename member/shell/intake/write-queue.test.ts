@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { Intake } from './intake.ts';
 import { WriteQueue } from './write-queue.ts';
@@ -33,7 +33,7 @@ function scene({ waitingBytesLimit = 1e9, costMs = 0 } = {}) {
     resentBytesLimit: 1e6,
   });
   const add = (text: string, userAgent = 'Telegraf/1.39.3', more = {}) =>
-    queue.add({ ...target, body: Buffer.from(text), userAgent, allowsPartial: true, ...more });
+    queue.add({ ...target, body: Buffer.from(text), userAgent, connection: {}, allowsPartial: true, ...more });
   const burst = (hosts: number) => Promise.all(Array.from({ length: hosts }, (_, host) => add(line(host, 1))));
   return { state, seen, queue, add, burst };
 }
@@ -77,11 +77,30 @@ test('the lines of a write that was rejected as a whole are taken when they come
   expect(seen).toEqual(['1']);
 });
 
+test('a report lingers for others, unless its writer is in a hurry', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { add, seen, state } = scene();
+  const connections = { a: {}, b: {} };
+  const report = async (host: 'a' | 'b', time: number, thenMs: number) => {
+    void add(line(host, time), undefined, { connection: connections[host] });
+    state.nowMs += thenMs;
+    await vi.advanceTimersByTimeAsync(thenMs);
+  };
+  await report('a', 1, 1);
+  await report('b', 2, 1);
+  state.nowMs += 10_000;
+  await report('a', 3, 90);
+  await report('b', 4, 12);
+  await report('a', 5, 1);
+  expect(seen).toEqual(['1', '2', '3,4', '5']);
+});
+
 test('a burst is accepted', async () => {
   expect(await scene().burst(3_000)).toEqual(Array.from({ length: 3_000 }, () => accepted));
 });
 
-test('while many writes are late, Telegraf is refused and a subscription is not, and the tasks hear of the gap', async () => {
+test('while many writes are late, only Telegraf is refused, and the tasks hear of the gap', async () => {
   const { add, burst, seen, state, queue } = scene();
   const waiting = burst(20);
   state.nowMs = 5_001;
@@ -90,11 +109,12 @@ test('while many writes are late, Telegraf is refused and a subscription is not,
     'this member is overloaded: 20 writes are waiting, some for more than 5 s; try again later',
   );
   expect(queue.addNow(target, Buffer.from(report))).toBe('declined');
-  expect(await add(line('b', 4), 'InfluxDBClient')).toEqual(accepted);
+  const others = [add(line('b', 4), 'InfluxDBClient'), add(line('c', 5), 'curl')];
+  expect(await Promise.all(others)).toEqual([accepted, accepted]);
   expect((await waiting).every(({ ok }) => ok)).toBe(true);
   expect(await add(report)).toEqual(accepted);
-  expect(seen).toEqual(['gap', `${'1,'.repeat(19)}1`, 'gap', '4', '2,3']);
-  expect(queue.statistic().values).toMatchObject({ refused: 1, refused_points: 2, answered: 22, wait_ms: 100_020 });
+  expect(seen).toEqual(['gap', `${'1,'.repeat(19)}1`, 'gap', '4', '5', '2,3']);
+  expect(queue.statistic().values).toMatchObject({ refused: 1, refused_points: 2, answered: 23, wait_ms: 100_020 });
 });
 
 test('a subscription is refused when the waiting writes fill their memory', async () => {

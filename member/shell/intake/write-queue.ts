@@ -3,7 +3,7 @@
  * far behind it is and can refuse further ones. A write is answered only after every task has its points.
  *
  * Waiting reports from different hosts are parsed together, because a task's cost is mostly for each block, not for
- * each row.
+ * each row. So a report may linger briefly for others to arrive.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Warning } from '../../base/warning.ts';
@@ -14,13 +14,15 @@ import type { LineProtocolParser, ParseRequest } from '../../influx/line-protoco
 import { firstHost, isTelegraf, ResentLines } from '../../influx/line-protocol/resent-lines.ts';
 import type { Statistic } from '../statistics/statistics.ts';
 import { sliceMs, type Intake } from './intake.ts';
-import { longestWaitMs, Overload, type WaitingWrite } from './overload.ts';
+import { Overload, type WaitingWrite } from './overload.ts';
 
 export type WriteTarget = Pick<ParseRequest, 'database' | 'retentionPolicy' | 'precision'>;
 
 export interface Write extends WriteTarget {
   readonly body: Uint8Array;
   readonly userAgent: string | undefined;
+  /** The same object for all writes that come over one connection. */
+  readonly connection: object;
   /** Whether the valid lines are kept if others are invalid. */
   readonly allowsPartial: boolean;
 }
@@ -50,10 +52,15 @@ interface Queued extends WaitingWrite {
   readonly reject: (error: unknown) => void;
 }
 
-/** InfluxDB's subscriptions send this User-Agent. They never retry. */
+/** InfluxDB's subscriptions send this User-Agent. */
 const subscriptionAgent = 'InfluxDBClient';
 /** Parsing this much takes a few milliseconds. */
-const batchBytes = 512 * 1024;
+const batchBytes = 1024 * 1024;
+/** A report lingers for this share of the time that its connection was idle, so a writer in a hurry is hardly slowed. */
+const lingerShare = 0.1;
+const longestLingerMs = 100;
+/** Waiting for more reports than this saves little. */
+const enoughReports = 10;
 const idleSenderMs = 6 * 3_600_000;
 const noErrors: WriteErrors = { error: null, bad: [] };
 
@@ -66,22 +73,24 @@ export class WriteQueue {
   private readonly gaps = new Set<string>();
   /** True while `work` is scheduled, or the intake still has the last batch. */
   private isWorking = false;
+  private linger: { readonly untilMs: number; readonly timer: NodeJS.Timeout } | undefined;
+  /** When each connection got its last answer. */
+  private readonly answeredMs = new WeakMap<object, number>();
   private resentLines = 0;
-  private sampledMs: number;
   private sweptMs: number;
 
   constructor(options: WriteQueueOptions) {
     this.options = options;
     this.overload = new Overload(options.waitingBytesLimit);
     this.resent = new ResentLines(options.resentBytesLimit);
-    this.sampledMs = this.sweptMs = options.nowMs();
+    this.sweptMs = options.nowMs();
   }
 
   /** Resolves when the write can be answered. An error means that it was refused as a whole, and may be sent again. */
   add(write: Write): Promise<Result<WriteErrors, string>> {
     const { body, userAgent } = write;
     const sinceMs = this.options.nowMs();
-    const refusal = this.overload.refusal(userAgent !== subscriptionAgent, sinceMs);
+    const refusal = this.overload.refusal(isTelegraf(userAgent), sinceMs);
     if (refusal !== undefined) {
       this.noteRefused(write, lineCount(body));
       return Promise.resolve(err(`this member is overloaded: ${refusal}; try again later`));
@@ -92,20 +101,19 @@ export class WriteQueue {
       const entry = { write, sinceMs, bytes: body.length, host, followsGap, resolve, reject };
       this.queued.push(entry);
       this.overload.noteWaiting(entry);
-      if (!this.isWorking) this.schedule();
+      if (!this.isWorking) this.scheduleFor(entry);
     });
   }
 
   /**
-   * The fast path, which skips the queue. It declines if a line is invalid or the member is behind. Otherwise it returns
+   * The fast path, which skips the queue. It declines if a line is invalid or the write must wait its turn. Otherwise it returns
    * undefined if the write can be answered at once.
    */
   addNow(target: WriteTarget, body: Uint8Array): Promise<void> | undefined | 'declined' {
     const { overload } = this;
     const { parser, intake, nowMs } = this.options;
     const sinceMs = nowMs();
-    // If the samples are overdue, writes are piling up where they can't be counted.
-    if (sinceMs - this.sampledMs > longestWaitMs || overload.refusal(true, sinceMs) !== undefined) return 'declined';
+    if (overload.refusal(false, sinceMs) !== undefined) return 'declined';
     if (this.gaps.size > 0 && this.gaps.has(placeOf(target))) return 'declined';
     // It must not overtake a write that its sender has given up on.
     if (this.queued.some(({ host }) => host === '')) return 'declined';
@@ -136,10 +144,10 @@ export class WriteQueue {
 
   /** Call this about once a second, with the main thread's times since the last call. */
   sample(busyMs: number, idleMs: number): void {
-    this.sampledMs = this.options.nowMs();
-    this.overload.sample(busyMs, idleMs, this.sampledMs);
-    if (this.sampledMs - this.sweptMs < idleSenderMs) return;
-    this.sweptMs = this.sampledMs;
+    const nowMs = this.options.nowMs();
+    this.overload.sample(busyMs, idleMs, nowMs);
+    if (nowMs - this.sweptMs < idleSenderMs) return;
+    this.sweptMs = nowMs;
     this.resent.forgetIdleSenders();
   }
 
@@ -152,7 +160,18 @@ export class WriteQueue {
     return { ...statistic, values: { ...statistic.values, resent_lines: this.resentLines } };
   }
 
+  private scheduleFor({ write, host, sinceMs }: Queued): void {
+    const idleMs = sinceMs - (this.answeredMs.get(write.connection) ?? sinceMs);
+    const lingerMs = Math.floor(Math.min(lingerShare * idleMs, longestLingerMs));
+    if (host === '' || lingerMs === 0 || this.queued.length >= enoughReports) return this.schedule();
+    if (this.linger !== undefined && this.linger.untilMs <= sinceMs + lingerMs) return;
+    clearTimeout(this.linger?.timer);
+    this.linger = { untilMs: sinceMs + lingerMs, timer: setTimeout(this.schedule, lingerMs) };
+  }
+
   private readonly schedule = (): void => {
+    clearTimeout(this.linger?.timer);
+    this.linger = undefined;
     this.isWorking = this.queued.length > 0;
     if (this.isWorking) setImmediate(this.work);
   };
@@ -206,7 +225,8 @@ export class WriteQueue {
   private accept(points: WriteBody, target: WriteTarget, entries: readonly Queued[], errors: WriteErrors): void {
     const answer = (): void => {
       const nowMs = this.options.nowMs();
-      for (const { sinceMs, resolve } of entries) {
+      for (const { write, sinceMs, resolve } of entries) {
+        this.answeredMs.set(write.connection, nowMs);
         this.overload.noteAnswered(nowMs - sinceMs);
         resolve(ok(errors));
       }

@@ -32,13 +32,13 @@ export async function takeWrite(
   const { database, retentionPolicy, precision } = target;
   // An invalid line is reported before a missing database, as in 1.5.4.
   if (database === '') return err({ status: 400, message: writes.errorIn(target, body) ?? 'database is required' });
-  const userAgent = exchange.header('user-agent');
   const taken = await writes.add({
     database,
     retentionPolicy,
     precision,
     body,
-    userAgent,
+    userAgent: exchange.header('user-agent'),
+    connection: exchange.connection,
     allowsPartial: allowsPartial(exchange.query),
   });
   return taken.ok ? taken : err({ status: 503, message: taken.error });
