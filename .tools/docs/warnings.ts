@@ -1,8 +1,9 @@
 /** The page about the members' warnings, from their table. */
-import { warningKinds, type WarningKind } from '../../member/base/warnings.ts';
+import type { WarningKind } from '../../member/base/warning-kind.ts';
+import { warningKinds } from '../../member/base/warnings.ts';
 import { code, page, prose, table } from './markdown.ts';
 
-const levels = { critical: 'CRITICAL', warning: 'WARNING', passing: 'none' } as const;
+const levels = { critical: 'CRITICAL', warning: 'WARNING', none: 'none' } as const;
 
 function rowOf([name, kind]: readonly [string, WarningKind]): readonly string[] {
   const effect = kind.failsHealth === true ? `${kind.effect} \`/health\` fails.` : kind.effect;

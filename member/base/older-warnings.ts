@@ -6,6 +6,8 @@ const sentences: readonly (readonly [WarningCode, RegExp])[] = [
   ['handler-behind', /^handler .* events? waiting|^\d+ more handlers/],
   ['handler-gave-up', /has given up on/],
   ['task-file-broken', /\[load\] failed to load tasks/],
+  ['file-broken', /\[load\] failed to load file/],
+  ['load-failed', /\[load\] /],
   ['task-stopped', /^\d+ tasks? \w+ stopped with an error/],
   ['task-failing', /^\d+ tasks? \w+ failing on every point/],
   ['task-warming-up', /^\d+ tasks? \w+ warming up/],

@@ -1,4 +1,6 @@
 /** A member's warning. Its code and subjects identify it, so its words may change. `warnings.ts` says what each code means. */
+import { fewNames } from './few-names.ts';
+import type { findingKinds } from './finding-kinds.ts';
 import { warningKinds, type WarningCode } from './warnings.ts';
 
 export interface Warning {
@@ -7,7 +9,7 @@ export interface Warning {
   readonly subjects: readonly string[];
   /** Every reader sees this, so it quotes no error (rule D27). */
   readonly summary: string;
-  /** The whole sentence, which may quote an error and so a secret. Empty if another warning only counts this one. */
+  /** The whole sentence, which may quote an error and so a secret. Empty if `/health` doesn't list it. */
   readonly text: string;
   /** What the ID of its alert names, if that is not just the subject. */
   readonly idParts?: readonly string[];
@@ -26,6 +28,23 @@ export function quoting(code: WarningCode, subjects: readonly string[], lead: st
   const head = error.replace(/(: |:\/\/|; | \().*/s, '');
   const idParts = [...subjects, head.replace(/(?<=^| )\d+(?= )/g, 'N')];
   return { code, subjects, summary: lead + head, text: lead + error, idParts };
+}
+
+export function finding(code: keyof typeof findingKinds, subjects: readonly string[], summary: string): Warning {
+  return { code, subjects, summary, text: '' };
+}
+
+/** Files are named without their folder. */
+export function namedSummary({ code, subjects, summary }: Warning): string {
+  if (warningKinds[code].listsSubjects !== true) return summary;
+  return `${summary}: ${fewNames(subjects.map((subject) => subject.replace(/.*[/\\]/, '')))}`;
+}
+
+/** The part of a handler's error that can't hold a secret. */
+export function harmlessCause(error: string | null | undefined): string | undefined {
+  return /\b(?:status|code):? [1-5]\d\d\b|\bE(?:CONN(?:REFUSED|RESET)|NOTFOUND|TIMEDOUT|HOSTUNREACH)\b|connection refused|no such host|timeout|timed out/.exec(
+    error ?? '',
+  )?.[0];
 }
 
 export function warningTexts(warnings: readonly Warning[]): readonly string[] {

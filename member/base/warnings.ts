@@ -1,29 +1,6 @@
 /** What each warning means. The API, the metrics, `problems.tick`, the app and the manual all read this table. */
-
-/**
- * What a warning does to alerts. `stops`: some don't get through. `member`: the same if every member has it, and otherwise
- * the others stand in. `risks`: some may be late, doubled or lost.
- */
-export const impacts = ['stops', 'member', 'risks', 'none'] as const;
-export type Impact = (typeof impacts)[number];
-
-export interface WarningKind {
-  readonly meaning: string;
-  /** The ID of its alert in `problems.tick`. Never reword one: an upgrade would end the open alert, and page again. */
-  readonly id: (...parts: readonly string[]) => string;
-  readonly impact: Impact;
-  readonly effect: string;
-  readonly remedy: string;
-  /** The level of its alert, which is otherwise WARNING. One that is `passing` raises none, and monitoring doesn't count it. */
-  readonly severity?: 'critical' | 'passing';
-  /** All members that have it raise one alert together. Otherwise, each raises its own. */
-  readonly scope?: 'cluster';
-  readonly failsHealth?: true;
-  /** How long after a start it may take to show again, or would have lasted. */
-  readonly returnsWithinMs?: number;
-  /** After a start, it shows again only once all members have been compared. */
-  readonly needsComparison?: true;
-}
+import { findingKinds } from './finding-kinds.ts';
+import type { WarningKind } from './warning-kind.ts';
 
 const [minuteMs, hourMs] = [60_000, 3_600_000];
 const compared = { scope: 'cluster', needsComparison: true } as const;
@@ -90,6 +67,7 @@ const kinds = {
     effect: 'Its alerts are missing.',
     remedy: 'Correct the script, and reload it. kapacitor show TASK has the error.',
     scope: 'cluster',
+    listsSubjects: true,
   },
   'task-failing': {
     meaning: 'A task fails on every point.',
@@ -98,6 +76,7 @@ const kinds = {
     effect: 'Its alerts are missing.',
     remedy: 'Check the names and types of its fields. kapacitor show TASK has the error.',
     scope: 'cluster',
+    listsSubjects: true,
   },
   'task-growing': {
     meaning: "A task's groups have doubled step by step, to over 10,000, and have still grown in the last three days.",
@@ -123,7 +102,8 @@ const kinds = {
     impact: 'none',
     effect: "This member can't end its alerts yet.",
     remedy: 'Wait until its longest window has filled.',
-    severity: 'passing',
+    severity: 'none',
+    listsSubjects: true,
   },
   'task-file-broken': {
     meaning: "A task's file in the [load] folder can't be loaded.",
@@ -131,6 +111,7 @@ const kinds = {
     impact: 'member',
     effect: 'What the file defined before keeps running. A new rule is missing.',
     remedy: 'Correct the file, and reload.',
+    listsSubjects: true,
   },
   'file-broken': {
     meaning: "A template's or handler's file in the [load] folder can't be loaded.",
@@ -165,7 +146,7 @@ const kinds = {
   'influxdb-unreachable': {
     meaning: 'An InfluxDB has failed to answer twice in a row, 10 s apart.',
     id: (name) => `[[influxdb]] "${name}" can't be reached, so tasks may get no data`,
-    impact: 'member',
+    impact: 'risks',
     effect: 'Tasks may get no data.',
     remedy: 'Start InfluxDB, correct its urls, or set enabled = false.',
     returnsWithinMs: minuteMs,
@@ -195,7 +176,7 @@ const kinds = {
   'subscription-without-tls': {
     meaning: 'A subscription sends plain HTTP to the HTTPS port.',
     id: (name) => `[[influxdb]] "${name}" subscription-protocol = "http"`,
-    impact: 'member',
+    impact: 'risks',
     effect: "Points don't arrive.",
     remedy: 'Remove subscription-protocol.',
   },
@@ -428,7 +409,7 @@ const kinds = {
   'certificate-expired': {
     meaning: 'The HTTPS certificate has expired.',
     id: () => 'the HTTPS certificate has expired, so points may be lost',
-    impact: 'member',
+    impact: 'risks',
     effect: 'Writers refuse to send points.',
     remedy: 'Renew the certificate.',
   },
@@ -504,6 +485,8 @@ const kinds = {
     effect: 'Recoveries of old alerts may be missing.',
     remedy: 'Take request IDs and the like out of .id(), or add memory.',
   },
+
+  ...findingKinds,
 } satisfies Record<string, WarningKind>;
 
 export type WarningCode = keyof typeof kinds;

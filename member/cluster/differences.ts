@@ -1,4 +1,5 @@
 /** Compares the members' setups, and says what differs (rule D41). A member whose setup is unknown causes no warning. */
+import { fewNames } from '../base/few-names.ts';
 import { grouped } from '../base/grouped.ts';
 import { belongsAt } from '../base/placement.ts';
 import { warning, type Warning } from '../base/warning.ts';
@@ -35,8 +36,6 @@ interface Finding {
 
 type Copy = SetupTask & { readonly api: string };
 type Belongs = (copy: Copy, api: string) => boolean;
-
-const mostNamed = 3;
 
 export function findDifferences({ members, redundancy, uses }: Comparison): readonly Warning[] {
   const copies = members.flatMap(({ api, setup }) => setup?.tasks.map((task) => ({ ...task, api })) ?? []);
@@ -145,9 +144,8 @@ function sentences(noun: 'task' | 'user', findings: readonly Finding[], [singula
     grouped(findings, ({ where }) => where),
     ([where, own]) => {
       const ids = own.map(({ name }) => name).sort();
-      const rest = ids.length > mostNamed ? ` and ${ids.length - mostNamed} more` : '';
       const count = ids.length === 1 ? `1 ${noun} ${singular}` : `${ids.length} ${noun}s ${plural}`;
-      const [problem, advice] = say(ids.slice(0, mostNamed).join(', ') + rest, where);
+      const [problem, advice] = say(fewNames(ids), where);
       return { ids, summary: `${count} ${problem}`, rest: `; ${advice}` };
     },
   );

@@ -3,6 +3,7 @@
  * can't prepare, and then completes its events unsent. Nobody can stop it, so the others say so.
  */
 import { releaseOf, since } from '../base/cluster-version.ts';
+import { fewNames } from '../base/few-names.ts';
 import { warning, type Warning } from '../base/warning.ts';
 import type { ComparedMember, ServiceUse } from './differences.ts';
 
@@ -18,8 +19,6 @@ export interface JudgedHandler {
   readonly need: { readonly version: number; readonly what: string } | null;
   readonly use: ServiceUse | null;
 }
-
-const mostNamed = 3;
 
 export class OldOwners {
   /** By member ID, its run and the handlers that it has dropped. A corrected configuration doesn't bring them back. */
@@ -65,9 +64,7 @@ function loss(
 ): readonly Warning[] {
   if (handlers.length === 0) return [];
   const names = handlers.map(({ name }) => name);
-  const rest = names.length > mostNamed ? ` and ${names.length - mostNamed} more` : '';
-  const listed = names.slice(0, mostNamed).join(', ') + rest;
-  const summary = `the member at ${api} runs ${releaseOf(version)}, and can lose the alerts of ${listed}, because ${cause}`;
+  const summary = `the member at ${api} runs ${releaseOf(version)}, and can lose the alerts of ${fewNames(names)}, because ${cause}`;
   const subjects = names.map((name) => `${api} loses the alerts of ${name}`);
   return [warning('old-owner-loses-alerts', subjects, summary, `; ${remedy}`)];
 }

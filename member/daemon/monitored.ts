@@ -30,17 +30,29 @@ export function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
   };
 }
 
+/**
+ * Returns what the member still lacks after its start. A member also catches up whenever another one returns. That doesn't
+ * count, or it would take all of them out of service at once.
+ */
+export function readiness(member: Parts['member']): () => readonly string[] {
+  let caughtUpWith: string | null = null;
+  return () => {
+    const lacks = caughtUpWith === member.clusterId() ? [] : member.lacks();
+    if (lacks.length === 0) caughtUpWith = member.clusterId();
+    return lacks;
+  };
+}
+
 export function healthApi(parts: Parts): HealthApi {
   return {
-    clusterId: () => parts.member.clusterId(),
     problems: () => healthProblems(parts),
-    lacks: () => publicLacks(parts.member.lacks(), parts.live.current()),
+    lacks: () => publicLacks(parts.lacks(), parts.live.current()),
     warnings: () => publicWarnings(warningTexts(warningsOf(parts)), parts.live.current()),
     statistics: () => [
       ...allStatistics(parts),
       ...handlerErrors(parts.member.topics.handlerBacklogs()),
       ...releases(parts),
-      ...warningStatistics(lastingWarnings(parts)),
+      ...warningStatistics([...lastingWarnings(parts), ...parts.member.status.findings()]),
     ],
   };
 }

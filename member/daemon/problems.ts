@@ -4,8 +4,9 @@
  */
 import type { HandlerBacklog } from '../alerts/delivery/handler-backlogs.ts';
 import { lengthText } from '../base/duration.ts';
+import { fewNames } from '../base/few-names.ts';
 import { grouped } from '../base/grouped.ts';
-import { hasSharedId, warningKeys, type Warning } from '../base/warning.ts';
+import { harmlessCause, hasSharedId, namedSummary, warningKeys, type Warning } from '../base/warning.ts';
 import { warningKinds, type WarningCode } from '../base/warnings.ts';
 
 export interface Problem {
@@ -35,7 +36,6 @@ export interface Findings {
 /** A retry repairs a shorter failure. Only the owner that tries knows of a failure, and the others see a long wait. */
 const [failingMs, waitingMs] = [30_000, 60_000];
 const lossLastsMs = 3_600_000;
-const mostNamed = 3;
 
 export function problemsOf(findings: Findings): readonly Problem[] {
   const { self, dead, backlogs, warnings, differences, lastingDifferences } = findings;
@@ -84,7 +84,7 @@ function failingHandler([subject, own]: readonly [string, readonly HandlerBacklo
     ...(waiting > 0 ? [`has been unable to deliver ${alerts(waiting)} for ${lengthText(longestMs)}${waitCause}`] : []),
     ...(lost > 0 ? [`has given up on ${alerts(lost)}${lossCause}`] : []),
   ];
-  const name = `${subject} of ${own.length === 1 ? 'topic' : 'topics'} ${listed(own.map(({ topic }) => topic))}`;
+  const name = `${subject} of ${own.length === 1 ? 'topic' : 'topics'} ${fewNames(own.map(({ topic }) => topic))}`;
   const code = lost > 0 ? 'handler-gave-up' : 'handler-behind';
   return {
     code,
@@ -97,23 +97,19 @@ function failingHandler([subject, own]: readonly [string, readonly HandlerBacklo
 }
 
 function causeText(error: string | null | undefined, lead = ''): string {
-  const cause = harmlessCause.exec(error ?? '')?.[0];
+  const cause = harmlessCause(error);
   return cause === undefined ? '' : ` (${lead}${cause})`;
 }
 
-/** The parts of an error that can't hold a secret. */
-const harmlessCause =
-  /\b(?:status|code):? [1-5]\d\d\b|\bE(?:CONN(?:REFUSED|RESET)|NOTFOUND|TIMEDOUT|HOSTUNREACH)\b|connection refused|no such host|timeout|timed out/;
-
 type Message = readonly [short: string, whole: string];
 
-function messageOf({ code, subjects, summary, text }: Warning, self: string): Message {
+function messageOf(warning: Warning, self: string): Message {
+  const { code, subjects, summary, text } = warning;
   if (code === 'task-stopped' || code === 'task-failing') {
-    const short = `${summary} on ${self}: ${listed(subjects)}`;
+    const short = `${summary} on ${self}: ${fewNames(subjects)}`;
     return [short, `${short}; kapacitor show TASK has the error`];
   }
-  const short = `on ${self}, ${summary}${hasSharedId(code) && subjects.length > 0 ? `: ${listed(subjects)}` : ''}`;
-  if (code === 'clocks-differ') return [short, `on ${self}, ${text}`];
+  const short = `on ${self}, ${namedSummary(warning)}`;
   return [short, summary === text ? short : `${short}; ${self}/kapacitor/v1/cluster has the details`];
 }
 
@@ -128,12 +124,6 @@ function ofWarning(warning: Warning, self: string, [short, text]: Message): Prob
     text,
     ending: `this is over: ${short}`,
     isCritical: severity === 'critical',
-    isDue: severity !== 'passing',
+    isDue: severity !== 'none',
   };
-}
-
-function listed(names: readonly string[]): string {
-  return (
-    names.slice(0, mostNamed).join(', ') + (names.length > mostNamed ? ` and ${names.length - mostNamed} more` : '')
-  );
 }

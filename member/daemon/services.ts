@@ -14,30 +14,11 @@ import type { ServerInfo } from '../pipeline/environment.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { basePath } from '../api/paths.ts';
 import type { ApiServer } from '../shell/http/api-server.ts';
-import { failure, noContent } from '../shell/http/exchange.ts';
 import { OnCallPage } from '../shell/http/page/page.ts';
-import { createRouter, type Route, type Router } from '../shell/http/router.ts';
-import { carriedAlertRoutes } from '../shell/http/routes/carried-alerts.ts';
-import { clusterRoutes } from '../shell/http/routes/cluster.ts';
-import { configRoutes } from '../shell/http/routes/config.ts';
-import { debugVarsRoutes } from '../shell/http/routes/debug-vars.ts';
+import { createRouter, type Router } from '../shell/http/router.ts';
 import { type Statistic, startStatsWriter, statisticsOf } from '../shell/statistics/statistics.ts';
-import { handlerTestRoutes } from '../shell/http/routes/handler-tests.ts';
-import { healthRoutes } from '../shell/http/routes/health.ts';
-import { logRoutes } from '../shell/http/routes/logs.ts';
-import { recordingRoutes } from '../shell/http/routes/recordings.ts';
-import { replayRoutes } from '../shell/http/routes/replays.ts';
-import { serverRoutes } from '../shell/http/routes/server.ts';
-import { serviceTestRoutes } from '../shell/http/routes/service-tests.ts';
-import { storageRoutes } from '../shell/http/routes/storage.ts';
-import { outputRoutes, taskRoutes } from '../shell/http/routes/tasks.ts';
-import { historyRoutes } from '../shell/http/routes/history.ts';
-import { loginRoute } from '../shell/http/routes/login.ts';
-import { silenceRoutes } from '../shell/http/routes/silences.ts';
-import { topicRoutes } from '../shell/http/routes/topics.ts';
-import { userRoutes } from '../shell/http/routes/users.ts';
 import type { FastWrite } from '../shell/http/write-lane.ts';
-import { fastWriteOf, writeRoutes } from '../shell/http/routes/write.ts';
+import { fastWriteOf } from '../shell/http/routes/write.ts';
 import type { WriteApi } from '../shell/http/routes/write-api.ts';
 import type { Admission } from '../shell/users/admission.ts';
 import { LoadService } from '../shell/load/load-service.ts';
@@ -69,9 +50,8 @@ import { startIntake, watchEventLoop } from './intake.ts';
 import { createLanguage } from '../shell/tasks/language.ts';
 import { LiveConfig } from '../shell/config/live-config.ts';
 import { belongingsOf } from './belongings.ts';
-import { debugVars, healthApi, writtenStatistics } from './monitored.ts';
+import { readiness, writtenStatistics } from './monitored.ts';
 import { setupSource } from './own-setup.ts';
-import { sourcesOf } from './own-sources.ts';
 import { memberOptions } from './member-options.ts';
 import { memberPorts } from './member-ports.ts';
 import {
@@ -89,13 +69,12 @@ import { openAdmission, type Access } from '../shell/users/open-admission.ts';
 import { createEnvironments } from '../shell/tasks/environments.ts';
 import { startRecordings, type Recordings } from './recordings.ts';
 import type { Restrictions } from './restrictions.ts';
-import { savedChanges } from './saved-changes.ts';
-import { lastingWarnings, warningsOf } from './warnings.ts';
+import { routesOf } from './routes.ts';
+import { statusSource } from './status-source.ts';
+import { lastingWarnings } from './warnings.ts';
 import type { RpcService } from '../shell/rpc/rpc-service.ts';
 import { MemoryLimiter } from '../shell/memory/memory-limiter.ts';
-import { listSetAside } from '../shell/store/set-aside.ts';
 import { createScalingClusters, type ScalingClusters } from '../shell/autoscale/scaling-clusters.ts';
-import { createServiceTests } from '../shell/service-tests/service-tests.ts';
 import { ClusterStatistics } from '../shell/statistics/cluster-statistics.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
 import { TaskService } from '../shell/tasks/task-service.ts';
@@ -183,6 +162,7 @@ interface Running {
 /** All components that are needed to serve the routes and stop the member. */
 export interface Parts extends Base, Running {
   readonly access: Access;
+  readonly lacks: () => readonly string[];
   readonly keepers: InfluxKeepers;
   readonly inputs: readonly PointListener[];
 }
@@ -252,7 +232,9 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   keepers.restart();
   followCluster(base, keepers);
   live.onChange('influxdb', { problem: (changed) => influxProblem(changed, sender), apply: () => keepers.restart() });
-  return ok(await finishStart({ ...base, ...running, keepers, inputs: inputs.value, access }));
+  return ok(
+    await finishStart({ ...base, ...running, keepers, inputs: inputs.value, access, lacks: readiness(member) }),
+  );
 }
 
 async function finishStart(parts: Parts): Promise<Services> {
@@ -263,6 +245,7 @@ async function finishStart(parts: Parts): Promise<Services> {
   member.setups.start({ ...setupSource(parts.tasks, parts.sideloads, () => live.current()), logins: access.logins });
   // A member that was away must hear of removals and logouts before it lets anybody in.
   if (hasRealLogins(options.config)) await access.logins.share();
+  member.status.start(statusSource(parts));
   return services;
 }
 
@@ -457,13 +440,14 @@ function servicesOf(parts: Parts): Services {
     memberId: member.memberId,
     clusterId: () => member.clusterId(),
     isInCluster: () => member.clusterView().state !== 'uninitialized',
-    router: createRouter(routesOf(parts)),
+    router: createRouter(routesOf(parts, writes)),
     page: pageOf(parts),
     admit: parts.access.admit,
     fastWrite: fastWriteOf(writes),
     redirectAlerts: (redirect) => parts.live.redirectAlerts(redirect),
     reload: () => void reload(parts),
     async stop() {
+      member.status.stop();
       member.setups.stop();
       for (const part of stopping) part.dispose();
       await parts.load?.close();
@@ -515,79 +499,4 @@ function pageOf({ options: { config }, member, access }: Parts): OnCallPage | un
 
 function writeApi({ options, writes }: Parts): WriteApi {
   return { writes, defaultRetentionPolicy: options.config['default-retention-policy'] };
-}
-
-function routesOf(parts: Parts): readonly Route[] {
-  const { options, member, tasks, live, handlers } = parts;
-  const { log } = options;
-  const changes = savedChanges(member, parts.enduring);
-  const routes: Route[] = [
-    ...writeRoutes(writeApi(parts)),
-    ...taskRoutes(tasks, (id) => parts.recordings.replays.running(id)),
-    ...carriedAlertRoutes(tasks),
-    ...topicRoutes({ topics: member.topics, handlers: changes.handlers, prepareHandler: handlers.prepare }),
-    ...historyRoutes(member.history),
-    loginRoute,
-    ...silenceRoutes(member.silences, member.topics),
-    ...handlerTestRoutes({
-      ...handlers,
-      handlers: member.handlers,
-      wallNs: systemClock.wallNs,
-      nowMs: systemClock.nowMs,
-    }),
-    ...clusterRoutes({
-      view: () => member.clusterView(),
-      topics: () => member.topics.owners(),
-      add: changes.addMember,
-      remove: changes.removeMember,
-      rotateKeys: changes.rotateKeys,
-      setAside: () => listSetAside(options.config.data_dir),
-      warnings: () => warningTexts(warningsOf(parts)),
-      comparison: () => member.setups.comparison(),
-      loaded: () => parts.load?.definitions() ?? [],
-      sources: () => sourcesOf(live.current(), parts.sideloads),
-      traffic: () => trafficOf(options.gossip),
-      observations: member.observations,
-    }),
-    ...configRoutes(live),
-    ...userRoutes(parts.access),
-    ...storageRoutes(options.store),
-    ...serviceTestRoutes(createServiceTests(() => live.current(), parts)),
-    ...recordingRoutes(parts.recordings.recordings),
-    ...replayRoutes(parts.recordings.replays),
-    ...logRoutes({ log, newId: randomUUID }),
-    ...debugVarsRoutes(debugVars(parts)),
-    ...healthRoutes(healthApi(parts)),
-    {
-      method: 'POST',
-      pattern: `${basePath}/subscriptions`,
-      handle: async () => {
-        await parts.keepers.sync();
-        return noContent;
-      },
-    },
-    {
-      method: 'POST',
-      pattern: `${basePath}/sideload/reload`,
-      handle: async () => {
-        const reloaded = await parts.sideloads.reload();
-        return reloaded.ok ? noContent : failure(500, reloaded.error);
-      },
-    },
-    ...serverRoutes({
-      setLogLevel: (level) => log.setLevel(level),
-      routes: () => {
-        const listed = new Map(createRouter(routes).list());
-        for (const path of outputRoutes(tasks)) listed.set(path, ['GET']);
-        return listed;
-      },
-      commandLine: options.commandLine,
-    }),
-  ];
-  return routes;
-}
-
-function trafficOf({ counters }: GossipSockets) {
-  const { packetsSent, packetBytesSent, streamsAnswered, dialledBytes } = counters;
-  return { packets: packetsSent, 'packet-bytes': packetBytesSent, syncs: streamsAnswered, 'sync-bytes': dialledBytes };
 }

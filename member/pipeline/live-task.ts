@@ -62,6 +62,8 @@ export interface AttachedRun {
   /** Called during and after a gap in the data that only this member has. */
   noteGap(): void;
   isWarmingUp(): boolean;
+  /** How many points its `from` and `query` nodes have passed on. */
+  selectedPoints(): number;
 }
 
 export interface AttachedAlert {

@@ -1,10 +1,10 @@
 /** The warnings that a member gives about its tasks. Each names only the first few, because there may be thousands. */
+import { fewNames } from '../base/few-names.ts';
 import { warning, type Warning } from '../base/warning.ts';
 import type { WarningCode } from '../base/warnings.ts';
 import type { Task } from './task.ts';
 import type { TaskRunner } from './task-runner.ts';
 
-const mostNamed = 3;
 const longestErrorLength = 200;
 
 export function taskWarnings(tasks: Iterable<Task>, runner: TaskRunner): readonly Warning[] {
@@ -39,9 +39,8 @@ export function aboutTasks(
 ): readonly Warning[] {
   if (errors.size === 0) return [];
   const summary = `${errors.size === 1 ? '1 task is' : `${errors.size} tasks are`} ${state}`;
-  const named = [...errors].slice(0, mostNamed).map(([id, error]) => (error === '' ? id : `${id} (${error})`));
-  const rest = errors.size > mostNamed ? ` and ${errors.size - mostNamed} more` : '';
-  return [warning(code, [...errors.keys()], summary, `: ${named.join(', ')}${rest}; ${advice}`)];
+  const named = [...errors].map(([id, error]) => (error === '' ? id : `${id} (${error})`));
+  return [warning(code, [...errors.keys()], summary, `: ${fewNames(named)}; ${advice}`)];
 }
 
 function shortened(error: string): string {

@@ -1,7 +1,7 @@
 /** Reports what each handler has not delivered, so that nothing is delayed or given up silently (rule D18). */
 import type { Millis } from '../../base/deadline.ts';
 import { formatGoDuration } from '../../base/duration.ts';
-import { warning, type Warning } from '../../base/warning.ts';
+import { harmlessCause, warning, type Warning } from '../../base/warning.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepState } from '../step/state.ts';
 import type { HandlerQueue } from './delivery.ts';
@@ -85,8 +85,14 @@ export function backlogWarnings(backlogs: readonly HandlerBacklog[]): readonly W
     if (problems.length === 0) return [];
     const cause = (isFailing ? lastError?.message : givenUp.error) ?? null;
     const error = cause === null ? '' : `; last error: ${cause}`;
-    const summary = `handler ${JSON.stringify(handler)} of topic ${JSON.stringify(topic)} ${problems.join(' and ')}`;
-    return [warning(code, [`${topic}/${handler}`], summary, error)];
+    const text = `handler ${JSON.stringify(handler)} of topic ${JSON.stringify(topic)} ${problems.join(' and ')}${error}`;
+    const harmless = harmlessCause(cause);
+    const trouble =
+      code === 'handler-behind'
+        ? `${isFailing ? 'is retrying' : 'still holds'} ${events(waiting)}`
+        : `has given up on ${events(givenUp.count)}`;
+    const summary = `the handler ${handler} of ${topic} ${trouble}${harmless === undefined ? '' : ` (${harmless})`}`;
+    return [{ ...warning(code, [`${topic}/${handler}`], summary), text }];
   });
   if (warnings.length <= mostWarnings + 1) return warnings;
   const rest = `${warnings.length - mostWarnings} more handlers have problems; GET /kapacitor/v1/cluster/topics lists them`;

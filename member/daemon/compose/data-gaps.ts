@@ -7,6 +7,7 @@ import { never, type Millis } from '../../base/deadline.ts';
 import { warning, type Warning } from '../../base/warning.ts';
 import { askAll, type OpinionPeers } from './opinion-peers.ts';
 import type { ClockPort, Timer } from './ports.ts';
+import type { TaskInput } from './status/data-supply.ts';
 
 /** The same points may reach the members this far apart. */
 const marginMs = 750;
@@ -95,6 +96,15 @@ export class DataGaps {
 
   isBlind({ db, rp }: Source): boolean {
     return this.#flows.get(db)?.get(rp)?.isBlind === true;
+  }
+
+  stateOf({ db, rp }: Source): TaskInput['sources'][number] {
+    const flow = this.#flows.get(db)?.get(rp);
+    return {
+      name: `${db}.${rp}`,
+      writtenMs: flow?.hasArrived === true ? flow.lastMs : null,
+      isBlind: flow?.isBlind === true,
+    };
   }
 
   warnings(): readonly Warning[] {

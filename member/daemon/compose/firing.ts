@@ -8,7 +8,7 @@ import { personText } from '../../base/history-words.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import type { Change, HandlerResult } from '../../alerts/model/notes.ts';
-import { changesOf, resultsOf } from '../../alerts/history/open-changes.ts';
+import { changesOf, hasFailure, resultsOf } from '../../alerts/history/open-changes.ts';
 import { acknowledgementsOf, silenceOf } from '../../alerts/silences/book.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import type { Topic } from '../../alerts/topics/state.ts';
@@ -121,18 +121,26 @@ function deliveryOf(state: AlertsState, topic: Topic, id: string, seen: SeenStat
 
 const mostNamed = 10;
 
+/** Each handler that has refused or given up on an alert's present level, and is not trying again. Newest first. */
+export function standingFailures(state: AlertsState) {
+  const failures = [...state.history.open.all()]
+    .filter((open) => hasFailure(open) || open.earlier !== undefined)
+    .flatMap((open) => {
+      const { topic, event: id, level } = open.change;
+      const failed = resultsOf(open).filter(hasFailed);
+      const seen = failed.length > 0 ? eventState(state, topic, id) : undefined;
+      if (seen === undefined || !isCurrentChange(state, open.change, seen)) return [];
+      if (level === 'OK' && isOpen(state, topic, id)) return [];
+      const isIdle = ({ handler }: HandlerResult): boolean =>
+        state.handlers.get(topic)?.some(({ spec, lines }) => spec.id === handler && !lines.has(id)) === true;
+      return failed.filter(isIdle).map((result) => ({ topic, id, level, ...result }));
+    });
+  return failures.sort((a, b) => b.ms - a.ms);
+}
+
 /** The handlers that are behind with alerts that are OK. Their receivers may still show these as open. */
 export function refusedRecoveries(state: AlertsState): readonly RefusedRecoveries[] {
-  const failures = [...state.history.open.all()].flatMap((open) => {
-    const { topic, event: id, level } = open.change;
-    const failed = level === 'OK' ? resultsOf(open).filter(hasFailed) : [];
-    const seen = failed.length > 0 ? eventState(state, topic, id) : undefined;
-    if (seen === undefined || !isCurrentChange(state, open.change, seen) || isOpen(state, topic, id)) return [];
-    const isIdle = ({ handler }: HandlerResult): boolean =>
-      state.handlers.get(topic)?.some(({ spec, lines }) => spec.id === handler && !lines.has(id)) === true;
-    return failed.filter(isIdle).map((result) => ({ topic, id, ...result }));
-  });
-  failures.sort((a, b) => b.ms - a.ms);
+  const failures = standingFailures(state).filter(({ level }) => level === 'OK');
   return [...grouped(failures, ({ topic, handler }) => `${handler} ${topic}`).values()].flatMap((all) =>
     all.slice(0, 1).map(({ topic, handler, error, reason, ms }) => ({
       topic,

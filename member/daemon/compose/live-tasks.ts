@@ -31,6 +31,8 @@ import { askAll, type OpinionPeers } from './opinion-peers.ts';
 import type { ClockPort } from './ports.ts';
 import { Releases } from './held-releases.ts';
 import { SecondOpinions } from './second-opinions.ts';
+import type { TaskInput } from './status/data-supply.ts';
+import type { AlertingTask } from './status/topic-findings.ts';
 import type { StoreLink } from './store-link.ts';
 import { WatchedGroups } from './watched-groups.ts';
 
@@ -200,6 +202,16 @@ export class LiveTasks implements TasksApi {
       witnesses: open,
       groups: groupsOf ? this.#watched.answer(groupsOf) : [],
     };
+  }
+
+  /** The running tasks that have alerts. */
+  running(): readonly (TaskInput & AlertingTask)[] {
+    return Array.from(this.#runs, ([id, { run }]) => ({
+      id,
+      points: run.selectedPoints(),
+      sources: run.sources.map((source) => this.#gaps.stateOf(source)),
+      outlets: run.alerts.map(({ topic, inlineTopic }) => ({ topic, hasOwnHandlers: inlineTopic !== '' })),
+    }));
   }
 
   warnings(): readonly Warning[] {

@@ -22,6 +22,7 @@ import type { LiveTask } from '../../pipeline/live-task.ts';
 import type { HistoryApi } from './history-api.ts';
 import type { SetupWatch } from './setup-watch.ts';
 import type { SilencesApi } from './silences-api.ts';
+import type { StatusWatch } from './status/status-watch.ts';
 
 /** Includes the cluster core's options, except those that come from the ports or from other cores. */
 export interface MemberOptions extends Omit<
@@ -221,6 +222,7 @@ export interface Member {
   deleteInlineTopic(topic: string): void;
 
   readonly setups: SetupWatch;
+  readonly status: StatusWatch;
   readonly tasks: TasksApi;
   readonly topics: TopicsApi;
   readonly silences: SilencesApi;

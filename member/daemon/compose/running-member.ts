@@ -40,6 +40,7 @@ import type { OpinionPeers } from './opinion-peers.ts';
 import type { MemberPorts, MemberRequest, MemberResponse } from './ports.ts';
 import { SetupWatch } from './setup-watch.ts';
 import { SilencesApi } from './silences-api.ts';
+import { StatusWatch } from './status/status-watch.ts';
 import { StoreLink } from './store-link.ts';
 import { topicsApi } from './topics-api.ts';
 
@@ -85,6 +86,7 @@ export class RunningMember implements Member {
   readonly memberId: MemberId;
   readonly settled: Promise<void>;
   readonly setups: SetupWatch;
+  readonly status: StatusWatch;
   readonly tasks: LiveTasks;
   readonly topics: TopicsApi;
   readonly silences: SilencesApi;
@@ -130,6 +132,14 @@ export class RunningMember implements Member {
     this.history = new HistoryApi(this.#alerts, this.#store, ports.clock, this.#historyPeers());
     this.#copier = new HistoryCopier(this.#alerts, this.history, ports.clock);
     this.handlers = handlersApi(this.#cluster, this.#alerts);
+    this.status = new StatusWatch({
+      clock: ports.clock,
+      store: this.#store,
+      alerts: this.#alerts,
+      view: () => this.clusterView(),
+      running: () => this.tasks.running(),
+      watch: (listener) => this.observations.watch(listener),
+    });
   }
 
   start(): void {
@@ -256,6 +266,7 @@ export class RunningMember implements Member {
   }
 
   async #stop(): Promise<void> {
+    this.status.stop();
     this.tasks.stop();
     this.#copier.stop();
     await this.#alerts.finish(finishTimeoutMs);

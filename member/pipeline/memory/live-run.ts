@@ -61,12 +61,16 @@ export class LiveRun {
     const alerts = [...machines.values()].filter((machine) => machine instanceof AlertMachine);
     if (alerts.length === 0) return;
     const isResumed = alerts.some(({ context }) => context.memory?.past === 'same');
+    const selectors = [...machines.values()].filter(({ context }) =>
+      ['from', 'query', 'queryFlux'].includes(context.kind),
+    );
     this.detach = live.attach({
       sources: type === 'stream' ? dbrps : [],
       alerts: alerts.map((machine) => machine.attachment()),
       deadmen: [...machines.values()].flatMap(
         (machine) => (machine instanceof StatsMachine && machine.attachment()) || [],
       ),
+      selectedPoints: () => selectors.reduce((sum, machine) => sum + machine.pointCounts().emitted, 0),
       noteGap: () => this.warmUp.restart(environment.clock.monotonicMs()),
       isWarmingUp: () => this.warmUp.isWarmingUp(environment.clock.monotonicMs(), isResumed),
     });

@@ -32,7 +32,9 @@ function shownMember(key: string, value: unknown, kind: unknown, showsDigests: b
     case 'last-error':
       return value === null || value === undefined || value === '' ? value : hiddenError(value);
     case 'warnings':
-      return Array.isArray(value) ? value.map(withoutCause) : undefined;
+      return Array.isArray(value)
+        ? value.map((one) => (isObject(one) ? withoutSecrets({ ...one, detail: undefined }) : withoutCause(one)))
+        : undefined;
     case 'reason':
       if (kind === 'handler-set-aside') return hiddenText;
       return kind === 'health-warning' || kind === 'health-restored' ? withoutCause(value) : withoutSecrets(value);

@@ -3,6 +3,7 @@ import type { ServerResponse } from 'node:http';
 import { crc32 } from 'node:zlib';
 import type { ClusterComparison, ClusterTopics, ClusterTraffic, ClusterView } from '../../../api/cluster-routes.ts';
 import type { LoadedDefinition } from '../../../api/loaded.ts';
+import type { MemberReport } from '../../../api/member-report.ts';
 import type { MemberSources } from '../../../api/sources.ts';
 import type { StampedObservation } from '../../../base/observation.ts';
 import type { Result } from '../../../base/result.ts';
@@ -46,6 +47,7 @@ export interface ClusterApi {
    * Problems that do not stop the member, such as members having different cluster-wide settings (rules D4, D6, D28).
    */
   warnings(): readonly string[];
+  report(): MemberReport | undefined;
   /** Null for a standalone member. */
   comparison(): ClusterComparison | null;
   traffic(): ClusterTraffic;
@@ -72,6 +74,7 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
       handle: ({ hidesSecrets, showsDigests }) =>
         json({
           ...viewJson(api.view(), api.warnings()),
+          report: api.report(),
           comparison: api.comparison() ?? undefined,
           definitions: showsDigests === true ? 'digests' : hidesSecrets === true ? 'hidden' : undefined,
         }),

@@ -7,7 +7,6 @@ import type { Statistic } from '../../statistics/statistics.ts';
 import { hiddenText } from '../../../api/hidden.ts';
 
 export interface HealthApi {
-  clusterId(): string;
   /** Reasons why this member should not currently receive requests. */
   problems(): readonly string[];
   /** Problems that don't make the member unhealthy, such as a receiver that is down. */
@@ -18,8 +17,6 @@ export interface HealthApi {
 }
 
 export function healthRoutes(api: HealthApi): readonly Route[] {
-  // A member also catches up whenever another one returns. That must not take all of them out of service at once.
-  let caughtUpWith: string | null = null;
   return [
     {
       method: 'GET',
@@ -39,9 +36,7 @@ export function healthRoutes(api: HealthApi): readonly Route[] {
       isForEverybody: true,
       needsNoLogin: true,
       handle: () => {
-        const lacks = caughtUpWith === api.clusterId() ? [] : api.lacks();
-        if (lacks.length === 0) caughtUpWith = api.clusterId();
-        const reasons = [...api.problems(), ...lacks];
+        const reasons = [...api.problems(), ...api.lacks()];
         return reasons.length === 0 ? json({ status: 'pass', reasons }) : json({ status: 'fail', reasons }, 503);
       },
     },

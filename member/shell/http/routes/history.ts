@@ -1,4 +1,5 @@
-/** What has happened to alerts, and the way to send one again (http-api.md#history). */
+/** What has happened to alerts and to members, and the way to send an alert again (http-api.md#history). */
+import type { MemberEvents } from '../../../api/member-events.ts';
 import { historyOutcomes } from '../../../base/history-words.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { parseRfc3339 } from '../../../base/rfc3339.ts';
@@ -13,7 +14,7 @@ import { readTagTerms } from '../../../alerts/matchers/tag-terms.ts';
 import type { HistorySummary } from '../../../api/history-summary.ts';
 import type { HistoryPage, SentAgain } from '../../../api/history.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
-import { basePath, historyPath, sendAgainPath, summaryPath } from '../../../api/paths.ts';
+import { basePath, eventsPath, historyPath, sendAgainPath, summaryPath } from '../../../api/paths.ts';
 import type { Query } from '../../network/query.ts';
 import { withoutSecrets } from '../../users/without-secrets.ts';
 import { failure, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
@@ -36,7 +37,10 @@ export interface HistoryRoutesApi {
   ): Promise<Result<SentAgain, OperationError>>;
 }
 
-export function historyRoutes(api: HistoryRoutesApi): readonly Route[] {
+export function historyRoutes(
+  api: HistoryRoutesApi,
+  members: { events(fromMs: number, untilMs: number): MemberEvents },
+): readonly Route[] {
   return [
     {
       method: 'GET',
@@ -60,6 +64,16 @@ export function historyRoutes(api: HistoryRoutesApi): readonly Route[] {
         return summary === null ? failure(408, 'the client has closed the connection') : quickJson(summary);
       },
     },
+    {
+      method: 'GET',
+      pattern: basePath + eventsPath,
+      handle({ query }) {
+        const search = readSearch(query, api.wallMs(), ofEvents);
+        return search.ok
+          ? quickJson(members.events(search.value.fromMs, search.value.before.ms))
+          : failure(400, search.error);
+      },
+    },
     { method: 'POST', pattern: basePath + sendAgainPath, handle: (exchange) => sendAgain(exchange, api) },
   ];
 }
@@ -81,6 +95,7 @@ const ofPage: Form = {
   sinceMs: () => 0,
   untilMs: () => Number.MAX_SAFE_INTEGER,
 };
+const ofEvents: Form = { ...ofPage, filters: ['since', 'until'], others: login };
 const ofSummary: Form = {
   filters: [...filters, 'handler', 'by'],
   others: login,

@@ -1,0 +1,28 @@
+/** A row of the table in `warnings.ts`. */
+
+/**
+ * What a warning does to alerts. `stops`: some don't get through. `member`: the same if every member has it, and otherwise
+ * the others stand in. `risks`: some may be late, doubled or lost. `unknown`: evidence is missing, if every member has it.
+ */
+export const impacts = ['stops', 'member', 'risks', 'unknown', 'none'] as const;
+export type Impact = (typeof impacts)[number];
+
+export interface WarningKind {
+  readonly meaning: string;
+  /** The ID of its alert in `problems.tick`. Never reword one: an upgrade would end the open alert, and page again. */
+  readonly id: (...parts: readonly string[]) => string;
+  readonly impact: Impact;
+  readonly effect: string;
+  readonly remedy: string;
+  /** The level of its alert, which is otherwise WARNING. With `none`, it raises no alert. */
+  readonly severity?: 'critical' | 'none';
+  /** All members that have it raise one alert together. Otherwise, each raises its own. */
+  readonly scope?: 'cluster';
+  /** Its summary doesn't name its subjects, so readers get them after it. */
+  readonly listsSubjects?: true;
+  readonly failsHealth?: true;
+  /** How long after a start it may take to show again, or would have lasted. */
+  readonly returnsWithinMs?: number;
+  /** After a start, it shows again only once all members have been compared. */
+  readonly needsComparison?: true;
+}

@@ -1,0 +1,32 @@
+/** Finds the alerts that their receivers still lack. A refusal lasts until it is made good, also across a restart. */
+import { handlerBacklogs } from '../../../alerts/delivery/handler-backlogs.ts';
+import type { AlertsState } from '../../../alerts/state.ts';
+import { grouped } from '../../../base/grouped.ts';
+import { finding, harmlessCause, type Warning } from '../../../base/warning.ts';
+import { standingFailures } from '../firing.ts';
+
+/** A healthy receiver has answered by then. */
+const lateMs = 5_000;
+
+const alerts = (count: number): string => (count === 1 ? '1 alert' : `${count} alerts`);
+
+export function deliveryFindings(state: AlertsState): readonly Warning[] {
+  const refused = [...grouped(standingFailures(state), ({ topic, handler }) => `${topic}/${handler}`)];
+  const late = handlerBacklogs(state).filter(({ oldest }) => (oldest?.ageMs ?? 0) >= lateMs);
+  return [
+    ...refused.flatMap(([subject, all]) =>
+      all.slice(0, 1).map(({ topic, handler, error }) => {
+        const cause = harmlessCause(error);
+        const summary = `the handler ${handler} of ${topic} has failed to deliver ${alerts(all.length)}`;
+        return finding('alerts-refused', [subject], cause === undefined ? summary : `${summary} (${cause})`);
+      }),
+    ),
+    ...late.map(({ topic, handler, waiting }) =>
+      finding(
+        'alerts-late',
+        [`${topic}/${handler}`],
+        `the handler ${handler} of ${topic} is late with ${alerts(waiting)}`,
+      ),
+    ),
+  ];
+}

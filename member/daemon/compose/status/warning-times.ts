@@ -1,0 +1,94 @@
+/** Knows since when each warning has lasted, also across a restart, and says when one has begun or ended. */
+import type { Millis } from '../../../base/deadline.ts';
+import { isObject } from '../../../base/shape.ts';
+import type { JsonValue } from '../../../base/store.ts';
+import { namedSummary, type Warning } from '../../../base/warning.ts';
+import { isWarningCode, warningKinds, type WarningCode } from '../../../base/warnings.ts';
+
+export interface WarningChange {
+  readonly kind: 'warning-began' | 'warning-ended';
+  readonly code: WarningCode;
+  readonly summary: string;
+  readonly atMs: Millis;
+}
+
+/** The subjects of one warning that have begun together. It lasts while any of them does. */
+interface Spell {
+  readonly code: WarningCode;
+  readonly subjects: readonly string[];
+  readonly summary: string;
+  readonly sinceMs: Millis;
+  isTold: boolean;
+  missingSinceMs: Millis | null;
+  /** After a start, a member needs time to see a warning again. */
+  endsNotBeforeMs: Millis;
+}
+
+/** A warning that comes and goes faster than this would fill the history. */
+const [beginsAfterMs, endsAfterMs] = [5_000, 10_000];
+const startMs = 60_000;
+
+const subjectsOf = ({ subjects }: Warning): readonly string[] => (subjects.length === 0 ? [''] : subjects);
+const keyOf = (code: string, subject: string): string => `${code} ${subject}`;
+
+export class WarningTimes {
+  readonly #spells = new Map<string, Spell>();
+
+  /** `offsetMs` turns the time of the monotonic clock into that of the wall clock. */
+  constructor(saved: JsonValue | undefined, nowMs: Millis, offsetMs: number) {
+    for (const row of Array.isArray(saved) ? saved : []) {
+      const { code, subjects, summary, wallMs } = isObject(row) ? row : {};
+      if (typeof code !== 'string' || !isWarningCode(code) || !Array.isArray(subjects)) continue;
+      const endsNotBeforeMs = nowMs + (warningKinds[code].returnsWithinMs ?? startMs);
+      const times = { sinceMs: Number(wallMs) - offsetMs, missingSinceMs: null, endsNotBeforeMs };
+      this.#add({ code, subjects: subjects.map(String), summary: String(summary), isTold: true, ...times });
+    }
+  }
+
+  saved(offsetMs: number): JsonValue {
+    return [...new Set(this.#spells.values())]
+      .filter(({ isTold }) => isTold)
+      .map(({ code, subjects, summary, sinceMs }) => ({ code, subjects, summary, wallMs: sinceMs + offsetMs }));
+  }
+
+  update(warnings: readonly Warning[], nowMs: Millis): readonly WarningChange[] {
+    const present = new Set<Spell | undefined>();
+    for (const warning of warnings) {
+      const { code } = warning;
+      const subjects = subjectsOf(warning).filter((subject) => !this.#spells.has(keyOf(code, subject)));
+      const times = { sinceMs: nowMs, missingSinceMs: null, endsNotBeforeMs: 0 };
+      this.#add({ code, subjects, summary: namedSummary(warning), isTold: false, ...times });
+      for (const subject of subjectsOf(warning)) present.add(this.#spells.get(keyOf(code, subject)));
+    }
+    return [...new Set(this.#spells.values())].flatMap((spell) =>
+      present.has(spell) ? this.#seen(spell, nowMs) : this.#missed(spell, nowMs),
+    );
+  }
+
+  /** For a warning of the last update. */
+  lastedMs(warning: Warning, nowMs: Millis): Millis {
+    const sinceOf = (subject: string): Millis => this.#spells.get(keyOf(warning.code, subject))?.sinceMs ?? nowMs;
+    return subjectsOf(warning).reduce((most, subject) => Math.max(most, nowMs - sinceOf(subject)), 0);
+  }
+
+  #add(spell: Spell): void {
+    for (const subject of spell.subjects) this.#spells.set(keyOf(spell.code, subject), spell);
+  }
+
+  #seen(spell: Spell, nowMs: Millis): readonly WarningChange[] {
+    const { code, summary, sinceMs, isTold } = spell;
+    spell.missingSinceMs = null;
+    spell.endsNotBeforeMs = 0;
+    if (isTold || nowMs - sinceMs < beginsAfterMs) return [];
+    spell.isTold = true;
+    return [{ kind: 'warning-began', code, summary, atMs: sinceMs }];
+  }
+
+  #missed(spell: Spell, nowMs: Millis): readonly WarningChange[] {
+    const { code, subjects, summary, isTold, endsNotBeforeMs } = spell;
+    const atMs = (spell.missingSinceMs ??= nowMs);
+    if (isTold && nowMs < Math.max(atMs + endsAfterMs, endsNotBeforeMs)) return [];
+    for (const subject of subjects) this.#spells.delete(keyOf(code, subject));
+    return isTold ? [{ kind: 'warning-ended', code, summary, atMs }] : [];
+  }
+}

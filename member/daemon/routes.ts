@@ -1,0 +1,111 @@
+/** The routes of a member's HTTP API, each with the parts that answer it. */
+import { randomUUID } from 'node:crypto';
+import { warningTexts } from '../base/warning.ts';
+import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
+import { basePath } from '../api/paths.ts';
+import { failure, noContent } from '../shell/http/exchange.ts';
+import { createRouter, type Route } from '../shell/http/router.ts';
+import { carriedAlertRoutes } from '../shell/http/routes/carried-alerts.ts';
+import { clusterRoutes } from '../shell/http/routes/cluster.ts';
+import { configRoutes } from '../shell/http/routes/config.ts';
+import { debugVarsRoutes } from '../shell/http/routes/debug-vars.ts';
+import { handlerTestRoutes } from '../shell/http/routes/handler-tests.ts';
+import { healthRoutes } from '../shell/http/routes/health.ts';
+import { logRoutes } from '../shell/http/routes/logs.ts';
+import { recordingRoutes } from '../shell/http/routes/recordings.ts';
+import { replayRoutes } from '../shell/http/routes/replays.ts';
+import { serverRoutes } from '../shell/http/routes/server.ts';
+import { serviceTestRoutes } from '../shell/http/routes/service-tests.ts';
+import { storageRoutes } from '../shell/http/routes/storage.ts';
+import { outputRoutes, taskRoutes } from '../shell/http/routes/tasks.ts';
+import { historyRoutes } from '../shell/http/routes/history.ts';
+import { loginRoute } from '../shell/http/routes/login.ts';
+import { silenceRoutes } from '../shell/http/routes/silences.ts';
+import { topicRoutes } from '../shell/http/routes/topics.ts';
+import { userRoutes } from '../shell/http/routes/users.ts';
+import type { WriteApi } from '../shell/http/routes/write-api.ts';
+import { writeRoutes } from '../shell/http/routes/write.ts';
+import { debugVars, healthApi } from './monitored.ts';
+import { sourcesOf } from './own-sources.ts';
+import { savedChanges } from './saved-changes.ts';
+import type { Parts } from './services.ts';
+import { warningsOf } from './warnings.ts';
+import { listSetAside } from '../shell/store/set-aside.ts';
+import { createServiceTests } from '../shell/service-tests/service-tests.ts';
+import { systemClock } from '../shell/time/system-clock.ts';
+
+export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
+  const { options, member, tasks, live, handlers } = parts;
+  const { log } = options;
+  const changes = savedChanges(member, parts.enduring);
+  const routes: Route[] = [
+    ...writeRoutes(writes),
+    ...taskRoutes(tasks, (id) => parts.recordings.replays.running(id)),
+    ...carriedAlertRoutes(tasks),
+    ...topicRoutes({ topics: member.topics, handlers: changes.handlers, prepareHandler: handlers.prepare }),
+    ...historyRoutes(member.history, member.status),
+    loginRoute,
+    ...silenceRoutes(member.silences, member.topics),
+    ...handlerTestRoutes({
+      ...handlers,
+      handlers: member.handlers,
+      wallNs: systemClock.wallNs,
+      nowMs: systemClock.nowMs,
+    }),
+    ...clusterRoutes({
+      view: () => member.clusterView(),
+      topics: () => member.topics.owners(),
+      add: changes.addMember,
+      remove: changes.removeMember,
+      rotateKeys: changes.rotateKeys,
+      setAside: () => listSetAside(options.config.data_dir),
+      warnings: () => warningTexts(warningsOf(parts)),
+      report: () => member.status.report(),
+      comparison: () => member.setups.comparison(),
+      loaded: () => parts.load?.definitions() ?? [],
+      sources: () => sourcesOf(live.current(), parts.sideloads),
+      traffic: () => trafficOf(options.gossip),
+      observations: member.observations,
+    }),
+    ...configRoutes(live),
+    ...userRoutes(parts.access),
+    ...storageRoutes(options.store),
+    ...serviceTestRoutes(createServiceTests(() => live.current(), parts)),
+    ...recordingRoutes(parts.recordings.recordings),
+    ...replayRoutes(parts.recordings.replays),
+    ...logRoutes({ log, newId: randomUUID }),
+    ...debugVarsRoutes(debugVars(parts)),
+    ...healthRoutes(healthApi(parts)),
+    {
+      method: 'POST',
+      pattern: `${basePath}/subscriptions`,
+      handle: async () => {
+        await parts.keepers.sync();
+        return noContent;
+      },
+    },
+    {
+      method: 'POST',
+      pattern: `${basePath}/sideload/reload`,
+      handle: async () => {
+        const reloaded = await parts.sideloads.reload();
+        return reloaded.ok ? noContent : failure(500, reloaded.error);
+      },
+    },
+    ...serverRoutes({
+      setLogLevel: (level) => log.setLevel(level),
+      routes: () => {
+        const listed = new Map(createRouter(routes).list());
+        for (const path of outputRoutes(tasks)) listed.set(path, ['GET']);
+        return listed;
+      },
+      commandLine: options.commandLine,
+    }),
+  ];
+  return routes;
+}
+
+function trafficOf({ counters }: GossipSockets) {
+  const { packetsSent, packetBytesSent, streamsAnswered, dialledBytes } = counters;
+  return { packets: packetsSent, 'packet-bytes': packetBytesSent, syncs: streamsAnswered, 'sync-bytes': dialledBytes };
+}
