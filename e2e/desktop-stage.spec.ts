@@ -12,7 +12,7 @@ const press = ({ screen }: ElectronApp, key: string): string => present(screen, 
 async function startLab({ page }: ElectronApp, home: string): Promise<LabWindow> {
   await new FirstStart(page).startLab();
   const lab = new LabWindow(page, home);
-  await expect(lab.story).toContainText('No alerts yet. All three members agree.');
+  await expect(lab.story).toContainText('Alerts can get through. All three members agree.');
   return lab;
 }
 
@@ -40,9 +40,7 @@ test('the headline says whether alerts get through, whatever is broken', async (
       await topology.inspector.getByRole('button', { name: 'Crash' }).click();
     }
     await button(lab, 'Raise an alert').click();
-    await expect(story).toContainText(
-      'Alerts are not getting through: no owner of cpu-alerts is running. CRITICAL cpu_high:web-03 is waiting.',
-    );
+    await expect(story).toContainText('Alerts are not getting through. No owner of cpu-alerts is responding.');
     await button(lab, 'Heal all faults').click();
     await expect(story).toContainText(/^Alerts are getting through.* CRITICAL cpu_high:web-03 .*members agree/);
   });
@@ -61,9 +59,9 @@ test('the headline says whether alerts get through, whatever is broken', async (
   await test.step('the inbox is down', async () => {
     await button(lab, 'Faults for the inbox').click();
     await page.getByRole('menuitem', { name: 'Inbox is down' }).click();
-    await expect(story).toContainText('Alerts can’t get through: the inbox is down.');
+    await expect(lab.ownFaults).toHaveText('The inbox is down.');
     await button(lab, 'Raise an alert').click();
-    await expect(story).toContainText('Alerts are not getting through: the inbox is down.');
+    await expect(story).toContainText('Alerts are not getting through. The handler inbox of cpu-alerts is retrying');
     await lab.openDock('Inbox');
     const header = page.locator('[data-region="header"]');
     expect(await header.evaluate((bar) => bar.scrollWidth - bar.clientWidth), 'the toolbar overflows').toBe(0);

@@ -30,6 +30,7 @@ export class LabWindow {
   readonly terminals: Terminals;
   readonly player: Player;
   readonly story: Locator;
+  readonly ownFaults: Locator;
   readonly sidebar: Locator;
   readonly commands: Locator;
 
@@ -41,6 +42,7 @@ export class LabWindow {
     this.tasks = new Tasks(page);
     this.terminals = new Terminals(page);
     this.player = new Player(page);
+    this.ownFaults = page.getByRole('note', { name: 'What you have done' });
     this.story = page.getByRole('status', { name: 'What is happening' });
     this.sidebar = page.getByRole('navigation', { name: 'Main' });
     this.commands = page.getByRole('list', { name: 'Commands' });

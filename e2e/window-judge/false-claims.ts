@@ -1,10 +1,11 @@
 /** Compares the window's claims with what the simulated receiver has got. It reads kinds of claim, not words. */
 import type { AlertAccount } from '../../electron/contract/alert-account.ts';
+import type { Verdict } from '../../electron/contract/verdict/verdict.ts';
 import type { Delivery } from '../../member/sim/sim-receiver.ts';
 import type { Flow } from '../../renderer/state/selectors/alert-flow.ts';
 import type { TopicScene } from '../../renderer/state/selectors/deliveries.ts';
 import { eventCounts } from '../../renderer/state/selectors/event-counts.ts';
-import { inboxFaults, tickMs } from './watched-state.ts';
+import { inboxFaults } from './watched-state.ts';
 import { hosts, topic, type SimulatedCluster } from './simulated-cluster.ts';
 
 export interface Truth {
@@ -13,15 +14,13 @@ export interface Truth {
   readonly isRemote: boolean;
   /** The topic's owners, in the order of their ranks. */
   readonly owners: readonly string[];
-  /** When the task was last enabled or disabled, or the last member stopped or the first one ran again. */
-  readonly switchedAtMs: number;
 }
 
 /** An alert that is this late must be in the headline. */
 const lateMs = 2_000;
 
 const msOf = (timeNs: bigint): number => Number(timeNs / 1_000_000n);
-const failing = (checks: Readonly<Record<string, boolean>>): string[] =>
+export const failing = (checks: Readonly<Record<string, boolean>>): string[] =>
   Object.entries(checks).flatMap(([text, isFalse]) => (isFalse ? [text] : []));
 
 function arrivalsOf({ cluster }: Truth, records: AlertAccount['twins']): readonly Delivery[] {
@@ -105,43 +104,34 @@ export function falseCounts(all: readonly AlertAccount[], { cluster, isRemote }:
 }
 
 /** The hosts whose newest level is late: no silence covers it, and the receiver has neither it nor anything newer. */
-function owedHosts({ cluster }: Truth): readonly string[] {
+export function owedHosts(cluster: SimulatedCluster, afterMs: number): readonly string[] {
   return hosts.filter((host) => {
     const own = cluster.computed.filter(({ event }) => event.event === host);
     const newest = own.toSorted((a, b) => msOf(a.event.timeNs) - msOf(b.event.timeNs)).at(-1);
     const got = cluster.deliveries.filter(({ event }) => event.id === host);
     // A stale request can set the receiver back. The members then have the same time to correct that.
     const since = Math.max(newest?.atMs ?? 0, got.at(-1)?.atMs ?? 0);
-    if (newest === undefined || newest.isSilenced || cluster.world.nowMs - since < lateMs) return false;
+    if (newest === undefined || newest.isSilenced || cluster.world.nowMs - since < afterMs) return false;
     const { level, timeNs } = newest.event;
     return (got.at(-1)?.event.level ?? 'OK') !== level && !got.some(({ event }) => event.timeNs >= timeNs);
   });
 }
 
-const warnings: ReadonlySet<Flow['kind']> = new Set(['blocked', 'turn', 'waiting', 'undelivered', 'unknown']);
+const warnings: ReadonlySet<Flow['kind']> = new Set(['turn', 'waiting', 'undelivered', 'unknown']);
 
-export function falseHeadline(flow: Flow, truth: Truth): readonly string[] {
+export function falseHeadline(flow: Flow, { state, problems }: Verdict, truth: Truth): readonly string[] {
   const { owners } = truth;
   // With no member running, the headline says just that.
   if (!truth.cluster.members.some(({ name }) => runs(truth, name))) return [];
-  const isBlocked = owners.every((name) => !runs(truth, name) || isRefused(truth, name));
-  const owed = owedHosts(truth);
-  const arrivals = 'account' in flow && flow.account !== null ? arrivalsOf(truth, flow.account.twins) : [];
-  const { isPaused, isDisabled } = truth.cluster.stopped;
-  // The window pauses the data itself, but it has to ask the members about the task.
-  const isAsked = truth.cluster.world.nowMs - truth.switchedAtMs > tickMs;
-  const isCalm = flow.kind === 'through' || flow.kind === 'idle';
-  const cause = flow.kind === 'stopped' ? flow.stoppage.cause : null;
+  const areOwnersDown = owners.every((name) => !runs(truth, name));
+  const blamesOwners = problems.some(({ code, subjects }) => code === 'owners-down' && subjects.includes(topic));
+  const owed = owedHosts(truth.cluster, lateMs);
+  const arrivals = 'account' in flow ? arrivalsOf(truth, flow.account.twins) : [];
   return failing({
-    'is calm, although the data is paused': isCalm && isPaused && !truth.isRemote,
-    'is calm, although the task is disabled': isCalm && isDisabled && isAsked && !truth.isRemote,
-    'blames the data, but it flows': cause !== null && cause !== 'task' && cause !== 'no-task' && !isPaused,
-    'blames the task, but it runs': (cause === 'task' || cause === 'no-task') && !isDisabled && isAsked,
-    'says that an alert was delivered, but it was not':
-      flow.kind === 'stopped' && flow.account !== null && arrivals.length === 0,
-    [`does not warn, although the receiver is owed ${owed.join(', ')}`]: owed.length > 0 && !warnings.has(flow.kind),
-    'says that nothing can get through, but it can': flow.kind === 'blocked' && flow.topic === topic && !isBlocked,
-    'does not say that nothing can get through': isBlocked && !truth.isRemote && flow.kind !== 'blocked',
+    [`does not warn, although the receiver is owed ${owed.join(', ')}`]:
+      owed.length > 0 && !warnings.has(flow.kind) && state !== 'failing',
+    'says that no owner responds, but one does': blamesOwners && !areOwnersDown,
+    'does not say that no owner responds': areOwnersDown && !blamesOwners,
     'says that alerts get through, without a delivery': flow.kind === 'through' && arrivals.length === 0,
     'says that the inbox lacks an alert that it has':
       !truth.isRemote && (flow.kind === 'undelivered' || flow.kind === 'held') && arrivals.length > 0,
@@ -150,13 +140,13 @@ export function falseHeadline(flow: Flow, truth: Truth): readonly string[] {
 
 export function falseMap({ owners, arrival }: TopicScene, flow: Flow, truth: Truth): readonly string[] {
   const sent = truth.cluster.deliveries.filter(({ event }) => event.id === arrival?.event).map(({ member }) => member);
+  const isBlocked = !truth.isRemote && truth.owners.every((name) => !runs(truth, name) || isRefused(truth, name));
   const taker =
     flow.kind === 'through' && flow.account.alert.key === arrival?.key ? flow.account.takenOverBy : undefined;
   return owners.flatMap(({ name, role, tookOver, isRefused: isShownRefused }) =>
     failing({
       'delivers, but is down': role === 'delivers' && !runs(truth, name),
-      'delivers, but the inbox refuses it':
-        role === 'delivers' && !isShownRefused && flow.kind === 'blocked' && flow.topic === topic,
+      'delivers, but the inbox refuses it': role === 'delivers' && !isShownRefused && isBlocked,
       'took over, but has sent nothing': tookOver !== null && !sent.includes(name),
       'took over, but the headline says otherwise': tookOver !== null && taker !== undefined && taker !== name,
     }).map((text) => `on the map, ${name} ${text}`),

@@ -2,10 +2,11 @@
  * Simulated members that run one task, under the simulator's random faults, silences, paused data and a disabled task. It records the truth:
  * what the task computed, and what the receiver got.
  */
-import type { TaskStates } from '../../electron/watch/member-client.ts';
+import { nobody } from '../../member/alerts/model/notes.ts';
 import type { Publication } from '../../member/alerts/model/publication.ts';
 import type { StampedObservation } from '../../member/base/observation.ts';
 import { seededRandom, type Random } from '../../member/base/random.ts';
+import type { Warning } from '../../member/base/warning.ts';
 import type { Member } from '../../member/daemon/compose/member.ts';
 import { drawOptions, type DrawnOptions, type FaultKind } from '../../member/sim/drawn-options.ts';
 import { FaultInjector } from '../../member/sim/fault-injector.ts';
@@ -40,6 +41,10 @@ export class SimulatedCluster {
   readonly computed: { readonly event: Publication; readonly atMs: number; readonly isSilenced: boolean }[] = [];
   /** What the user has done before the task: paused the data, or disabled the task on every member. */
   readonly stopped = { isPaused: false, isDisabled: false };
+  /** What a daemon would find out beside the simulated parts. `unready` is a member's name. */
+  readonly planted = { warnings: [] as Warning[], unready: '' };
+  /** By the member's name. */
+  readonly startedAt = new Map<string, number>();
   readonly #ledger = new Ledger();
   readonly #injector: FaultInjector;
   /** A member's tasks run once it has settled. */
@@ -53,7 +58,10 @@ export class SimulatedCluster {
     const draw = seededRandom(seed);
     this.options = drawOptions(draw, 'long');
     this.world = new SimWorld(draw.nextUint32(), this.options, {
-      onObservation: (member, observation) => listener.onObservation(member, observation),
+      onObservation: (member, observation) => {
+        if (observation.seq === 1) this.startedAt.set(member.name, observation.at);
+        listener.onObservation(member, observation);
+      },
       onDelivery: (delivery) => {
         this.deliveries.push(delivery);
         listener.onDelivery(delivery);
@@ -102,6 +110,31 @@ export class SimulatedCluster {
   endFaults(): void {
     this.#injector.heal();
     Object.assign(this.stopped, { isPaused: false, isDisabled: false });
+    Object.assign(this.planted, { warnings: [], unready: '' });
+  }
+
+  /** Does what the remedies say: adds a member that is outside, and sends again what was refused. */
+  mend(): void {
+    const first = this.world.at(0);
+    for (const other of this.members) {
+      if (other.member?.clusterId() !== first.member?.clusterId()) this.#injector.add(first, other);
+      for (const { id } of other.member?.handlers.list(topic) ?? [])
+        if (other.member?.status.findings().some(({ code }) => code === 'alerts-refused') === true)
+          this.world.track(other.member.history.sendRefused({ topic, handler: id }, nobody), () => undefined);
+    }
+  }
+
+  changeLevels(): void {
+    for (const [host, value] of this.#values) this.#values.set(host, (value + 1) % 3);
+  }
+
+  removeLast(): void {
+    this.#injector.remove(this.world.at(0), this.world.at(this.members.length - 1));
+  }
+
+  restartAll(): void {
+    for (const member of this.members) this.world.crash(member);
+    for (const member of this.members) this.world.start(member);
   }
 
   /** Call this once a second. The levels change, and people pause the data, disable the task, and make and end silences. */
@@ -139,10 +172,13 @@ export class SimulatedCluster {
     }
   }
 
-  /** The task as this member's API would list it. */
-  taskStates({ member }: SimMember): TaskStates {
-    const executing = member !== undefined && this.#tasks.get(member)?.runner.isExecuting(task) === true;
-    return [{ id: task, status: this.stopped.isDisabled ? 'disabled' : 'enabled', executing, error: '' }];
+  readonly nameOf = (id: string): string => this.members.find((member) => member.id === id)?.name ?? id;
+
+  /** The member's response to `GET /cluster`. */
+  answerOf({ member, process }: SimMember) {
+    return member === undefined || process.state !== 'running'
+      ? undefined
+      : { ...member.clusterView(), report: member.status.report() };
   }
 
   #startTasks(target: SimMember, member: Member): void {
@@ -161,6 +197,13 @@ export class SimulatedCluster {
       );
       if (!this.stopped.isDisabled) tasks.start(task, script);
       this.#tasks.set(member, tasks);
+      member.status.start({
+        warnings: () => [...member.warnings(), ...this.planted.warnings],
+        disabled: () =>
+          tasks.runner.isExecuting(task) ? [] : [{ id: task, outlets: [{ topic, hasOwnHandlers: false }] }],
+        lacks: () => (this.planted.unready === target.name ? ['it is warming up'] : []),
+        load: () => ({ cpu: 0, 'memory-bytes': 0 }),
+      });
     });
   }
 }

@@ -1,6 +1,6 @@
 /** Builds the window's state from a simulated cluster, with the code that `ClusterWatch` uses for a real one. */
 import { AlertLog, levelOf } from '../../electron/watch/alert-log.ts';
-import { tasksOf, topicsOf, withClusterView, withObservation } from '../../electron/watch/member-views.ts';
+import { topicsOf, withClusterView, withObservation } from '../../electron/watch/member-views.ts';
 import { applyChanges } from '../../electron/contract/apply-change.ts';
 import type { ActiveFault, HostState, LabMember } from '../../electron/contract/state.ts';
 import { aConnection, aHost, aLab, aMember, aPlan } from '../../electron/contract/testing/states.ts';
@@ -17,8 +17,8 @@ export const inboxFaults: Partial<Record<string, ActiveFault['kind']>> = {
   'status-429': 'inbox-429',
 };
 
-/** How often the window asks for the topics and the tasks. */
-export const tickMs = 2_000;
+/** How often the window asks for the topics. */
+const tickMs = 2_000;
 
 export class WatchedState implements Listener {
   readonly cluster: SimulatedCluster;
@@ -41,7 +41,7 @@ export class WatchedState implements Listener {
       topics: [],
     });
     this.#log = new AlertLog({
-      nameOf: this.#nameOf,
+      nameOf: this.cluster.nameOf,
       isObserved: () => true,
       causeOf: () => null,
       delayPerMemberMs: () => delayPerMemberMs,
@@ -50,10 +50,13 @@ export class WatchedState implements Listener {
     });
   }
 
-  readonly #nameOf = (id: string): string => this.cluster.members.find((member) => member.id === id)?.name ?? id;
+  /** Whether the last `read` has asked for everything. */
+  get isFresh(): boolean {
+    return this.#tickedAt === this.cluster.wallMs;
+  }
 
   onObservation(member: SimMember, observation: StampedObservation): void {
-    this.#members.set(member.name, withObservation(this.#shown(member), observation, this.#nameOf));
+    this.#members.set(member.name, withObservation(this.#shown(member), observation, this.cluster.nameOf));
     this.#log.observe(observation);
   }
 
@@ -79,9 +82,6 @@ export class WatchedState implements Listener {
     const until = !this.isRemote && this.cluster.stopped.isPaused ? 1 : null;
     this.#state = { ...this.#state, data: { ...this.#state.data, writing: [{ from: 0, until }] } };
     if (now - this.#tickedAt >= tickMs) {
-      const running = all.filter(({ process }) => process.state === 'running');
-      const lists = new Map(running.map((member) => [member.name, this.cluster.taskStates(member)]));
-      if (!this.isRemote) this.#state = { ...this.#state, tasks: lists.size === 0 ? null : tasksOf(lists) };
       const [first, ...others] = answering.map(({ topics }) => topics.owners());
       if (first !== undefined) this.#state = { ...this.#state, topics: topicsOf(first, others) };
       this.#log.tick(now, answering.length === all.length);
@@ -102,8 +102,8 @@ export class WatchedState implements Listener {
     const away = this.isRemote ? 'unreachable' : state === 'frozen' ? 'frozen' : 'crashed';
     const process = state === 'running' ? state : away;
     const shown: LabMember = process === before.process ? before : { ...before, process, processSince: now };
-    const view = state === 'running' ? target.member?.clusterView() : undefined;
-    const member = view === undefined ? shown : withClusterView(shown, view, this.#nameOf, now);
+    const view = this.cluster.answerOf(target);
+    const member = view === undefined ? shown : withClusterView(shown, view, this.cluster.nameOf, now);
     this.#members.set(target.name, member);
     return member;
   }

@@ -1,9 +1,11 @@
-/** `WINDOW_SEEDS=300 npx vitest run e2e/window-judge` plays more seeds. */
+/** `WINDOW_SEEDS=300 npx vitest run e2e/window-judge` plays more seeds, from `WINDOW_FIRST_SEED` on. */
 import { expect, test } from 'vitest';
+import { verdictOf } from '../../electron/contract/verdict/verdict.ts';
 import { alertFlow } from '../../renderer/state/selectors/alert-flow.ts';
 import { judge } from './judge.ts';
 
-const seeds = Array.from({ length: Number(process.env['WINDOW_SEEDS'] ?? 13) }, (_, index) => index + 1);
+const first = Number(process.env['WINDOW_FIRST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['WINDOW_SEEDS'] ?? 13) }, (_, index) => first + index);
 
 test(`the window says nothing false in ${seeds.length} seeds`, { timeout: seeds.length * 60_000 }, async () => {
   const verdicts = [];
@@ -13,10 +15,13 @@ test(`the window says nothing false in ${seeds.length} seeds`, { timeout: seeds.
   expect(verdicts.flatMap(({ kinds }) => [...kinds])).toEqual(
     expect.arrayContaining([
       'headline through',
-      'headline blocked',
       'headline waiting',
-      'headline stopped by paused',
-      'headline stopped by task',
+      ...['good', 'degraded', 'at-risk', 'failing', 'unknown'].map((state) => `verdict ${state}`),
+      'owners-down',
+      'alerts-refused',
+      'no-data',
+      'topic-unfed',
+      'several-clusters',
       'held',
       'doubled',
       'taken over',
@@ -24,30 +29,36 @@ test(`the window says nothing false in ${seeds.length} seeds`, { timeout: seeds.
   );
 });
 
-test('the judge notices a headline that is calm while alerts are waiting', async () => {
-  const found: string[] = [];
-  for (const seed of seeds) {
-    const { untrue } = await judge(seed, (...question) => {
-      const flow = alertFlow(...question);
-      return flow.kind === 'blocked' || flow.kind === 'waiting' ? { kind: 'idle', hasAlerts: true } : flow;
-    });
-    found.push(...untrue);
-    if (found.some((text) => text.includes('the receiver is owed'))) break;
-  }
-  expect(found).toContainEqual(expect.stringContaining('does not warn, although the receiver is owed'));
+/** A verdict that overlooks the warnings with these codes. */
+const blindTo = (...codes: string[]) => ({
+  verdict: ({ members, topics }) =>
+    verdictOf({
+      topics,
+      members: members.map(({ report, ...member }) => ({
+        ...member,
+        report: report && {
+          ...report,
+          tasks: { running: 1, fed: 1, heard: 1 },
+          warnings: report.warnings.filter(({ code }) => !codes.includes(code)),
+        },
+      })),
+    }),
 });
 
+function calmHeadline(host, now) {
+  const flow = alertFlow(host, now);
+  return flow.kind === 'waiting' ? { kind: 'idle' } : flow;
+}
+
 test.each([
-  ['paused', 'is calm, although the data is paused'],
-  ['task', 'is calm, although the task is disabled'],
-])('the judge notices a headline that knows nothing of the cause %s', async (cause, finding) => {
+  ['does not warn, although the receiver is owed', { headline: calmHeadline }],
+  ['is green, although the receiver is owed', blindTo('alerts-refused', 'alerts-late', 'handler-behind')],
+  ['is green, although no member gets data', blindTo('no-data', 'data-awaited')],
+  ['is green, although the task is disabled', blindTo('topic-unfed')],
+])('the judge notices a window that %s', { timeout: 600_000 }, async (finding, planted) => {
   const found: string[] = [];
   for (const seed of seeds) {
-    const { untrue } = await judge(seed, (...question) => {
-      const flow = alertFlow(...question);
-      return flow.kind === 'stopped' && flow.stoppage.cause === cause ? { kind: 'idle', hasAlerts: true } : flow;
-    });
-    found.push(...untrue);
+    found.push(...(await judge(seed, planted)).untrue);
     if (found.some((text) => text.includes(finding))) break;
   }
   expect(found).toContainEqual(expect.stringContaining(finding));

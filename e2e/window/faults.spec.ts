@@ -108,8 +108,8 @@ test('the headline names paused data and a disabled task, and one click on each 
   for (const { api } of await runningMembers(lab.home))
     await labFetch(`${api}/kapacitor/v1/tasks/cpu_high`, { method: 'PATCH', body: '{"status":"disabled"}' });
   await lab.page.getByRole('button', { name: 'Raise an alert' }).click();
-  await expect(headline).toContainText('The sample data is paused');
-  await headline.getByRole('button', { name: 'Resume the data' }).click();
+  await expect(lab.ownFaults).toContainText('The sample data is paused');
+  await lab.ownFaults.getByRole('button', { name: 'Resume the data' }).click();
   await expect(headline).toContainText('The task cpu_high is disabled');
   await headline.getByRole('button', { name: 'Enable cpu_high' }).click();
   await expect(headline).toContainText('Alerts are getting through: CRITICAL cpu_high:web-03');

@@ -23,9 +23,9 @@ test('freeze and thaw from the menu change the badge, story line, countdown and 
   await topology.expectBelief('kapacitor-3', ['alive', 'dead', 'self']);
   // A frozen member does not respond, so its last known view of the cluster must not be shown as current.
   await topology.expectBelief('kapacitor-2', ['no reply', 'self', 'no reply']);
-  await lab.expectStory(/\. kapacitor-2 is frozen\. No other member has noticed yet\.$/, 30_000);
+  await lab.expectStory(/\. kapacitor-2 is not responding\. No other member has noticed yet\.$/, 30_000);
   await lab.expectStory(/suspects? kapacitor-2\. It will be declared dead in \d.* unless it answers\.$/, 30_000);
-  await lab.expectStory(/\. kapacitor-2 has been dead for \d+ s\. The other two carry on\.$/, 30_000);
+  await lab.expectStory(/\. kapacitor-2 has been dead for \d+ s\.$/, 30_000);
 
   await topology.inspector.getByRole('button', { name: 'Thaw' }).click();
   await expect(topology.member('kapacitor-2')).toHaveAccessibleName('kapacitor-2, alive', { timeout: 30_000 });

@@ -120,6 +120,11 @@ export class RemoteCluster {
     });
   }
 
+  /** Reads the members' reports and the topics' owners at once. */
+  readNow(): Promise<void> {
+    return this.watch.readNow();
+  }
+
   /** The client for one member's API. Null if there is no such member. */
   client(name: string): MemberClient | null {
     const member = this.members.get(name);
@@ -299,6 +304,10 @@ export class RemoteCluster {
         store.state.members.some((member) => member.id === id) ||
         [...this.members.values()].some((member) => member.url === found);
       if (!isKnown && URL.canParse(found)) this.add(found, asked.settings);
+      // A member that is down can't give its ID, and would not be recognized in the others' lists.
+      const unnamed = store.state.members.find((member) => member.api === found && member.id === null);
+      if (unnamed !== undefined && store.state.members.every((member) => member.id !== id))
+        updateMember(this.options, unnamed.name, (shown) => ({ ...shown, id }));
     }
     asked.view = view;
     this.dropRemoved();

@@ -13,6 +13,7 @@ import { incidentSpan, span } from './sample-data.ts';
 import { mark } from './marks.ts';
 import { stirRun } from './stir.ts';
 import { dropReasons } from '../../member/base/observation.ts';
+import { shownReport } from './verdict/report.ts';
 
 export const memberStatus = z.enum(['alive', 'suspect', 'dead', 'left']);
 /** `unreachable`: a remote member that is not responding, so its process state is unknown. */
@@ -54,6 +55,8 @@ export const labMember = z.object({
   views: z.array(memberView),
   /** The release of each member by its name, as this one lists them. Members before 0.5.0 list none. */
   releases: z.record(z.string(), z.string()).exactOptional(),
+  /** Missing until the member has given one, which an original never does. Null if it has stopped answering since. */
+  report: shownReport.nullable().exactOptional(),
   /**
    * When this member last responded, in wall-clock ms. `views` was last updated at that time. Null before the first
    * response.

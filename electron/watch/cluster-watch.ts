@@ -26,6 +26,10 @@ const topicsEveryMs = 1_000;
 const alertsEveryMs = 200;
 /** How long the observations of a remote cluster are measured before the share of followed events is adjusted. */
 const sampleMs = 5_000;
+/** A member whose requests have failed for this long no longer counts as answering. */
+const silentMs = 6_000;
+/** How often a member before 0.6.0 is asked whether it is ready. */
+const readyEveryMs = 10_000;
 const overdueMs = 3_000;
 /**
  * Throttles updates during a flood of alerts. Once an update contains at least `flood.alerts` alerts, the next one is
@@ -84,8 +88,10 @@ interface Watched {
   isConnected: boolean;
   /** The size of the observations since `sampledAt`. */
   sentBytes: number;
+  answeredAt: number;
   soon: NodeJS.Timeout | null;
   reading: Promise<void> | null;
+  readiness?: { readonly isReady: boolean | null; readonly at: number };
 }
 
 export class ClusterWatch {
@@ -121,6 +127,7 @@ export class ClusterWatch {
   /** Starts watching this member. Call this again after the member has restarted. */
   open({ name, url, access }: MemberAddress): void {
     this.close(name);
+    this.dropReport(name);
     const client = new MemberClient(url, access);
     const stream = new ObservationStream({
       ask: (after, answer) => client.observations(after, answer, this.oneIn),
@@ -134,7 +141,16 @@ export class ClusterWatch {
         if (isConnected) this.readSoon(watched);
       },
     });
-    const watched: Watched = { name, client, stream, isConnected: false, sentBytes: 0, soon: null, reading: null };
+    const watched: Watched = {
+      name,
+      client,
+      stream,
+      isConnected: false,
+      sentBytes: 0,
+      answeredAt: 0,
+      soon: null,
+      reading: null,
+    };
     this.watched.set(name, watched);
     void this.read(watched);
     this.topicsSoon();
@@ -248,14 +264,22 @@ export class ClusterWatch {
 
   private async ask(watched: Watched): Promise<void> {
     const view = await watched.client.cluster();
+    if (view.ok && view.value.report === undefined && Date.now() - (watched.readiness?.at ?? 0) >= readyEveryMs)
+      watched.readiness = { isReady: await watched.client.isReady(), at: Date.now() };
     if (this.watched.get(watched.name) !== watched) return;
     const shown = memberState(this.options, watched.name);
     if (view.ok && shown !== undefined) {
+      watched.answeredAt = Date.now();
       const trueTime = (at: number): number => this.options.trueTime?.(watched.name, at) ?? at;
-      const value = withClusterView(shown, view.value, nameOf(this.options), Date.now(), trueTime);
+      const said = { ...view.value, isReady: watched.readiness?.isReady ?? null };
+      const value = withClusterView(shown, said, nameOf(this.options), Date.now(), trueTime);
       this.options.store.changeRoutinely({ part: 'member', value });
-    }
+    } else if (Date.now() - watched.answeredAt > silentMs) this.dropReport(watched.name);
     this.options.onView?.(watched.name, view);
+  }
+
+  private dropReport(name: string): void {
+    updateMember(this.options, name, (shown) => (shown.report ? { ...shown, report: null } : shown));
   }
 
   /** Schedules a refresh of the topics. Throttled to once a second, regardless of the number of alerts. */

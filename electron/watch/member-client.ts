@@ -4,10 +4,12 @@
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { z } from 'zod';
+import { memberReport } from '../../member/api/member-report.ts';
 import { topicPath } from '../../member/api/paths.ts';
 import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, jsonCall, openRequest, type Access, type HttpAnswer, type HttpCall } from './http-call.ts';
+import type { Said } from './member-reports.ts';
 
 const status = z.enum(['alive', 'suspect', 'dead', 'left']);
 const clusterView = z.object({
@@ -27,6 +29,8 @@ const clusterView = z.object({
       since: z.string(),
     }),
   ),
+  warnings: z.array(z.string()).optional(),
+  report: memberReport.optional(),
 });
 const clusterTopics = z.object({
   topics: z.array(
@@ -62,11 +66,13 @@ export interface HandlerDefinition {
 }
 
 export class MemberClient {
+  private readonly root: string;
   private readonly base: string;
   private readonly access: Access;
 
   /** `api` is the member's base URL, such as `http://127.0.0.1:19092`. */
   constructor(api: string, access: Access = {}) {
+    this.root = api;
     this.base = `${api}/kapacitor/v1`;
     this.access = access;
   }
@@ -76,8 +82,14 @@ export class MemberClient {
     return answer.ok && answer.value.status === 204;
   }
 
-  cluster(): Promise<Result<ClusterView, string>> {
+  cluster(): Promise<Result<ClusterView & Said, string>> {
     return this.read('/cluster', clusterView);
+  }
+
+  /** Null if the member doesn't say. */
+  async isReady(): Promise<boolean | null> {
+    const answer = await httpCall(`${this.root}/ready`, { ...this.access, timeoutMs: 2_000 });
+    return answer.ok && [200, 503].includes(answer.value.status) ? answer.value.status === 200 : null;
   }
 
   topics(): Promise<Result<ClusterTopics, string>> {

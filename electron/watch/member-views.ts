@@ -8,6 +8,7 @@ import type { LabMember, LabTask, MemberView, TopicOwners } from '../contract/st
 import { levelOf } from './alert-log.ts';
 import { instantMs } from './instant.ts';
 import type { TaskStates } from './member-client.ts';
+import { reportOf, type Said } from './member-reports.ts';
 
 type Names = (memberId: string) => string;
 
@@ -17,7 +18,7 @@ type Names = (memberId: string) => string;
  */
 export function withClusterView(
   member: LabMember,
-  view: ClusterView,
+  view: ClusterView & Said,
   nameOf: Names,
   seenAt: number,
   trueTime = (at: number): number => at,
@@ -39,7 +40,16 @@ export function withClusterView(
     view.members.flatMap(({ id, release }) => (release ? [[nameOf(id), release]] : [])),
   );
   const { 'member-id': id, state: clusterState, 'cluster-id': clusterId } = view;
-  return { ...member, id, clusterState, clusterId, views, releases, seenAt };
+  return {
+    ...member,
+    id,
+    clusterState,
+    clusterId,
+    views,
+    releases,
+    seenAt,
+    report: reportOf(view, member.report ?? null, seenAt),
+  };
 }
 
 /** Applies an observation from this member. Returns the same object if nothing visible changes. */

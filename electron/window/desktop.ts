@@ -17,6 +17,7 @@ import { commandFolder, hasCommands, installCommands, removeCommands } from './c
 import { DesktopPage } from './desktop-page.ts';
 import type { DesktopSettings } from './desktop-settings.ts';
 import { hostLinks } from './host-links.ts';
+import { followVerdicts } from './lab-verdicts.ts';
 import { leaveQuestion, stopQuestion, type Question } from './leave-question.ts';
 import { openMainWindow, placementOf } from './main-window.ts';
 import { menuTemplate } from './menu-template.ts';
@@ -47,6 +48,7 @@ export class Desktop {
   private window: BrowserWindow | null = null;
   private actions: readonly DesktopAction[] = [];
   private hasCommandLines = false;
+  private stopTray = (): void => undefined;
   private isAsking = false;
 
   constructor(options: DesktopOptions) {
@@ -77,7 +79,7 @@ export class Desktop {
     const { preload, settings } = this.options;
     const window = openMainWindow(preload, settings.value.placement);
     this.window = window;
-    this.tray.show([]);
+    this.showTray([]);
     window.on('close', (event) => {
       event.preventDefault();
       this.close(window);
@@ -99,7 +101,7 @@ export class Desktop {
   closed(): void {
     const labs = this.labsInBackground();
     if (labs.length === 0) this.options.end();
-    else this.tray.show(labs);
+    else this.showTray(labs);
   }
 
   /** Ends the app. Asks first if that would stop a lab or lose work. */
@@ -148,6 +150,11 @@ export class Desktop {
   private labsInBackground(): readonly string[] {
     const { host, settings } = this.options;
     return settings.value.runsInBackground ? host.runningLabs : [];
+  }
+
+  private showTray(labs: readonly string[]): void {
+    this.stopTray();
+    this.stopTray = followVerdicts(this.links, labs, (verdicts) => this.tray.show(verdicts));
   }
 
   /** If no window is open, the app quits when its last lab stops. */

@@ -19,8 +19,9 @@ export class TrayIcon {
     this.on = on;
   }
 
-  /** No icon is shown if there are no labs. */
-  show(labs: readonly string[]): void {
+  /** Takes the words of each lab's verdict. No icon is shown if there are no labs. */
+  show(verdicts: ReadonlyMap<string, string>): void {
+    const labs = [...verdicts.keys()];
     if (labs.length === 0) {
       this.tray?.destroy();
       this.tray = null;
@@ -33,11 +34,13 @@ export class TrayIcon {
       // On macOS a click opens the icon's menu, as it does for every icon there.
       if (process.platform !== 'darwin') this.tray.on('click', this.on.open);
     }
-    this.tray.setToolTip(`Kapacitor Lab: ${labs.join(', ')}`);
+    const lines = Array.from(verdicts, ([lab, words]) => `${lab}: ${words}`);
+    this.tray.setToolTip(['Kapacitor Lab', ...lines].join('\n'));
     this.tray.setContextMenu(
       Menu.buildFromTemplate([
         { label: 'Open Kapacitor Lab', click: this.on.open },
         { type: 'separator' },
+        ...lines.map((label) => ({ label, enabled: false })),
         ...labs.map((lab) => ({ label: `Stop ${lab}`, click: () => this.on.stop(lab) })),
         { type: 'separator' },
         { label: 'Quit and stop all labs', click: this.on.quit },

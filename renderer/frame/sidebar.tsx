@@ -2,12 +2,15 @@ import { ChevronsUpDown, Copy, Plus, Save, Square } from 'lucide-react';
 import { Tooltip } from 'radix-ui';
 import { Fragment, type ReactElement, type ReactNode } from 'react';
 import type { HostState } from '../../electron/contract/state.ts';
+import { isTrouble } from '../../electron/contract/verdict/problem.ts';
+import { verdictOf } from '../../electron/contract/verdict/verdict.ts';
+import { useVerdict } from '../shared/verdict/use-verdict.ts';
 import { topicScene, type Owner } from '../state/selectors/deliveries.ts';
 import { statusWord } from '../state/selectors/member-words.ts';
 import { allMembers, beliefMatrix, type MemberFacts } from '../state/selectors/members.ts';
 import { clusterSides } from '../state/selectors/sides.ts';
 import { shownTopic } from '../state/selectors/topics.ts';
-import { countdown, figure, inWords } from '../state/selectors/words.ts';
+import { countdown, counted, figure, inWords } from '../state/selectors/words.ts';
 import { classes } from '../ui/class-names.ts';
 import { copyText } from '../ui/clipboard.ts';
 import { StatusGlyph } from '../ui/glyphs.tsx';
@@ -33,7 +36,9 @@ export function Sidebar(): ReactElement {
   const isPast = useIsPast();
   const topics = useHost((host) => host.topics.length);
   const tasks = useTaskCount(isLab && !isPast && !isNarrow);
+  const problems = useVerdict((verdict) => verdict.problems.filter(isTrouble).length);
   const notes: Partial<Record<ScreenPlace['id'], string>> = {
+    ...(problems > 0 ? { topology: counted(problems, 'problem') } : {}),
     ...(open > 0 ? { alerts: `${figure(open)}${isWhole ? '' : '+'} open` } : {}),
     ...(tasks > 0 ? { tasks: String(tasks) } : {}),
     ...(topics > 0 && !isNarrow ? { topics: String(topics) } : {}),
@@ -229,9 +234,11 @@ function noteOf(host: HostState, member: MemberFacts, owner: Owner | undefined):
     if (state === 'watched') return 'monitored';
     if (state === 'done' || state === 'changed') return 'changed';
   }
-  if (owner === undefined) return null;
-  if (owner.tookOver !== null) return 'took over';
-  return owner.wait === null ? null : 'holds 1';
+  if (owner !== undefined && owner.tookOver !== null) return 'took over';
+  if (owner !== undefined && owner.wait !== null) return 'holds 1';
+  const own = verdictOf(host).problems.filter((one) => isTrouble(one) && one.members.includes(member.name));
+  if (own.length === 0 || member.status !== 'alive') return null;
+  return own.every(({ code }) => code === 'not-ready') ? 'not ready' : counted(own.length, 'problem');
 }
 
 interface MemberLinkProps {
@@ -272,10 +279,10 @@ function MemberLink({ member, note, isCrowded }: MemberLinkProps): ReactElement 
               {member.number}
             </span>
           ) : null}
-          <span className={classes('grid place-items-center', !isNarrow && 'w-4')}>
+          <span className={classes('grid place-items-center', !isNarrow && 'w-4 shrink-0')}>
             <StatusGlyph of={member.status} size={isNarrow ? 10 : 12} />
           </span>
-          {!isNarrow && <span className="overflow-hidden text-ellipsis">{member.name}</span>}
+          {!isNarrow && <span className="truncate">{member.name}</span>}
           {!isNarrow && <MemberNote member={member} note={note} />}
         </Spoken>
       </a>

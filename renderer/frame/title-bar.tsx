@@ -1,5 +1,6 @@
 import { Film, FlaskConical, LayoutGrid, Lock, Menu, Plug, Plus, Presentation, Search, SunMoon } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { VerdictMark } from '../shared/verdict/verdict-mark.tsx';
 import { Chip, Kbd } from '../ui/chip.tsx';
 import { classes } from '../ui/class-names.ts';
 import { Mark } from '../ui/glyphs.tsx';
@@ -131,6 +132,7 @@ function LabTab({ tab, isOn }: { readonly tab: ClusterTab; readonly isOn: boolea
           size={14}
         />
         <span>{tab.name}</span>
+        {!tab.isFilm && <VerdictMark of={tab.handle} />}
         {connection === null
           ? !tab.isFilm && <span className="text-xs font-normal text-ink-3">Lab</span>
           : connection.isProduction && <Chip tone="line">production</Chip>}

@@ -71,7 +71,7 @@ test('a refutation ends the explanation, and the next failed probe begins a new 
     notice(one, 1, 'suspected', 2, { from: idOf(1) }),
     notice(two, 2, 'refuted', 2, { incarnation: 3 }),
   );
-  expect(refuted.why[two]?.at(-1)?.text).toBe('refuted, incarnation 3');
+  expect(refuted.why[two]?.at(-1)?.text).toBe('It told the others that it is alive');
   expect(after(refuted, notice(one, 9, 'probe-failed', 2)).why[two]?.length).toBe(1);
 });
 

@@ -108,7 +108,7 @@ function take(
       );
     case 'refuted':
       draft.refuted[target] = { incarnation: readNumber(observation, 'incarnation') ?? 0, at };
-      return tell(`refuted, incarnation ${readNumber(observation, 'incarnation') ?? 0}`, true);
+      return tell(isAlive, true);
     case 'status':
       return readText(observation, 'status') === 'dead'
         ? tell(`${observer} declared it dead`, true)
@@ -152,10 +152,11 @@ function recentProbes(probes: Record<number, number>, at: number): Record<number
   );
 }
 
+const isAlive = 'It told the others that it is alive';
 const suspects = 'suspects it';
 
 function isEnd(line: WhyLine): boolean {
-  return line.strong && (line.text.startsWith('refuted') || line.text.endsWith('dead'));
+  return line.strong && (line.text === isAlive || line.text.endsWith('dead'));
 }
 
 function addWhy(draft: Draft, target: string, line: WhyLine, isProbe = false): boolean {

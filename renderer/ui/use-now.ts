@@ -47,7 +47,7 @@ function subscribeTo(ticker: Ticker, stepMs: number, listener: () => void): () =
 }
 
 /** The wall-clock time, updated at fixed intervals. All callers with the same interval share one timer. */
-export function useWallNow(stepMs: 100 | 250 | 1000): number {
+export function useWallNow(stepMs: 100 | 250 | 1000 | 5000): number {
   const ticker = tickerFor(stepMs);
   return useSyncExternalStore(ticker.subscribe, ticker.look);
 }
@@ -75,7 +75,7 @@ export function useHeldTime(): number | null {
  * The time that the UI should treat as now: the wall clock, updated at fixed intervals, or the time selected during
  * playback.
  */
-export function useNow(stepMs: 100 | 250 | 1000): number {
+export function useNow(stepMs: 100 | 250 | 1000 | 5000): number {
   const now = useWallNow(stepMs);
   return useHeldTime() ?? now;
 }

@@ -1,4 +1,5 @@
 /** Builds complete host states for tests. Each test sets only the fields that matter to it. */
+import { warningKinds, type WarningCode } from '../../../member/base/warnings.ts';
 import { latencyOf } from '../alert-times.ts';
 import type { ConnectionSettings } from '../connections.ts';
 import type {
@@ -13,6 +14,7 @@ import type {
   MemberView,
   TopicOwners,
 } from '../state.ts';
+import type { ReportedWarning, ShownReport } from '../verdict/report.ts';
 
 const memberIds = [
   'f74f3547-efaf-4e6e-8b05-fb12b19f8287',
@@ -35,6 +37,26 @@ export function aView(member: string, status: MemberStatusName = 'alive', part: 
   return { member, status, incarnation: 1, since: 0, deadAt: null, ...part };
 }
 
+export function aReport(part: Partial<ShownReport> = {}): ShownReport {
+  const tasks = { running: 1, fed: 1, heard: 1 };
+  return {
+    startedAt: 0,
+    isReady: true,
+    lastPointAt: 0,
+    cpu: 0.008,
+    memoryBytes: 61 << 20,
+    tasks,
+    warnings: [],
+    unlisted: 0,
+    ...part,
+  };
+}
+
+export function aWarning(code: WarningCode, summary: string, subjects: string[] = []): ReportedWarning {
+  const { impact, effect, remedy } = warningKinds[code];
+  return { code, subjects, hasMore: false, summary, detail: '', since: 0, impact, effect, remedy };
+}
+
 export function aMember(number: number, part: Partial<LabMember> = {}): LabMember {
   const port = 19_090 + 3 * (number - 1);
   return {
@@ -51,6 +73,7 @@ export function aMember(number: number, part: Partial<LabMember> = {}): LabMembe
     clusterState: 'initialized',
     clusterId,
     views: [],
+    report: aReport(),
     seenAt: 0,
     ...part,
   };

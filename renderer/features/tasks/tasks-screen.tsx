@@ -13,6 +13,7 @@ import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { openNewTask } from '../../shared/rules/new-task.ts';
 import { goTo, session, templateKey, useSession } from '../../shared/app/session.ts';
 import { TableToggle, useIsTaskTable } from '../../shared/tasks/table-toggle.tsx';
+import { RowlessProblems } from './health/task-problems.tsx';
 import { RunTests } from './project/run-tests.tsx';
 import { figure } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -58,6 +59,7 @@ export default function TasksScreen(): ReactElement {
     return (
       <>
         <Summary rows={tasks} away={all.filter((name) => !answering.includes(name))} />
+        <RowlessProblems />
         <MemberDifferences members={members} />
         <Filters rows={tasks} members={members} deliveryReadAt={deliveryReadAt} filter={filter} onFilter={setFilter} />
         {shown.length === 0 ? (

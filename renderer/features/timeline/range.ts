@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
+import { useIsLab, useIsPast } from '../../shared/app/lab-context.tsx';
 
 export type RangeName = '15 s' | '2 min' | '15 min' | '1 h';
 
@@ -21,6 +22,14 @@ export interface View {
 
 /** This state lives outside the pane, so that it survives a tab change. */
 export const rangeStore = createStore<View>(() => ({ range: '2 min', from: 0 }));
+
+/** Whether the timeline is shown as a list of the members' events. Until the user chooses, a connection's is. */
+export const listChoice = createStore<boolean | null>(() => null);
+
+export function useIsList(): boolean {
+  const [choice, isLab, isPast] = [useStore(listChoice), useIsLab(), useIsPast()];
+  return !isPast && (choice ?? !isLab);
+}
 
 export function useRange(): RangeName {
   return useStore(rangeStore, (state) => state.range);

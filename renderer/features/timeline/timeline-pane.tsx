@@ -13,10 +13,11 @@ import { PictureDefs } from '../../ui/glyphs.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { useNow, useWallNow } from '../../ui/use-now.ts';
 import { useSize } from '../../ui/use-size.ts';
+import { EventList } from './event-list.tsx';
 import { Overview } from './overview.tsx';
 import { PastLanes } from './past-lanes.tsx';
 import { movePlayhead } from './playhead-keys.ts';
-import { ranges, useRange } from './range.ts';
+import { ranges, useIsList, useRange } from './range.ts';
 import { axisPx, Grid, labelColumn, LaneLines } from './timeline-grid.tsx';
 import { Marks } from './timeline-marks.tsx';
 import { useScrub, useWheelZoom } from './use-scrub.ts';
@@ -24,6 +25,10 @@ import { useScrub, useWheelZoom } from './use-scrub.ts';
 const frameMs = 16;
 
 export function TimelinePane(): ReactElement {
+  return useIsList() ? <EventList /> : <Lanes />;
+}
+
+function Lanes(): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const range = useRange();

@@ -8,7 +8,7 @@ import { wallNow } from '../../ui/clock.ts';
 import { Segmented } from '../../ui/segmented.tsx';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { AddMark, MarkMenu } from './mark-tools.tsx';
-import { rangeNames, rangeStore, useRange, type RangeName } from './range.ts';
+import { listChoice, rangeNames, rangeStore, useIsList, useRange, type RangeName } from './range.ts';
 
 const speeds: readonly (readonly [string, Speed])[] = [
   ['16×', 16],
@@ -18,6 +18,9 @@ const speeds: readonly (readonly [string, Speed])[] = [
   ['1/100', 0.01],
 ];
 
+/** The members keep their events for this long. */
+const listName = '30 days';
+
 export function TimelineTools(): ReactElement {
   const { replay } = useLab().feed;
   const { isNarrow } = useFrame();
@@ -26,6 +29,7 @@ export function TimelineTools(): ReactElement {
   const speed = useMoment((moment) => moment.speed);
   const isRunning = useMoment((moment) => moment.at === null || moment.isPlaying);
   const range = useRange();
+  const isList = useIsList();
   const saveFilm = useFilmSaver();
   const stepBy = (direction: 1 | -1) => () => {
     if (!replay.isPast) replay.goTo(wallNow());
@@ -39,11 +43,17 @@ export function TimelineTools(): ReactElement {
   };
   const small = 'h-[26px]';
   const ranges = (
-    <Segmented<RangeName>
+    <Segmented<RangeName | typeof listName>
       label="Range"
-      value={range}
-      onChange={(next) => rangeStore.setState({ range: next })}
-      segments={rangeNames.map((name) => ({ value: name, label: name }))}
+      value={isList ? listName : range}
+      onChange={(next) => {
+        listChoice.setState(next === listName);
+        if (next !== listName) rangeStore.setState({ range: next });
+      }}
+      segments={(isPast ? rangeNames : ([...rangeNames, listName] as const)).map((name) => ({
+        value: name,
+        label: name,
+      }))}
       isTight={isNarrow}
       className={small}
     />

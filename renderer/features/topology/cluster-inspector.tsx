@@ -10,7 +10,6 @@ import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { stepsInText, type Owner } from '../../state/selectors/deliveries.ts';
 import { eventCounts } from '../../state/selectors/event-counts.ts';
 import { allLinks, linksSummary } from '../../state/selectors/links.ts';
-import { membersByRelease } from '../../state/selectors/releases.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { clusterSides } from '../../state/selectors/sides.ts';
 import { duration, figure, inWords, rankWord } from '../../state/selectors/words.ts';
@@ -21,15 +20,17 @@ import { useNow } from '../../ui/use-now.ts';
 import { BeliefSection } from './belief-matrix.tsx';
 import { DoubledSection, DownSections, HealSection, SplitFoot } from './cluster-states.tsx';
 import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
+import { FiringSection, MembersSection, ProblemsSection } from './status-sections.tsx';
 import { UnreachableSections } from './unreachable-sections.tsx';
 
 export function ClusterInspector(): ReactElement {
   const sides = useHost((host) => clusterSides(host).sides.length);
-  const down = useIsLab() ? <DownSections /> : <UnreachableSections />;
+  const isLab = useIsLab();
+  const down = isLab ? <DownSections /> : <UnreachableSections />;
   return (
     <>
       <InspectorHead title="Cluster" chips={<StateChip sides={sides} />} />
-      {sides === 0 ? down : sides > 1 ? <SplitSections /> : <CalmSections />}
+      {sides === 0 ? down : !isLab ? <ConnectionSections /> : sides > 1 ? <SplitSections /> : <LabSections />}
     </>
   );
 }
@@ -49,48 +50,50 @@ function StateChip({ sides }: { readonly sides: number }): ReactElement | null {
   return null;
 }
 
-function CalmSections(): ReactElement {
-  const [lacksMembers, lacksAlerts] = [useLacks('members'), useLacks('alerts')];
+function LabSections(): ReactElement {
   return (
     <>
-      <ReleasesSection />
-      {!lacksMembers && <BeliefSection />}
-      {!lacksAlerts && <TopicSection />}
-      {!lacksAlerts && <CountsSection />}
-      {lacksAlerts && <UnknownSection lacksMembers={lacksMembers} />}
-      <Details hasGossip={!lacksAlerts} />
+      <BeliefSection />
+      <ProblemsSection />
+      <TopicSection />
+      <CountsSection />
+      <Details hasGossip />
     </>
   );
 }
 
-/** Shown only during an upgrade, or if one was left unfinished. */
-function ReleasesSection(): ReactElement | null {
-  const members = useHost((host) => host.members);
-  const releases = [...membersByRelease(members ?? [])];
-  if (releases.length < 2) return null;
+/** What an admin asks first. */
+function ConnectionSections(): ReactElement {
+  const [lacksMembers, lacksAlerts] = [useLacks('members'), useLacks('alerts')];
   return (
-    <Section title="Members run different releases">
-      <dl className="grid grid-cols-[56px_1fr] text-xs leading-[22px]">
-        {releases.map(([release, names]) => (
-          <div key={release} className="contents">
-            <dt className="num text-ink-3">{release}</dt>
-            <dd className="text-ink-2">{names.join(', ')}</dd>
-          </div>
-        ))}
-      </dl>
-    </Section>
+    <>
+      <ProblemsSection />
+      <FiringSection />
+      {lacksAlerts ? <UnknownSection lacksMembers={lacksMembers} /> : <MembersSection />}
+      <Details title="Gossip and owners" hasGossip={!lacksAlerts}>
+        {!lacksMembers && <BeliefSection />}
+        {!lacksAlerts && <TopicSection />}
+      </Details>
+    </>
   );
 }
 
+interface DetailsProps {
+  readonly title?: string;
+  readonly hasGossip: boolean;
+  readonly children?: ReactNode;
+}
+
 /** What a newcomer doesn't need. Its content is drawn only while it is open. */
-function Details({ hasGossip }: { readonly hasGossip: boolean }): ReactElement | null {
+function Details({ title = 'Details', hasGossip, children }: DetailsProps): ReactElement | null {
   const [isOpen, setOpen] = useState(false);
   const id = useHost((host) => clusterIdOf(host.members));
   const state = useHost((host) => host.members.find((member) => member.clusterState !== null)?.clusterState ?? null);
   if (id === null && !hasGossip) return null;
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary className="cursor-pointer px-4 py-2.5 text-xs font-medium text-ink-3">Details</summary>
+      <summary className="cursor-pointer px-4 py-2.5 text-xs font-medium text-ink-3">{title}</summary>
+      {isOpen && children}
       {isOpen && id !== null && (
         <Section title="Cluster ID" note={state}>
           <div className="flex items-center gap-1 text-xs text-ink-2">
@@ -127,6 +130,7 @@ function SplitSections(): ReactElement {
       <DoubledSection />
       <BeliefSection />
       <HealSection />
+      <ProblemsSection />
       <SplitFoot />
     </>
   );
@@ -223,30 +227,26 @@ function CountsSection(): ReactElement {
   const now = useNow(1000);
   const recent = host.alerts.filter((alert) => startOf(alert) >= now - windowMs);
   const counts = eventCounts(eventAccounts(host).filter(({ alert }) => startOf(alert) >= now - windowMs));
-  // Only a lab has an inbox that counts what arrives.
-  const isLab = useIsLab();
   // The host keeps only the newest alerts. If they all fall within the last 15 minutes, others from that period may
   // have been dropped, so the title gives the number of events instead of the period.
   const title = recent.length < keptAlerts ? 'Last 15 minutes' : `Last ${figure(keptAlerts)} events`;
   return (
     <Section title={title}>
       <dl className="grid grid-cols-4 gap-1">
-        <Count value={counts.events} word={isLab ? 'events' : 'events seen'} />
-        <Count value={isLab ? counts.deliveries : null} word="deliveries" />
-        <Count value={isLab ? counts.duplicates : null} word="duplicates" />
-        <Count value={isLab ? counts.lost : null} word="lost" />
+        <Count value={counts.events} word="events" />
+        <Count value={counts.deliveries} word="deliveries" />
+        <Count value={counts.duplicates} word="duplicates" />
+        <Count value={counts.lost} word="lost" />
       </dl>
     </Section>
   );
 }
 
-function Count({ value, word }: { readonly value: number | null; readonly word: string }): ReactElement {
+function Count({ value, word }: { readonly value: number; readonly word: string }): ReactElement {
   return (
     <div className="flex flex-col-reverse">
       <dt className="text-2xs text-ink-3">{word}</dt>
-      <dd className="num text-lg font-semibold tracking-[-.012em]">
-        {value === null ? <span className="text-xs font-normal text-ink-2">unknown</span> : figure(value)}
-      </dd>
+      <dd className="num text-lg font-semibold tracking-[-.012em]">{figure(value)}</dd>
     </div>
   );
 }

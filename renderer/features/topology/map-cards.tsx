@@ -22,14 +22,19 @@ interface CardProps {
 }
 
 export function DataCard(props: CardProps): ReactElement {
-  return useIsLab() ? (
-    <LabData {...props} />
-  ) : (
-    <PlainCard at={props.at} icon={Activity} title="Data" text="from its InfluxDB" />
-  );
+  return useIsLab() ? <LabData {...props} /> : <RemoteData at={props.at} />;
 }
 
-/** A card with fixed text that represents a remote cluster's data source or its alert receivers. */
+function RemoteData({ at }: Pick<CardProps, 'at'>): ReactElement {
+  const text = useHost(({ members }) => {
+    const counts = members.flatMap(({ process, report }) => (process === 'running' ? (report?.tasks ?? []) : []));
+    if (counts.every(({ running }) => running === 0)) return 'not reported';
+    return counts.some(({ fed }) => fed > 0) ? 'arriving' : 'none lately';
+  });
+  return <PlainCard at={at} icon={Activity} title="Data" text={text} />;
+}
+
+/** A card that represents a remote cluster's data source or its alert receivers. */
 function PlainCard({
   at,
   icon,

@@ -19,8 +19,8 @@ import {
   clock,
   countdown,
   counted,
+  dayAndTime,
   finePercent,
-  minuteClock,
   rankWord,
 } from '../../state/selectors/words.ts';
 import { Bar } from '../../ui/bar.tsx';
@@ -34,6 +34,7 @@ import { BeliefSection } from './belief-matrix.tsx';
 import { MemberFaultMenu } from './fault-menus.tsx';
 import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { OwnerSections, useHeldAlert } from './owner-sections.tsx';
+import { MemberProblems } from './status-sections.tsx';
 
 export function MemberInspector({ name }: { readonly name: string }): ReactElement | null {
   const host = useWorld((world) => world.host);
@@ -48,6 +49,7 @@ export function MemberInspector({ name }: { readonly name: string }): ReactEleme
       )}
       <OwnerSections name={name} />
       <ProcessNote member={member} />
+      <MemberProblems name={name} />
       <WhySection facts={facts} />
       <BeliefSection />
       <OwnerSection name={name} />
@@ -125,7 +127,7 @@ function WhySection({ facts }: { readonly facts: MemberFacts }): ReactElement | 
       >
         {lines.slice(-12).map((line, index) => (
           <li key={`${line.at}-${index}`} className="contents">
-            <Time at={line.at} format={minuteClock} />
+            <Time at={line.at} format={(at) => clock(at, 1)} />
             <span className={line.strong ? 'font-[550]' : ''}>{line.text}</span>
           </li>
         ))}
@@ -185,8 +187,11 @@ function AddressSection({
   readonly release: string | null;
 }): ReactElement {
   const now = useNow(1000);
+  const report = member.process === 'running' ? member.report : null;
   const load = useHost(({ processes }) => processes.find((one) => one.name === member.name));
-  const { cpu = null, memoryBytes = null } = load ?? {};
+  const { cpu = null, memoryBytes = null } = load ?? report ?? {};
+  // In a connection, `processSince` is only when the app first reached the member.
+  const since = useIsLab() ? member.processSince : (report?.startedAt ?? null);
   const rows = [
     ['API', member.api],
     ['RPC', member.rpc],
@@ -224,7 +229,7 @@ function AddressSection({
         <dd className="num text-ink-2">{memoryBytes === null ? '–' : bytes(memoryBytes)}</dd>
         <dt className="text-ink-3">Since</dt>
         <dd className="num text-ink-2">
-          {clock(member.processSince)}, {age(now - member.processSince)}
+          {since === null ? 'unknown' : `${dayAndTime(since, now)}, ${age(now - since)}`}
         </dd>
       </dl>
     </Section>

@@ -4,6 +4,7 @@ import { aTopic } from '../../../electron/contract/testing/states.ts';
 import { goTo } from '../../shared/app/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
+const ownFaults = () => screen.getByRole('note', { name: 'What you have done' }).textContent;
 const story = () => screen.getByRole('status', { name: 'What is happening' }).textContent;
 const ring = (name: RegExp | string) =>
   within(screen.getByRole('application', { name: 'Cluster map' })).getByRole('button', { name });
@@ -70,21 +71,24 @@ describe('when the user crashes the first owner by its shortcut letter', () => {
   test('a note reports the crash and offers Undo; no other member has noticed yet', async () => {
     await crashed();
     expect(screen.getByText('You crashed kapacitor-2.')).toBeTruthy();
-    expect(story()).toBe('No alert is waiting. kapacitor-2 has crashed. No other member has noticed yet.');
+    expect(story()).toBe(
+      'Alerts can still get through. kapacitor-2 is not responding. No other member has noticed yet.',
+    );
+    expect(ownFaults()).toBe('You crashed kapacitor-2.');
   });
 
   test('the member is suspected with a countdown, then dead; the inspector explains why', async () => {
     const { pass, user } = await crashed();
     await pass(3_000);
     expect(story()).toMatch(
-      /^No alert is waiting\. kapacitor-1 and kapacitor-3 suspect kapacitor-2\. It will be declared dead in \d\.\d s unless it answers\.$/,
+      /^Alerts can still get through\. kapacitor-1 and kapacitor-3 suspect kapacitor-2\. It will be declared dead in \d\.\d s unless it answers\.$/,
     );
     await user.click(ring(/^kapacitor-2, suspect, dead in \d\.\d s$/));
     const inspector = screen.getByRole('complementary', { name: 'Inspector' });
     expect(within(inspector).getByRole('progressbar', { name: 'Suspicion time left' })).toBeTruthy();
     expect(within(inspector).getByRole('list', { name: 'Why suspect' }).textContent).toContain('suspects it');
     await pass(4_500);
-    expect(story()).toMatch(/^No alert is waiting\. kapacitor-2 has been dead for \d s\. The other two carry on\.$/);
+    expect(story()).toMatch(/^Alerts can still get through\. kapacitor-2 has been dead for \d s\.$/);
     expect(ring('kapacitor-2, dead')).toBeTruthy();
   });
 
@@ -119,9 +123,7 @@ describe('links', () => {
     );
     await pass(200);
     expect(ring('Link kapacitor-1 to kapacitor-3, cut both ways')).toBeTruthy();
-    expect(story()).toBe(
-      'No alert is waiting. The link between 1 and 3 is cut. kapacitor-2 relays the probes, so no member is suspected.',
-    );
+    expect(ownFaults()).toBe('The link between 1 and 3 is cut, so kapacitor-2 relays the probes.');
     await user.click(screen.getByRole('button', { name: 'Heal all faults' }));
     await pass(200);
     expect(ring(/^Link kapacitor-1 to kapacitor-3, (healthy|unanswered)$/)).toBeTruthy();
@@ -196,7 +198,7 @@ describe("the cluster's size", () => {
 
   test('explains what a single member lacks', async () => {
     await renderLab('one');
-    expect(story()).toBe('No alerts yet. Only one member is running.');
+    expect(story()).toBe('Alerts can get through. Only one member is running.');
     expect(screen.getByText('No other member can take over.')).toBeTruthy();
   });
 });

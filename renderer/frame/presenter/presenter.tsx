@@ -6,6 +6,7 @@ import { Check, Pause, Play, Presentation, RotateCcw, StepBack, X } from 'lucide
 import { useEffect, useRef, type CSSProperties, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
 import { stoppageOf } from '../../../electron/contract/stoppage.ts';
+import { OwnFaults } from '../../shared/verdict/own-faults.tsx';
 import { smallStageBelow } from '../../state/layout/map-places.ts';
 import { StirCard, useStir } from '../../features/topology/stir-card.tsx';
 import { WhatIfs } from '../../features/topology/what-ifs.tsx';
@@ -250,7 +251,7 @@ function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): Rea
 }
 
 function LiveSentence(): ReactElement {
-  return <Sentence parts={useStory(false).parts} />;
+  return <Sentence parts={useStory().parts} />;
 }
 
 function LiveRemedy(): ReactElement {
@@ -371,6 +372,7 @@ function StoryStage({ isSmall, isTall }: StageProps): ReactElement {
           >
             <LiveSentence />
           </div>
+          {stir === null && <OwnFaults isLarge />}
           <StirCard
             className={classes('rounded-lg bg-raised px-3 py-2 shadow-line', isSmall ? '[zoom:1.25]' : '[zoom:1.55]')}
           />

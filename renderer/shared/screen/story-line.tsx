@@ -2,57 +2,62 @@
  * One sentence that says what is happening now. Screen readers announce changes to it, but not every tick of a
  * countdown.
  */
-import { History, MailWarning, Timer, Unlink, type LucideIcon } from 'lucide-react';
+import { History, MailWarning } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { storyLine } from '../../state/selectors/story.ts';
 import type { Story } from '../../state/selectors/story-parts.ts';
 import { clock, span } from '../../state/selectors/words.ts';
 import type { World } from '../../state/world.ts';
 import { classes } from '../../ui/class-names.ts';
-import { StatusGlyph, TakeoverGlyph } from '../../ui/glyphs.tsx';
+import { TakeoverGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { RemedyButton } from '../alerts/remedy.tsx';
-import { useFrame } from '../app/frame-context.tsx';
 import { useIsPast, useMoment, useWorld } from '../app/lab-context.tsx';
+import { OwnFaults } from '../verdict/own-faults.tsx';
+import { VerdictGlyph } from '../verdict/verdict-glyph.tsx';
 import { FolderBanner, StartAgain } from './lost-banner.tsx';
 import { Sentence } from '../text/sentence.tsx';
 import { useSession } from '../app/session.ts';
 import { usePresent } from '../playback/use-present.ts';
 
-export function useStory(isShort: boolean): Story {
+export function useStory(): Story {
   const world = useWorld((each) => each);
   const topic = useSession((state) => state.topic);
   const isPast = useIsPast();
   const alertKey = useSession((state) => (isPast ? state.alertKey : null));
   // Updates every tenth of a second during a countdown, otherwise once a second.
   const now = useNow(useWorld(hasCountdown) ? 100 : 1000);
-  return useMemo(() => storyLine(world, now, { topic, alertKey, isShort }), [world, now, topic, alertKey, isShort]);
+  return useMemo(() => storyLine(world, now, { topic, alertKey }), [world, now, topic, alertKey]);
 }
 
 export function StoryLine(): ReactElement {
-  const { isNarrow } = useFrame();
-  const story = useStory(isNarrow);
+  const story = useStory();
   const isPast = useIsPast();
   return (
     <>
       <FolderBanner />
       <div
-        role="status"
-        aria-label={isPast ? 'What was happening' : 'What is happening'}
         className={classes(
           'flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 px-5 py-1.5 text-md tracking-[-.006em]',
           isPast && 'bg-focus-soft',
           !isPast && story.tone === 'wrong' && 'bg-linear-to-r from-suspect-soft to-transparent to-70%',
         )}
       >
-        {isPast ? <Icon of={History} size={17} className="text-focus" /> : <StoryGlyph of={story.glyph} />}
-        <span className="min-w-0">
-          {isPast && <PastMoment />}
-          <Sentence parts={story.parts} />
-        </span>
-        <RemedyButton of={story.remedy} className="ml-auto" />
-        <StartAgain />
+        <div
+          role="status"
+          aria-label={isPast ? 'What was happening' : 'What is happening'}
+          className="flex min-w-0 flex-1 items-center gap-3"
+        >
+          {isPast ? <Icon of={History} size={17} className="text-focus" /> : <StoryGlyph of={story.glyph} />}
+          <span className="min-w-0">
+            {isPast && <PastMoment />}
+            <Sentence parts={story.parts} />
+          </span>
+          <RemedyButton of={story.remedy} className="ml-auto" />
+          <StartAgain />
+        </div>
+        <OwnFaults />
       </div>
     </>
   );
@@ -71,20 +76,10 @@ function PastMoment(): ReactElement {
   );
 }
 
-const storyIcons: Readonly<Record<'split' | 'cut' | 'slow' | 'undelivered', readonly [LucideIcon, string]>> = {
-  split: [Unlink, 'text-suspect'],
-  cut: [Unlink, 'text-fault'],
-  undelivered: [MailWarning, 'text-suspect'],
-  slow: [Timer, 'text-fault'],
-};
-
 function StoryGlyph({ of: glyph }: { readonly of: Story['glyph'] }): ReactElement {
   if (glyph === 'took-over') return <TakeoverGlyph />;
-  if (glyph === 'split' || glyph === 'cut' || glyph === 'slow' || glyph === 'undelivered') {
-    const [icon, ink] = storyIcons[glyph];
-    return <Icon of={icon} size={16} className={ink} />;
-  }
-  return <StatusGlyph of={glyph} size={14} />;
+  if (glyph === 'undelivered') return <Icon of={MailWarning} size={16} className="text-suspect" />;
+  return <VerdictGlyph of={glyph} size={14} />;
 }
 
 function hasCountdown({ host }: World): boolean {

@@ -1,9 +1,8 @@
-/** The first sentence of the headline (story.ts), which says whether alerts are getting through. */
+/** The headline's sentences about single alerts (story.ts). */
 import { holdText, isCorrection, obstacleOf, type AlertAccount } from '../../../electron/contract/alert-account.ts';
 import type { Waiting } from '../../../electron/contract/alert-turns.ts';
-import { inboxState } from '../../../electron/contract/inbox-faults.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
-import { stoppageOf, stoppageText, type Stoppage } from '../../../electron/contract/stoppage.ts';
+import { stoppageText, type Stoppage } from '../../../electron/contract/stoppage.ts';
 import type { Flow } from './alert-flow.ts';
 import { allMembers } from './members.ts';
 import { lateHandler } from './retries.ts';
@@ -12,19 +11,6 @@ import { capital, countdown, counted, listed, measured, timesWord } from './word
 
 const calm = (parts: readonly StoryPart[], glyph: Story['glyph'] = 'alive'): Story => ({ tone: 'calm', glyph, parts });
 const named = ({ alert }: AlertAccount): string => `${alert.level} ${alert.event}`;
-
-export function flowStory(host: HostState, flow: Flow, now: number): Story {
-  const story = flowSentence(host, flow, now);
-  // Alerts that are overdue matter more, but the user also needs to know that no new ones will come.
-  const stoppage = flow.kind === 'stopped' ? null : stoppageOf(host);
-  if (stoppage === null) return story;
-  const stopped = stoppageStory(stoppage);
-  return {
-    ...(story.tone === 'calm' ? stopped : story),
-    parts: [...story.parts, ' ', ...stopped.parts],
-    remedy: stoppage,
-  };
-}
 
 /** A deadman raises its alerts precisely when the data stops, so none of these says that there will be no alerts. */
 const consequences: Readonly<Record<Stoppage['cause'], string>> = {
@@ -40,24 +26,9 @@ export function stoppageStory(stoppage: Stoppage): Story {
   return { ...wrong('stopped', parts), remedy: stoppage };
 }
 
-function flowSentence(host: HostState, flow: Flow, now: number): Story {
+/** Null if there is no news. */
+export function flowStory(host: HostState, flow: Flow, now: number): Story | null {
   switch (flow.kind) {
-    case 'stopped': {
-      const story = stoppageStory(flow.stoppage);
-      return flow.account === null
-        ? story
-        : { ...story, parts: [...story.parts, ' ', ...accountParts(host, flow.account)] };
-    }
-    case 'blocked': {
-      const { topic, fault, waiting } = flow;
-      const why = fault === null ? `no owner of ${topic} is running` : `the inbox ${inboxState(fault)}`;
-      if (waiting.length === 0) return wrong('undelivered', [strong('Alerts can’t get through:'), ` ${why}.`]);
-      const are = waiting.length === 1 ? 'is' : 'are';
-      return wrong('undelivered', [
-        strong('Alerts are not getting through:'),
-        ` ${why}. ${some(waiting)} ${are} waiting.`,
-      ]);
-    }
     case 'turn':
       return turnStory(host, flow.account, flow.turn, now);
     case 'waiting': {
@@ -77,10 +48,8 @@ function flowSentence(host: HostState, flow: Flow, now: number): Story {
       return calm([strong(named(flow.account)), ' is on its way.']);
     case 'unmatched':
       return calm([strong(named(flow.account)), ' was passed on to another topic, or matched no handler.'], 'unknown');
-    case 'unseen':
-      return calm([`The owners of ${flow.topic} hold ${counted(flow.count, 'event')}.`], 'unknown');
     case 'idle':
-      return calm([flow.hasAlerts ? 'No alert is waiting.' : 'No alerts yet.']);
+      return null;
     default:
       return accountStory(host, flow.account);
   }

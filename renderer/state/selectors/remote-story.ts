@@ -39,9 +39,7 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
     up.some(({ views }) => views.some((view) => view.member === member.name && view.status === 'alive')),
   );
   const verb = away.length === 1 ? 'has' : 'have';
-  const gossip = isAlive
-    ? ` The others still see ${away.length === 1 ? 'it' : 'them'} as alive, so alerts are still delivered.`
-    : '';
+  const gossip = isAlive ? ` The others still see ${away.length === 1 ? 'it' : 'them'} as alive.` : '';
   return { text: `${names} ${verb} not responded to API requests since ${since}.${gossip}`, isWrong: true };
 }
 

@@ -7,7 +7,7 @@ export type StoryPart = string | { readonly strong: string };
 
 export interface Story {
   readonly tone: 'calm' | 'wrong';
-  readonly glyph: MapStatus | 'frozen' | 'stopped' | 'split' | 'took-over' | 'slow' | 'cut' | 'undelivered';
+  readonly glyph: MapStatus | 'failing' | 'stopped' | 'took-over' | 'undelivered';
   readonly parts: readonly StoryPart[];
   /** What the user can do about it with one click. */
   readonly remedy?: Remedy | undefined;

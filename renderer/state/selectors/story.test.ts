@@ -9,11 +9,14 @@ import {
   aMember,
   anAlert,
   aPlan,
+  aReport,
   aStep,
   aView,
+  aWarning,
   idOf,
   memberName,
 } from '../../../electron/contract/testing/states.ts';
+import { ownFaults } from './own-faults.ts';
 import { storyLine, storyText } from './story.ts';
 import { emptyWorld, takeLoss, takeStateNotice } from '../world.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
@@ -26,8 +29,9 @@ function headline(part: Partial<HostState>): string {
   return storyText(storyLine(world, now));
 }
 
-/** The headline without its usual beginning. */
-const told = (part: Partial<HostState>): string => headline(part).replace(/^No alerts yet\. /, '');
+/** The headline without a verdict that is no failure. */
+const told = (part: Partial<HostState>): string =>
+  headline(part).replace(/^Alerts (can (still )?get through|are at risk)\. /, '');
 
 function believing(
   status: Parameters<typeof aView>[1],
@@ -117,14 +121,13 @@ function apart(...groups: readonly (readonly number[])[]): LabMember[] {
 describe('a split', () => {
   test('with an owner on both sides, alerts may arrive twice', () => {
     expect(told({ members: apart([1, 3], [2]) })).toBe(
-      'The cluster has split: members 1 and 3 on one side, member 2 on the other. Both sides keep running, so alerts may arrive twice.',
+      'The cluster has split in two. Each side keeps running, so alerts may arrive twice.',
     );
   });
 
   test('with all owners on one side', () => {
     expect(told({ members: apart([2, 3], [1]) })).toBe(
-      'The cluster has split: members 2 and 3 on one side, member 1 on the other. ' +
-        'Both sides keep running. Only members 2 and 3 can deliver alerts from cpu-alerts; member 1 holds its alerts until the connection is restored.',
+      'The cluster has split in two. Only members 2 and 3 can deliver alerts from cpu-alerts.',
     );
   });
 
@@ -132,14 +135,12 @@ describe('a split', () => {
     const members = apart([1, 4], [5], [2], [3]).map((member) =>
       member.name === two || member.name === three ? { ...member, ...crashed } : member,
     );
-    expect(told({ members })).toMatch(
-      /^Alerts can’t get through: no owner of cpu-alerts is running\. The cluster has split: /,
-    );
+    expect(told({ members })).toMatch('Alerts are not getting through. No owner of cpu-alerts is responding.');
   });
 
   test('into three sides', () => {
     expect(told({ members: apart([1], [2], [3]) })).toBe(
-      'The cluster has split into three: member 1, member 2 and member 3. All sides keep running, so alerts may arrive twice.',
+      'The cluster has split in three. Each side keeps running, so alerts may arrive twice.',
     );
   });
 });
@@ -159,13 +160,13 @@ describe('rule 3: an owner waits for a silent one', () => {
 
   test('nobody waits for an owner that is already dead', () => {
     expect(told({ members: believing('dead', crashed), alerts: [held] })).toBe(
-      `CRITICAL cpu_high:web-03 is on its way. ${two} has been dead for 1 s. The other two carry on.`,
+      `${two} has been dead for 1 s. CRITICAL cpu_high:web-03 is on its way.`,
     );
   });
 
   test('ignores the normal wait of a few milliseconds', () => {
     const fresh = anAlert({ at: now - 30, steps: [aStep('waiting', three, now - 10, { rank: 1 })] });
-    expect(told({ alerts: [fresh] })).toBe('CRITICAL cpu_high:web-03 is on its way. All three members agree.');
+    expect(told({ alerts: [fresh] })).toBe('All three members agree. CRITICAL cpu_high:web-03 is on its way.');
   });
 });
 
@@ -176,39 +177,29 @@ describe('rule 4: suspect and dead', () => {
     );
   });
 
-  test('says how long a member has been dead, and who carries on', () => {
-    expect(told({ members: believing('dead', crashed, now - 68_000) })).toBe(
-      `${two} has been dead for 1 min 8 s. The other two carry on.`,
-    );
+  test('says how long a member has been dead', () => {
+    expect(told({ members: believing('dead', crashed, now - 68_000) })).toBe(`${two} has been dead for 1 min 8 s.`);
   });
 
   test('left cleanly', () => {
     expect(told({ members: believing('left', { process: 'stopped', byFault: true }, now - 12_000) })).toBe(
-      `${two} left 12 s ago. The other two carry on.`,
+      `${two} left 12 s ago.`,
     );
   });
 
   test('a process is gone but the others have not noticed', () => {
     expect(told({ members: believing('alive', { process: 'frozen', byFault: true }) })).toBe(
-      `${two} is frozen. No other member has noticed yet.`,
+      `${two} is not responding. No other member has noticed yet.`,
     );
   });
 
-  test('names all members that are gone, whatever status the others give them', () => {
+  test('names all members that have gone silent', () => {
     const both = agreeingMembers(3).map((member) => (member.name === three ? member : { ...member, ...crashed }));
-    expect(told({ members: both })).toBe(`${one} and ${two} have crashed. No other member has noticed yet.`);
-    const oneMissed = believing('dead', crashed, now - 68_000).map((member) =>
-      member.name === one ? { ...member, ...crashed } : member,
-    );
-    expect(told({ members: oneMissed })).toBe(
-      `${one} has crashed. No other member has noticed yet. ${two} has crashed.`,
-    );
+    expect(told({ members: both })).toBe(`${one} and ${two} are not responding. No other member has noticed yet.`);
   });
 
   test('reports that a dead member is starting, instead of its death', () => {
-    expect(told({ members: believing('dead', { process: 'starting' }) })).toBe(
-      `Starting ${two}. 2 of 3 members are running.`,
-    );
+    expect(told({ members: believing('dead', { process: 'starting' }) })).toBe(`Starting ${two}.`);
   });
 });
 
@@ -229,20 +220,20 @@ describe('rule 5: views and links', () => {
 
   test('explains a cut, and why nobody is suspected', () => {
     const cut = (from: string, to: string) => ({ from, to, ...healthyLink, cut: true });
-    expect(told({ links: [cut(one, three), cut(three, one)] })).toBe(
-      `The link between 1 and 3 is cut. ${two} relays the probes, so no member is suspected.`,
+    expect(ownFaults(aHost({ links: [cut(one, three), cut(three, one)] })).join(' ')).toBe(
+      `The link between 1 and 3 is cut, so ${two} relays the probes.`,
     );
-    expect(told({ links: [cut(one, three)] })).toBe(
-      `The link from 1 to 3 is cut. ${two} relays the probes, so no member is suspected.`,
+    expect(ownFaults(aHost({ links: [cut(one, three)] })).join(' ')).toBe(
+      `The link from 1 to 3 is cut, so ${two} relays the probes.`,
     );
   });
 
   test('slow and lossy', () => {
-    expect(told({ links: [{ from: one, to: three, ...healthyLink, delayMs: 200 }] })).toBe(
-      'The link between 1 and 3 is delayed by 200 ms. No member is suspected.',
+    expect(ownFaults(aHost({ links: [{ from: one, to: three, ...healthyLink, delayMs: 200 }] })).join(' ')).toBe(
+      'The link between 1 and 3 is delayed by 200 ms.',
     );
-    expect(told({ links: [{ from: one, to: three, ...healthyLink, loss: 0.2 }] })).toBe(
-      'The link between 1 and 3 drops 20 % of packets. No member is suspected.',
+    expect(ownFaults(aHost({ links: [{ from: one, to: three, ...healthyLink, loss: 0.2 }] })).join(' ')).toBe(
+      'The link between 1 and 3 drops 20 % of packets.',
     );
   });
 });
@@ -266,7 +257,7 @@ describe('rule 7: just happened', () => {
       member.name === three ? { ...member, processSince: now - 12_000 } : { ...member, processSince: now - 60_000 },
     );
     expect(told({ members })).toBe(
-      `All three members agree. ${three} joined 12 s ago; all member lists matched after 200 ms.`,
+      `All three members agree. ${three} joined 12 s ago; all lists matched after 200 ms.`,
     );
   });
 
@@ -292,14 +283,13 @@ describe('the first sentence says whether alerts are getting through', () => {
     const dead = [aView(two, 'dead'), aView(three, 'dead')];
     const members = [aMember(1, { views: dead }), aMember(2, crashed), aMember(3, crashed)];
     expect(headline({ members, alerts: [raised] })).toBe(
-      'Alerts are not getting through: no owner of cpu-alerts is running. CRITICAL cpu_high:web-03 is waiting. ' +
-        `${two} and ${three} are dead.`,
+      'Alerts are not getting through. No owner of cpu-alerts is responding.',
     );
   });
 
-  test('the inbox is down, and an owner has taken over', () => {
+  test('a fault that no member has met yet stands only beside the headline', () => {
     const faults = [{ id: 'i', kind: 'inbox-down' as const, members: [], since: 0 }];
-    expect(headline({ faults, alerts: [taken] })).toMatch(/^Alerts are not getting through: the inbox is down\./);
+    expect([headline({ faults }), ownFaults(aHost({ faults }))]).toEqual([headline({}), ['The inbox is down.']]);
   });
 
   test('a takeover is no delivery', () => {
@@ -318,13 +308,13 @@ describe('the first sentence says whether alerts are getting through', () => {
   test('a silence has held the alert back', () => {
     const steps = [aStep('inhibited', one, now, { hold: { by: 'silence', reason: 'disk swap' } })];
     expect(headline({ alerts: [anAlert({ outcome: 'unsent', steps })] })).toBe(
-      'CRITICAL cpu_high:web-03 was held back by a silence (disk swap). All three members agree.',
+      'Alerts can get through. All three members agree. CRITICAL cpu_high:web-03 was held back by a silence (disk swap).',
     );
   });
 
   test('a delivery from before a crash is no evidence', () => {
     const members = believing('dead', { ...crashed, processSince: now - 5_000 });
-    expect(headline({ members, alerts: [aHandledAlert(now - 9_000)] })).toMatch(/^No alert is waiting\./);
+    expect(headline({ members, alerts: [aHandledAlert(now - 9_000)] })).not.toContain('delivered');
   });
 });
 
@@ -349,66 +339,39 @@ describe('rule 8: all is well', () => {
     const members = agreeingMembers(3, now - 60_000).map((member) =>
       member.name === two ? { ...member, processSince: now - 300, seenAt: now - 40_000 } : member,
     );
-    expect(told({ members })).toBe(`Waiting for ${two} to respond.`);
+    expect(told({ members })).toBe(`${two} is not responding.`);
   });
 
   test('with one or two members', () => {
     expect(headline({ members: [aMember(1)], topics: [], lab: aLab({ plan: aPlan(1) }) })).toBe(
-      'No alerts yet. Only one member is running.',
+      'Alerts can get through. Only one member is running.',
     );
-    expect(headline({ members: agreeingMembers(2) })).toBe('No alerts yet. Both members agree.');
+    expect(headline({ members: agreeingMembers(2) })).toBe('Alerts can get through. Both members agree.');
   });
 });
 
-describe('the way from the data to the task', () => {
-  const paused = { ...aHost().data, writing: [{ from: 0, until: 900 }] };
-  const task = (id: string, part = {}) => ({ id, isRunning: true, disabledOn: [], error: '', ...part });
-  const disabled = { isRunning: false, disabledOn: [one] };
-  const alerts = [aHandledAlert(now - 30_000)];
-  const agree = 'All three members agree.';
+describe('what the members report', () => {
+  const reporting = (members: LabMember[], ...warnings) =>
+    members.map((one) => ({ ...one, report: aReport({ warnings }) }));
+  const alerts = [aHandledAlert(now - 1_000)];
 
-  test('paused data takes the place of "Alerts are getting through"', () => {
-    expect(headline({ alerts })).toMatch(/^Alerts are getting through/);
-    expect(headline({ alerts, data: paused })).toBe(
-      `The sample data is paused, so the tasks get no new points from it. ${agree}`,
+  test('a delivery elsewhere does not hide a pager that refuses', () => {
+    const refused = aWarning('alerts-refused', 'the handler pager of infra has failed to deliver 1 alert');
+    expect(headline({ alerts, members: reporting(agreeingMembers(3), refused) })).toBe(
+      'Alerts are not getting through. The handler pager of infra has failed to deliver 1 alert.',
     );
   });
 
-  test('an alert that arrives all the same, or that is overdue, is still told', () => {
-    expect(headline({ alerts: [aHandledAlert(now - 1_000)], data: paused })).toMatch(
-      /from it\. CRITICAL \S+ was delivered once/,
+  test('a split, a doubled alert and wrong clocks take about twenty words', () => {
+    const members = reporting(apart([1, 3], [2]), aWarning('clocks-differ', 'the clock of this member is 5m0s ahead'));
+    const deliveries = [two, three].map((member) => ({ member, at: now - 900, path: '/' }));
+    expect(headline({ members, alerts: [{ ...alerts[0], deliveries, outcome: 'duplicate' }] })).toBe(
+      `Alerts are getting through, but CRITICAL cpu_high:web-03 was delivered twice, by ${two} and ${three}. The cluster has split in two.`,
     );
-    const overdue = anAlert({ at: now - 9_000, steps: [aStep('published', one, now - 9_000)] });
-    expect(headline({ alerts: [overdue], data: paused })).toMatch(/has not got through: .* The sample data is paused/);
   });
 
-  test('a stopped task is named only if its alerts are awaited', () => {
-    expect(headline({ alerts, tasks: [task('cpu_high', disabled), task('other')] })).toBe(
-      `The task cpu_high is disabled, so it raises no alerts. ${agree}`,
-    );
-    expect(headline({ tasks: [task('cpu_high', { isRunning: false, error: 'boom' })] })).toMatch(
-      /^The task cpu_high has stopped with an error/,
-    );
-    expect(headline({ alerts, tasks: [task('cpu_high'), task('other', disabled)] })).toMatch(
-      /^Alerts are getting through/,
-    );
-    expect(headline({ alerts, tasks: [task('other', disabled)] })).toMatch(/^No task is running/);
-  });
-
-  test('the sample task is awaited while a host is busy, whichever task has alerted last', () => {
-    const part = {
-      alerts: [aHandledAlert(now - 30_000, { task: 'other' })],
-      tasks: [task('cpu_high', disabled), task('other')],
-    };
-    expect(headline(part)).toMatch(/^Alerts are getting through/);
-    const data = { ...aHost().data, hosts: [{ host: 'web-03', incident: 'hot', spans: [] }] };
-    expect(headline({ ...part, data })).toMatch(/^The task cpu_high is disabled/);
-  });
-
-  test('a member without data is named, and stops the alerts only if all are', () => {
-    const starved = (...names: string[]) =>
-      names.map((name) => ({ id: name, kind: 'no-data', members: [name], since: 0 }));
-    expect(told({ faults: starved(two) })).toBe(`${agree} kapacitor-2 gets no data.`);
-    expect(headline({ faults: starved(one, two, three) })).toMatch(/^No running member gets data/);
+  test('a delivery does not make members green that report nothing', () => {
+    const members = agreeingMembers(3).map(({ report: _report, ...one }) => one);
+    expect(headline({ alerts, members })).toMatch(/^It is unknown whether alerts get through\./);
   });
 });

@@ -53,15 +53,13 @@ describe('2 is isolated, later 3 crashes, later 1', () => {
   const withoutThree = cluster({ ...isolated, 1: { 2: split, 3: now - 30_000 } }, { 3: now - 35_000 });
   const withoutOne = cluster(isolated, { 3: now - 35_000, 1: now - 6_000 });
 
-  test('each side says whom it lists as dead, and the sentence names the crashed member', () => {
+  test('each side says whom it lists as dead, and the sentence names the side that can deliver', () => {
     expect([one, two].map((name) => beliefAcross(cluster(isolated), name))).toEqual([
       'thinks 2 is dead',
       'thinks 1 and 3 are dead',
     ]);
     expect(sideCaption(withoutThree, [one], 30)).toEqual(['1 carries on alone', 'and thinks 2 and 3 are dead']);
-    expect(storyText(story(withoutThree))).toMatch(
-      /^No alerts yet\. The cluster has split: .* kapacitor-3 has crashed\.$/,
-    );
+    expect(storyText(story(withoutThree))).toMatch('The cluster has split in two. Only member 2 can deliver');
   });
 
   test('a side that has not noticed the split is not said to have', () => {
@@ -71,7 +69,7 @@ describe('2 is isolated, later 3 crashes, later 1', () => {
 
   test('a member has been dead only since it crashed', () => {
     expect(storyText(story(cluster({ ...isolated, 3: { 1: split }, 2: { 1: split } }, { 1: now - 6_000 })))).toMatch(
-      /^No alerts yet\. kapacitor-1 has been dead for 6 s\./,
+      /^Alerts can still get through\. kapacitor-1 has been dead for 6 s\./,
     );
   });
 
@@ -124,7 +122,7 @@ test('the second owner waits for a crashed first owner only until it lists it as
 test('an owner that has crashed while it waited is not said to take over', () => {
   const alerts = [anAlert({ at: now - 1_000, steps: [aStep('waiting', three, now - 1_000, { rank: 1 })] })];
   expect(storyText(story({ ...cluster({}, { 3: now - 500 }), alerts }))).toBe(
-    `CRITICAL cpu_high:web-03 is on its way. ${three} has crashed. No other member has noticed yet.`,
+    `Alerts can still get through. ${three} is not responding. No other member has noticed yet. CRITICAL cpu_high:web-03 is on its way.`,
   );
 });
 
@@ -246,7 +244,7 @@ describe('an alert is not delivered', () => {
     const host = aHost({ faults, alerts: [anAlert({ key: 'next', at: now - 2_000, level: 'OK' }), retried] });
     expect(inboxLines(host, now)).toMatchObject({ state: '503 for 2', lines: ['2 waiting', '3 failed attempts'] });
     expect(storyText(story(host))).toBe(
-      `2 alerts have not got through. For CRITICAL cpu_high:web-03, a handler is retrying (status 503). The inbox answers 503 for ${two}.`,
+      `2 alerts have not got through. For CRITICAL cpu_high:web-03, a handler is retrying (status 503). All three members agree.`,
     );
   });
 });

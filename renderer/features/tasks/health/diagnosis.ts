@@ -9,6 +9,7 @@ export const problems = {
   failing: 'Fails on every point',
   stopped: 'Stopped by an error',
   silent: 'No input',
+  unfed: 'Disabled, but needed',
   undelivered: 'Handler failing',
   untold: 'Nobody is told',
   differs: 'Differs between members',
@@ -48,6 +49,8 @@ export interface Evidence {
   readonly failingHandler: { readonly handler: string; readonly error: string } | null;
   /** The task's topics, if none of them has a handler and the script has none either. */
   readonly deafTopics: readonly string[];
+  /** What the members say about the task, by the warning's code. */
+  readonly reported?: ReadonlyMap<string, string> | undefined;
   readonly isEditedSinceLoad: boolean;
   readonly now: number;
 }
@@ -58,6 +61,7 @@ const quietMs = 600_000;
 export function diagnose(evidence: Evidence): readonly [Diagnosis, ...Diagnosis[]] {
   const isEnabled = evidence.row.enabledOn.length > 0;
   const found = [...(isEnabled ? [...ofRunning(evidence), ...ofDelivery(evidence)] : []), ...ofDefinition(evidence)];
+  found.push(...[...ofReports(evidence)].filter(({ kind }) => !found.some((other) => other.kind === kind)));
   const [worst, ...others] = found.sort((a, b) => rankOf(a) - rankOf(b));
   if (worst !== undefined) return [worst, ...others];
   return [isEnabled ? { kind: 'well', text: 'No problem found.' } : { kind: 'disabled', text: 'Disabled.' }];
@@ -110,6 +114,17 @@ function* ofRunning(evidence: Evidence): Iterable<Diagnosis> {
       kind: 'unknown',
       text: `Health is unknown until its first ${row.model.type === 'batch' ? 'query returns data' : awaited}.`,
     };
+  }
+}
+
+/** The members have watched for longer than this screen. */
+function* ofReports({ reported, row }: Evidence): Iterable<Diagnosis> {
+  for (const [code, text] of reported ?? []) {
+    if (code === 'topic-unfed') yield { kind: 'unfed', text: `${text}.` };
+    else if (row.enabledOn.length === 0) continue;
+    else if (code === 'no-data') yield { kind: 'silent', text: `${text}.` };
+    else if (code === 'alerts-refused') yield { kind: 'undelivered', text: `${text}.` };
+    else yield { kind: 'unknown', text: `Health is unknown, because ${text}.` };
   }
 }
 

@@ -4,6 +4,7 @@ import { Choice, countedSegment, FilterBar, ReadAge, TroubleLine } from '../../.
 import { counted, figure, listed } from '../../../state/selectors/words.ts';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { isProblem, problems, type Diagnosis } from './diagnosis.ts';
+import { useRowlessProblems } from './task-problems.tsx';
 import { useOldestReading, type HealthRow } from './use-health.ts';
 
 const parts = {
@@ -28,7 +29,7 @@ export function filtered(rows: readonly HealthRow[], { part, problem, source, te
 }
 
 const effects: readonly (readonly [kinds: readonly Diagnosis['kind'][], text: string])[] = [
-  [['failing', 'stopped', 'silent'], 'can’t raise alerts'],
+  [['failing', 'stopped', 'silent', 'unfed'], 'can’t raise alerts'],
   [['undelivered', 'untold'], 'can’t deliver alerts'],
   [['differs', 'outdated', 'loaded'], 'may not run the script you expect'],
   [['filtered'], 'may filter out too much'],
@@ -76,8 +77,9 @@ interface FiltersProps {
 
 export function Filters({ rows, members, deliveryReadAt, filter, onFilter }: FiltersProps): ReactElement {
   const readAt = Math.min(useOldestReading(members), deliveryReadAt);
+  const rowless = useRowlessProblems().length;
   const segment = (part: keyof typeof parts, name: string) =>
-    countedSegment(part, name, rows.filter(parts[part]).length);
+    countedSegment(part, name, rows.filter(parts[part]).length + (part === 'attention' ? rowless : 0));
   const any = { value: '', name: 'Any' };
   return (
     <FilterBar>

@@ -18,6 +18,7 @@ import { wallNow } from '../../../ui/clock.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import { taskRows, type TaskRow } from '../task-rows.ts';
 import { diagnose, type Diagnosis } from './diagnosis.ts';
+import { reportsOn, taskWarnings } from './task-reports.ts';
 
 export interface HealthRow extends TaskRow {
   readonly key: string;
@@ -73,6 +74,7 @@ function useRows(
   const { alerts, capable } = useFiring();
   const lastErrors = useLastErrors(figures, capable);
   const addresses = useAddresses();
+  const warnings = useStable(taskWarnings(useHost((host) => host.members)));
   return useMemo(() => {
     if (catalogs.size === 0) return null;
     const firing = alerts !== null && capable.length > 0 ? grouped(alerts, ({ task }) => task) : null;
@@ -102,6 +104,10 @@ function useRows(
         lastError: lastErrors[id] ?? null,
         failingHandler: delivery.failing.find(({ topic }) => topics.includes(topic)) ?? null,
         deafTopics: isDeaf ? facts.topics : [],
+        reported: reportsOn(
+          { id, topics, isFed: [...own.values()].some(({ recent }) => (recent?.input ?? 0) > 0) },
+          warnings,
+        ),
         isEditedSinceLoad: owned.get(id)?.some(({ edited }) => edited) === true,
         now: wallNow(),
       });
@@ -122,7 +128,7 @@ function useRows(
         firing: firing && (firing.get(id) ?? []),
       };
     });
-  }, [addresses, alerts, capable, catalogs, delivery, figures, lastErrors, loaded, rows]);
+  }, [addresses, alerts, capable, catalogs, delivery, figures, lastErrors, loaded, rows, warnings]);
 }
 
 /** The `host:port` of each member's API, by the member's name. */

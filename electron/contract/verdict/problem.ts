@@ -1,0 +1,43 @@
+import { fewNames } from '../../../member/base/few-names.ts';
+
+/** Worst first. A `note` doesn't affect the verdict. */
+export const weights = ['failing', 'at-risk', 'unknown', 'note'] as const;
+export type Weight = (typeof weights)[number];
+
+export interface Problem {
+  /** A warning's code, or one for what only an observer of all members can tell, such as `member-down`. */
+  readonly code: string;
+  readonly weight: Weight;
+  /** One sentence. */
+  readonly text: string;
+  readonly members: readonly string[];
+  readonly subjects: readonly string[];
+  readonly since: number | null;
+  /** Each of these three may be empty. */
+  readonly detail: string;
+  readonly effect: string;
+  readonly remedy: string;
+}
+
+export function problem(code: string, weight: Weight, text: string, more: Partial<Problem> = {}): Problem {
+  return { code, weight, text, members: [], subjects: [], since: null, detail: '', effect: '', remedy: '', ...more };
+}
+
+export const isTrouble = ({ weight }: Problem): boolean => weight === 'failing' || weight === 'at-risk';
+
+/** Such as `a, b and c`. */
+export function inList(names: readonly string[]): string {
+  return names.length > 3 || names.length < 2
+    ? fewNames(names)
+    : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
+
+/** Such as `a is` or `a and b are`. */
+export function withVerb(names: readonly string[], singular: string, plural: string): string {
+  return `${inList(names)} ${names.length === 1 ? singular : plural}`;
+}
+
+export function earliest(times: readonly (number | null)[]): number | null {
+  const known = times.filter((time) => time !== null);
+  return known.length === 0 ? null : Math.min(...known);
+}

@@ -1,0 +1,32 @@
+/** What a member has reported about itself. Times are by this computer's clock. Null is what a member before 0.6.0 doesn't say. */
+import { z } from 'zod';
+import { memberReport } from '../../../member/api/member-report.ts';
+import { impacts } from '../../../member/base/warning-kind.ts';
+
+const reportedWarning = z.object({
+  code: z.string(),
+  subjects: z.array(z.string()),
+  /** True if it has more subjects than are listed. */
+  hasMore: z.boolean(),
+  summary: z.string(),
+  detail: z.string(),
+  since: z.number().nullable(),
+  impact: z.enum(impacts),
+  effect: z.string(),
+  remedy: z.string(),
+});
+
+export const shownReport = z.object({
+  startedAt: z.number().nullable(),
+  isReady: z.boolean().nullable(),
+  /** Also null if no point has come since the start. */
+  lastPointAt: z.number().nullable(),
+  cpu: z.number().nullable(),
+  memoryBytes: z.number().nullable(),
+  tasks: memberReport.shape.tasks.nullable(),
+  warnings: z.array(reportedWarning),
+  unlisted: z.number(),
+});
+
+export type ReportedWarning = z.infer<typeof reportedWarning>;
+export type ShownReport = z.infer<typeof shownReport>;

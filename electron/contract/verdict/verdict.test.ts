@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { agreeingMembers, aReport, aTopic, aWarning } from '../testing/states.ts';
+import { verdictOf, verdictText } from './verdict.ts';
+
+/** Each part changes one of three members. */
+function judged(parts, topics = [aTopic()]) {
+  const verdict = verdictOf({ members: agreeingMembers(3).map((one, index) => ({ ...one, ...parts[index] })), topics });
+  return `${verdict.state}: ${verdictText(verdict)}`;
+}
+
+const all = (part) => [part, part, part];
+const warns = (...given) => ({ report: aReport({ warnings: [aWarning(...given)] }) });
+const counts = (running, fed, heard) => ({ report: aReport({ tasks: { running, fed, heard } }) });
+const failingTask = warns('task-failing', '1 task is failing on every point: t', ['t']);
+
+test.each([
+  ['good: Alerts can get through.', []],
+  [
+    'good: Alerts can get through.',
+    all(warns('task-idle', '1 task has selected no points lately: hourly', ['hourly'])),
+  ],
+  ['good: Alerts can get through.', [warns('data-awaited', 'no data since the start', ['hourly'])]],
+  ['at-risk: Alerts are at risk. 1 task is failing on every point: t (on kapacitor-1).', [failingTask]],
+  ['failing: Some alerts can’t be raised. 1 task is failing on every point: t.', all(failingTask)],
+  [
+    'degraded: Alerts can still get through. kapacitor-2 is not ready yet.',
+    [{}, warns('not-ready', 'this member is not ready yet')],
+  ],
+  ['degraded: Alerts can still get through. kapacitor-1 is not responding.', [{ report: null }]],
+  [
+    'at-risk: Alerts are at risk. kapacitor-1 is not in the cluster of kapacitor-2 and kapacitor-3.',
+    [{ clusterId: 'own' }],
+  ],
+  ['failing: Alerts are not getting through. No task that gets data has a handler.', all(counts(1, 1, 0))],
+])('%s (%#)', (text, parts) => {
+  expect(judged(parts)).toBe(text);
+});
+
+test.each([
+  ['No task with alerts is running.', all(counts(0, 0, 0))],
+  ['No task has had data lately.', all(counts(1, 0, 0))],
+  ['kapacitor-1 doesn’t report on data and deliveries.', [{ report: aReport({ tasks: null }) }]],
+  ['kapacitor-1 is not responding.', [{ process: 'unreachable', seenAt: null }]],
+  ['No member is responding.', all({ process: 'unreachable' })],
+])('is unknown: %s', (cause, parts) => {
+  expect(judged(parts)).toBe(`unknown: It is unknown whether alerts get through. ${cause}`);
+});
+
+test('a member that is down is not made up for by others that give no evidence', () => {
+  expect(judged([{ process: 'crashed' }, counts(1, 0, 0), counts(1, 0, 0)])).toMatch(/^at-risk: /);
+});
+
+test('a topic without a handler counts once it is CRITICAL', () => {
+  const parts = all(warns('topic-unheard', 'the topic t has no handler', ['t']));
+  const stateAt = (level) => judged(parts, [aTopic({ topic: 't', handlers: 0, level })]).split(':')[0];
+  expect([stateAt('OK'), stateAt('CRITICAL')]).toEqual(['good', 'at-risk']);
+});

@@ -1,0 +1,80 @@
+/** What has happened to the members, from their own records. So it also covers the time in which the app was closed. */
+import { useMemo, useState, type ReactElement } from 'react';
+import { inList } from '../../../electron/contract/verdict/problem.ts';
+import { memberEvents, type MemberEvent } from '../../../member/api/member-events.ts';
+import { eventsPath } from '../../../member/api/paths.ts';
+import { useEachLive } from '../../shared/api/use-live.ts';
+import { useMemberNames, useWorldParts } from '../../shared/app/lab-context.tsx';
+import { dayAndTime } from '../../state/selectors/words.ts';
+import { Button } from '../../ui/button.tsx';
+import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';
+import { useNow } from '../../ui/use-now.ts';
+import { eventLines } from './event-lines.ts';
+
+const shapes: Readonly<Record<MemberEvent['kind'], StatusShape>> = {
+  started: 'alive',
+  restarted: 'alive',
+  returned: 'alive',
+  joined: 'alive',
+  stopped: 'left',
+  removed: 'left',
+  died: 'dead',
+  'warning-began': 'suspect',
+  'warning-ended': 'left',
+};
+
+export function EventList(): ReactElement {
+  const [until, setUntil] = useState<number | null>(null);
+  const all = useMemberNames();
+  const names = useWorldParts(({ host }) =>
+    Object.fromEntries(host?.members.map(({ id, name }) => [id ?? name, name]) ?? []),
+  );
+  const keepers = useWorldParts(
+    ({ host }) =>
+      host?.members.flatMap(({ name, process, report }) => (process === 'running' && report?.tasks ? name : [])) ?? [],
+  );
+  const path = until === null ? eventsPath : `${eventsPath}?until=${new Date(until).toISOString()}`;
+  const lives = useEachLive(keepers, path, memberEvents, { everyMs: 5_000 });
+  const now = useNow(5000);
+  const { lines, read, from } = useMemo(() => {
+    const pages = [...lives].flatMap(([name, { value }]) => (value === null ? [] : [{ name, ...value }]));
+    // Before this time, some member's page has ended.
+    const cut = Math.max(0, ...pages.map(({ events, more }) => (more ? Date.parse(events.at(-1)?.time ?? '') + 1 : 0)));
+    const merged = eventLines(
+      new Map(pages.map(({ name, events }) => [name, events])),
+      ({ member, api }) => names[member] ?? api,
+    );
+    return { lines: merged.filter(({ at }) => at >= cut), read: pages.map(({ name }) => name), from: cut };
+  }, [lives, names]);
+  const missing = all.filter((name) => !read.includes(name));
+  return (
+    <div
+      tabIndex={0}
+      role="group"
+      aria-label="Events of the members"
+      className="h-full overflow-y-auto px-5 py-2 text-xs"
+    >
+      {missing.length > 0 && (
+        <p className="pb-1.5 text-ink-3">
+          The events of {inList(missing)} have not been read. Only members of 0.6.0 or later keep them.
+        </p>
+      )}
+      {lines.length === 0 && missing.length === 0 && (
+        <p className="text-ink-3">Nothing has happened to the members in this time.</p>
+      )}
+      <ol>
+        {lines.map(({ at, kind, text }) => (
+          <li key={`${at} ${text}`} className="grid grid-cols-[132px_18px_minmax(0,1fr)] items-baseline py-0.5">
+            <span className="num text-ink-3">{dayAndTime(at, now)}</span>
+            <StatusGlyph of={shapes[kind]} size={10} />
+            <span className="break-words select-text">{text}</span>
+          </li>
+        ))}
+      </ol>
+      <div className="flex gap-2 pt-1.5 empty:hidden">
+        {until !== null && <Button onClick={() => setUntil(null)}>Newest</Button>}
+        {from > 0 && <Button onClick={() => setUntil(from)}>Older</Button>}
+      </div>
+    </div>
+  );
+}

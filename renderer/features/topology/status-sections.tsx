@@ -1,0 +1,130 @@
+/** The inspector's sections that show what the members report: problems, open alerts, and each member's figures. */
+import type { ReactElement } from 'react';
+import type { LabMember } from '../../../electron/contract/state.ts';
+import { useFiring } from '../../shared/alerts/use-firing.ts';
+import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { goTo, select } from '../../shared/app/session.ts';
+import { Section } from '../../shared/screen/inspector-parts.tsx';
+import { ProblemList } from '../../shared/verdict/problem-list.tsx';
+import { useVerdict } from '../../shared/verdict/use-verdict.ts';
+import { membersByRelease, releaseOf } from '../../state/selectors/releases.ts';
+import { age, bytes, counted, figure, percent } from '../../state/selectors/words.ts';
+import { SeverityGlyph } from '../../ui/glyphs.tsx';
+
+const mostAlerts = 3;
+
+export function ProblemsSection(): ReactElement | null {
+  const all = useVerdict(({ problems }) => problems);
+  const unlisted = useHost(({ members }) => Math.max(0, ...members.map(({ report }) => report?.unlisted ?? 0)));
+  const hasProblems = all.some(({ weight }) => weight !== 'note');
+  if (useIsLab() && all.length === 0) return null;
+  return (
+    <Section title={hasProblems || all.length === 0 ? 'Problems' : 'Notes'}>
+      {all.length === 0 ? (
+        <p className="text-xs text-ink-2">None. Data arrives, tasks run, and no handler is behind.</p>
+      ) : (
+        <ProblemList problems={all} />
+      )}
+      {unlisted > 0 && (
+        <p className="mt-1.5 text-xs text-ink-3">The members have {counted(unlisted, 'more warning')}.</p>
+      )}
+    </Section>
+  );
+}
+
+export function MemberProblems({ name }: { readonly name: string }): ReactElement | null {
+  // The rest of the inspector explains a member that is down or suspected.
+  const own = useVerdict(({ problems }) => problems).filter(
+    ({ code, members }) => members.includes(name) && code !== 'member-down' && code !== 'member-suspected',
+  );
+  return own.length === 0 ? null : (
+    <Section title="Problems and notes">
+      <ProblemList problems={own} />
+    </Section>
+  );
+}
+
+export function FiringSection(): ReactElement {
+  const { alerts, isWhole } = useFiring();
+  if (alerts === null || alerts.length === 0)
+    return (
+      <Section title="Firing">
+        <p className="text-xs text-ink-2">{isWhole ? 'Nothing is firing.' : 'Not known yet.'}</p>
+      </Section>
+    );
+  const isUndelivered = ({ delivery }: (typeof alerts)[number]): boolean =>
+    delivery === 'failing' || delivery === 'waiting';
+  const undelivered = alerts.filter(isUndelivered).length;
+  const note = `${figure(alerts.length)}${isWhole ? '' : '+'} open${undelivered > 0 ? `, ${figure(undelivered)} not delivered` : ''}`;
+  return (
+    <Section title="Firing" note={<span className={undelivered > 0 ? 'text-suspect' : 'text-ink-2'}>{note}</span>}>
+      {alerts.slice(0, mostAlerts).map((alert) => (
+        <button
+          key={alert.key}
+          type="button"
+          title={alert.message}
+          onClick={() => goTo('alerts', 'firing')}
+          className="flex h-6 w-full items-center gap-2 text-xs hover:underline"
+        >
+          <SeverityGlyph of={alert.level} size={12} />
+          <span className="truncate">{alert.id}</span>
+          {isUndelivered(alert) && <span className="ml-auto shrink-0 text-suspect">not delivered</span>}
+        </button>
+      ))}
+    </Section>
+  );
+}
+
+export function MembersSection(): ReactElement {
+  const members = useHost((host) => host.members);
+  return (
+    <Section title={membersByRelease(members).size > 1 ? 'Members run different releases' : 'Members'}>
+      <ul aria-label="Members’ figures" className="flex flex-col gap-1.5">
+        {members.map((member) => (
+          <MemberFigures key={member.name} member={member} release={releaseOf(members, member.name)} />
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function MemberFigures({
+  member,
+  release,
+}: {
+  readonly member: LabMember;
+  readonly release: string | null;
+}): ReactElement {
+  const { name, process, seenAt } = member;
+  const report = process === 'running' ? member.report : null;
+  const { startedAt = null, isReady = null, lastPointAt = null, cpu = null, memoryBytes = null } = report ?? {};
+  const ago = (at: number): string => age((seenAt ?? at) - at);
+  const readiness = report === null ? 'no response' : isReady === null ? 'unknown' : isReady ? 'ready' : 'not ready';
+  return (
+    <li className="num text-xs">
+      <div className="flex items-baseline gap-2">
+        <button
+          type="button"
+          onClick={() => select({ kind: 'member', name })}
+          className="truncate font-[550] hover:underline"
+        >
+          {name}
+        </button>
+        <span className="shrink-0 text-ink-2">
+          {release ?? 'release unknown'}
+          {startedAt !== null && `, up ${ago(startedAt)}`}
+        </span>
+        <span className={`ml-auto shrink-0 ${report === null || isReady === false ? 'text-suspect' : 'text-ink-2'}`}>
+          {readiness}
+        </span>
+      </div>
+      {report !== null && (
+        <p className="text-2xs text-ink-3">
+          {cpu === null || memoryBytes === null
+            ? 'Uptime, last point, CPU and memory are unknown.'
+            : `${lastPointAt === null ? 'no point yet' : `last point ${ago(lastPointAt)} ago`} · CPU ${percent(cpu)} · ${bytes(memoryBytes)}`}
+        </p>
+      )}
+    </li>
+  );
+}

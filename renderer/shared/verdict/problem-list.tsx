@@ -1,0 +1,65 @@
+import { useState, type ReactElement } from 'react';
+import { inList, type Problem, type Weight } from '../../../electron/contract/verdict/problem.ts';
+import { dayAndTime } from '../../state/selectors/words.ts';
+import type { StatusShape } from '../../ui/glyphs.tsx';
+import { useNow } from '../../ui/use-now.ts';
+import { useHost } from '../app/lab-context.tsx';
+import { VerdictGlyph } from './verdict-glyph.tsx';
+
+const shapes: Readonly<Record<Weight, StatusShape | 'failing'>> = {
+  failing: 'failing',
+  'at-risk': 'suspect',
+  unknown: 'unknown',
+  note: 'left',
+};
+const mostShown = 4;
+
+export function ProblemList({ problems }: { readonly problems: readonly Problem[] }): ReactElement {
+  const [isWhole, setWhole] = useState(false);
+  const shown = isWhole || problems.length <= mostShown + 1 ? problems : problems.slice(0, mostShown);
+  return (
+    <>
+      <ul aria-label="Problems" className="flex flex-col gap-2">
+        {shown.map((one) => (
+          <ProblemItem key={[one.code, one.members[0], one.subjects[0] ?? one.text].join(' ')} problem={one} />
+        ))}
+      </ul>
+      {shown.length < problems.length && (
+        <button type="button" onClick={() => setWhole(true)} className="mt-1.5 h-6 text-xs text-ink-2 underline">
+          Show {problems.length - shown.length} more
+        </button>
+      )}
+    </>
+  );
+}
+
+function ProblemItem({ problem }: { readonly problem: Problem }): ReactElement {
+  const { code, weight, text, members, since, detail, effect, remedy } = problem;
+  const now = useNow(5000);
+  const count = useHost((host) => host.members.length);
+  const facts = [
+    members.length === count && count > 1 ? 'All members' : inList(members),
+    since === null ? '' : `since ${dayAndTime(since, now)}`,
+  ].filter((fact) => fact !== '');
+  return (
+    <li data-problem={code} className="grid grid-cols-[18px_minmax(0,1fr)] text-xs break-words">
+      <span className="pt-[3px]">
+        <VerdictGlyph of={shapes[weight]} size={10} />
+      </span>
+      <div>
+        <p className={weight === 'note' ? 'text-ink-2' : 'font-[550]'}>{text}</p>
+        {facts.length > 0 && <p className="num text-2xs text-ink-3">{facts.join(', ')}</p>}
+        {weight !== 'note' && <p className="text-ink-2">{remedy}</p>}
+        {effect + detail !== '' && (
+          <details className="text-ink-2">
+            <summary className="cursor-pointer text-2xs text-ink-3">More</summary>
+            <p>
+              {effect} {weight === 'note' && remedy}
+            </p>
+            <p className="font-mono text-2xs select-text">{detail}</p>
+          </details>
+        )}
+      </div>
+    </li>
+  );
+}
