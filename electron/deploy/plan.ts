@@ -1,11 +1,14 @@
 /** Plans the way from a project folder to a cluster. Only GET requests are sent. */
 import { z } from 'zod';
+import { memberReport } from '../../member/api/member-report.ts';
 import type { ProjectRequest } from '../../member/api/project.ts';
+import { findingKinds } from '../../member/base/finding-kinds.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import type { InfluxAccess } from '../connections/influx-access.ts';
 import type { LongWork } from '../connections/read-connection.ts';
 import type { ReachedMember } from '../connections/remote-comparison.ts';
+import { reportOf } from '../watch/member-reports.ts';
 import { withLeftOverTasks } from './checks/left-over-tasks.ts';
 import { checkedRollout, loadedBy, readMembers, type CheckedRollout, type ReadMember } from './checks/run-checks.ts';
 import { compareSideloads, type SideloadComparison } from './checks/sideload-checks.ts';
@@ -75,23 +78,34 @@ export async function comparePlan(
   return ok({ ...projectPlan(source, members.value, loaded), members: members.value });
 }
 
-const warningList = z.object({ warnings: z.array(z.string()) });
+const warningList = z.object({ warnings: z.array(z.string()), report: memberReport.optional() });
 
 /**
  * The members compare their tasks only every few seconds, so just after `apply` they still see a difference. A plan has
  * read each member's tasks itself.
  */
-const aboutUnlikeTasks = /^\d+ tasks? (runs? on fewer members|differs? between members)/;
+const aboutUnlikeTasks: readonly string[] = ['task-on-too-few', 'tasks-differ'];
+const aboutHandlers: readonly string[] = [
+  'handler-behind',
+  'handler-gave-up',
+  'handler-unusable',
+  'file-broken',
+  'load-failed',
+];
+
+/** A handler's error may quote its URL, or a receiver that echoes it, so only its summary is printed. */
+function warningLines(answer: z.infer<typeof warningList> | null | undefined): readonly string[] {
+  const { warnings } = reportOf(answer ?? {}, null, 0);
+  return warnings
+    .filter(({ code }) => !aboutUnlikeTasks.includes(code) && !Object.hasOwn(findingKinds, code))
+    .map(({ code, summary, detail }) => cleanText(detail === '' || aboutHandlers.includes(code) ? summary : detail));
+}
 
 /** What the members warn of by themselves. Originals have no warnings. */
 export async function warningsOf(reached: readonly Pick<ReachedMember, 'name' | 'api'>[]): Promise<readonly string[]> {
   const namesOf = new Map<string, string[]>();
   for (const { name, api } of reached)
-    for (const warning of (await api.read('/cluster', warningList))?.warnings ?? []) {
-      if (aboutUnlikeTasks.test(warning)) continue;
-      // A handler's error may quote its URL, or a receiver that echoes it.
-      const text = cleanText(/\bhandler/.test(warning) ? warning.replace(/: .*/s, '') : warning);
+    for (const text of warningLines(await api.read('/cluster', warningList)))
       namesOf.set(text, [...(namesOf.get(text) ?? []), name]);
-    }
   return [...namesOf].map(([text, names]) => `Warning from ${names.join(', ')}: ${text}`);
 }
