@@ -22,6 +22,7 @@ import { runOpen } from './command/profile-commands.ts';
 import { runBacktest } from './command/backtest-command.ts';
 import { runProject } from './command/project-command.ts';
 import { runReplay } from './command/replay-command.ts';
+import { runStatus } from './command/status-command.ts';
 import { up } from './command/up.ts';
 import { helpText, isCommand, labHelp } from './command/usage.ts';
 import { labHome } from './lab/storage/lab-files.ts';
@@ -96,6 +97,7 @@ async function main(): Promise<number> {
   const clientSurroundings = { ...surroundings, labDirVariable: process.env['KAPACITOR_LAB_DIR'] };
   if (command.value.kind === 'replay')
     return runReplay(command.value, clientSurroundings, findPrograms(fileURLToPath(import.meta.url)).replay);
+  if (command.value.kind === 'status') return runStatus(command.value, clientSurroundings);
   if ('closes' in command.value) return runProject(command.value, clientSurroundings);
   if (command.value.kind === 'import') return runImport(command.value, clientSurroundings);
   return runClient(command.value, clientSurroundings);

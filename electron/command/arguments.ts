@@ -41,7 +41,6 @@ export interface UpCommand {
 
 export interface ClientCommand {
   readonly kind:
-    | 'status'
     | 'down'
     | 'logs'
     | 'fault'
@@ -73,6 +72,16 @@ export interface ClientCommand {
   readonly timeout?: string | undefined;
   /** For `data write`. */
   readonly dbrp?: string | undefined;
+}
+
+export interface StatusCommand {
+  readonly kind: 'status';
+  /** Null for a lab. */
+  readonly cluster: NamedCluster | null;
+  readonly dir: string | null;
+  readonly isCheck: boolean;
+  readonly skipVerify: boolean;
+  readonly isJson: boolean;
 }
 
 export interface ImportCommand {
@@ -127,6 +136,7 @@ export interface ListCommand {
 export type Command =
   | UpCommand
   | ClientCommand
+  | StatusCommand
   | ImportCommand
   | CopyCommand
   | RolloutCommand
@@ -170,6 +180,7 @@ export function parseCommand(
     return err(`${name} needs one file, as in kapacitor-lab ${name} workshop.kaplab`);
   if (name === 'open') return ok({ kind: name, file: words[0] ?? '', isJson: values.has('json') });
   if (name === 'window') return windowCommand(own);
+  if (name === 'status') return statusCommand(own);
   if (name === 'list') return listCommand(own);
   if (name === 'rename' || name === 'delete') return savedLabCommand(name, own);
   if (isScriptCommand(name)) return scriptCommand(name, own, environment);
@@ -368,6 +379,22 @@ function dataChoice(text: string | undefined): Result<DataChoice | undefined, st
   if (text === 'generator' || text === 'none' || text === 'spawn') return ok({ kind: text });
   if (/^https?:\/\/[^/]+/.test(text)) return ok({ kind: 'url', url: text });
   return err(`--data must be generator, none, spawn or the URL of an InfluxDB 1.x, not ${quoted(text)}`);
+}
+
+function statusCommand({ values, words }: Flags): Result<Command, string> {
+  const dir = values.get('dir')?.at(-1) ?? null;
+  if (dir !== null && words.length > 0)
+    return err('status takes either a lab or a cluster; see kapacitor-lab help status');
+  const cluster = words.length === 0 ? ok(null) : namedCluster('status', words);
+  if (!cluster.ok) return cluster;
+  return ok({
+    kind: 'status',
+    cluster: cluster.value,
+    dir,
+    isCheck: values.has('check'),
+    skipVerify: values.has('skipVerify'),
+    isJson: values.has('json'),
+  });
 }
 
 function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Command, string> {

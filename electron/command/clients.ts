@@ -1,24 +1,23 @@
-/** Commands such as status, fault and config, which control a lab in another process. */
+/** Commands such as fault and config, which control a lab in another process. */
 import { readFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import { withTomlChange } from '../../member/base/toml-text.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import type { LogLine, StateNotice } from '../contract/notices.ts';
-import { clusterIdOf, type HostState } from '../contract/state.ts';
+import type { HostState } from '../contract/state.ts';
 import { itemName } from '../contract/alignment.ts';
 import { readSetting } from '../contract/config-command.ts';
 import { connectControl, type ControlClient } from '../host/control/control-client.ts';
 import { labFiles, lastLab, readPlan } from '../lab/storage/lab-files.ts';
 import { logLevel } from '../lab/processes/log-level.ts';
 import type { ClientCommand } from './arguments.ts';
-import { beliefs, labFacts } from './event-lines.ts';
 import { dataCalls } from './data-command.ts';
 import { faultCalls, outcomeText } from './fault-command.ts';
 import { readGivenFile } from './given-file.ts';
 import { inboxCall, inboxSearch, readInbox, readsInbox } from './inbox-command.ts';
 import { markCall } from './mark-command.ts';
-import { membersTable } from './human.ts';
 import { refuse, type Output } from './output.ts';
 import { runSave } from './profile-commands.ts';
 import { runStir } from './stir-command.ts';
@@ -33,12 +32,25 @@ export interface ClientSurroundings {
   readonly interrupted: Promise<void>;
 }
 
+const noLab = 'there is no lab yet; start one with kapacitor-lab up, or name its folder with --dir';
+const notRunning = (dir: string): string => `no lab is running in ${dir}; start it with kapacitor-lab up --dir ${dir}`;
+
+export async function connectLab(
+  command: { readonly dir: string | null },
+  surroundings: ClientSurroundings,
+): Promise<Result<ControlClient, string>> {
+  const dir = await labDir(command, surroundings);
+  if (dir === null) return err(noLab);
+  const client = await connectControl(dir);
+  return client === null ? err(notRunning(dir)) : ok(client);
+}
+
 /** Returns the exit code. */
 export async function runClient(command: ClientCommand, surroundings: ClientSurroundings): Promise<number> {
   const { output } = surroundings;
   const dir = await labDir(command, surroundings);
   if (dir === null) {
-    output.trouble('there is no lab yet; start one with kapacitor-lab up, or name its folder with --dir');
+    output.trouble(noLab);
     return 1;
   }
   const client = await connectControl(dir);
@@ -46,7 +58,7 @@ export async function runClient(command: ClientCommand, surroundings: ClientSurr
     if (command.kind === 'logs') return printLogFiles(dir, command, output);
     // `down` succeeds if no lab is running, because that is already the desired state.
     const isDone = command.kind === 'down';
-    output.trouble(`no lab is running in ${dir}${isDone ? '' : `; start it with kapacitor-lab up --dir ${dir}`}`);
+    output.trouble(isDone ? `no lab is running in ${dir}` : notRunning(dir));
     return isDone ? 0 : 1;
   }
   try {
@@ -66,8 +78,6 @@ export async function labDir(
 
 function act(client: ControlClient, command: ClientCommand, surroundings: ClientSurroundings): Promise<number> {
   switch (command.kind) {
-    case 'status':
-      return status(client, surroundings.output);
     case 'down':
       return down(client, surroundings.output);
     case 'logs':
@@ -97,25 +107,6 @@ function act(client: ControlClient, command: ClientCommand, surroundings: Client
     case 'scenario':
       return scenario(client, command, surroundings.output);
   }
-}
-
-async function status(client: ControlClient, output: Output): Promise<number> {
-  const state = await snapshot(client.bridge);
-  const link = await client.control('link', null);
-  const ui = link.ok && typeof link.value === 'string' ? link.value : null;
-  const { lab, faults, members } = state;
-  const shown = members.map((member) => ({ name: member.name, state: member.process, ...beliefs(member) }));
-  const facts = labFacts(state);
-  output.event({ event: 'status', status: lab.status, pid: client.pid, ...facts, views: shown, faults, ui });
-  output.text(`Lab ${lab.plan.name} in ${lab.plan.dir}: ${lab.status}, supervised by process ${client.pid}`);
-  output.text(
-    `Cluster ${clusterIdOf(members) ?? '-'}, inbox ${lab.inbox ?? '-'}, ${lab.deliveries} deliveries, data: ${state.data.title}\n`,
-  );
-  output.text(membersTable(state));
-  if (lab.plan.keepsAlerts) output.text('This lab holds copied tasks, so all its alerts go to its inbox.');
-  for (const fault of faults) output.text(['Fault:', fault.kind, ...fault.members].join(' '));
-  if (ui !== null) output.text(`\nOpen ${ui} (once)`);
-  return 0;
 }
 
 async function down(client: ControlClient, output: Output): Promise<number> {

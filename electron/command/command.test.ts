@@ -106,7 +106,7 @@ describe('command line', () => {
     ['status --lab one --dir /x', 'choose the lab by one or by --dir, not both'],
     ['up --dir', '--dir needs a value: a lab in any other folder'],
     ['up --json=maybe', '--json must be true or false, not "maybe"'],
-    ['status x', 'status does not take "x"; see kapacitor-lab help status'],
+    ['down x', 'down does not take "x"; see kapacitor-lab help down'],
     ['status --members 3', 'status has no option --members; see kapacitor-lab help status'],
     ['logs a b', 'logs does not take "b"; see kapacitor-lab help logs'],
     ['scenario', 'scenario needs one name or file, as in kapacitor-lab scenario failover'],

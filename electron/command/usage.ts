@@ -181,7 +181,13 @@ export const commands = {
     options: ['yes', 'json'],
     meanings: { yes: option(null, 'do not ask first') },
   },
-  status: { words: '', text: 'Show the members and faults of the lab.', options: ['lab', 'dir', 'json'] },
+  status: {
+    words: '[CLUSTER]',
+    text: 'Say whether alerts are getting through, in the lab or in a cluster, and list the problems.',
+    options: ['check', 'skipVerify', 'lab', 'dir', 'json'],
+    meanings: { check: option(null, 'exit with 0 if all is well, 1 if something is wrong, and 3 if that is unknown') },
+    more: [clusterHelp, ...loginHelp],
+  },
   down: { words: '', text: 'Stop the lab.', options: ['lab', 'dir', 'json'] },
   logs: {
     words: '[MEMBER]',

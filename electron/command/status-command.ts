@@ -1,0 +1,153 @@
+/** `kapacitor-lab status`: the app's verdict and its list of problems, for a lab or for a cluster elsewhere. */
+import { ageText } from '../../member/base/duration.ts';
+import { onOneLine } from '../../member/base/terminal-text.ts';
+import { realNetwork } from '../connections/probe/probe-network.ts';
+import { RemoteCluster } from '../connections/remote-cluster.ts';
+import { clusterIdOf, type HostState, type LabMember } from '../contract/state.ts';
+import { inList, type Problem } from '../contract/verdict/problem.ts';
+import { verdictOf, verdictText, type Verdict } from '../contract/verdict/verdict.ts';
+import { connectionHost } from '../host/gateways/connection-gateway.ts';
+import { StateStore } from '../watch/state-store.ts';
+import type { StatusCommand } from './arguments.ts';
+import { connectLab, snapshot, type ClientSurroundings } from './clients.ts';
+import type { NamedCluster } from './cluster-argument.ts';
+import { targetOf } from './cluster-target.ts';
+import { beliefs, labFacts } from './event-lines.ts';
+import { membersTable, table } from './human.ts';
+import { refuse, type Output } from './output.ts';
+
+/** With `--check`. An invalid command line has 2. */
+const exitCodes = { good: 0, degraded: 1, 'at-risk': 1, failing: 1, unknown: 3 } as const;
+const reachLimitMs = 30_000;
+
+export async function runStatus(command: StatusCommand, surroundings: ClientSurroundings): Promise<number> {
+  const { cluster, isCheck } = command;
+  const verdict = await (cluster === null
+    ? labStatus(command, surroundings)
+    : clusterStatus(cluster, command, surroundings));
+  if (isCheck) return exitCodes[verdict?.state ?? 'unknown'];
+  return verdict === null ? 1 : 0;
+}
+
+async function labStatus(command: StatusCommand, surroundings: ClientSurroundings): Promise<Verdict | null> {
+  const { output } = surroundings;
+  const client = await connectLab(command, surroundings);
+  if (!client.ok) {
+    output.trouble(client.error);
+    return null;
+  }
+  const { bridge, pid } = client.value;
+  const [state, link] = await Promise.all([snapshot(bridge), client.value.control('link', null)]).finally(() =>
+    client.value.close(),
+  );
+  const ui = link.ok && typeof link.value === 'string' ? link.value : null;
+  const [{ lab, faults, members }, verdict] = [state, verdictOf(state)];
+  const views = members.map((member) => ({ name: member.name, state: member.process, ...beliefs(member) }));
+  output.event({
+    event: 'status',
+    status: lab.status,
+    pid,
+    ...labFacts(state),
+    views,
+    faults,
+    ui,
+    ...verdictFacts(verdict),
+  });
+  output.text(`Lab ${lab.plan.name} in ${lab.plan.dir}: ${lab.status}, supervised by process ${pid}`);
+  output.text(
+    `Cluster ${clusterIdOf(members) ?? '-'}, inbox ${lab.inbox ?? '-'}, ${lab.deliveries} deliveries, data: ${state.data.title}\n`,
+  );
+  output.text(membersTable(state));
+  if (lab.plan.keepsAlerts) output.text('This lab holds copied tasks, so all its alerts go to its inbox.');
+  for (const fault of faults) output.text(['Fault:', fault.kind, ...fault.members].join(' '));
+  printVerdict(verdict, output);
+  if (ui !== null) output.text(`\nOpen ${ui} (once)`);
+  return verdict;
+}
+
+/** Null if no member could be asked. */
+async function clusterStatus(
+  cluster: NamedCluster,
+  { skipVerify }: StatusCommand,
+  { home, output }: ClientSurroundings,
+): Promise<Verdict | null> {
+  const target = await targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home);
+  if (!target.ok) {
+    refuse(target.error, output);
+    return null;
+  }
+  const store = new StateStore(connectionHost(target.value.settings));
+  const remote = new RemoteCluster({ ...target.value, store, network: realNetwork, onNoticed: () => undefined });
+  await store.until(() => remote.isKnown, reachLimitMs);
+  // A busy member may need longer than one probe allows to check a login for the first time.
+  if (store.state.members.some(({ process }) => process === 'unreachable')) await remote.probeNow();
+  await store.until(() => remote.isKnown, reachLimitMs);
+  await remote.readNow();
+  remote.close();
+  const verdict = verdictOf(store.state);
+  const members = store.state.members.map((member) => memberFacts(member, store.state));
+  output.event({ event: 'status', members, ...verdictFacts(verdict) });
+  output.text(table([['Member', 'Release', 'Up', 'Ready', 'Last point', 'CPU', 'Memory'], ...members.map(memberRow)]));
+  for (const { name, reason } of members) if (reason !== null) output.text(`${name}: ${reason}`);
+  printVerdict(verdict, output);
+  return members.some(({ responds }) => responds) ? verdict : null;
+}
+
+const timeText = (at: number | null = null): string | null => (at === null ? null : new Date(at).toISOString());
+
+function memberFacts({ name, api, process, reason, report }: LabMember, { members }: HostState) {
+  return {
+    name,
+    api,
+    responds: process === 'running',
+    reason,
+    release: members.flatMap(({ releases }) => releases?.[name] ?? [])[0] ?? null,
+    started: timeText(report?.startedAt),
+    ready: report?.isReady ?? null,
+    lastPoint: timeText(report?.lastPointAt),
+    cpu: report?.cpu ?? null,
+    memoryBytes: report?.memoryBytes ?? null,
+  };
+}
+
+function memberRow({
+  name,
+  release,
+  started,
+  ready,
+  lastPoint,
+  cpu,
+  memoryBytes,
+}: ReturnType<typeof memberFacts>): readonly string[] {
+  const ago = (time: string): string => ageText(Date.now() - Date.parse(time));
+  return [
+    name,
+    release,
+    started && ago(started),
+    ready === null ? null : ready ? 'yes' : 'no',
+    lastPoint === null ? started && 'none' : `${ago(lastPoint)} ago`,
+    cpu === null ? null : `${Math.round(100 * cpu)}%`,
+    memoryBytes === null ? null : `${Math.round(memoryBytes / 2 ** 20)} MiB`,
+  ].map((cell) => cell ?? 'unknown');
+}
+
+function verdictFacts(verdict: Verdict) {
+  const problems = verdict.problems.map((one) => ({ ...one, since: timeText(one.since) }));
+  return { verdict: verdict.state, headline: verdictText(verdict), problems };
+}
+
+function printVerdict(verdict: Verdict, output: Output): void {
+  output.text(`\n${onOneLine(verdictText(verdict))}`);
+  for (const one of verdict.problems) output.text(`\n${problemText(one)}`);
+}
+
+/** The detail is left to `--json`, because it may quote a secret, and this text ends up in the logs of jobs. */
+function problemText({ weight, text, members, since, remedy }: Problem): string {
+  const facts = [inList(members), since === null ? '' : `for ${ageText(Date.now() - since)}`].filter(
+    (fact) => fact !== '',
+  );
+  return [`${weight}: ${text}`, facts.join(', '), remedy]
+    .filter((line) => line !== '')
+    .map(onOneLine)
+    .join('\n  ');
+}
