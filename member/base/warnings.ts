@@ -207,6 +207,24 @@ const kinds = {
   },
 
   // The cluster
+  'host-set-down': {
+    meaning: 'All members of one of the [cluster] host-sets are down.',
+    id: (set) => `all members of the set ${set} are down`,
+    impact: 'stops',
+    effect: "That set's hosts raise no alerts.",
+    remedy: 'Start one of its members, or send their points to another set.',
+    severity: 'critical',
+    scope: 'cluster',
+    returnsWithinMs: minuteMs,
+  },
+  'host-sets-unfit': {
+    meaning: 'One of the [cluster] host-sets has no member, or a member is in none.',
+    id: (subject) => `[cluster] host-sets doesn't fit: ${subject}`,
+    impact: 'risks',
+    effect: 'Some hosts may not be watched.',
+    remedy: 'Add the missing members, or correct the patterns and restart.',
+    scope: 'cluster',
+  },
   'rpc-unreachable': {
     meaning: "Gossip reaches another member, but calls don't.",
     id: (rpc) => `the RPC service at ${rpc} can't be reached from here, although gossip reaches that member`,

@@ -36,6 +36,7 @@ export function memberOptions(
     fullSyncIntervalMs: millis(alert['full-sync-interval']),
     handlerRetryForMs: millis(alert['handler-retry-for']),
     keepRecoveredMs: millis(alert['keep-recovered']),
+    hostSets: config.cluster['host-sets'],
     persistTopics: alert['persist-topics'],
     alertLimits: {
       statesBytesLimit: bytesLimit,

@@ -26,6 +26,10 @@ test.each([
     'degraded: Alerts can still get through. kapacitor-2 is not ready yet.',
     [{}, warns('not-ready', 'this member is not ready yet')],
   ],
+  [
+    'failing: Some alerts can’t be raised. Nobody watches the set b.',
+    [{ report: null }, warns('host-set-down', 'nobody watches the set b', ['b'])],
+  ],
   ['degraded: Alerts can still get through. kapacitor-1 is not responding.', [{ report: null }]],
   [
     'at-risk: Alerts are at risk. kapacitor-1 is not in the cluster of kapacitor-2 and kapacitor-3.',

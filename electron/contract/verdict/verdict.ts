@@ -28,13 +28,14 @@ export interface Verdict {
 
 /** The other members make up for these. */
 const covered: ReadonlySet<string> = new Set(['member-down', 'member-suspected', 'not-ready', 'data-gap']);
-/** These stop single rules. */
+/** These stop single rules, or the alerts of some hosts. */
 const partial: ReadonlySet<string> = new Set([
   'task-stopped',
   'task-failing',
   'task-out-of-memory',
   'task-file-broken',
   'topic-unfed',
+  'host-set-down',
   'no-data',
 ]);
 

@@ -302,6 +302,15 @@ export const cluster = {
     check: notNegativeDuration,
     tradeOff: { gain: 'Less traffic in a large cluster.', price: 'A member that missed an update catches up later.' },
   }),
+  'host-sets': list(
+    'If the hosts are split between sets of members: one item for each set, with patterns for its members, such as `kapacitor-a-*` or `kap-1 kap-2`.',
+    unsetList,
+    {
+      ...hiddenUntilSet,
+      check: (sets) =>
+        sets.every((set) => set.split(' ').every(isPattern)) ? null : 'patterns such as "kapacitor-a-*"',
+    },
+  ),
   // Our own options (rule D41).
   'intended-differences': list(
     'What is meant to differ on this member: a setting such as `smtp.host`, a service such as `slack`, `sideload` for its files, `users`, or `users.NAME`.',

@@ -1,5 +1,6 @@
 /** Connects the member's running tasks to its store, its topics and the same tasks on other members. */
 import { never, type Millis } from '../../base/deadline.ts';
+import type { MemberId } from '../../base/ids.ts';
 import type { StoreWrite } from '../../base/store.ts';
 import { joinKey } from '../../alerts/model/event-key.ts';
 import { canGroupEnd } from '../../alerts/groups/group-handlers.ts';
@@ -41,6 +42,8 @@ export interface LiveTasksOptions {
   readonly store: StoreLink;
   readonly clock: ClockPort;
   readonly peers: OpinionPeers;
+  /** Whether another member is meant to get the same points as this one. */
+  readonly sharesHosts: (id: MemberId) => boolean;
 }
 
 type Act = (work: () => void) => void;
@@ -80,9 +83,10 @@ export class LiveTasks implements TasksApi {
     });
     this.#opinions = new SecondOpinions(peers, clock);
     this.#late = new LateChanges(peers, clock);
-    this.#gaps = new DataGaps(peers, clock, (source) => this.#noteGap(source));
+    const ownSet: OpinionPeers = { ...peers, list: () => peers.list().filter(options.sharesHosts) };
+    this.#gaps = new DataGaps(ownSet, clock, (source) => this.#noteGap(source));
     this.#outlooks = new AlertOutlooks(peers, clock, (question) => this.#opinionOf(question));
-    this.#watched = new WatchedGroups(peers, clock, ({ task, lineage }) => {
+    this.#watched = new WatchedGroups(ownSet, clock, ({ task, lineage }) => {
       const running = this.#runs.get(task);
       const deadman = running?.run.deadmen.find((one) => one.lineage === lineage);
       return running && deadman && { deadman, act: running.act };

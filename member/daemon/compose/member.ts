@@ -32,6 +32,8 @@ export interface MemberOptions extends Omit<
   readonly handlerRetryForMs: Millis;
   readonly persistTopics: boolean;
   readonly keepRecoveredMs: Millis;
+  /** `[cluster] host-sets`. By default, every member gets every point. */
+  readonly hostSets?: readonly string[];
   /** See `AlertsOptions`. */
   readonly isSealed?: boolean;
   /** Limits for the alerts core's memory and history. Default: the core's own limits. */

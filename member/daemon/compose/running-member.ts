@@ -14,6 +14,7 @@ import type { InhibitingAlert, Publication } from '../../alerts/model/publicatio
 import type { ClusterView } from '../../api/cluster-routes.ts';
 import { warning, warningTexts, type Warning } from '../../base/warning.ts';
 import type { ClusterError } from '../../cluster/cluster-io.ts';
+import { hostSetOf, hostSetWarnings } from '../../cluster/host-sets.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Refusal } from '../../cluster/credentials.ts';
 import type { IncomingCall } from '../../cluster/rpc-port.ts';
@@ -126,7 +127,13 @@ export class RunningMember implements Member {
     this.setups = this.#watchSetups();
     this.#gossip = this.#linkGossip();
     this.#alerts = this.#linkAlerts();
-    this.tasks = new LiveTasks({ alerts: this.#alerts, store: this.#store, clock: ports.clock, peers: this.#peers() });
+    this.tasks = new LiveTasks({
+      alerts: this.#alerts,
+      store: this.#store,
+      clock: ports.clock,
+      peers: this.#peers(),
+      sharesHosts: (id) => this.#sharesHosts(id),
+    });
     this.topics = topicsApi(this.#alerts, this.tasks, ports.clock);
     this.silences = new SilencesApi(this.#alerts, ports);
     this.history = new HistoryApi(this.#alerts, this.#store, ports.clock, this.#historyPeers());
@@ -199,6 +206,7 @@ export class RunningMember implements Member {
       ...unreachedWarnings(this.#alerts.state),
       ...backlogWarnings(this.topics.handlerBacklogs()),
       ...this.tasks.warnings(),
+      ...hostSetWarnings(this.#options.hostSets ?? [], this.clusterView().members),
       ...groupWarnings(this.#alerts.state),
     ];
   }
@@ -373,6 +381,13 @@ export class RunningMember implements Member {
           done(result !== null && result !== 'rejected' && result.service === 'tasks' ? result.message : null),
         ),
     };
+  }
+
+  #sharesHosts(other: MemberId): boolean {
+    const { hostSets = [] } = this.#options;
+    if (hostSets.length === 0) return true;
+    const both = this.clusterView().members.filter(({ id }) => id === other || id === this.memberId);
+    return new Set(both.map(({ api }) => hostSetOf(hostSets, api))).size === 1;
   }
 
   #historyPeers(): HistoryPeers {
