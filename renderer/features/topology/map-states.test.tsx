@@ -179,7 +179,8 @@ test('the timeline marks both members as alone if neither side is larger', async
 });
 
 test('the timeline is not live while no member of a remote cluster responds', async () => {
-  await renderLab('remote-down');
+  const { user } = await renderLab('remote-down');
+  await user.click(screen.getByText('2 min'));
   expect(timeline().getByText(/^(Live|Now)$/).textContent).toBe('Now');
 });
 

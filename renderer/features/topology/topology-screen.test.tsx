@@ -70,7 +70,9 @@ describe('when the user crashes the first owner by its shortcut letter', () => {
 
   test('a note reports the crash and offers Undo; no other member has noticed yet', async () => {
     await crashed();
-    expect(screen.getByText('You crashed kapacitor-2.')).toBeTruthy();
+    expect(
+      within(screen.getByRole('region', { name: /^Notifications/ })).getByText('You crashed kapacitor-2.'),
+    ).toBeTruthy();
     expect(story()).toBe(
       'Alerts can still get through. kapacitor-2 is not responding. No other member has noticed yet.',
     );

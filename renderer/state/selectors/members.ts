@@ -158,7 +158,7 @@ export interface Matrix {
   readonly rows: readonly MatrixRow[];
   /**
    * `agreed` means that every member has responded and all have the same view. Null means that no disagreement is
-   * known, but some members have not responded.
+   * known, but some members have not responded, or are in another cluster.
    */
   readonly verdict: 'agreed' | 'differs' | 'split' | null;
   /** When the members began to agree or disagree, or when the cluster split. Null if there are no views. */
@@ -185,7 +185,9 @@ export function beliefMatrix(host: HostState): Matrix {
     cells: order.map((target) => cellOf(host, observer, target, disputed)),
   }));
   const stamps = host.members.flatMap((member) => viewsAbout(host, member.name).map(({ view }) => view.since));
-  const agreed = host.members.every(hasAnswered) ? 'agreed' : null;
+  const agreed = host.members.every((one) => hasAnswered(one) && one.clusterId === host.members[0]?.clusterId)
+    ? 'agreed'
+    : null;
   const verdict = isSplit ? 'split' : disputed.length > 0 ? 'differs' : agreed;
   return { rows, verdict, since: splitSince(host) ?? matrixSince(host, disputed, stamps), disputed };
 }
