@@ -6,7 +6,7 @@
 import { fileURLToPath } from 'node:url';
 import { errorStack } from '../member/base/error-text.ts';
 import { standardAnswer } from '../member/base/standard-answer.ts';
-import { print } from '../member/base/terminal-text.ts';
+import { flushed, print } from '../member/base/terminal-text.ts';
 import { parseCommand } from './command/arguments.ts';
 import { runClient } from './command/clients.ts';
 import { runCopy } from './command/copy-command.ts';
@@ -89,10 +89,7 @@ async function main(): Promise<number> {
   }
   if ('prunes' in command.value) {
     const programs = findPrograms(fileURLToPath(import.meta.url));
-    const code = await runPlan(command.value, { ...surroundings, programs, variables: process.env });
-    // A pipe may not have taken all of a long plan yet.
-    await new Promise((resolve) => process.stdout.write('', resolve));
-    return code;
+    return runPlan(command.value, { ...surroundings, programs, variables: process.env });
   }
   const clientSurroundings = { ...surroundings, labDirVariable: process.env['KAPACITOR_LAB_DIR'] };
   if (command.value.kind === 'replay')
@@ -104,11 +101,14 @@ async function main(): Promise<number> {
 }
 
 // Ignore write errors, so that the lab keeps running if the program reading its output exits (as with `| head`).
-process.stdout.on('error', () => undefined);
-main().then(
-  (code) => process.exit(code),
-  (error: unknown) => {
+for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
+void main()
+  .catch((error: unknown) => {
     print(process.stderr, `kapacitor-lab: ${errorStack(error)}\n`);
-    process.exit(1);
-  },
-);
+    return 1;
+  })
+  .then(async (code) => {
+    // Nothing is left to shut down, so the first signal ends the wait for a reader.
+    await Promise.race([flushed(process.stdout, process.stderr), interruption().then(() => process.exit(1))]);
+    process.exit(code);
+  });

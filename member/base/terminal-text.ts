@@ -17,3 +17,10 @@ export function onOneLine(text: string): string {
 export function print(stream: { write(text: string): unknown }, text: string): void {
   stream.write(printable(text));
 }
+
+/** Resolves once these streams have passed on all that was written. `process.exit` drops what a pipe has not taken yet. */
+export async function flushed(
+  ...streams: readonly { write(text: string, done: () => void): unknown }[]
+): Promise<void> {
+  await Promise.all(streams.map((stream) => new Promise<void>((resolve) => void stream.write('', () => resolve()))));
+}

@@ -187,6 +187,6 @@ main().then(
   (code) => (process.exitCode = code),
   (error: unknown) => {
     complain(error);
-    process.exit(1);
+    process.exitCode = 1;
   },
 );
