@@ -175,7 +175,8 @@ export function parseCommand(
   if (stranger !== undefined) return err(`${name} has no option --${stranger}; see kapacitor-lab help ${name}`);
   const lab = labNamed(name, values, words, environment);
   if (!lab.ok) return lab;
-  const own: Flags = lab.value;
+  const isUnsafe = known.includes('skipVerify') && /^(1|t|true)$/i.test(environment['KAPACITOR_UNSAFE_SSL'] ?? '');
+  const own: Flags = isUnsafe ? { ...lab.value, values: new Map(lab.value.values).set('skipVerify', []) } : lab.value;
   if ((name === 'save' || name === 'open') && words.length !== 1)
     return err(`${name} needs one file, as in kapacitor-lab ${name} workshop.kaplab`);
   if (name === 'open') return ok({ kind: name, file: words[0] ?? '', isJson: values.has('json') });
@@ -189,7 +190,7 @@ export function parseCommand(
   if (name === 'plan' || name === 'apply') return planCommand(name, own, environment);
   if (name === 'replay') return replayCommand(own);
   if (name === 'up') return upCommand(own);
-  return name === 'import' ? importCommand(own, environment['KAPACITOR_UNSAFE_SSL']) : clientCommand(name, own);
+  return name === 'import' ? importCommand(own) : clientCommand(name, own);
 }
 
 /**
@@ -464,8 +465,8 @@ function callsOf(command: ClientCommand): Result<unknown, string> {
   }
 }
 
-function importCommand({ values, words }: Flags, unsafeSsl = ''): Result<Command, string> {
-  const skipVerify = values.has('skipVerify') || /^(1|t|true)$/i.test(unsafeSsl);
+function importCommand({ values, words }: Flags): Result<Command, string> {
+  const skipVerify = values.has('skipVerify');
   const text = (name: string): string | undefined => values.get(name)?.at(-1);
   const from = text('from');
   const to = text('to');

@@ -47,15 +47,16 @@ export function planCommand(
   const watchMs = pauseOf(values);
   if (!watchMs.ok) return watchMs;
   const influx = givenInflux(values.get('influx')?.at(-1), environment);
-  if (!influx.ok) return influx;
+  // Another tool may have set the variable. Then only the trial is skipped, and says why.
+  if (!influx.ok && values.has('influx')) return influx;
   return ok({
     kind,
-    influx: influx.value,
+    influx: influx.ok ? influx.value : environment['INFLUX_URL'],
     dir,
     cluster: cluster.value,
     environment: values.get('env')?.at(-1) ?? null,
     prunes: values.has('prune'),
-    skipVerify: values.has('skipVerify') || /^(1|t|true)$/i.test(environment['KAPACITOR_UNSAFE_SSL'] ?? ''),
+    skipVerify: values.has('skipVerify'),
     watchMs: watchMs.value,
     isConfirmed: values.has('yes'),
     isStrict: values.has('strict'),

@@ -97,7 +97,7 @@ export function scriptCommand(name: Name, flags: Flags, environment: Environment
   if (values.has('update') && values.has('watch')) return err('test takes either --update or --watch');
   if (name === 'init') return ok({ kind: name, folder: words[0] ?? '.', isJson: values.has('json') });
   if (name === 'backtest') return backtestCommand(flags, environment);
-  if (name === 'project' || name === 'export') return projectCommand(name, flags, environment);
+  if (name === 'project' || name === 'export') return projectCommand(name, flags);
   const options = [...values].map(([option, given]) =>
     ['for', 'junit', 'env'].includes(option) ? `--${option}=${given.at(-1)}` : `--${option}`,
   );
@@ -130,7 +130,6 @@ function rulesCommand({ values, words: [action, ...given] }: Flags): Result<Scri
 function projectCommand(
   kind: ProjectCommand['kind'],
   { values, words: [folder] }: Flags,
-  environment: Environment,
 ): Result<ScriptCommand, string> {
   if (kind === 'export' && folder === undefined)
     return err('export needs a folder, as in kapacitor-lab export alert-rules');
@@ -150,7 +149,7 @@ function projectCommand(
     closes: values.has('close'),
     connection: values.get('connection')?.at(-1) ?? null,
     from: from.value,
-    skipVerify: values.has('skipVerify') || /^(1|t|true)$/i.test(environment['KAPACITOR_UNSAFE_SSL'] ?? ''),
+    skipVerify: values.has('skipVerify'),
     isForOriginal: values.has('for'),
     isJson: values.has('json'),
   });

@@ -17,11 +17,20 @@ export interface InfluxAccess {
 
 /** The address in `--influx`, or else in `INFLUX_URL`. In CI, a variable that is not set is often empty. */
 export function givenInflux(flag: string | undefined, variables: Variables): Result<string | undefined, string> {
-  const address = flag ?? (variables['INFLUX_URL'] || undefined);
-  if (address === undefined || (URL.canParse(address) && /^https?:/.test(address))) return ok(address);
+  const given = flag ?? (variables['INFLUX_URL']?.trim() || undefined);
+  const address = given && withScheme(given);
+  if (address === undefined || isInfluxAddress(address)) return ok(address);
   return err(
     `${flag === undefined ? 'INFLUX_URL' : '--influx'} must be an http or https URL, as in http://localhost:8086`,
   );
+}
+
+export const isInfluxAddress = (address: string): boolean => URL.canParse(address) && /^https?:/i.test(address);
+
+/** `influxdb:8086` means HTTP. Without a port it is likely a hosted service, whose token must not travel unencrypted. */
+function withScheme(address: string): string {
+  if (/^\w*:?\//.test(address)) return address;
+  return `${/:(?!443\b)\d+(\/|$)/.test(address) ? 'http' : 'https'}://${address}`;
 }
 
 /** A login in the address wins. A token is a password without a user. */

@@ -2,7 +2,7 @@
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import { trialResults, type TaskTrial, type TrialJob, type TrialResult } from '../../../member/api/trial.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
-import { influxOf, withInfluxLogin, type InfluxAccess } from '../../connections/influx-access.ts';
+import { influxOf, isInfluxAddress, withInfluxLogin, type InfluxAccess } from '../../connections/influx-access.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import type { Change, Member } from '../change.ts';
 import { cleaned, isHandler, isTask } from '../definition.ts';
@@ -55,6 +55,8 @@ async function run(
       cause: 'its members do not say which InfluxDB they use',
       remedy: "Give its address with --influx, in INFLUX_URL, or as influx in the environment's file.",
     });
+  if (!isInfluxAddress(known))
+    return () => ({ cause: "InfluxDB's address is no http or https URL", remedy: 'Correct INFLUX_URL.' });
   const job: TrialJob = { ...work, influx: withInfluxLogin(known, variables), skipVerify, toMs: Date.now(), project };
   const results = await runChecker(trialResults, [program], job, trialLimitMs);
   const failure = { cause: results.ok ? 'it has no result' : results.error, remedy: 'Plan again.' };
