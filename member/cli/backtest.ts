@@ -22,7 +22,9 @@ function print(value: unknown): void {
 
 async function main(): Promise<void> {
   const job = JSON.parse(await text(process.stdin)) as BacktestJob | SampleJob | ProjectJob | TrialJob;
-  const influx = new InfluxReader(job.influx, () => systemAuthorities.addedTo({ rejectUnauthorized: !job.skipVerify }));
+  const tls = () => systemAuthorities.addedTo({ rejectUnauthorized: !job.skipVerify });
+  // A trial's queries are small, and a plan can do without them.
+  const influx = new InfluxReader(job.influx, tls, 'matches' in job ? 30_000 : undefined);
   try {
     if ('folder' in job) for await (const notice of backtestProject(job, influx)) print(notice);
     else if ('matches' in job) print(await runTrials(job, influx));

@@ -84,6 +84,17 @@ export async function* streamPieces(
   }
 }
 
+/** The newest points of each series in the range, at most `count` of each. */
+export async function newestPoints(
+  influx: InfluxReader,
+  source: StreamSource,
+  range: TimeRange,
+  count: number,
+): Promise<Block> {
+  const statement = `${source.query}${during(range)} GROUP BY * ORDER BY time DESC LIMIT ${count}`;
+  return blockOf(source, await influx.query(statement, source.stored.db, true));
+}
+
 const sampleCount = 6;
 
 /** Counts the points in a few pieces that are spread over the range, and extrapolates. The last piece is the newest data. */
@@ -98,7 +109,7 @@ export async function estimatePoints(
   let points = 0;
   for (const { query, stored } of sources) {
     const counts = ends.map((end) => `SELECT count(*) FROM (${query}${during({ fromMs: end - lengthMs, toMs: end })})`);
-    for (const statements of (await influx.isVersion3()) ? counts : [counts.join(';')]) {
+    for (const statements of (await influx.mayBeVersion3()) ? counts : [counts.join(';')]) {
       const { body } = await influx.query(statements, stored.db, false);
       // A row has the time, and then one count for each field.
       for (const series of seriesIn(body.toString()))
@@ -197,7 +208,7 @@ export class BatchQueries {
       const half = asked.length >> 1;
       return [...(await this.ask(asked.slice(0, half))), ...(await this.ask(asked.slice(half)))];
     }
-    const most = (await this.influx.isVersion3()) ? 1 : 100;
+    const most = (await this.influx.mayBeVersion3()) ? 1 : 100;
     this.perRequest = Math.ceil(
       Math.min(most, asked.length * Math.min(8, pieceBytes / Math.max(1, answer.body.length))),
     );

@@ -14,11 +14,9 @@ export interface FilterInput {
 
 const mostValues = 8;
 
-/** Undefined if some series passes the conditions on tags. A condition on a field may rightly be false for months. */
+/** Undefined if some series passes the conditions on tags. One on a field or the time may rightly be false for months. */
 export function emptyFilterReason(condition: LambdaNode, { series, fields }: FilterInput): string | undefined {
-  const onTags = conjunctsOf(condition.expression).filter(
-    (part) => namesIn(part).length > 0 && namesIn(part).every((name) => !fields.has(name)),
-  );
+  const onTags = conjunctsOf(condition.expression).filter((part) => isOnTags(part, fields));
   const passed = onTags.map((part) => series.map(selects(part)));
   if (series.length === 0 || series.some((_, at) => passed.every((results) => results[at]))) return undefined;
   const alone = onTags.find((_, at) => !passed[at]?.includes(true));
@@ -26,6 +24,19 @@ export function emptyFilterReason(condition: LambdaNode, { series, fields }: Fil
   const text = guilty.map((expression) => formatExpression({ ...condition, expression })).join(' AND ');
   const facts = [...new Set(guilty.flatMap(namesIn))].map((name) => factsAbout(name, { series, fields }));
   return `Its filter ${text.replace(/\s+/g, ' ')} selects none of the recent points. ${facts.join(' ')}`;
+}
+
+export function isOnTags(condition: Node, fields: ReadonlySet<string>): boolean {
+  const names = namesIn(condition);
+  return names.length > 0 && names.every((name) => name !== 'time' && !fields.has(name));
+}
+
+/** The series that meet the conditions on tags. */
+export function passingSeries(condition: LambdaNode, { series, fields }: FilterInput): FilterInput['series'] {
+  const tests = conjunctsOf(condition.expression)
+    .filter((part) => isOnTags(part, fields))
+    .map(selects);
+  return series.filter((tags) => tests.every((passes) => passes(tags)));
 }
 
 function conjunctsOf(node: Node | undefined): readonly Node[] {

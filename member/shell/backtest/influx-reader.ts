@@ -17,6 +17,8 @@ export interface RawAnswer {
 /** The answer has exceeded its limit. A query for a shorter time may work. */
 export class AnswerTooLarge extends Error {}
 
+export class Unreachable extends Error {}
+
 export class LoginRefused extends Error {
   /** InfluxDB's answer, without the advice that the message adds. */
   readonly refusal: string;
@@ -28,7 +30,8 @@ export class LoginRefused extends Error {
 }
 
 const answerLimitBytes = 64 << 20;
-const silenceLimitMs = 120_000;
+/** A ping costs InfluxDB nothing, so it shows early that nobody answers. */
+const pingLimitMs = 10_000;
 const packed = 'application/x-msgpack';
 const fieldTypes: Readonly<Record<string, FieldType>> = {
   integer: 'int',
@@ -37,16 +40,26 @@ const fieldTypes: Readonly<Record<string, FieldType>> = {
   boolean: 'bool',
 };
 
+/**
+ * InfluxDB 3 has databases named `DB/RP` instead of retention policies, and no MessagePack that we can read. Up to 3.6,
+ * it takes only one statement in a request. A hosted service names no version, and may be of either kind.
+ */
+type Dialect = '1 or 2' | '3' | 'unnamed';
+
 export class InfluxReader {
   private readonly url: URL;
   private readonly pingUrl: URL;
   private readonly agent: Agent;
   /** A password without a user is an API token. */
   private readonly login: { readonly Authorization?: string };
-  private knownAs3: Promise<boolean> | undefined;
+  private readonly silenceLimitMs: number;
+  private known: Promise<Dialect> | undefined;
+  /** After one timeout, later queries fail at once. */
+  private timeout: Error | undefined;
 
   /** @throws if the address is not valid. The error doesn't quote it, because it may contain a password. */
-  constructor(address: string, tls: () => AgentOptions) {
+  constructor(address: string, tls: () => AgentOptions, silenceLimitMs = 120_000) {
+    this.silenceLimitMs = silenceLimitMs;
     const url = URL.canParse(address) ? new URL(address) : null;
     if (url === null || !/^https?:$/.test(url.protocol))
       throw new Error("InfluxDB's address must be a URL such as http://localhost:8086");
@@ -64,29 +77,42 @@ export class InfluxReader {
     this.agent.destroy();
   }
 
-  /**
-   * InfluxDB 3 has databases named `DB/RP` instead of retention policies, and no MessagePack that we can read. Up to
-   * 3.6, it takes only one statement in a request.
-   */
-  isVersion3(): Promise<boolean> {
-    return (this.knownAs3 ??= this.askIfVersion3());
+  async mayBeVersion3(): Promise<boolean> {
+    return (await this.dialect()) !== '1 or 2';
   }
 
-  private async askIfVersion3(): Promise<boolean> {
+  private dialect(): Promise<Dialect> {
+    return (this.known ??= this.askForDialect());
+  }
+
+  private async askForDialect(): Promise<Dialect> {
     const ping = await this.send(this.pingUrl, null, false);
     const told = parseObject((await this.bodyOf(ping)).toString());
     const version = textOf(ping.headers['x-influxdb-version'] ?? told?.['version']);
-    if (version !== '' || (ping.statusCode !== 401 && ping.statusCode !== 403)) return isInfluxdb3(version);
+    if (isInfluxdb3(version)) return '3';
+    if (/^v?[12]\./.test(version)) return '1 or 2';
+    if (ping.statusCode !== 401 && ping.statusCode !== 403) return 'unnamed';
     // Version 3 has a permission for `/ping`, which a token for one database lacks. Only 1 and 2 name themselves in
     // the answer to a query.
     const answer = await this.send(this.url, 'q=SHOW+DATABASES', false);
     await this.bodyOf(answer);
-    return answer.headers['x-influxdb-version'] === undefined;
+    return answer.headers['x-influxdb-version'] === undefined ? '3' : '1 or 2';
   }
 
   /** Describes the measurements with these names. An empty name stands for all of them. */
-  async measurements({ db, rp }: Dbrp, names: readonly string[]): Promise<readonly StoredMeasurement[]> {
-    const isVersion3 = await this.isVersion3();
+  async measurements(place: Dbrp, names: readonly string[]): Promise<readonly StoredMeasurement[]> {
+    const dialect = await this.dialect();
+    return this.describe(place, names, dialect === '3').catch((error: unknown) => {
+      if (dialect !== 'unnamed' || error instanceof LoginRefused) throw error;
+      return this.describe(place, names, true);
+    });
+  }
+
+  private async describe(
+    { db, rp }: Dbrp,
+    names: readonly string[],
+    isVersion3: boolean,
+  ): Promise<readonly StoredMeasurement[]> {
     const on = quoted(isVersion3 && rp !== 'autogen' && rp !== 'default' ? `${db}/${rp}` : db);
     const from = (names.includes('') ? ['/./'] : [...new Set(names)].map(quoted))
       .map((name) => (isVersion3 ? name : `${quoted(rp)}.${name}`))
@@ -114,10 +140,10 @@ export class InfluxReader {
   }
 
   async query(statement: string, db: string, mayPack: boolean): Promise<RawAnswer> {
-    const isVersion3 = await this.isVersion3();
+    const isVersion3 = (await this.dialect()) === '3';
     // Every statement names its database. Up to 3.6, InfluxDB 3 refuses a `db` that differs from `DB/RP`.
     const form = new URLSearchParams(isVersion3 ? { q: statement } : { db, q: statement });
-    const response = await this.send(this.url, form.toString(), mayPack && !isVersion3);
+    const response = await this.send(this.url, form.toString(), mayPack && !(await this.mayBeVersion3()));
     const body = await this.bodyOf(response);
     const isPacked = response.headers['content-type']?.startsWith(packed) === true;
     if (response.statusCode === 200) {
@@ -135,6 +161,8 @@ export class InfluxReader {
 
   /** Without a form, it sends a GET request. */
   private send(url: URL, form: string | null, mayPack: boolean): Promise<IncomingMessage> {
+    if (this.timeout !== undefined) return Promise.reject(this.unreachable(this.timeout));
+    const limitMs = Math.min(this.silenceLimitMs, form === null ? pingLimitMs : Infinity);
     const headers = {
       ...this.login,
       Accept: mayPack ? packed : 'application/json',
@@ -143,10 +171,10 @@ export class InfluxReader {
     return new Promise((resolve, reject) => {
       const sent = request(
         url,
-        { method: form === null ? 'GET' : 'POST', agent: this.agent, headers, timeout: silenceLimitMs },
+        { method: form === null ? 'GET' : 'POST', agent: this.agent, headers, timeout: limitMs },
         resolve,
       );
-      sent.on('timeout', () => sent.destroy(new Error(`no answer for ${silenceLimitMs / 1_000} s`)));
+      sent.on('timeout', () => sent.destroy((this.timeout = new Error(`no answer for ${limitMs / 1_000} s`))));
       sent.on('error', (error) => reject(this.unreachable(error)));
       sent.end(form ?? undefined);
     });
@@ -170,6 +198,6 @@ export class InfluxReader {
 
   private unreachable(error: Error): Error {
     const cause = error instanceof AggregateError ? error.errors.map(errorText).join('; ') : error.message;
-    return new Error(`cannot read from InfluxDB at ${this.url.host}: ${cause}`);
+    return new Unreachable(`cannot read from InfluxDB at ${this.url.host}: ${cause}`);
   }
 }

@@ -21,12 +21,12 @@ function seriesFor(statement: string) {
   return ['a', 'b'].map((host) => ({ name: 'cpu', tags: { host }, columns: ['time', 'v'], values: [[pointAt, 99.5]] }));
 }
 
-async function readerAt(answer) {
+async function readerAt(answer, silenceLimitMs?: number) {
   const server = createServer(
     (request, response) => void text(request).then((body) => answer(request, body, response)),
   );
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const influx = new InfluxReader(`http://127.0.0.1:${server.address().port}`, () => ({}));
+  const influx = new InfluxReader(`http://127.0.0.1:${server.address().port}`, () => ({}), silenceLimitMs);
   onTestFinished(() => {
     influx.close();
     server.close();
@@ -57,6 +57,8 @@ describe.each([
   { version: '3.9.0', database: 'd', rp: 'autogen' },
   { version: '3.9.0', database: 'd/week', rp: 'week' },
   { version: '3.9.0', database: 'd', rp: 'autogen', refusesPing: true },
+  { version: '3.9.0', database: 'd', rp: 'autogen', isHosted: true },
+  { version: '3.9.0', database: 'd/week', rp: 'week', isHosted: true },
 ])('InfluxDB %j', ({ rp, ...server }) => {
   const reader = () => readerAt((...call) => answerAsInfluxdb3({ ...server, seriesFor }, ...call));
 
@@ -76,4 +78,9 @@ test.each([stream, batch('autogen')])('an answer that is not understood is an er
       : answerAsInfluxdb3({ version: '3.9.0', database: 'd', seriesFor }, request, body, response),
   );
   await expect(pagesOf(jobOf(script), influx)).rejects.toThrow(/not from InfluxDB|failed to decode JSON/);
+});
+
+test('gives up on an InfluxDB that never answers', async () => {
+  const influx = await readerAt(() => undefined, 50);
+  await expect(pagesOf(jobOf(stream), influx)).rejects.toThrow('no answer for 0.05 s');
 });

@@ -4,11 +4,11 @@ import type { TrialJob, TrialResult } from '../../api/trial.ts';
 import { utc } from '../../base/time-zone.ts';
 import { MatchOutcome } from '../../handlers/check/match-outcome.ts';
 import { compileMatch } from '../../handlers/match.ts';
-import { seriesOf, type RecentPoints } from './recent-points.ts';
+import type { RecentPoints, Tags } from './recent-points.ts';
 import { noRecentData } from './trial-results.ts';
 
 type Matches = TrialJob['matches'][number];
-type Series = ReturnType<typeof seriesOf>[number];
+type Series = { readonly name: string; readonly tags: Tags };
 
 const runtime = { nowMs: () => 0, wallNs: () => 0n, zone: utc };
 const mostNamed = 5;
@@ -24,7 +24,7 @@ export async function tryMatch(texts: Matches, places: TrialJob['places'], recen
   for (const place of places)
     for (const stored of await recent.described(place, ''))
       if (names.every((name) => stored.tags.includes(name)))
-        series = series.concat(seriesOf((await recent.of(stored)).blocks));
+        series = series.concat((await recent.series(stored)).map((tags) => ({ name: stored.name, tags })));
   if (series.length === 0)
     return noRecentData(`no recent point has ${names.map((name) => `the tag "${name}"`).join(' and ')}`);
   const lost = lostSeries(texts, series);

@@ -12,12 +12,11 @@ import { quoted } from '../../tasks/backtest/stream-query.ts';
 import { parseLambda } from '../../tick/syntax/parser.ts';
 import { ignoredRules } from '../project/source-file.ts';
 import { BatchQueries } from './data-pieces.ts';
-import { emptyFilterReason } from './empty-filter.ts';
-import { seriesOf, type RecentPoints } from './recent-points.ts';
-import { doubt, noRecentData } from './trial-results.ts';
+import { emptyFilterReason, passingSeries } from './empty-filter.ts';
+import { seriesText, type RecentPoints } from './recent-points.ts';
+import { doubt, noRecentData, note } from './trial-results.ts';
 import type { StartRun } from './stream-trial.ts';
 
-/** Each query runs for the last times at which it was due. */
 export async function tryQueries(
   { draft, deployed }: TaskTrial,
   start: StartRun,
@@ -41,35 +40,46 @@ export async function tryQueries(
     return { result: 'good', text: `Its query was tried, and gave ${fresh.points} points without errors.` };
   const old = before?.points ?? 0;
   const reason =
-    (before === null || old > 0 ? await emptyQueryReason(fresh.run, recent) : undefined) ??
-    (old > 0 ? `Its query gives no points. The old version's gives ${old}.` : undefined);
-  return reason === undefined || ignored.includes('selects-nothing')
+    (before === null || before.series.size > 0 ? fresh.day.emptyReason : undefined) ??
+    (old > 0 && !fresh.day.asksForValues ? `Its query gives no points. The old version's gives ${old}.` : undefined);
+  if (reason !== undefined && !ignored.includes('selects-nothing'))
+    return doubt(`${reason} If you mean that, add // check-ignore: selects-nothing.`);
+  return fresh.day.newestMs === undefined
     ? noRecentData('its query gives no points now')
-    : doubt(`${reason} If you mean that, add // check-ignore: selects-nothing.`);
+    : note('Its query gives no points now, so only a test can prove the rest.');
 }
 
-async function tried(version: ScriptVersion, start: StartRun, { toMs, influx }: RecentPoints) {
+/** Each query runs for the last times at which it was due. If that gives nothing, it runs for when its data last came. */
+async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoints) {
+  const now = await answered(version, start, recent);
+  const day = await dayOf(now.run, recent);
+  const result =
+    now.points > 0 || day.newestMs === undefined
+      ? now
+      : await answered(version, start, { influx: recent.influx, toMs: day.newestMs + Math.ceil(now.everyMs / 2) });
+  return { ...result, day, series: day.series ?? result.series };
+}
+
+async function answered(
+  version: ScriptVersion,
+  start: StartRun,
+  { toMs, influx }: Pick<RecentPoints, 'toMs' | 'influx'>,
+) {
   const run = start(version, toMs);
   const nodes = run.definition.nodes.filter((node) => node instanceof QueryNode);
   // A cron schedule has no interval, so its query is left to the check of its names.
   const everyMs = Math.max(0, ...nodes.map(({ everyNs, offsetNs }) => Number((2n * everyNs + offsetNs) / 1_000_000n)));
-  let [points, answered] = [0, 0];
+  let [points, queries] = [0, 0];
   const series = new Set<string>();
   for await (const { query, stopNs, batches } of new BatchQueries(influx, run, { fromMs: toMs - everyMs, toMs }).until(
     toMs,
   )) {
     for (const batch of batches) run.collect(query, batch, stopNs);
-    for (const { tags } of batches)
-      series.add(
-        Object.entries(tags)
-          .map((pair) => pair.join('='))
-          .sort()
-          .join(),
-      );
+    for (const { tags } of batches) series.add(seriesText(tags));
     points += batches.reduce((sum, { timesNs }) => sum + timesNs.length, 0);
-    if (++answered >= mostQueries) break;
+    if (++queries >= mostQueries) break;
   }
-  return { run, points, series };
+  return { run, points, series, everyMs };
 }
 
 /** If the two have none in common, the grouping has changed, or the query gives nothing at all. */
@@ -119,20 +129,46 @@ async function unknownName(run: ScriptRun, recent: RecentPoints): Promise<string
   return undefined;
 }
 
-/** Names the condition on tags that no recent series meets, if there is one. */
-async function emptyQueryReason(run: ScriptRun, recent: RecentPoints): Promise<string | undefined> {
-  for (const { select, place, name } of plainQueries(run))
+interface Day {
+  /** The groups that the queries give once their values fit. Undefined unless all queries are plain. */
+  series: Set<string> | undefined;
+  /** Just after the last point with the queries' fields. */
+  newestMs?: number;
+  /** Names the condition on tags that no series meets. */
+  emptyReason?: string | undefined;
+  /** True if a condition on a field or the time may rightly select nothing. */
+  asksForValues: boolean;
+}
+
+/** What the last day has for a script's queries. */
+async function dayOf(run: ScriptRun, recent: RecentPoints): Promise<Day> {
+  const queries = plainQueries(run);
+  const arePlain = queries.length === run.definition.nodes.filter((node) => node instanceof QueryNode).length;
+  const day: Day = { series: arePlain ? new Set() : undefined, asksForValues: false };
+  for (const { node, select, place, name } of queries)
     for (const stored of await recent.described(place, name)) {
-      const text = select.condition && tagLambda(select.condition, stored.tags);
-      const condition = text === undefined ? undefined : parseLambda(text);
-      if (condition?.ok !== true) continue;
+      const named = select.fields
+        .flatMap(({ expression }) => namesIn(expression))
+        .filter((one) => stored.fields.has(one));
+      const fields = named.length === 0 ? undefined : [...new Set(named)];
+      const { seconds, length } = await recent.newest(stored, fields);
+      if (length > 0) day.newestMs = Math.max(day.newestMs ?? 0, ((seconds[length - 1] ?? 0) + 1) * 1_000);
+      day.asksForValues ||= (select.condition ? namesIn(select.condition) : []).some(
+        (one) => !stored.tags.includes(one),
+      );
       // In a query, a tag that a series lacks is empty.
       const empty = Object.fromEntries(stored.tags.map((tag) => [tag, '']));
-      const series = seriesOf((await recent.of(stored)).blocks).map(({ tags }) => ({ ...empty, ...tags }));
-      const reason = emptyFilterReason(condition.value, { series, fields: new Set(stored.fields.keys()) });
-      if (reason !== undefined) return reason;
+      const series = (await recent.series(stored, fields)).map((tags) => ({ ...empty, ...tags }));
+      const input = { series, fields: new Set(stored.fields.keys()) };
+      const condition = parseLambda((select.condition && tagLambda(select.condition, stored.tags)) ?? 'TRUE');
+      if (condition.ok) day.emptyReason ??= emptyFilterReason(condition.value, input);
+      const by = node.dimensions.flatMap((one) =>
+        one.type === 'string' ? [one.value] : one.type === 'star' ? stored.tags : [],
+      );
+      for (const tags of condition.ok ? passingSeries(condition.value, input) : series)
+        day.series?.add(seriesText(Object.fromEntries(by.map((tag) => [tag, tags[tag] ?? '']))));
     }
-  return undefined;
+  return day;
 }
 
 /** What a query's condition demands of the tags, in TICKscript. */

@@ -1,31 +1,32 @@
-/** Reads the latest points of whole measurements for a plan's trial. Each measurement is read once. */
+/**
+ * Reads the last day for a plan's trial. If it has too many points, every series gives some from every hour. So rare
+ * series and the night count too, whenever the plan runs.
+ */
 import type { Block } from '../../influx/block.ts';
 import { PointColumns } from '../../influx/point-columns.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
 import { wholeQuery, type StoredMeasurement } from '../../tasks/backtest/stream-query.ts';
-import { streamPieces } from './data-pieces.ts';
+import { newestPoints } from './data-pieces.ts';
 import type { InfluxReader } from './influx-reader.ts';
 
-export interface RecentMeasurement {
-  readonly stored: StoredMeasurement;
-  readonly blocks: readonly Block[];
-}
+export type Tags = Readonly<Record<string, string>>;
 
-/** A longer time is read only if the shorter one has fewer points than `enough`. Some series report only hourly. */
-const spans = [
-  { lengthMs: 120_000, enough: 10_000 },
-  { lengthMs: 900_000, enough: 1 },
-  { lengthMs: 86_400_000, enough: 0 },
-] as const;
-const mostPoints = 200_000;
+const hourMs = 3_600_000;
+const hoursPerDay = 24;
+/** Nodes such as `derivative` need several points in a row. */
+const leastInRow = 3;
 
 export class RecentPoints {
   readonly toMs: number;
   readonly influx: InfluxReader;
   readonly #described = new Map<string, Promise<readonly StoredMeasurement[]>>();
   readonly #read = new Map<string, Promise<readonly Block[]>>();
+  readonly #newest = new Map<string, Promise<Block>>();
+  readonly #mostPoints: number;
 
-  constructor(influx: InfluxReader, toMs: number) {
+  /** `mostPoints` is the size that one sample should keep to. */
+  constructor(influx: InfluxReader, toMs: number, mostPoints: number) {
+    this.#mostPoints = mostPoints;
     this.influx = influx;
     this.toMs = toMs;
   }
@@ -35,23 +36,38 @@ export class RecentPoints {
     return once(this.#described, [place.db, place.rp, name], () => this.influx.measurements(place, [name]));
   }
 
-  async of(stored: StoredMeasurement): Promise<RecentMeasurement> {
-    return { stored, blocks: await once(this.#read, [stored.db, stored.rp, stored.name], () => this.#latest(stored)) };
+  /** The day's series that have one of these fields, or any field. */
+  async series(stored: StoredMeasurement, fields?: readonly string[]): Promise<readonly Tags[]> {
+    const { tagTable, tagIds } = await this.newest(stored, fields);
+    return Array.from(new Set(tagIds), (id) => tagTable.at(id).toRecord());
   }
 
-  async #latest(stored: StoredMeasurement): Promise<readonly Block[]> {
-    const sources = [{ stored, query: wholeQuery(stored), columns: new PointColumns() }];
-    for (const { lengthMs, enough } of spans) {
+  /** The last point of each of those series. */
+  newest(stored: StoredMeasurement, fields?: readonly string[]): Promise<Block> {
+    const query = wholeQuery(stored, fields);
+    const day = { fromMs: this.toMs - hoursPerDay * hourMs, toMs: this.toMs };
+    return once(this.#newest, [query], () =>
+      newestPoints(this.influx, { stored, query, columns: new PointColumns() }, day, 1),
+    );
+  }
+
+  /** Points of each of those series, the oldest first. */
+  sample(stored: StoredMeasurement, fields?: readonly string[]): Promise<readonly Block[]> {
+    const query = wholeQuery(stored, fields);
+    return once(this.#read, [query], async () => {
+      const series = (await this.newest(stored, fields)).length;
+      if (series === 0) return [];
+      const perSeries = Math.max(leastInRow, this.#mostPoints / series);
+      const pieces = Math.min(hoursPerDay, Math.floor(perSeries / leastInRow));
+      const timeOf = (piece: number): number => this.toMs - Math.round(hoursPerDay * hourMs * (1 - piece / pieces));
+      const source = { stored, query, columns: new PointColumns() };
       const blocks: Block[] = [];
-      let points = 0;
-      for await (const piece of streamPieces(this.influx, sources, { fromMs: this.toMs - lengthMs, toMs: this.toMs })) {
-        blocks.push(...piece.blocks.filter(({ length }) => length > 0));
-        points = blocks.reduce((sum, { length }) => sum + length, 0);
-        if (points >= mostPoints) break;
+      for (let piece = 0; piece < pieces; piece++) {
+        const range = { fromMs: timeOf(piece), toMs: timeOf(piece + 1) };
+        blocks.push(await newestPoints(this.influx, source, range, Math.floor(perSeries / pieces)));
       }
-      if (points >= enough) return blocks;
-    }
-    return [];
+      return blocks.filter(({ length }) => length > 0);
+    });
   }
 }
 
@@ -62,12 +78,10 @@ function once<T>(known: Map<string, T>, parts: readonly string[], make: () => T)
   return value;
 }
 
-/** The distinct series among these points. */
-export function seriesOf(blocks: readonly Block[]): readonly { name: string; tags: Record<string, string> }[] {
-  const names = new Map(
-    blocks.flatMap(({ name, tagTable, tagIds }) =>
-      Array.from(new Set(tagIds), (id) => [tagTable.at(id), name] as const),
-    ),
-  );
-  return Array.from(names, ([tags, name]) => ({ name, tags: tags.toRecord() }));
+/** As in `cpu=cpu0,host=a`. */
+export function seriesText(tags: Tags): string {
+  return Object.entries(tags)
+    .map((pair) => pair.join('='))
+    .sort()
+    .join();
 }

@@ -1,4 +1,4 @@
-/** Tries the old and the new version of a stream task on the same recent points, for a plan. */
+/** Tries the old and the new version of a stream task on the last day's points, for a plan. */
 import type { ScriptVersion } from '../../api/backtest.ts';
 import type { TaskTrial, TrialResult } from '../../api/trial.ts';
 import { nearest } from '../../config/nearest.ts';
@@ -10,11 +10,11 @@ import { WhereNode } from '../../pipeline/nodes/where.ts';
 import { WindowNode } from '../../pipeline/nodes/window.ts';
 import { failingNode } from '../../pipeline/preview/failing-node.ts';
 import type { RowsListener, ScriptRun } from '../../tasks/backtest/script-run.ts';
-import { sourcesIn } from '../../tasks/backtest/stream-query.ts';
+import { namesField, seesEveryPoint, sourcesIn, type StoredMeasurement } from '../../tasks/backtest/stream-query.ts';
 import { ignoredRules } from '../project/source-file.ts';
-import { emptyFilterReason, type FilterInput } from './empty-filter.ts';
-import { seriesOf, type RecentMeasurement, type RecentPoints } from './recent-points.ts';
-import { doubt, noRecentData } from './trial-results.ts';
+import { emptyFilterReason, isOnTags, type FilterInput } from './empty-filter.ts';
+import { seriesText, type RecentPoints, type Tags } from './recent-points.ts';
+import { doubt, noRecentData, note } from './trial-results.ts';
 
 /** @throws if the script can't run in a backtest. */
 export type StartRun = (version: ScriptVersion, startMs: number, onRows?: RowsListener) => ScriptRun;
@@ -30,26 +30,77 @@ export async function tryStream(
   const counts = `It has ${fresh.errors} errors for ${fresh.offered} recent points: ${fresh.lastError}`;
   // Only a task that can't work at all is blocked. Failing on some points may be intended.
   if (fresh.isBroken) return before?.isBroken === true ? doubt(counts) : { result: 'error', text: counts };
-  const lost = fresh.input === 0 && before !== null && before.input > 0 ? before.input : 0;
-  const reason = fresh.misses.find((text) => before?.misses.includes(text) !== true);
-  if ((reason !== undefined || lost > 0) && !ignoredRules({ text: draft.script }).includes('selects-nothing')) {
+  const ignored = ignoredRules({ text: draft.script });
+  const lost = fresh.input === 0 ? (before?.input ?? 0) : 0;
+  const reason =
+    fresh.misses.find((text) => before?.misses.includes(text) !== true) ??
+    (lost > 0 && fresh.offered === 0 ? 'It selects none of the recent points.' : undefined);
+  if (reason !== undefined && !ignored.includes('selects-nothing')) {
     const earlier = lost > 0 ? ` The old version selects ${lost}.` : '';
-    const text = `${reason ?? 'It selects none of the recent points.'}${earlier}`;
-    return doubt(`${text} If you mean that, add // check-ignore: selects-nothing.`);
+    return doubt(`${reason}${earlier} If you mean that, add // check-ignore: selects-nothing.`);
   }
-  if (fresh.errors / Math.max(1, fresh.offered) > (before?.errors ?? 0) / Math.max(1, before?.offered ?? 0))
+  const unwatched = before === null ? undefined : await unwatchedSeries(fresh, before, recent);
+  if (unwatched !== undefined && !ignored.includes('fewer-series'))
+    return doubt(`${unwatched} If you mean that, add // check-ignore: fewer-series.`);
+  if (fresh.errors / Math.max(1, fresh.offered) > (before?.errors ?? 0) / Math.max(1, before?.offered ?? 0)) {
+    if (fresh.onlySkips) return note(`${counts}. Other points have that value. isPresent() avoids these errors.`);
     return old === 'hidden'
-      ? { result: 'note', text: `${counts}. This login can't tell whether the old version has them too.` }
+      ? note(`${counts}. This login can't tell whether the old version has them too.`)
       : doubt(counts);
+  }
   if (fresh.offered === 0) return noRecentData('InfluxDB has no points for it from the last day');
-  if (fresh.input === 0 || fresh.isCutOff) return noRecentData('no recent point passes its filters');
+  if (fresh.isCutOff) return note('No recent point passes its filters, so only a test can prove the rest.');
   return { result: 'good', text: `It was tried on ${fresh.input} recent points, without new errors.` };
 }
 
+interface Sample {
+  readonly stored: StoredMeasurement;
+  /** The fields that the script names. */
+  readonly named: readonly string[];
+  readonly blocks: readonly Block[];
+  /** All series of the day, whatever their fields are. */
+  readonly series: readonly Tags[];
+}
+
+type Tried = Awaited<ReturnType<typeof tried>>;
+
+/** Several programs may write to one measurement, so a script gets the points that have its own fields, if any pass. */
 async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoints) {
-  const { read, misspelt } = await measurementsFor(start(version, recent.toMs), recent);
-  const blocks = [...new Set(read.flatMap((one) => one.blocks))];
-  const firstMs = Math.min(recent.toMs, ...blocks.map(({ seconds }) => (seconds[0] ?? Infinity) * 1_000));
+  const outline = start(version, recent.toMs);
+  const { nodes } = outline.definition;
+  const { read, misspelt } = await measurementsFor(outline, recent);
+  const playOn = async (isWhole: boolean) => {
+    const samples: Sample[] = [];
+    for (const stored of read) {
+      const named = [...stored.fields.keys()].filter((field) => namesField(nodes, field));
+      const blocks = await recent.sample(stored, isWhole || named.length === 0 ? undefined : named);
+      samples.push({ stored, named, blocks, series: await recent.series(stored) });
+    }
+    return { ...played(version, start, samples, recent.toMs), samples, isWhole };
+  };
+  const own = seesEveryPoint(nodes) ? undefined : await playOn(false);
+  const result = own === undefined || own.isCutOff ? await playOn(true) : own;
+  const { shown, samples, isWhole, offered } = result;
+  const failing = failingNode(shown)?.node;
+  const isRare = await isRareField(failing?.lastError, samples, recent);
+  const erring = shown.nodes.filter(({ errors }) => errors > 0);
+  const names = read.flatMap(({ fields, tags }) => [...fields.keys(), ...tags]);
+  return {
+    ...result,
+    misses: [...misspelt, ...result.misses],
+    isBroken: shown.taskError !== null || (failing !== undefined && !isRare),
+    /** True if it fails only for points that lack a field or a tag which others have. */
+    onlySkips: erring.every(
+      ({ lastError, errors }) => missingName(lastError, names) !== undefined && (isWhole || isRare || errors < offered),
+    ),
+    errors: erring.reduce((sum, { errors }) => sum + errors, shown.taskError === null ? 0 : 1),
+    lastError: shown.taskError ?? (failing ?? erring[0])?.lastError,
+  };
+}
+
+function played(version: ScriptVersion, start: StartRun, samples: readonly Sample[], toMs: number) {
+  const blocks = [...new Set(samples.flatMap((one) => one.blocks))];
+  const firstMs = Math.min(toMs, ...blocks.map(({ seconds }) => (seconds[0] ?? Infinity) * 1_000));
   const emitted = new Map<string, Set<TagSet>>();
   const run = start(version, firstMs, (node, { tagTable, tagIds }, selected, count) => {
     const own = emitted.get(node) ?? new Set();
@@ -57,50 +108,94 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
     for (const row of selected.subarray(0, count)) own.add(tagTable.at(tagIds[row] ?? 0));
   });
   run.write(blocks);
-  const offered = blocks.reduce((sum, { length }) => sum + length, 0);
   const input = run.shown().nodes.reduce((sum, node) => sum + (node.kind === 'from' ? node.emitted : 0), 0);
   if (run.shown().nodes.some((node) => node.kind === 'window' && node.emitted === 0))
-    run.write(oneWindowLater(blocks, run, recent.toMs - firstMs));
+    run.write(oneWindowLater(blocks, run, toMs - firstMs));
   const shown = run.shown();
-  const { nodes, taskError } = shown;
-  const shownOf = (node: PipelineNode | undefined) => nodes.find(({ name }) => name === node?.name);
+  const shownOf = (node: PipelineNode | undefined) => shown.nodes.find(({ name }) => name === node?.name);
+  const seriesFrom = ({ name }: PipelineNode): Tags[] => Array.from(emitted.get(name) ?? [], (tags) => tags.toRecord());
   const inputOf = (node: PipelineNode): FilterInput => {
     const [parent] = node.parents;
     const isFirst = node instanceof FromNode && !(parent instanceof FromNode);
-    const own = isFirst ? read.filter(({ stored }) => [stored.name, ''].includes(node.measurement)) : read;
-    return {
-      series: isFirst
-        ? seriesOf(own.flatMap((one) => one.blocks)).map(({ tags }) => tags)
-        : Array.from(emitted.get(parent?.name ?? '') ?? [], (tags) => tags.toRecord()),
-      fields: new Set([...own.flatMap(({ stored }) => [...stored.fields.keys()]), ...(shownOf(parent)?.fields ?? [])]),
-    };
+    const own = isFirst ? samples.filter(({ stored }) => [stored.name, ''].includes(node.measurement)) : samples;
+    const fields = new Set([
+      ...own.flatMap(({ stored }) => [...stored.fields.keys()]),
+      ...(shownOf(parent)?.fields ?? []),
+    ]);
+    const [all, arrived] = [own.flatMap(({ series }) => series), node.parents.flatMap(seriesFrom)];
+    // A series that has not met an earlier condition on a field may meet it tomorrow.
+    const mayGetMore = arrived.length > 0 && isBehindValues(node, fields);
+    return { series: isFirst ? all : mayGetMore ? [...arrived, ...all] : arrived, fields };
   };
-  const filters = run.definition.nodes.filter((node) => node instanceof FromNode || node instanceof WhereNode);
-  const empty = filters.filter((node) => shownOf(node)?.emitted === 0);
-  const failing = failingNode(shown)?.node;
+  const empty = run.definition.nodes.filter(isFilter).filter((node) => shownOf(node)?.emitted === 0);
+  const reachesAlert = shown.nodes.some(({ kind, emitted: count }) => kind === 'alert' && count > 0);
   return {
-    offered,
+    shown,
     input,
-    misses: [
-      ...misspelt,
-      ...empty.flatMap((node) => (node.condition && emptyFilterReason(node.condition, inputOf(node))) ?? []),
-    ],
+    offered: blocks.reduce((sum, { length }) => sum + length, 0),
+    selected: run.definition.nodes.filter((node) => node instanceof FromNode).flatMap(seriesFrom),
+    misses: empty.flatMap((node) => (node.condition && emptyFilterReason(node.condition, inputOf(node))) ?? []),
     /** True if no node behind the filters has got a point. */
-    isCutOff: empty.length > 0 && nodes.every(({ kind, emitted: count }) => kind !== 'alert' || count === 0),
-    isBroken: taskError !== null || failing !== undefined,
-    errors: nodes.reduce((sum, { errors }) => sum + errors, taskError === null ? 0 : 1),
-    lastError: taskError ?? (failing ?? nodes.find(({ errors }) => errors > 0))?.lastError,
+    isCutOff: input === 0 || (empty.length > 0 && !reachesAlert),
   };
+}
+
+const isFilter = (node: PipelineNode) => node instanceof FromNode || node instanceof WhereNode;
+
+function isBehindValues({ parents }: PipelineNode, fields: ReadonlySet<string>): boolean {
+  return parents.some(
+    (node) =>
+      (isFilter(node) && node.condition !== undefined && !isOnTags(node.condition, fields)) ||
+      isBehindValues(node, fields),
+  );
+}
+
+/** The one among these names of which the error says that a point lacks it. */
+function missingName(error: string | null | undefined, names: readonly string[]): string | undefined {
+  const text = error ?? '';
+  const [, quoted] = /"([^"]+)" is missing/.exec(text) ?? [];
+  const words = quoted === undefined ? text.split(/[\s"',:]+/) : [quoted];
+  return /missing|not exist/.test(text) ? names.find((name) => words.includes(name)) : undefined;
+}
+
+/** Whether the error is about a field that the day has, and only the sample lacks. */
+async function isRareField(
+  error: string | null | undefined,
+  samples: readonly Sample[],
+  recent: RecentPoints,
+): Promise<boolean> {
+  for (const { stored, named, blocks } of samples) {
+    const field = missingName(error, named);
+    if (field === undefined || blocks.some(({ fields }) => fields.some(({ name }) => name === field))) continue;
+    if ((await recent.newest(stored, [field])).length > 0) return true;
+  }
+  return false;
+}
+
+/** Names the series that the old version watches, and that never have a field which only the new one needs. */
+async function unwatchedSeries(fresh: Tried, before: Tried, recent: RecentPoints): Promise<string | undefined> {
+  if (fresh.isWhole && fresh.errors === 0) return undefined;
+  const watched = new Set(before.selected.map(seriesText));
+  for (const { stored, named, series } of fresh.samples) {
+    const known = before.samples.find((one) => one.stored === stored)?.named ?? named;
+    for (const field of named.filter((one) => !known.includes(one))) {
+      const having = new Set((await recent.series(stored, [field])).map(seriesText));
+      const lost = series.map(seriesText).filter((one) => watched.has(one) && !having.has(one));
+      if (lost.length > 0)
+        return `The field "${field}" is missing all day in ${lost.length} series that the old version watches, such as ${lost[0]}.`;
+    }
+  }
+  return undefined;
 }
 
 /** A measurement that InfluxDB lacks may be new. It counts as misspelt only if another one has nearly its name. */
 async function measurementsFor({ definition: { nodes }, dbrps }: ScriptRun, recent: RecentPoints) {
-  const read: RecentMeasurement[] = [];
+  const read: StoredMeasurement[] = [];
   const meant = new Map<string, string>();
   for (const place of dbrps)
     for (const { measurement } of sourcesIn({ nodes, dbrps }, place)) {
       const described = await recent.described(place, measurement);
-      for (const stored of described) read.push(await recent.of(stored));
+      read.push(...described);
       const known = described.length > 0 ? [] : (await recent.described(place, '')).map(({ name }) => name);
       const near = nearest(measurement, known);
       // Short names such as mem and net are near each other by chance.
@@ -108,7 +203,7 @@ async function measurementsFor({ definition: { nodes }, dbrps }: ScriptRun, rece
         meant.set(measurement, near);
     }
   const misspelt = [...meant]
-    .filter(([name]) => !read.some(({ stored }) => stored.name === name))
+    .filter(([name]) => !read.some((stored) => stored.name === name))
     .map(([name, near]) => `InfluxDB has no measurement "${name}". Did you mean "${near}"?`);
   return { read, misspelt };
 }

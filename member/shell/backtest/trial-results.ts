@@ -8,3 +8,5 @@ export const noRecentData = (cause: string): SkippedTrial => ({
   remedy: 'Plan again once there is data, and give it a test until then.',
   lacksData: true,
 });
+
+export const note = (text: string): TrialResult => ({ result: 'note', text });

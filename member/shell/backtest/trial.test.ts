@@ -3,33 +3,56 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
+import { grouped } from '../../base/grouped.ts';
 import { answerAsInfluxdb3 } from '../testing/influxdb3.ts';
 import { InfluxReader } from './influx-reader.ts';
 import { runTrials } from './trial.ts';
 
 const toMs = Date.UTC(2026, 2, 2);
 const place = { db: 'd', rp: 'autogen' };
-/** `cpu` has a point every 10 s for the last minute, and `backup` had one five hours ago. */
-const times = { cpu: [60, 50, 40, 30, 20, 10].map((ago) => toMs - ago * 1_000), backup: [toMs - 18_000_000] };
+const pointsOf = (tags: object, fields: object, secondsAgo: readonly number[]) =>
+  secondsAgo.map((ago) => ({ tags, fields, at: toMs - ago * 1_000 }));
+const twoHosts = (secondsAgo: readonly number[]) => [
+  ...pointsOf({ host: 'a', cpu: 'cpu-total' }, { idle: 4, steal: 1 }, secondsAgo),
+  ...pointsOf({ host: 'b', cpu: 'cpu0' }, { idle: 5 }, secondsAgo),
+];
+const every = (seconds: number) => Array.from({ length: 90_000 / seconds }, (_, at) => at * seconds + 1);
+/** `backup` had its points five hours ago. Two programs write to `exec`, one of them only each hour. */
+const data = {
+  cpu: twoHosts([10, 20, 30, 40, 50, 60]),
+  backup: twoHosts([18_000]),
+  exec: [
+    ...pointsOf({ job: 'mail' }, { idle: 4 }, every(300)),
+    ...pointsOf({ job: 'dump' }, { rare: 1 }, every(3_600)),
+  ],
+};
 
 function seriesFor(statement: string) {
-  const names = Object.keys(times).filter((name) => statement.includes(`"${name}"`) || statement.includes('/./'));
-  const described = (columns, values) => names.map((name) => ({ name, columns, values }));
-  if (statement.startsWith('SHOW TAG')) return described(['tagKey'], [['cpu'], ['host']]);
+  const names = Object.keys(data).filter((name) => statement.includes(`"${name}"`) || statement.includes('/./'));
+  const described = (columns, valuesOf) => names.map((name) => ({ name, columns, values: valuesOf(name) }));
+  const fields = ['idle', 'steal', 'rare'];
+  if (statement.startsWith('SHOW TAG'))
+    return described(['tagKey'], (name) => Object.keys(data[name][0].tags).map((tag) => [tag]));
   if (statement.startsWith('SHOW FIELD'))
-    return described(
-      ['fieldKey', 'fieldType'],
-      ['idle', 'steal', 'rare'].map((field) => [field, 'float']),
-    );
+    return described(['fieldKey', 'fieldType'], () => fields.map((field) => [field, 'float']));
   const [from, to] = [...statement.matchAll(/time [<>]=? '([^']+)'/g)].map(([, time]) => Date.parse(time));
-  const [, name] = /FROM "d"\."autogen"\."(\w+)"/.exec(statement);
-  const own = times[name].filter((at) => at >= from && at < to).map((at) => new Date(at).toISOString());
-  return (own.length === 0 ? [] : ['a', 'b']).map((host) => ({
-    name,
-    tags: { host, cpu: host === 'a' ? 'cpu-total' : 'cpu0' },
-    columns: ['time', 'idle', 'steal'],
-    values: own.map((time) => [time, 4, host === 'a' ? 1 : null]),
-  }));
+  const [, name] = /FROM "?d"?\."?autogen"?\."?(\w+)/.exec(statement);
+  const limit = Number(/LIMIT (\d+)/.exec(statement)?.[1] ?? Infinity);
+  const asked = statement.includes('> 50') ? [] : fields.filter((field) => statement.includes(field));
+  const points = data[name].filter(
+    (one) => one.at >= from && one.at < to && asked.some((field) => field in one.fields),
+  );
+  return Array.from(
+    grouped(points, ({ tags }) => tags),
+    ([tags, own]) => ({
+      name,
+      tags,
+      columns: ['time', ...asked],
+      values: own
+        .slice(0, limit)
+        .map((one) => [new Date(one.at).toISOString(), ...asked.map((field) => one.fields[field] ?? null)]),
+    }),
+  );
 }
 
 async function tried(job: object, token = 'right') {
@@ -59,6 +82,7 @@ const rule = (between = '', field = 'idle', measurement = 'cpu') => ({
   dbrps: [place],
 });
 const where = (condition: string) => rule(`.where(lambda: ${condition})`);
+const dividing = where('1 / (int("idle") - 4) > 0');
 const windowed = (period: string, field: string) =>
   rule(`|window().period(${period}).every(${period})|mean('idle')`, field);
 
@@ -68,9 +92,13 @@ test.each([
   ['a field that no point has', rule('', 'idel'), rule(), /^error: It has 12 errors for 12 recent points: .*idel/],
   ['the same with a login that sees digests', rule('', 'idel'), 'hidden', /^error/],
   ['a rule that was broken before', rule('', 'idel'), rule('', 'idel'), /^warning/],
-  ['a field that some points lack', rule('', 'steal'), rule(), /^warning: It has \d+ errors .*steal/],
-  ['errors that the old version has too', rule('', 'steal'), rule('', 'steal'), /^good/],
-  ['errors that a hidden version may have too', rule('', 'steal'), 'hidden', /^note: .*can't tell/],
+  ['a field that a watched series lacks', rule('', 'steal'), rule(), /^warning: .*"steal" is missing all day .*host=b/],
+  ['a new rule for the series that have its field', rule('', 'steal'), null, /^good: .* 6 recent/],
+  ['a field that only other series have', rule(`.where(lambda: "host" == 'b')`, 'steal'), null, /^error/],
+  ['a field that has not come all day', rule('', 'rare'), null, /^error/],
+  ['new errors for some points', dividing, rule(), /^warning: It has 6 errors/],
+  ['errors that the old version has too', dividing, dividing, /^good/],
+  ['errors that a hidden version may have too', dividing, 'hidden', /^note: .*can't tell/],
   ['a typo after a short window', windowed('10s', 'maen'), windowed('10s', 'mean'), /^error: .*maen/],
   ['a typo after a long window', windowed('1h', 'maen'), windowed('1h', 'mean'), /^error: .*maen/],
   ['a long window', windowed('1h', 'mean'), null, /^good/],
@@ -98,19 +126,45 @@ test.each([
   ],
   ['a misspelt name in isPresent', where('isPresent("idel")'), null, /^warning: .*Did you mean "idle"/],
   ['a tag that the script sets', rule(`|default().tag('dc', 'eu')|where(lambda: "dc" == 'eu')`), null, /^good/],
-  ['a filter on a field', where('"idle" > 50.0'), null, /^skipped: no recent point passes its filters/],
-  ['a where node on a field', rule('|where(lambda: "idle" > 50.0)'), null, /^skipped: no recent point passes/],
-  ['a field that is rarely written', where('isPresent("rare")'), null, /^skipped/],
-  ['a filter that the old version has too', where(`"cpu" == 'x'`), where(`"cpu" == 'x'`), /^skipped/],
+  ['a filter on a field', where('"idle" > 50.0'), rule(), /^note: No recent point passes its filters/],
+  ['a filter on the hour', where('hour("time") > 24'), rule(), /^note/],
   [
-    'a filter that is meant',
-    rule(`.where(lambda: "cpu" == 'x')\n// check-ignore: selects-nothing\n`),
+    'a tag behind a filter on a field',
+    rule(`|where(lambda: "idle" > 4.5)|where(lambda: "host" == 'a')`),
     null,
-    /^skipped/,
+    /^note/,
   ],
+  ['a where node on a field', rule('|where(lambda: "idle" > 50.0)'), null, /^note: No recent point passes/],
+  ['a field that is rarely written', where('isPresent("rare")'), null, /^note/],
+  ['a filter that the old version has too', where(`"cpu" == 'x'`), where(`"cpu" == 'x'`), /^note/],
+  ['a filter that is meant', rule(`.where(lambda: "cpu" == 'x')\n// check-ignore: selects-nothing\n`), null, /^note/],
   ['a database that InfluxDB lacks', { ...rule(), dbrps: [{ db: 'e', rp: 'autogen' }] }, null, /^skipped: .*not found/],
 ])('judges %s', async (_name, draft, deployed, verdict) => {
   expect(await tried({ tasks: [{ draft, deployed }] })).toMatch(verdict);
+});
+
+const query = (condition: string) => ({
+  ...rule(),
+  script: `batch|query('SELECT rare FROM "d"."autogen"."exec" ${condition}').period(5m).every(5m).groupBy('job')|alert()`,
+});
+
+test.each([
+  ['an hourly field', rule('', 'rare', 'exec'), null, /^good/],
+  ['the field beside it', rule('', 'idle', 'exec'), null, /^good/],
+  ['an hourly field behind a default', rule(`|default().tag('dc', 'eu')`, 'rare', 'exec'), null, /^note/],
+  ['an hourly series', rule(`.where(lambda: "job" == 'dump')`, 'rare', 'exec'), null, /^good/],
+  ['one hour of the day', rule('.where(lambda: hour("time") == 9)', 'idle', 'exec'), null, /^good/],
+  [
+    'a misspelt hourly series',
+    rule(`.where(lambda: "job" == 'dmup')`, 'rare', 'exec'),
+    null,
+    /^warning: .*'dump', 'mail'/,
+  ],
+  ['a query for an hourly field', query(''), null, /^good/],
+  ['a query for a value that has not come', query('WHERE rare > 50'), query(''), /^note/],
+])('judges %s alike at any minute', async (_name, draft, deployed, verdict) => {
+  for (const minutes of [0, 25, 58])
+    expect(await tried({ tasks: [{ draft, deployed }], toMs: toMs - minutes * 60_000 })).toMatch(verdict);
 });
 
 test('says that InfluxDB has refused the login', async () => {

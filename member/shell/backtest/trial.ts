@@ -17,7 +17,8 @@ import { tryStream, type StartRun } from './stream-trial.ts';
 class CannotRun extends Error {}
 
 export async function runTrials(job: TrialJob, influx: InfluxReader): Promise<readonly TrialResult[]> {
-  const recent = new RecentPoints(influx, job.toMs);
+  // A template may have a thousand tasks, and each runs on its whole sample.
+  const recent = new RecentPoints(influx, job.toMs, Math.max(10_000, Math.min(100_000, 2e6 / job.tasks.length)));
   const start: StartRun = (version, startMs, onRows) => {
     const run = ScriptRun.start(
       { ...version, sideload: sideloadOf(version, job.project) },

@@ -10,12 +10,15 @@ export interface Influxdb3 {
   readonly database: string;
   /** In Enterprise, a token needs a permission of its own for `/ping`. */
   readonly refusesPing?: boolean;
+  /** By its documentation, a hosted InfluxDB names no version. */
+  readonly isHosted?: boolean;
   seriesFor(statement: string): readonly object[];
 }
 
 export function answerAsInfluxdb3(server: Influxdb3, request: IncomingMessage, body: string, response: ServerResponse) {
   const { pathname, search } = new URL(request.url ?? '', 'http://localhost');
   if (pathname === '/ping' && server.refusesPing === true) return response.writeHead(403).end();
+  if (pathname === '/ping' && server.isHosted === true) return response.writeHead(204).end();
   if (pathname === '/ping')
     return response.writeHead(200, { 'X-Influxdb-Version': server.version }).end(`{"version":"${server.version}"}`);
   const form = new URLSearchParams(`${search}&${body}`);

@@ -49,7 +49,9 @@ export function streamQuery(
   if (sources.length === 0) return null;
   const all = [...stored.fields.keys()];
   const named = all.filter((field) =>
-    readers.some(({ nodes, otherTexts = '' }) => usesField(nodes, field) || otherTexts.includes(field)),
+    readers.some(
+      ({ nodes, otherTexts = '' }) => seesEveryPoint(nodes) || namesField(nodes, field) || otherTexts.includes(field),
+    ),
   );
   const filters = sources.map((source) => seriesFilter(source, stored));
   const conditions = [
@@ -62,24 +64,30 @@ export function streamQuery(
 }
 
 /** The start of a query for every series of a measurement, up to its time range. */
-export function wholeQuery(stored: StoredMeasurement, fields = [...stored.fields.keys()]): string {
+export function wholeQuery(stored: StoredMeasurement, fields: readonly string[] = [...stored.fields.keys()]): string {
   const place = [stored.db, stored.rp, stored.name].map(quoted).join('.');
   return `SELECT ${fields.map((field) => `${quoted(field)}::field`).join(', ')} FROM ${place} WHERE `;
 }
 
-/** These nodes react to a point even if it has none of the fields that the script names. */
-const seeEveryPoint = new Set(['stats', 'default', 'flatten', 'sample']);
+/** Whether the script reacts to a point even if that has none of the fields that it names. */
+export function seesEveryPoint(nodes: readonly PipelineNode[]): boolean {
+  return nodes.some(
+    (node) =>
+      ['stats', 'default', 'flatten', 'sample'].includes(node.kind) ||
+      lambdasOf(node).some((lambda) =>
+        partsOf(lambda).some((part) => part.kind === 'call' && part.name === 'isPresent'),
+      ),
+  );
+}
 
 /** Errs on the side of reading too much: the name may also be part of a template, or follow the prefix of a join. */
-function usesField(nodes: readonly PipelineNode[], field: string): boolean {
+export function namesField(nodes: readonly PipelineNode[], field: string): boolean {
   const name = new RegExp(
     `(?<![\\p{L}\\p{N}])${field.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')}(?![\\p{L}\\p{N}_])`,
     'u',
   );
   return nodes.some((node) => {
     const parts = lambdasOf(node).flatMap((lambda) => partsOf(lambda));
-    if (seeEveryPoint.has(node.kind) || parts.some((part) => part.kind === 'call' && part.name === 'isPresent'))
-      return true;
     const own = Object.entries(node).flatMap(([key, value]): unknown[] => (key === 'kind' ? [] : [value].flat()));
     const texts = own.map((value) => (isObject(value) ? undefined : value));
     return [...texts, ...parts.map((part) => (part.kind === 'reference' ? part.name : undefined))].some(
