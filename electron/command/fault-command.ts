@@ -1,4 +1,6 @@
 /** Converts the arguments of `kapacitor-lab fault` to host calls. Has no side effects. */
+import { seriesWarnings } from '../../member/base/series/read-series.ts';
+import { problemText } from '../../member/base/series/series-problem.ts';
 import { healthyLink, type LinkSettings } from '../../member/api/link-settings.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isObject } from '../../member/base/shape.ts';
@@ -151,7 +153,10 @@ export function outcomeText(call: FaultCall, value: unknown): string | null {
     case 'data.series':
       return call.input.text === null
         ? `The lab has stopped writing ${call.input.name}.`
-        : `The lab writes ${call.input.name} until you run kapacitor-lab data stop ${call.input.name}`;
+        : [
+            ...seriesWarnings(call.input.text).map((one) => `Warning: ${problemText(one)}`),
+            `The lab writes ${call.input.name} until you run kapacitor-lab data stop ${call.input.name}`,
+          ].join('\n');
     case 'alerts.test':
       return `${call.input.member} has raised a test alert on ${call.input.topic}.`;
     default:

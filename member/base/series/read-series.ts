@@ -2,8 +2,8 @@
 import { err, ok, type Result } from '../result.ts';
 import { parseRfc3339 } from '../rfc3339.ts';
 import { readSteps, secondsOf } from './read-steps.ts';
-import type { SeriesProblem } from './series-problem.ts';
-import type { Described, Series, SeriesField } from './series.ts';
+import type { SeriesProblem, SeriesWarning } from './series-problem.ts';
+import { valueAt, type Described, type Series, type SeriesField } from './series.ts';
 
 const mostSeries = 1_000;
 const mostSteps = 200_000;
@@ -54,6 +54,15 @@ export function readSeries(text: string): Result<Described, SeriesProblem> {
   return reader.end();
 }
 
+/** Empty if the text has an error. */
+export function seriesWarnings(text: string): readonly SeriesWarning[] {
+  const read = readSeries(text);
+  return read.ok ? read.value.warnings : [];
+}
+
+/** Whether the text says when its data begins. */
+export const namesStart = (text: string): boolean => /^\s*start\s+\d/m.test(text);
+
 type Place = Omit<SeriesProblem, 'message'>;
 
 class SeriesReader {
@@ -63,7 +72,8 @@ class SeriesReader {
   /** An `every` that has no series below it yet. */
   private unused: Place | null = null;
   private every = usualEvery;
-  private start = usualStart;
+  private start: number | undefined;
+  private readonly warnings: SeriesWarning[] = [];
   private steps = 0;
 
   read(whole: string, line: number): SeriesProblem | null {
@@ -95,7 +105,8 @@ class SeriesReader {
       });
     if (this.unused !== null) return err({ ...this.unused, message: 'put "every" above the series that it is for' });
     const seconds = this.series.reduce((most, { fields }) => Math.max(most, ...fields.map((one) => one.seconds)), 0);
-    return ok({ series: this.series, start: this.start, seconds });
+    const warnings = [...this.warnings, ...writtenTwice(this.series)];
+    return ok({ series: this.series, start: this.start ?? usualStart, seconds, warnings });
   }
 
   private setting([whole, name, value = '']: RegExpExecArray, place: Place): SeriesProblem | null {
@@ -112,6 +123,11 @@ class SeriesReader {
     }
     const start = Number((parseRfc3339(value) ?? -1_000_000_000n) / 1_000_000_000n);
     if (start < 0 || start > latestStart) return wrong('a time from 1970 to 2199, such as 2026-03-02T10:00:00Z');
+    if (this.start !== undefined && this.start !== start)
+      this.warnings.push({
+        ...place,
+        message: 'the last "start" counts for all series. To begin one later, give it a gap first',
+      });
     this.start = start;
     return null;
   }
@@ -141,6 +157,7 @@ class SeriesReader {
       keys = keys.flatMap((begun) => values.map((value) => `${begun},${name}=${value}`));
       column += tag.length + 1;
     }
+    this.noteLiteral(key, place);
     const fields: SeriesField[] = [];
     [this.open, this.unused] = [{ place, fields }, null];
     this.series.push(...keys.map((one) => ({ key: one, every: this.every, fields, line: place.line })));
@@ -157,9 +174,20 @@ class SeriesReader {
       return { ...place, message: `the series has the field ${name} already. Put all its steps on one line` };
     const read = readSteps(text.slice(head.length), this.every);
     if (!read.ok) return { ...place, column: place.column + head.length + read.error.at, message: read.error.message };
-    this.open.fields.push({ name, ...read.value });
+    const { warnings, ...field } = read.value;
+    this.noteLiteral(name, place);
+    for (const { at, ...warning } of warnings)
+      this.warnings.push({ ...place, column: place.column + head.length + at, ...warning });
+    this.open.fields.push({ name, ...field });
     this.steps += read.value.steps.length;
     return this.steps > mostSteps ? { ...place, message: `a description can have at most ${mostSteps} steps` } : null;
+  }
+
+  private noteLiteral(names: string, place: Place): void {
+    for (const [syntax, message] of foreignSyntax) {
+      const at = names.search(syntax);
+      if (at >= 0) this.warnings.push({ ...place, column: place.column + at, message });
+    }
   }
 
   private close(): SeriesProblem | null {
@@ -168,6 +196,32 @@ class SeriesReader {
     if (open === null || open.fields.length > 0) return null;
     return { ...open.place, message: 'this series has no field. Add a line below it, such as value: 60 for 5m' };
   }
+}
+
+/** What promtool, YAML and shells treat as special. A Windows drive and an IPv6 address do end with a colon. */
+const foreignSyntax = [
+  [/(?<=^|[,=|])["'\u2018-\u201F]/, 'the quotes become part of the name or the value. Leave them out'],
+  [/(?<![=|\\][A-Z]|:):$/, "the colon becomes part of the tag's value. Leave it out"],
+  [/\{\d+\.\.\d+\}|\[\d+-\d+\]/, 'this range is taken as text. List the values, as in host=a|b'],
+] as const;
+
+/** All lines play at once. Two for the same field are fine only if one has a gap while the other has values. */
+function writtenTwice(all: readonly Series[]): readonly SeriesWarning[] {
+  const [earlier, found] = [new Map<string, Series>(), new Map<number, SeriesWarning>()];
+  for (const series of all) {
+    const key = splitAt(series.key, ',').toSorted().join();
+    for (const field of series.fields) {
+      const other = earlier.get(`${key} ${field.name}`);
+      earlier.set(`${key} ${field.name}`, series);
+      const twin = other?.fields.find(({ name }) => name === field.name);
+      if (other === undefined || twin === undefined) continue;
+      const haveValues = (at: number): boolean => [field, twin].every((one) => valueAt(series, one, at) !== null);
+      if (![...field.steps, ...twin.steps].some(({ start }) => haveValues(start))) continue;
+      const message = `${series.key} has the field ${field.name} twice, and both play at once. Put all its steps on one line`;
+      found.set(series.line, { line: series.line, column: 1, message });
+    }
+  }
+  return [...found.values()];
 }
 
 const tooManySeries = `a description can have at most ${mostSeries} series`;

@@ -9,6 +9,8 @@ interface StepsProblem {
   readonly message: string;
 }
 
+type StepsWarning = StepsProblem & { readonly isSawtooth: boolean };
+
 type Read<T> = Result<T, StepsProblem>;
 
 interface Token {
@@ -35,7 +37,10 @@ export function secondsOf(text: string): number | undefined {
 }
 
 /** `every` is the time between two points, in seconds. */
-export function readSteps(text: string, every: number): Read<Omit<SeriesField, 'name'>> {
+export function readSteps(
+  text: string,
+  every: number,
+): Read<Omit<SeriesField, 'name'> & { readonly warnings: readonly StepsWarning[] }> {
   const all = Array.from(text.matchAll(/"(?:[^"\\]|\\.)*"?|#.*|\d[\d.]*(?:,\d+)+|[(),]|[^\s(),"#]+/g), (found) => ({
     text: found[0],
     at: found.index,
@@ -49,7 +54,22 @@ export function readSteps(text: string, every: number): Read<Omit<SeriesField, '
   const mixed = mixedTypes(reader.values, isInteger);
   if (mixed !== null) return err(mixed);
   const timed = inTime(written.value, every, repeats);
-  return timed.ok ? ok({ ...timed.value, isInteger, repeats }) : timed;
+  if (!timed.ok) return timed;
+  return ok({ ...timed.value, isInteger, repeats, warnings: unfinishedRamps(written.value, timed.value.steps) });
+}
+
+/** The point at a ramp's end belongs to the next step. So the ramp's value is reached only if that step has it. */
+function unfinishedRamps(written: readonly Written[], steps: readonly Step[]): readonly StepsWarning[] {
+  const found = new Map<number, StepsWarning>();
+  for (const [index, one] of written.entries()) {
+    const [own, next] = [steps[index], steps[(index + 1) % steps.length]];
+    if (one.kind !== 'ramp' || own?.kind !== 'line' || own.perSecond === 0) continue;
+    const following = next?.kind === 'line' ? [next.from] : next?.kind === 'between' ? [next.low, next.high] : [];
+    if (following.some((value) => (value - one.to) * own.perSecond >= 0)) continue;
+    const message = `this ramp stops one point short of ${one.to}. To write that value, add ", ${one.to}" after it`;
+    found.set(one.at, { at: one.at, message, isSawtooth: index === steps.length - 1 });
+  }
+  return [...found.values()];
 }
 
 class StepReader {

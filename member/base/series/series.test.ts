@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
-import { isSeries, readSeries, seriesField, seriesKey } from './read-series.ts';
+import { isSeries, readSeries, seriesField, seriesKey, seriesWarnings } from './read-series.ts';
 import { seriesToLines } from './series-points.ts';
 import { problemInFile } from './series-problem.ts';
 import { linesAt } from './series.ts';
@@ -142,4 +142,30 @@ test('any text is either refused, or gives lines that a member accepts', () => {
     }),
     { numRuns: 5_000 },
   );
+});
+
+test.each([
+  ['m v: 60 to 98 over 10m, 60', '1:6 this ramp stops one point short of 98'],
+  ['m v: 3 times (9 to 0 over 1m, gap)', '1:15 this ramp stops one point short of 0'],
+  ['m v: 0 to 9 over 1m, repeat', '1:6 this ramp'],
+  ['m,host="a" v: 1', '1:8 the quotes'],
+  ['m "v": 1', '1:3 the quotes'],
+  ['m,host=a:\n  v: 1', '1:9 the colon'],
+  ['m,host=web-{1..3} v: 1', '1:12 this range'],
+  ['m,a=1,b=2 v: 1 for 5m\nm,b=2,a=1|2 v: gap for 5m, 2', '2:1 m,b=2,a=1 has the field v twice'],
+  ['start 2026-03-02T12:00:00Z\nm v: 1\nstart 2026-03-07T12:00:00Z\nn v: 1', '3:1 the last "start"'],
+])('warns of %j', (text, warning) => {
+  const told = seriesWarnings(text).map(({ line, column, message }) => `${line}:${column} ${message}`);
+  expect(told).toEqual([expect.stringContaining(warning)]);
+});
+
+test.each([
+  'm v: 60 to 98 over 10m',
+  'm v: 60 to 98 over 10m, 99, 60',
+  'm v: 0 to 9 over 1m, to 0 over 1m, repeat',
+  'm,path=\\C:\n  v: 1',
+  'm v: 1\nm w: 2',
+  'm v: 1 for 5m, gap\nevery 1m\nm v: gap for 5m, 2',
+])('has no warning for %j', (text) => {
+  expect(readSeries(text).value.warnings).toEqual([]);
 });

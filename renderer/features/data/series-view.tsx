@@ -40,10 +40,11 @@ const noSeries: readonly LabSeries[] = [];
 
 const mistakes = problems((text) => {
   const read = readSeries(text);
-  if (read.ok) return [];
-  const { line, column, message } = read.error;
-  const from = text.split('\n', line - 1).reduce((sum, one) => sum + one.length + 1, column - 1);
-  return [{ from, to: from + (/^[^\s,]*/.exec(text.slice(from))?.[0].length ?? 0), message }];
+  const severity = read.ok ? 'warning' : 'error';
+  return (read.ok ? read.value.warnings : [read.error]).map(({ line, column, message }) => {
+    const from = text.split('\n', line - 1).reduce((sum, one) => sum + one.length + 1, column - 1);
+    return { from, to: from + (/^[^\s,]*/.exec(text.slice(from))?.[0].length ?? 0), message, severity };
+  });
 });
 
 export default function SeriesView(): ReactElement {

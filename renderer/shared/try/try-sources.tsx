@@ -2,6 +2,8 @@
 import { Maximize2 } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { z } from 'zod';
+import { seriesWarnings } from '../../../member/base/series/read-series.ts';
+import { problemText } from '../../../member/base/series/series-problem.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { control } from '../../ui/fields.tsx';
@@ -13,7 +15,7 @@ const example = `cpu,cpu=cpu-total,host=web-03 usage_idle=4.2
 or describe a series:
 
 cpu,cpu=cpu-total,host=web-03
-  usage_idle: 80 for 1m, to 4 over 2m, 80`;
+  usage_idle: 80 for 1m, to 4 over 2m, 4, 80`;
 
 export function PastedLines({
   isAbove,
@@ -25,17 +27,25 @@ export function PastedLines({
   readonly text: string;
   readonly onChange: (text: string) => void;
 }): ReactElement {
+  const [warning] = useMemo(() => seriesWarnings(text), [text]);
   return (
-    <div className={classes('relative ml-5 shrink-0', isAbove ? 'mr-3.5 h-1/3' : 'w-1/2')}>
-      <textarea
-        aria-label="Pasted lines"
-        spellCheck={false}
-        wrap="off"
-        value={text}
-        placeholder={example}
-        onChange={(event) => onChange(event.target.value)}
-        className={classes(control, 'mono absolute inset-0 h-full resize-none p-2 text-xs')}
-      />
+    <div className={classes('flex flex-col gap-1 ml-5 shrink-0', isAbove ? 'mr-3.5 h-1/3' : 'w-1/2')}>
+      <div className="relative min-h-0 flex-1">
+        <textarea
+          aria-label="Pasted lines"
+          spellCheck={false}
+          wrap="off"
+          value={text}
+          placeholder={example}
+          onChange={(event) => onChange(event.target.value)}
+          className={classes(control, 'mono absolute inset-0 h-full resize-none p-2 text-xs')}
+        />
+      </div>
+      {warning && (
+        <p role="status" className="text-xs">
+          Warning: {problemText(warning)}
+        </p>
+      )}
     </div>
   );
 }
