@@ -32,7 +32,7 @@ import { namedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
 import { readGivenFile } from './given-file.ts';
 import { table } from './human.ts';
-import { fenced } from './markdown.ts';
+import { failureSummary, fenced, withinSummary } from './markdown.ts';
 import { refuse, showProgress, type Output } from './output.ts';
 import { handlerSummary, pagesThatAre, projectReport } from './project-report.ts';
 import type { BacktestCommand } from './script-arguments.ts';
@@ -56,7 +56,7 @@ export async function runBacktest(command: BacktestCommand, surroundings: Surrou
   const run = isFolder(command.script) ? runProject : runScript;
   const ended = range.ok ? await run(command, range.value, surroundings) : range;
   if (ended.ok) return 0;
-  if (command.isMarkdown) surroundings.output.text(`\n## The backtest failed\n\n${fenced('', ended.error)}`);
+  if (command.isMarkdown) surroundings.output.text(`\n${failureSummary('The backtest failed', ended.error)}`);
   return refuse(ended.error, surroundings.output);
 }
 
@@ -72,7 +72,7 @@ async function runScript(command: BacktestCommand, range: Range, surroundings: S
     const { changes: _changes, ...facts } = report;
     output.event({ event: 'backtest', ...facts, ...summary });
     const text = reportText(report, summary, job.value.deployed !== null);
-    output.text(command.isMarkdown ? `## Backtest\n\n${fenced('', text)}` : text);
+    output.text(command.isMarkdown ? `## Backtest\n\n${fenced('', withinSummary(text))}` : text);
   }
   return endOf(report);
 }
@@ -109,7 +109,8 @@ async function runProject(command: BacktestCommand, range: Range, surroundings: 
     const [lost, gained] = [pagesThatAre('lost', outcomes).length, pagesThatAre('gained', outcomes).length];
     const { changes: _changes, ...facts } = report;
     output.event({ event: 'backtest', ...facts, handlers, ...(against !== null && { before, lost, gained }) });
-    output.text(projectReport(report, handlers, against === null ? null : { before, outcomes }, isMarkdown));
+    const text = projectReport(report, handlers, against === null ? null : { before, outcomes }, isMarkdown);
+    output.text(isMarkdown ? withinSummary(text) : text);
   }
   return endOf(report);
 }

@@ -53,3 +53,22 @@ test('sums up the trials that were skipped, with their cause and remedy', () => 
   ).toEqual([line, summary]);
   expect(planText({ ...plan({}), changes }, true).split('\n\n', 2)).toEqual([`## ${summary}`, line]);
 });
+
+test('keeps a huge plan within what GitHub shows, with the blocked change first', () => {
+  const changes = Array.from({ length: 600 }, (_, at) => ({
+    kind: 'task',
+    id: `t${at}`,
+    topic: null,
+    state: 'new',
+    risk: null,
+    checks: [{ result: at === 599 ? 'error' : 'note', text: 'ä'.repeat(1_000) }],
+    diffs: [{ members: ['a'], before: '', after: 'stream' }],
+  }));
+  const text = planText(
+    { members: ['a'], remarks: [], left: [], uncompared: [], caveats: [], extras: [], changes },
+    true,
+  );
+  expect(Buffer.byteLength(text)).toBeLessThan(1 << 20);
+  expect(text.slice(0, 400)).toMatch(/600 to add[^]*### new task t599 \(blocked\)/);
+  expect(text.slice(-100)).toContain('The rest is too long');
+});

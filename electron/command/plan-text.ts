@@ -8,7 +8,7 @@ import {
   type RolloutChange,
   type ShownName,
 } from '../contract/connections.ts';
-import { escaped, fenced } from './markdown.ts';
+import { escaped, fenced, fitsSummary, withinSummary } from './markdown.ts';
 
 export interface ShownPlan {
   readonly members: readonly string[];
@@ -50,6 +50,16 @@ const markdown: Style = {
 };
 
 export function planText(plan: ShownPlan, isMarkdown: boolean): string {
+  const whole = textOf(plan, isMarkdown);
+  if (!isMarkdown || fitsSummary(whole)) return whole;
+  const weightOf = (change: ShownChange): number =>
+    canRollOut(change) ? Number(change.checks.some(({ isWarning }) => isWarning)) : 2;
+  const changes = plan.changes.map((change) => ({ ...change, diffs: [] })).sort((a, b) => weightOf(b) - weightOf(a));
+  const remarks = ['The diffs are too long for GitHub. Plan without --markdown to see them.', ...plan.remarks];
+  return withinSummary(textOf({ ...plan, changes, remarks }, true));
+}
+
+function textOf(plan: ShownPlan, isMarkdown: boolean): string {
   const style = isMarkdown ? markdown : plain;
   const { members, remarks, changes, extras, left, uncompared } = plan;
   const where = (some: readonly string[]): string =>
@@ -100,6 +110,7 @@ function checkText({ result, text, isWarning }: ShownChange['checks'][number]): 
 }
 
 function diffLines({ kind }: ShownChange, before: string, after: string): readonly string[] {
+  if (before === after && kind === 'silence') return ["  It only gets the project's id."];
   if (before === after)
     return [kind === 'task' ? "  Only a secret, or a var's type or description, differs." : '  Only a secret differs.'];
   const ended = (text: string): string => (text === '' || text.endsWith('\n') ? text : `${text}\n`);
