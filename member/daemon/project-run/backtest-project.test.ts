@@ -116,6 +116,20 @@ describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twi
     ]);
   });
 
+  test.for([
+    ['a wrong retention policy', base['tasks/ping.tick'].replace('autogen', 'default')],
+    ['a query that fails', batch(select).replaceAll('"d"', '"gone"')],
+    ['a syntax error', 'stream|'],
+  ])('names a task with %s, and compares the others', async ([, script]) => {
+    const against = projectFolder({ ...base, 'tasks/old.tick': script });
+    const folder = projectFolder({ ...base, 'tasks/ping.tick': base['tasks/ping.tick'].replace('50.0', '500.0') });
+    const notices = [];
+    for await (const one of backtestProject({ influx: '', skipVerify: false, fromMs, toMs, folder, against }, influx))
+      notices.push(one);
+    expect(notices.flatMap((one) => one.against?.differences ?? [])).not.toEqual([]);
+    expect(notices.at(-1).warnings).toContainEqual(expect.stringMatching(/^Not tried before the change: .*\bold\b/));
+  });
+
   test('names a new task that has had no alert, and compares with a project that lacks the environment', async () => {
     const more = { 'tasks/calm.tick': base['tasks/ping.tick'].replace('50.0', '500.0'), 'environments/prod.yaml': '' };
     const job = { fromMs, toMs, folder: projectFolder({ ...base, ...more }), against: projectFolder(base) };
@@ -169,10 +183,10 @@ describe.skipIf(!hasInfluxd)('with a day in which three hosts of a rack fail twi
   test.for([
     [batch(select), 'Its query was tried', false],
     [batch(select.replace('loss', 'los')), 'has no field or tag "los". Did you mean "loss"?', true],
-    [batch(`${select} WHERE "weight" > 1`), 'no longer gives 2 series, such as host=b and host=c', true],
+    [batch(`${select} WHERE "host" = \\'a\\'`), 'no longer gives 2 series, such as host=b and host=c', true],
     [batch(select, 'hots'), 'has no field or tag "hots"', true],
     [batch(select.replace('ping', 'pong')), 'InfluxDB has no measurement "pong"', true],
-    [batch(`${select} WHERE "weight" > 5`), "Its query gives no points. The old version's gives", true],
+    [batch(`${select} WHERE "weight" > 5`), 'Its query gives no points now', false],
     [batch(select, 'host', '"w" > 1.0'), 'On the answers to its last queries', true],
     [batch(select.replace('FROM', 'INTO "x" FROM')), 'must not have INTO', false],
     [batch(`${select} WHERE "weight" > 0 AND "rack" = \\'r2\\'`), `The tag "rack" has the value 'r1'.`, true],

@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs';
 import type { BacktestNotice, ProjectJob } from '../../api/backtest.ts';
+import type { ProjectFile } from '../../api/project.ts';
 import { errorText } from '../../base/error-text.ts';
 import type { Block } from '../../influx/block.ts';
 import { Gaps, hours } from '../../shell/backtest/backtest.ts';
@@ -15,12 +16,18 @@ import { backtestRefusal, inTimeOrder } from '../../tasks/backtest/script-run.ts
 import { ChangedRules } from './changed-rules.ts';
 import { variableChanges } from './handler-differences.ts';
 import { ProjectRun } from './project-run.ts';
+import { withReadableTasks } from './readable-tasks.ts';
 import { sendingHandlers } from './run-project-test.ts';
 import { differencesOf, SentLog } from './sent-log.ts';
 
 /** @throws if a project can't run or InfluxDB fails. The notices before that remain valid. */
 export async function* backtestProject(job: ProjectJob, influx: InfluxReader): AsyncGenerator<BacktestNotice> {
-  const project = readOnlyProject(job.folder, job.environment);
+  const project = await withReadableTasks(
+    readOnlyProject(job.folder, job.environment, ['task', 'template']),
+    influx,
+    job,
+  );
+  if (project.tasks.length === 0 && project.broken.length > 0) throw new Error(project.broken[0]);
   const base = job.against === undefined ? undefined : await startBase(job.against, job, influx);
   const changed = base && new ChangedRules(project, base.project);
   const draft = await Version.start(project, job, influx, changed);
@@ -62,6 +69,10 @@ export async function* backtestProject(job: ProjectJob, influx: InfluxReader): A
     kind: 'done',
     warnings: [
       ...(isEmpty ? ['InfluxDB has no points for this project in this time.'] : []),
+      ...project.broken.map((text) => `Not tried: ${text}`),
+      ...(base?.project.broken ?? [])
+        .filter((text) => !project.broken.includes(text))
+        .map((text) => `Not tried before the change: ${text}`),
       ...troubles.map((text) => `Warning: ${text}`),
       ...earlier.map((text) => `Only before the change: ${text}`),
       ...(changed === undefined || isEmpty ? [] : changed.remarks()),
@@ -137,15 +148,27 @@ async function startBase(folder: string, job: ProjectJob, influx: InfluxReader):
   // The change may be the one that adds this environment.
   const isThere = ['yaml', 'yml'].some((ending) => fs.existsSync(`${dir}/environments/${job.environment}.${ending}`));
   try {
-    return await Version.start(readOnlyProject(dir, isThere ? job.environment : undefined), job, influx);
+    // It may also be the one that mends a file.
+    const read = readOnlyProject(dir, isThere ? job.environment : undefined, [
+      'task',
+      'template',
+      'handler',
+      'silence',
+      'settings',
+    ]);
+    return await Version.start(await withReadableTasks(read, influx, job), job, influx);
   } catch (error) {
     throw new Error(`the project to compare with can't run: ${errorText(error)}`, { cause: error });
   }
 }
 
 /** Leaves out the tasks whose queries may write. */
-function readOnlyProject(folder: string, environment: string | undefined): RunnableProject {
-  const read = runnableProject(projectOf(folder).dir, { environment });
+function readOnlyProject(
+  folder: string,
+  environment: string | undefined,
+  dispensable: readonly ProjectFile['kind'][],
+): RunnableProject {
+  const read = runnableProject(projectOf(folder).dir, { environment }, dispensable);
   if (!read.ok) throw new Error(read.error);
   const { tasks, warnings } = read.value;
   const left = tasks.flatMap(({ id, definition }) => {

@@ -1,5 +1,6 @@
 /** Reads a project's tasks and handlers in order to run them, for a test or a backtest. */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
+import type { ProjectFile } from '../../api/project.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { localZone } from '../../base/time-zone.ts';
 import type { WireValue } from '../../base/wire-value.ts';
@@ -33,6 +34,8 @@ export interface RunnableProject {
   readonly writtenHandlers: readonly HandlerSpec[];
   readonly silences: readonly NewSilence[];
   readonly warnings: readonly string[];
+  /** The files that were left out, each with its error. */
+  readonly broken: readonly string[];
 }
 
 interface TaskBody {
@@ -44,16 +47,20 @@ interface TaskBody {
 }
 
 /**
- * Fails if any task, handler or setting has an error, because `apply` would then deploy nothing.
+ * Fails if any task, handler or setting has an error, because `apply` would then deploy nothing. Files of the kinds
+ * in `dispensable` are left out instead.
  * @throws if the folder can't be read, or lacks the environment.
  */
 export function runnableProject(
   dir: string,
   options: Pick<ReadOptions, 'environment' | 'drafts'>,
+  dispensable: readonly ProjectFile['kind'][] = [],
 ): Result<RunnableProject, string> {
   const files = readProject(dir, options).files.filter(({ kind }) => kind !== 'test');
-  const broken = files.find(({ error }) => error !== null);
-  if (broken !== undefined) return err(`${broken.path}: ${broken.error ?? ''}`);
+  const broken = files.filter(({ error }) => error !== null);
+  const errorOf = ({ path, error }: ProjectFile): string => `${path}: ${error ?? ''}`;
+  const fatal = broken.find(({ kind }) => !dispensable.includes(kind));
+  if (fatal !== undefined) return err(errorOf(fatal));
   // `readProject` has checked the bodies. A script and the file beside it give the same task.
   const bodies = (kind: string): readonly unknown[] =>
     files.flatMap(({ definition }) => (definition?.name.kind === kind ? [definition.body] : []));
@@ -85,6 +92,7 @@ export function runnableProject(
     handlers,
     writtenHandlers,
     silences,
+    broken: broken.map(errorOf),
     warnings: [...new Set(warnings)],
   });
 }
