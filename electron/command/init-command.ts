@@ -1,13 +1,16 @@
 /** `kapacitor-lab init`: writes a small project that passes its own checks and tests. It overwrites nothing. */
+import { randomBytes } from 'node:crypto';
+import { settingsFile } from '../../member/base/project-files.ts';
 import { commandLine } from '../contract/shell-word.ts';
 import { ruleFiles } from '../lab/data/rule-files.ts';
-import { initFiles, initRules } from './init-files.ts';
+import { initFiles, initRules, initSettings } from './init-files.ts';
 import { writeNewFiles } from './new-files.ts';
 import { refuse, type Output } from './output.ts';
 
 export function runInit(dir: string, resources: string, output: Output): number {
+  const settings = { [settingsFile]: initSettings(`rules-${randomBytes(4).toString('hex')}`) };
   // A new repository often has a README already.
-  const written = writeNewFiles(dir, { ...ruleFiles(resources, initRules), ...initFiles }, ['README.md']);
+  const written = writeNewFiles(dir, { ...ruleFiles(resources, initRules), ...initFiles, ...settings }, ['README.md']);
   if (!written.ok) return refuse(written.error, output);
   const files = written.value.toSorted();
   output.event({ event: 'initialized', dir, files });

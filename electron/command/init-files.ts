@@ -1,6 +1,6 @@
 import { version } from '../../member/base/version.ts';
 import type { RuleId } from '../contract/shipped-rules.ts';
-import { newSettings } from '../deploy/folder/export-project.ts';
+import { usualSettings } from '../deploy/folder/export-project.ts';
 
 const packedFile = `kapacitor-lab-${version.product}.tgz`;
 /** A build from a clone doesn't know where its release is, so the user must set the variable. */
@@ -27,6 +27,11 @@ const influxLogin = `          INFLUX_URL: \${{ vars.INFLUX_URL }}
 /** The shipped rules that a new project has. Telegraf reports their data without any setting. */
 export const initRules: readonly RuleId[] = ['disk_full', 'memory_full', 'host_silent'];
 
+export const initSettings = (id: string): string => `version: 3
+# Marks this project's maintenance windows, so that apply ends one when its file goes. A copy of the project needs another id.
+id: ${id}
+${usualSettings}`;
+
 /** The other files of a new project, by path. */
 export const initFiles: Readonly<Record<string, string>> = {
   'README.md': `# Alert rules
@@ -49,8 +54,6 @@ export const initFiles: Readonly<Record<string, string>> = {
 
 \`.github/workflows/alerts.yml\` checks, tests and deploys on GitHub. Its first lines say what to set there.
 `,
-
-  'kapacitor-lab.yaml': newSettings,
 
   'tasks/host_silent.yaml': `# Sets a var of host_silent.tick, so that its alerts are grouped by handlers/by_rack.yaml.
 vars:
@@ -90,14 +93,14 @@ options:
   'tests/on_call.test.yml': `# Runs all tasks and handlers, and lists everything that a handler must send.
 series: |
   every 1m
-  disk,host=db-01,path=/var used_percent: 60 for 1m, 97 for 6m, 60
-  mem,host=db-01 available_percent: 40 for 3m, 3 for 6m, 40
+  disk,host=db-01,path=/var used_percent: 60 for 1m, 99.5 for 20m, 60
+  mem,host=db-01 available_percent: 40 for 3m, 0.5 for 20m, 40
 handlers:
   infra/on_call:
     - { time: 2026-01-01T00:06:00Z, level: CRITICAL, id: 'disk_full:db-01:/var', request: 'POST \${ALERT_URL}' }
-    - { time: 2026-01-01T00:07:00Z, level: OK, id: 'disk_full:db-01:/var' }
     - { time: 2026-01-01T00:08:00Z, level: CRITICAL, id: 'memory_full:db-01' }
-    - { time: 2026-01-01T00:09:00Z, level: OK, id: 'memory_full:db-01' }
+    - { time: 2026-01-01T00:21:00Z, level: OK, id: 'disk_full:db-01:/var' }
+    - { time: 2026-01-01T00:23:00Z, level: OK, id: 'memory_full:db-01' }
 `,
 
   'tests/rack.test.yml': `# Two hosts are down for over an hour: one page, one reminder and one OK.
@@ -106,7 +109,7 @@ series: |
   system,host=web-01|web-02,rack=r1 load1: 1 for 5m, gap for 70m, 1 for 10m
 handlers:
   infra/on_call:
-    - { time: 2026-01-01T00:12:00Z, level: CRITICAL, request: 'web-02 has sent no data for 7m' }
+    - { time: 2026-01-01T00:12:00Z, level: CRITICAL, request: 'web-02 has sent no data' }
     - { time: 2026-01-01T01:12:00Z, level: CRITICAL, request: Reminder }
     - { time: 2026-01-01T01:16:00Z, level: OK }
 `,
@@ -128,7 +131,7 @@ handlers:
       headers: { X-Environment: prod }
 `,
 
-  '.github/workflows/alerts.yml': `# Checks, tests, plans and backtests each pull request, and applies main. It never deletes: --prune is left to a person.
+  '.github/workflows/alerts.yml': `# Checks, tests, plans and backtests each pull request, and applies main. It deletes no rule: --prune is left to a person.
 #
 # The jobs install a release's ${packedFile}. Unless the line KAPACITOR_LAB below has its URL, set that variable
 # in the repository's settings.

@@ -18,13 +18,14 @@ import { comparePlan, preparePlan, readPlanSource, type Plan } from '../deploy/p
 import { onlyPlans, onlyReads } from '../deploy/server/definitions.ts';
 import { silenceGroups, takeSilenceStep } from '../deploy/silences/silence-calls.ts';
 import { silencePlan, type SilencePlan } from '../deploy/silences/silence-plan.ts';
+import { windowChecks, type WindowChecks } from '../deploy/silences/window-checks.ts';
 import type { LongWork } from '../connections/read-connection.ts';
 import { handlerNeeds } from '../deploy/write/hold-back.ts';
 import { Rollout } from '../deploy/write/rollout.ts';
 import { refuse, showProgress, type Output } from './output.ts';
 import type { PlanCommand } from './plan-arguments.ts';
 import { targetOf, type Target } from './cluster-target.ts';
-import { fenced } from './markdown.ts';
+import { failureSummary } from './markdown.ts';
 import { planText } from './plan-text.ts';
 import { ask } from './questions.ts';
 import { shownPlan } from './shown-plan.ts';
@@ -41,7 +42,7 @@ interface Surroundings {
 export async function runPlan(command: PlanCommand, surroundings: Surroundings): Promise<number> {
   const { home, output, variables, interrupted } = surroundings;
   const fail = (message: string): number => {
-    if (command.isMarkdown) output.text(`## The plan failed\n\n${fenced('', message)}`);
+    if (command.isMarkdown) output.text(failureSummary('The plan failed', message));
     return refuse(message, output);
   };
   const target = await targetOf(command, variables, home);
@@ -65,7 +66,7 @@ export async function runPlan(command: PlanCommand, surroundings: Surroundings):
     if (interruption.signal.aborted) return fail('interrupted; nothing was changed');
     if (!planned.ok) return fail(planned.error);
     const { doubts } = planned.value.plan;
-    const shown = shownPlan(planned.value.plan, planned.value.silences);
+    const shown = shownPlan(planned.value.plan, planned.value.silences, planned.value.windows);
     const { changes, left } = shown;
     output.event({ event: 'plan', ...shown });
     output.text(planText(shown, command.isMarkdown));
@@ -115,7 +116,14 @@ async function planFor(
   const left = [...plan.value.left, ...away.map(({ problem }) => `Apply again once every member is back. ${problem}`)];
   const silences = await planSilences(source, cluster);
   if (!silences.ok) return silences;
-  return ok({ plan: { ...plan.value, changes, remarks, left }, silences: silences.value, source, cluster });
+  const planned = {
+    plan: { ...plan.value, changes, remarks, left: [...left, ...silences.value.left] },
+    silences: silences.value,
+    source,
+    cluster,
+  };
+  const windows = await windowChecks(planned, influx, programs.backtest, command.isStrict);
+  return windows.ok ? ok({ ...planned, windows: windows.value }) : windows;
 }
 
 async function planSilences(
@@ -124,8 +132,10 @@ async function planSilences(
 ): Promise<Result<SilencePlan, string>> {
   const groups = await silenceGroups(cluster.reached, cluster.isCluster);
   if (groups.ok) return ok(silencePlan(project, prunes, groups.value, Date.now()));
-  const needsThem = prunes || project.files.some(({ kind }) => kind === 'silence');
-  return needsThem ? groups : ok({ steps: [], extras: [], idle: [`Silences were not compared: ${groups.error}`] });
+  const needsThem = prunes || project.id !== undefined || project.files.some(({ kind }) => kind === 'silence');
+  return needsThem
+    ? groups
+    : ok({ steps: [], extras: [], warnings: [], left: [], idle: [`Silences were not compared: ${groups.error}`] });
 }
 
 const noAudit: Audit = async () => async () => undefined;
@@ -166,6 +176,7 @@ async function isAgreed({ settings: { name, isProduction } }: Target): Promise<b
 interface Planned {
   readonly plan: Plan;
   readonly silences: SilencePlan;
+  readonly windows: WindowChecks;
   readonly source: PlanSource;
   readonly cluster: AllMembers;
 }

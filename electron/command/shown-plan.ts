@@ -6,13 +6,20 @@ import type { Plan } from '../deploy/plan.ts';
 import { shownChange } from '../deploy/review.ts';
 import type { SilencePlan, SilenceStep } from '../deploy/silences/silence-plan.ts';
 import { everythingIn, lastingText } from '../deploy/silences/silence-reach.ts';
+import type { WindowChecks } from '../deploy/silences/window-checks.ts';
 import type { ShownPlan } from './plan-text.ts';
 
-export function shownPlan(plan: Plan, silences: SilencePlan): ShownPlan {
+export function shownPlan(plan: Plan, silences: SilencePlan, windows: WindowChecks): ShownPlan {
+  const ofUnchanged = [...windows]
+    .filter(([name]) => !silences.steps.some((step) => step.name === name))
+    .flatMap(([name, checks]) =>
+      checks.filter(({ isWarning }) => isWarning).map(({ text }) => `silence ${name}: ${text}`),
+    );
+  const warnings = [...silences.warnings, ...ofUnchanged].map((text) => `Warning: ${text}`);
   const { members, changes, extras, remarks, left, uncompared, sideload } = plan;
   return {
     members: members.map(({ name }) => name),
-    remarks: [...new Set(silences.steps.flatMap(wideSilence)), ...remarks],
+    remarks: [...new Set(silences.steps.flatMap(wideSilence)), ...warnings, ...remarks],
     left: [...left, ...sideload.left],
     uncompared,
     caveats: [...silences.idle, ...sideload.unchecked],
@@ -20,7 +27,7 @@ export function shownPlan(plan: Plan, silences: SilencePlan): ShownPlan {
       ...changes
         .map((change) => shownChange(withoutTemplateText(change)))
         .map(({ kind, id, topic, state, risk, diffs, checks }) => ({ kind, id, topic, state, risk, diffs, checks })),
-      ...silenceChanges(silences),
+      ...silenceChanges(silences, windows),
     ],
     extras: [
       ...extras.map(({ held, ...extra }) => ({ ...extra, members: held.map(({ member }) => member) })),
@@ -37,7 +44,7 @@ function withoutTemplateText(change: Change): Change {
   return { ...change, steps };
 }
 
-function silenceChanges({ steps }: SilencePlan): ShownPlan['changes'] {
+function silenceChanges({ steps }: SilencePlan, windows: WindowChecks): ShownPlan['changes'] {
   return Array.from(
     grouped(steps, ({ name }) => name),
     ([id, own]) => ({
@@ -54,6 +61,7 @@ function silenceChanges({ steps }: SilencePlan): ShownPlan['changes'] {
       checks: [
         ...[...new Set(own.flatMap(({ refusal }) => refusal ?? []))].map(error),
         ...[...new Set(own.flatMap(silenceLength))].map((text) => ({ of: 'file', result: 'note', text }) as const),
+        ...(windows.get(id) ?? []),
       ],
     }),
   );

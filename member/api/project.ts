@@ -56,6 +56,8 @@ export const ignoredFile = z.object({
   defines: z.object({ isHandler: z.boolean(), id: z.string().nullable() }).nullable(),
   /** True for a folder that may define anything. */
   isUnread: z.boolean().optional(),
+  /** True for a maintenance window that is skipped only because of its file's folder or name. */
+  isStrayWindow: z.boolean().optional(),
   /** True for a task or a handler in `disabled/`, unless a file that is loaded defines it too. */
   isDisabled: z.boolean().optional(),
 });
@@ -82,7 +84,8 @@ export interface Project<File = ProjectFile> {
   /** The patterns for the IDs that `--prune` may delete. */
   readonly prune: readonly string[];
   /** From the project's settings. */
-  readonly version: 1 | 2;
+  readonly version: 1 | 2 | 3;
+  readonly id?: string | undefined;
   /** True if a change that a plan could not try on real data is blocked. */
   readonly requiresTrial?: boolean;
   /** The address of InfluxDB in the chosen environment. */

@@ -1,6 +1,7 @@
 /** What the program that tries a plan's changes on recent data is given, and what it answers (deploy.md#the-trial). */
 import { z } from 'zod';
 import type { BacktestJob, ScriptVersion } from './backtest.ts';
+import type { ProjectSilence } from './project.ts';
 
 export interface TaskTrial {
   readonly draft: ScriptVersion;
@@ -37,3 +38,32 @@ export const trialResults = z.array(trialResult);
 
 export type SkippedTrial = z.infer<typeof skippedTrial>;
 export type TrialResult = z.infer<typeof trialResult>;
+
+/** Asks which alerts a project's maintenance windows select. Without `influx`, only the scripts can tell. */
+export interface ReachJob extends Pick<BacktestJob, 'skipVerify' | 'toMs'> {
+  readonly influx: string | undefined;
+  readonly windows: readonly ProjectSilence['match'][];
+  readonly rules: readonly ScriptVersion[];
+  /** The handlers that pass alerts on to another topic. */
+  readonly routes: readonly {
+    readonly topic: string;
+    readonly id: string;
+    readonly kind: string;
+    readonly options: unknown;
+  }[];
+  /** The IDs of the cluster's other tasks. */
+  readonly foreignTasks: readonly string[];
+}
+
+const windowFinding = z.object({
+  text: z.string(),
+  /** The name for `check-ignore`. A note has none. */
+  rule: z.enum(['selects-nothing', 'selects-everything', 'missing-tag', 'long-window', 'far-ahead']).optional(),
+  /** True if the window may well be right, so that the warning stops nothing. */
+  isUnproven: z.boolean().optional(),
+});
+
+/** One list for each window. */
+export const reachResults = z.array(z.array(windowFinding));
+
+export type WindowFinding = z.infer<typeof windowFinding>;

@@ -31,7 +31,7 @@ export const formatVersions = {
   scenario: 1,
   scriptTest: 1,
   project: 1,
-  projectSettings: 2,
+  projectSettings: 3,
   environment: 1,
   drafts: 1,
 } as const;

@@ -21,7 +21,7 @@ export interface TrialOrder extends InfluxAccess {
 
 type Asked = Member & { readonly api: KapacitorApi };
 
-const trialLimitMs = 600_000;
+export const trialLimitMs = 600_000;
 
 export async function trialChecks(
   changes: readonly Change[],
@@ -49,7 +49,7 @@ async function run(
   program: string,
   { address, variables = {}, skipVerify = false, project }: TrialOrder,
 ): Promise<(at: number) => TrialResult> {
-  const known = address ?? (await Promise.all(members.map(({ api }) => influxOf(api)))).find(Boolean)?.url;
+  const known = address ?? (await influxOfAny(members));
   if (known === undefined)
     return () => ({
       cause: 'its members do not say which InfluxDB they use',
@@ -63,6 +63,10 @@ async function run(
   return (at) => (results.ok ? results.value[at] : undefined) ?? failure;
 }
 
+export async function influxOfAny(members: readonly Asked[]): Promise<string | undefined> {
+  return (await Promise.all(members.map(({ api }) => influxOf(api)))).find(Boolean)?.url;
+}
+
 function taskTrialOf(change: Change): readonly { readonly change: Change; readonly trial: TaskTrial }[] {
   const [step] = change.steps;
   if (step === undefined || !isTask(step.wanted) || riskOf(step) === 'disables') return [];
@@ -71,7 +75,7 @@ function taskTrialOf(change: Change): readonly { readonly change: Change; readon
   return [{ change, trial: { draft: versionOf(step.wanted), deployed } }];
 }
 
-function versionOf(task: TaskDefinition): ScriptVersion {
+export function versionOf(task: TaskDefinition): ScriptVersion {
   const { id, script, dbrps, vars } = cleaned(task);
   return { task: id, script, dbrps, vars };
 }

@@ -8,7 +8,7 @@ import type { ProjectFile } from '../../../member/api/project.ts';
 import type { SilenceView } from '../../../member/api/silences.ts';
 import { errorText } from '../../../member/base/error-text.ts';
 import { settingsFile, testEnding } from '../../../member/base/project-files.ts';
-import { projectNameOf } from '../../../member/base/project-silence.ts';
+import { windowMarkOf } from '../../../member/base/project-silence.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
 import { hiddenRefusal, type Definitions, type TaskDefinition } from '../server/definitions.ts';
@@ -34,8 +34,8 @@ export function scriptWithDatabases({ script, dbrps }: Pick<TaskDefinition, 'scr
   return `${dbrps.map(({ db, rp }) => `dbrp ${name(db)}.${name(rp)}\n`).join('')}\n${script}`;
 }
 
-export const newSettings = `version: 2
-# Files and folders that are not loaded, such as archive/.
+/** What follows the version in a new project's settings. */
+export const usualSettings = `# Files and folders that are not loaded, such as archive/.
 ignore: []
 # The IDs that --prune may delete once they have no file, such as "cpu_*".
 prune: []
@@ -69,7 +69,11 @@ function addTask(files: Files, task: TaskDefinition, notes: string[]): void {
 /** A silence that was made by hand gets no file, because `apply` would then add a second one. */
 function addSilences(files: Files, silences: readonly SilenceView[], notes: string[]): void {
   for (const one of silences.filter(({ status }) => status !== 'ended')) {
-    const name = projectNameOf(one.author);
+    const { name, project } = windowMarkOf(one.author) ?? {};
+    if (project !== undefined)
+      notes.push(
+        `The silence ${name} belongs to the project with id: ${project}. Without that setting, apply makes a copy.`,
+      );
     if (name !== undefined) files.set(`silences/${name}.yaml`, silenceText(withoutPastStart(one, Date.now())));
     else if (one.weekly !== null) notes.push(`The weekly silence ${one.id} was made by hand, so it was left out.`);
   }
@@ -154,7 +158,7 @@ export async function exportProject(
     if (tests !== null) await addTests(files, tests, (place) => secrets.push(place));
     // Settings that are there already may be the user's, and the marks work in every version.
     const settings = fs.existsSync(join(dir, settingsFile)) ? [] : [settingsFile];
-    for (const path of settings) files.set(path, newSettings);
+    for (const path of settings) files.set(path, `version: 2\n${usualSettings}`);
     for (const [path, content] of files) {
       await mkdir(dirname(join(part, path)), { recursive: true });
       await writeFile(join(part, path), content, { flag: 'wx' });

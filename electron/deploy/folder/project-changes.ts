@@ -221,8 +221,7 @@ function secretNotes(
   const hidden = had !== null && isHandler(had) ? (had.secretOptions ?? []) : [];
   const changed = hidden.filter((name) => name in after && !isDeepStrictEqual(before[name], after[name]));
   const host = had === null ? undefined : hostLackingLogin(had, wanted, hostsWithLogin([had]));
-  const isDoubtful =
-    policy.version === 2 && policy.isBlind !== true && marksIn(wanted).doubtful > marksIn(had).doubtful;
+  const isDoubtful = policy.version > 1 && policy.isBlind !== true && marksIn(wanted).doubtful > marksIn(had).doubtful;
   return [
     ...changed.map((name) =>
       note(

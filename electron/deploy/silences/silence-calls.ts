@@ -1,7 +1,6 @@
 /** Reads the members' silences, and carries out the steps of a plan for them. */
 import { segmentOf, silencesPath } from '../../../member/api/paths.ts';
 import { silenceList, type SilenceView } from '../../../member/api/silences.ts';
-import { projectAuthor } from '../../../member/base/project-silence.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ReachedMember } from '../../connections/remote-comparison.ts';
 import type { ApiAnswer, KapacitorApi } from '../server/kapacitor-api.ts';
@@ -46,20 +45,19 @@ export async function silenceGroups(
 }
 
 export async function takeSilenceStep(
-  { name, members, had, wanted }: SilenceStep,
+  { author, members, had, wanted }: SilenceStep,
   reached: readonly ReachedMember[],
 ): Promise<Result<void, string>> {
   const apis = reached.filter((member) => members.includes(member.name)).map(({ api }) => api);
-  const author = projectAuthor(name);
   if (wanted !== null) {
     const { name: _name, ...request } = wanted;
     const json = { ...request, author, replaces: had[0]?.id };
     const made = await onMemberThatKnows(apis, (api) => api.call('POST', silencesPath, { json }));
     if (!made.ok) return made;
   }
-  for (const { id } of had.slice(wanted === null ? 0 : 1)) {
+  for (const { id, author: own } of had.slice(wanted === null ? 0 : 1)) {
     const path = `${silencesPath}/${segmentOf(id)}`;
-    const ended = await onMemberThatKnows(apis, (api) => api.call('DELETE', path, { query: { author } }));
+    const ended = await onMemberThatKnows(apis, (api) => api.call('DELETE', path, { query: { author: own } }));
     if (!ended.ok) return ended;
   }
   return ok(undefined);

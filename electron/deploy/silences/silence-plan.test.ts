@@ -24,13 +24,14 @@ const endedBy = (who: string) => ({ status: 'ended', ended: '2026-03-01T00:00:00
 
 function planned(files, silences, project = {}, prunes = true): readonly string[] {
   const all = { files, ignored: [], prune: ['silences/*'], ...project };
-  const { steps, extras, idle } = silencePlan(all, prunes, [{ members: ['a'], silences }], nowMs);
+  const { steps, extras, idle, left } = silencePlan(all, prunes, [{ members: ['a'], silences }], nowMs);
   return [
     ...steps.map(
       ({ had, wanted, refusal }) => refusal ?? `${wanted ? 'make' : 'end'} [${had.map(({ id }) => id).join()}]`,
     ),
     ...extras.map(({ spared }) => `extra: ${spared}`),
     ...idle,
+    ...left,
   ];
 }
 
@@ -65,4 +66,44 @@ test.each([
   [{ ignored: [{ path: 'linked', isUnread: true }] }, true, 'not read whole'],
 ])('spares a window without a file with %j', (project, prunes, why) => {
   expect(planned([], [made('1')], project, prunes)).toEqual([expect.stringMatching(`^extra: .*${why}`)]);
+});
+
+const ours = made('1', { author: 'project: ours/backup' });
+
+test.each([
+  ['ends its window when the file goes', [], [ours], {}, ['end [1]']],
+  [
+    'ends one whose file is in disabled/',
+    [],
+    [ours],
+    { ignored: [{ path: 'disabled/silences/backup.yaml' }] },
+    ['end [1]'],
+  ],
+  ['makes a renamed window first', [file({ name: 'dump' })], [ours], {}, ['make []', 'end [1]']],
+  ["leaves another project's window of the same name", [file()], [ours], { id: 'other' }, ['make []', 'project ours']],
+  ['leaves an unmarked window', [], [made('1')], {}, ['extra']],
+  ['takes over an unmarked window that is as in its file', [file()], [made('1')], {}, ['make [1]']],
+  ['takes over none that differs', [file({ reason: 'dump' })], [made('1')], {}, ['make []', 'extra']],
+  ['revives none that a person has ended', [file()], [made('1', endedBy('anna'))], {}, ['was ended by anna']],
+  ['ends nothing from a subfolder', [], [ours], { top: '..' }, ['only a part']],
+  ['ends nothing while a folder is unread', [], [ours], { ignored: [{ path: 'x', isUnread: true }] }, ['goes on']],
+  ['ends nothing while a file is partly read', [], [ours], { findings: [{ path: 'x', isPartial: true }] }, ['goes on']],
+])('a project with an ID %s', (_name, files, silences, project, wanted) => {
+  expect(planned(files, silences, { id: 'ours', prune: [], ...project }, false)).toEqual(
+    wanted.map((one) => expect.stringContaining(one)),
+  );
+});
+
+test('an older project only warns of a window without a file', () => {
+  const plan = silencePlan(
+    { files: [], ignored: [], prune: [] },
+    false,
+    [{ members: ['a'], silences: [made('1')] }],
+    nowMs,
+  );
+  expect(plan).toMatchObject({
+    steps: [],
+    left: [],
+    warnings: [expect.stringContaining('goes on holding alerts back')],
+  });
 });

@@ -63,11 +63,16 @@ function firstShown(zone: string, fromMs: number, toMs: number): number | undefi
 }
 
 /** When the zone's clocks show this time. A time that occurs twice means the first. A skipped one moves forward. */
-function instantOf(zone: string, clockMs: number): number {
+export function instantOf(zone: string, clockMs: number): number {
   const [before, after] = [offsetMs(zone, clockMs - dayMs), offsetMs(zone, clockMs + dayMs)];
   const isAfterChange =
     before !== after && offsetMs(zone, clockMs - before) !== before && offsetMs(zone, clockMs - after) === after;
   return clockMs - (isAfterChange ? after : before);
+}
+
+/** How long the window is open in one week. */
+export function weeklyMinutes({ days, from, to }: Weekly): number {
+  return days.length * (to > from ? to - from : to - from + dayMs / minuteMs);
 }
 
 /** Parses `01:30`. */

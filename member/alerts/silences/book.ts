@@ -1,7 +1,7 @@
 /** Keeps the silences and acknowledgements, passes changes on to the other members, and finds those that apply. */
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import { isEndedByProject, projectNameOf } from '../../base/project-silence.ts';
+import { isEndedByProject, windowMarkOf } from '../../base/project-silence.ts';
 import { MatchIndex } from '../matchers/matching.ts';
 import { unpackMatch } from '../matchers/packed-match.ts';
 import type { Held } from '../model/copy.ts';
@@ -45,7 +45,7 @@ export function mergeRecords(
 /** A project's window that a person has ended is kept until it expires, or the next `apply` would bring it back. */
 function isForgotten(record: SilenceRecord, wallMs: number): boolean {
   const { author, endedBy } = record;
-  const isKept = record.silence !== null && projectNameOf(author) !== undefined && !isEndedByProject(author, endedBy);
+  const isKept = record.silence !== null && windowMarkOf(author) !== undefined && !isEndedByProject(author, endedBy);
   return wallMs - overMs(isKept ? { ...record, endedMs: null } : record) > keptMs;
 }
 

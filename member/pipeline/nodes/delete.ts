@@ -29,7 +29,7 @@ const deleteDefinition: ObjectDefinition<DeleteNode> = nodeDefinition({
 });
 
 /** `delete`: removes fields and tags. If the data was grouped by a removed tag, it is no longer grouped by that tag. */
-class DeleteNode extends PipelineNode {
+export class DeleteNode extends PipelineNode {
   readonly definition = deleteDefinition;
   readonly kind = 'delete';
   readonly fields = new Set<string>();

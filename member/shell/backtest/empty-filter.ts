@@ -45,7 +45,7 @@ function conjunctsOf(node: Node | undefined): readonly Node[] {
   return node.kind === 'binary' && node.operator === 'AND' ? [node.left, node.right].flatMap(conjunctsOf) : [node];
 }
 
-function namesIn(node: Node): readonly string[] {
+export function namesIn(node: Node): readonly string[] {
   return partsOf(node).flatMap((part) => (part.kind === 'reference' ? [part.name] : []));
 }
 

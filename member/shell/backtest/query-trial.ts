@@ -1,6 +1,7 @@
 /** Tries the old and the new version of a batch task on InfluxDB, for a plan. It only reads. */
 import type { ScriptVersion } from '../../api/backtest.ts';
 import type { TaskTrial, TrialResult } from '../../api/trial.ts';
+import { ignoredRules } from '../../base/check-ignore.ts';
 import { nearest } from '../../config/nearest.ts';
 import { parseSelect } from '../../influx/influxql/parse.ts';
 import { printExpression } from '../../influx/influxql/print.ts';
@@ -10,7 +11,6 @@ import { QueryNode } from '../../pipeline/nodes/query/query.ts';
 import type { ScriptRun } from '../../tasks/backtest/script-run.ts';
 import { quoted } from '../../tasks/backtest/stream-query.ts';
 import { parseLambda } from '../../tick/syntax/parser.ts';
-import { ignoredRules } from '../project/source-file.ts';
 import { BatchQueries } from './data-pieces.ts';
 import { emptyFilterReason, passingSeries } from './empty-filter.ts';
 import { seriesText, type RecentPoints } from './recent-points.ts';
@@ -84,7 +84,7 @@ async function answered(
 
 /** If the two have none in common, the grouping has changed, or the query gives nothing at all. */
 function lostSeries(before: ReadonlySet<string> | undefined, after: ReadonlySet<string>): readonly string[] {
-  const lost = [...(before ?? [])].filter((one) => !after.has(one));
+  const lost = [...(before ?? [])].filter((one) => !after.has(one)).sort();
   return lost.length === before?.size ? [] : lost;
 }
 
@@ -98,7 +98,7 @@ interface PlainQuery {
 }
 
 /** The queries that read one measurement, which they name. */
-function plainQueries({ definition, dbrps }: ScriptRun): readonly PlainQuery[] {
+export function plainQueries({ definition, dbrps }: Pick<ScriptRun, 'definition' | 'dbrps'>): readonly PlainQuery[] {
   return definition.nodes
     .filter((one) => one instanceof QueryNode)
     .flatMap((node) => {
@@ -172,7 +172,7 @@ async function dayOf(run: ScriptRun, recent: RecentPoints): Promise<Day> {
 }
 
 /** What a query's condition demands of the tags, in TICKscript. */
-function tagLambda(condition: Expression, tags: readonly string[]): string | undefined {
+export function tagLambda(condition: Expression, tags: readonly string[]): string | undefined {
   if (condition.kind === 'paren') return tagLambda(condition.inner, tags);
   if (condition.kind !== 'binary') return undefined;
   const { operator, left, right } = condition;

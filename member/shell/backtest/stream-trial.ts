@@ -1,6 +1,7 @@
 /** Tries the old and the new version of a stream task on the last day's points, for a plan. */
 import type { ScriptVersion } from '../../api/backtest.ts';
 import type { TaskTrial, TrialResult } from '../../api/trial.ts';
+import { ignoredRules } from '../../base/check-ignore.ts';
 import { nearest } from '../../config/nearest.ts';
 import type { Block } from '../../influx/block.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
@@ -11,7 +12,6 @@ import { WindowNode } from '../../pipeline/nodes/window.ts';
 import { failingNode } from '../../pipeline/preview/failing-node.ts';
 import type { RowsListener, ScriptRun } from '../../tasks/backtest/script-run.ts';
 import { namesField, seesEveryPoint, sourcesIn, type StoredMeasurement } from '../../tasks/backtest/stream-query.ts';
-import { ignoredRules } from '../project/source-file.ts';
 import { emptyFilterReason, isOnTags, type FilterInput } from './empty-filter.ts';
 import { seriesText, type RecentPoints, type Tags } from './recent-points.ts';
 import { doubt, noRecentData, note } from './trial-results.ts';

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { parsePlace } from '../../base/dbrp-statement.ts';
 import { newerFile } from '../../base/format-version.ts';
 import { compileGlob } from '../../base/glob.ts';
+import { isProjectId } from '../../base/project-silence.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { lookAlikeWarnings, withWarnings } from '../../base/text-checks.ts';
 import type { WireValue } from '../../base/wire-value.ts';
@@ -26,8 +27,13 @@ const wrongPlace = 'must be a database and a retention policy, as in metrics.aut
 export const memberPatterns = patterns.min(1, 'must name at least one member');
 
 const settings = z.strictObject({
-  /** Version 2 changes what some files mean (deploy.md). */
-  version: z.literal([1, 2], 'must be the number 1 or 2, or be left out').default(1),
+  /** Each version changes what some files mean (deploy.md). */
+  version: z.literal([1, 2, 3], 'must be the number 1, 2 or 3, or be left out').default(1),
+  /** Marks the project's maintenance windows as its own. */
+  id: z
+    .string('must be a text')
+    .refine(isProjectId, "may have only letters, digits, '-', '_' and '.', and at most 60")
+    .optional(),
   ignore: optional(patterns, []),
   prune: optional(patterns, []),
   /** `required` blocks a change that a plan could not try on real data. */

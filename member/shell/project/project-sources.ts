@@ -91,6 +91,7 @@ export function projectSources(dir: string, { drafts, isFlat, mostFolders }: Lis
         path,
         reason: reason ?? error ?? 'it is not a task, template or handler',
         defines: isLeftOver(path) ? null : definedBy(path, text, kind),
+        ...(reason !== onIgnoreList && isStrayWindow(path, text) && { isStrayWindow: true }),
         ...(reason === 'it is in disabled/' && (kind === 'task' || kind === 'handler') ? { isDisabled: true } : {}),
       });
   }
@@ -110,6 +111,13 @@ export function projectSources(dir: string, { drafts, isFlat, mostFolders }: Lis
     ],
     data,
   };
+}
+
+function isStrayWindow(path: string, text: string): boolean {
+  return (
+    unloadedFolderOf(path) === undefined &&
+    [/^match:/m, /^reason:/m, /^(weekly|start):/m].every((key) => key.test(text))
+  );
 }
 
 /** A link that leads nowhere may be a folder that is missing from this checkout. */

@@ -99,6 +99,7 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     ignored: ignored.map((one) => (one.isDisabled === true && isLive(one) ? { ...one, isDisabled: false } : one)),
     prune,
     version,
+    id: settings.id,
     environments: names,
     requiresTrial: settings.trial === 'required',
     influx: environment.influx,

@@ -1,4 +1,5 @@
 /** Reads a maintenance window from a file in `silences/` (deploy.md#maintenance-windows). */
+import { isMap, isNode, parseAllDocuments, visit } from 'yaml';
 import { unpackMatch } from '../../alerts/matchers/packed-match.ts';
 import { timeOfDay, weekDays, windowAt } from '../../alerts/model/schedule.ts';
 import type { Silence } from '../../alerts/model/silence.ts';
@@ -8,14 +9,31 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
 import { plainJson } from '../../base/wire-value.ts';
 import { readSilence, type NewSilence } from '../silences/silence-request.ts';
+import { requestOfTyped } from '../silences/typed-silence.ts';
 import { broken, documentOf, fileOf, idOf, skippedParts, type CheckedFile, type Source } from './source-file.ts';
 
 export function readSilenceFile(source: Source): CheckedFile {
-  const [document, name] = [documentOf(source), idOf(source.path)];
+  const [document, name] = [documentOf({ ...source, text: withQuotedMatch(source.text) }), idOf(source.path)];
   const silence = document.ok ? silenceIn(plainJson(document.value), name) : document;
   if (!silence.ok) return broken(source, silence.error);
   const isExpired = windowAt(silence.value, Date.now()) === null;
   return { ...fileOf(source, null, skippedParts(source)), silence: written(name, silence.value), isExpired };
+}
+
+/** A tag's value is the text as it is typed. YAML would read `07` as 7, `1.10` as 1.1, and `no` as false. */
+function withQuotedMatch(text: string): string {
+  const [document] = parseAllDocuments(text, { version: '1.1', logLevel: 'silent' });
+  const match: unknown = document?.errors.length === 0 && isMap(document.contents) ? document.get('match') : undefined;
+  let [quoted, at] = ['', 0];
+  if (isNode(match))
+    visit(match, {
+      Scalar(_key, { type, value, range }) {
+        if (type !== 'PLAIN' || value === null || typeof value === 'string' || !range) return;
+        quoted += `${text.slice(at, range[0])}"${text.slice(range[0], range[1])}"`;
+        at = range[1];
+      },
+    });
+  return quoted + text.slice(at);
 }
 
 /** A file means the same whenever it is read, so one that has expired is still valid. */
@@ -24,7 +42,7 @@ export function asSilence({ name, ...request }: ProjectSilence): Result<NewSilen
 }
 
 function read(request: object, name: string): Result<NewSilence, string> {
-  const silence = readSilence({ ...request, author: projectAuthor(name) }, 0, () => []);
+  const silence = readSilence({ ...request, author: projectAuthor({ name }) }, 0, () => []);
   return silence.ok
     ? silence
     : err(silence.error.replace(/^silence(?:\.|: )/, '').replace(', and no firing alert has it', ''));
@@ -38,7 +56,8 @@ function silenceIn(document: unknown, name: string): Result<Silence, string> {
   const has = (key: string): boolean => (document[key] ?? null) !== null;
   if (!has('start') && (has('for') || (has('end') && !has('weekly'))))
     return err('give start too, or the window would depend on when it is applied');
-  const made = read(document, name);
+  const request = requestOfTyped(document);
+  const made = request.ok ? read(request.value, name) : request;
   return made.ok ? ok(made.value.silence) : made;
 }
 

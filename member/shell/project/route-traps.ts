@@ -1,6 +1,7 @@
 /** The mistakes on the way from a project's rules to its receivers. Most show only if several files are read together. */
 import { isDeepStrictEqual } from 'node:util';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
+import { ignoredRules } from '../../base/check-ignore.ts';
 import { nearest } from '../../config/nearest.ts';
 import { handlerTraps, passing } from '../../handlers/check/handler-traps.ts';
 import { anyAlert, MatchOutcome, type AlertSource } from '../../handlers/check/match-outcome.ts';
@@ -10,7 +11,7 @@ import { listOf, textOf } from '../../handlers/json-parts.ts';
 import type { ScriptAlert } from '../../pipeline/check/alert-sources.ts';
 import type { DataNames } from '../../pipeline/editing/data-names.ts';
 import { withExampleValues } from './read-handler.ts';
-import { idOf, ignoredRules, withFindings, type CheckedFile, type FileFinding } from './source-file.ts';
+import { idOf, withFindings, type CheckedFile, type FileFinding } from './source-file.ts';
 
 type Trap = Pick<FileFinding, 'severity' | 'rule' | 'message'> & { readonly key: string };
 

@@ -1,6 +1,7 @@
 /** One file of a project, and what is found in it. */
 import { parseDocument } from 'yaml';
 import type { ProjectDefinition, ProjectFile } from '../../api/project.ts';
+import { ignoredRules } from '../../base/check-ignore.ts';
 import { err, type Result } from '../../base/result.ts';
 import { conflictIn, lookAlikeWarnings, parseJson, withWarnings } from '../../base/text-checks.ts';
 import type { WireValue } from '../../base/wire-value.ts';
@@ -43,11 +44,6 @@ export function fileOf(
     warnings: findings.filter(({ severity }) => severity === 'warning').map(said),
     findings,
   };
-}
-
-/** The rules that a comment such as `# check-ignore: no-recovery` turns off. */
-export function ignoredRules({ text }: Pick<Source, 'text'>): readonly string[] {
-  return [...text.matchAll(/(?:#|\/\/)\s*check-ignore:(.*)/g)].flatMap(([, rules = '']) => rules.split(/[\s,]+/));
 }
 
 /** Adds the warnings and notes that the file doesn't turn off. */

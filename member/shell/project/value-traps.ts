@@ -1,9 +1,10 @@
 /** Finds the values in a project's files that are valid, but don't mean what their author most likely meant. */
 import { isPair, isScalar, parseDocument, visit } from 'yaml';
+import { ignoredRules } from '../../base/check-ignore.ts';
 import { secretNames } from '../../base/secret-names.ts';
 import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/wire-value.ts';
 import { commentedValues } from '../../base/yaml-comments.ts';
-import { documentOf, findingIn, ignoredRules, isScript, type FileFinding, type Source } from './source-file.ts';
+import { documentOf, findingIn, isScript, type FileFinding, type Source } from './source-file.ts';
 
 export interface Trap {
   readonly rule: 'misread-value' | 'unfilled-variable';

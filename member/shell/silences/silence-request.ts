@@ -112,6 +112,10 @@ function weeklyProblem({ from, to, zone }: Weekly, forMs: number | null): string
     return 'the window ends when it starts, which could mean no time or 24 hours; a whole day is 00:00-24:00';
   if (forMs !== null && forMs <= 86_400_000)
     return 'with weekly, for says when the repetition stops, not how long a window lasts; leave it out, or give end';
+  return zoneProblem(zone);
+}
+
+export function zoneProblem(zone: string): string | undefined {
   if (/^(?!utc|gmt)[a-z]{3}$/i.test(zone))
     return `the zone ${zone} is an abbreviation, which may stand for another place or ignore summer time; use a name such as Europe/Berlin`;
   if (/^etc\/gmt[+-][1-9]/i.test(zone))
