@@ -6,13 +6,10 @@
  * lab's own program does not include the task engine. The exit status is 0 if all tests passed, otherwise 1.
  * `script-tests.js TEST --data` prints one test's data instead, for *Try*.
  */
-import fs from 'node:fs';
-import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { errorText } from '../base/error-text.ts';
-import { readTextFile } from '../base/text-file.ts';
 import { print } from '../base/terminal-text.ts';
 import { untested } from '../daemon/project-run/coverage.ts';
 import { runProjectTest } from '../daemon/project-run/run-project-test.ts';
@@ -29,8 +26,8 @@ import {
   type FinishedTest,
   type TestOptions,
 } from '../shell/script-tests/test-folder.ts';
+import { updateTest } from '../shell/script-tests/update-file.ts';
 import type { TestAlert } from '../tasks/script-tests/script-test.ts';
-import { withExpectedAlerts, withSentMessages } from '../tasks/script-tests/update-test.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 
 const { values, positionals } = parseArgs({
@@ -82,22 +79,23 @@ async function runAll(current: CurrentScripts): Promise<number> {
       process.stdout,
       `\n${amount(tests.length, 'test')}, ${updated === 0 ? '' : `${updated} updated, `}${failed === 0 ? 'all passed' : `${failed} failed`}\n`,
     );
+  const differs = tests.some(({ result, isMuted }) => result.ok && !hasPassed(result) && isMuted !== true);
+  if (differs && values.env !== undefined && values.update !== true && values.json !== true)
+    print(
+      process.stdout,
+      `If these results are right for ${values.env}, add --update. Other environments keep what they expect.\n`,
+    );
   const isCovered = values.coverage !== true || printCoverage(tests);
   return failed === 0 && isCovered ? 0 : 1;
 }
 
 /** Prints what has changed, makes the test expect the present results, and runs it again. */
 async function update(test: FinishedTest, options: TestOptions): Promise<FinishedTest> {
-  const { name, file, result, isOfProject } = test;
-  // A link may lead out of the project.
-  if (!result.ok || hasPassed(result) || fs.lstatSync(file).isSymbolicLink()) return test;
-  const before = readTextFile(fs, file, { syntax: 'yaml' }).text;
-  const after = (isOfProject ? withSentMessages : withExpectedAlerts)(before, result.value);
-  await replaceNamedFile(file, after);
+  const again = await updateTest(folder, test, options);
+  if (again === test) return test;
   const told = JSON.stringify({ ...jsonOf(test), event: 'updated' });
-  print(process.stdout, values.json === true ? `${told}\n` : textOf(test).replace(/^.*/, () => `updated ${name}`));
-  for await (const again of runTestsIn(folder, () => undefined, { ...options, only: [resolve(file)] })) return again;
-  return test;
+  print(process.stdout, values.json === true ? `${told}\n` : textOf(test).replace(/^.*/, () => `updated ${test.name}`));
+  return again;
 }
 
 /** Returns true if the tests leave nothing out. */

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { runnableProject } from '../../shell/project/runnable-project.ts';
-import { runTestsIn } from '../../shell/script-tests/test-folder.ts';
+import { hasPassed, runTestsIn } from '../../shell/script-tests/test-folder.ts';
+import { updateTest } from '../../shell/script-tests/update-file.ts';
 import { withSentMessages } from '../../tasks/script-tests/update-test.ts';
 import { projectFolder } from '../../shell/testing/project-folder.ts';
 import { untested } from './coverage.ts';
@@ -261,4 +262,45 @@ test('coverage names the rules that never fire or recover, and the handlers that
     handlers: ['t/chat'],
     disabled: [],
   });
+});
+
+describe('a rule that is tuned for one environment', () => {
+  const tuned = { 'environments/prod.yaml': 'vars: { limit: 20 }\n', 'environments/dev.yaml': '' };
+  const ofScript = {
+    script: '../tasks/m.tick',
+    alerts: both.map((one, index) => ({ ...one, time: at(index * 60), id: 'm:a' })),
+  };
+  const ofProject = { handlers: { 't/pager': both } };
+
+  test.for([ofScript, ofProject])('passes in both after an update of %j', async (expected) => {
+    const dir = projectFolder({ ...usual, ...tuned, 'tests/t.test.yml': stringify({ data: 'd.lp', ...expected }) });
+    const passes = async (name: string) => hasPassed((await finished(dir, name))[0].result);
+    for (const limit of [20, 6]) {
+      writeFileSync(join(dir, 'environments/prod.yaml'), `vars: { limit: ${limit} }`);
+      expect(await passes('prod')).toBe(false);
+      await updateTest(dir, (await finished(dir, 'prod'))[0], { runProjectTest, environment: 'prod' });
+      expect([await passes('prod'), await passes('dev')]).toEqual([true, true]);
+    }
+  });
+
+  test("changes only the project's tests from version 3 on", async () => {
+    const files = { ...tuned, 'kapacitor-lab.yaml': 'version: 3' };
+    expect(await problems(ofScript, files, 'prod')).toEqual([]);
+    expect(await problems(ofProject, files, 'prod')).not.toEqual([]);
+  });
+});
+
+test.for([
+  ['is met by chance', '02:00', '', both, true],
+  ['is what the test is about', '02:00', '', [], true],
+  ['is nearly always open', '23:00', '', both, false],
+  ['is open at the time that the test names', '02:00', 'start 2026-01-01T01:00:00Z\n', both, false],
+])('an update never changes a test for a window that %s', async ([, to, start, messages, passes]) => {
+  const text = stringify({ series: `${String(start)}m,host=a v: 9, 1`, handlers: { 't/pager': messages } });
+  const weekly = { days: 'mon-sun', from: '00:00', to, zone: 'UTC' };
+  const window = stringify({ match: { task: 'm' }, weekly, reason: 'backup' });
+  const dir = projectFolder({ ...usual, 'tests/t.test.yml': text, 'silences/backup.yaml': window });
+  const { result, warnings } = await updateTest(dir, (await finished(dir))[0], { runProjectTest });
+  expect([hasPassed(result), warnings.join().includes('start')]).toEqual([passes, !passes]);
+  expect(readFileSync(join(dir, 'tests/t.test.yml'), 'utf8')).toBe(text);
 });

@@ -8,6 +8,7 @@ import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { ScheduledQueryNode } from '../../pipeline/nodes/query/scheduled-query.ts';
 import { readRecorded } from '../../pipeline/preview/sample.ts';
 import { readSilence } from '../../shell/silences/silence-request.ts';
+import { requestOfTyped } from '../../shell/silences/typed-silence.ts';
 import type { RunnableProject, RunnableTask } from '../../shell/project/runnable-project.ts';
 import type { ProjectTestContent, RunProjectTest } from '../../shell/script-tests/test-folder.ts';
 import { nodeDoubts } from '../../tasks/script-tests/node-doubts.ts';
@@ -21,8 +22,9 @@ import { pendingMessages } from './pending-messages.ts';
 import { nameOfHandler, ProjectRun, type RunWitness } from './project-run.ts';
 import { SeenAlerts, type SeenAlert } from './seen-alerts.ts';
 import { whyNotSent } from './why-not-sent.ts';
+import { mindingWindows } from './window-chance.ts';
 
-export const runProjectTest: RunProjectTest = async (test, content) => {
+export const runProjectTest: RunProjectTest = mindingWindows(async (test, content) => {
   const { project } = content;
   const problem = unknownHandler(test, project);
   if (problem !== undefined) return err(problem);
@@ -73,7 +75,7 @@ export const runProjectTest: RunProjectTest = async (test, content) => {
       ...late.slice(0, 1).map(endsEarly),
     ],
   });
-};
+});
 
 function endsEarly({ handler, level, id, time }: Message): string {
   return `the test ends while a message is waiting: ${handler} sends ${level} for ${id} at ${time}. Let the clock run on with rest`;
@@ -137,7 +139,9 @@ export async function playProject(test: ProjectTest, content: ProjectTestContent
   const run = await ProjectRun.start(project, startMs, witness, content.zone);
   const { lone } = run;
   for (const given of test.silences) {
-    const read = readSilence({ reason: 'declared in the test', author: 'the test', ...given }, startMs, () => []);
+    const typed = requestOfTyped(given);
+    if (!typed.ok) return typed;
+    const read = readSilence({ reason: 'declared in the test', author: 'the test', ...typed.value }, startMs, () => []);
     if (!read.ok) return read;
     const made = await lone.finish(
       lone.member.silences.add(read.value.silence, { login: '', author: read.value.author }),

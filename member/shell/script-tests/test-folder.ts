@@ -4,7 +4,8 @@ import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import { isSeries } from '../../base/series/read-series.ts';
+import { isSeries, namesStart, seriesWarnings } from '../../base/series/read-series.ts';
+import { problemInFile } from '../../base/series/series-problem.ts';
 import { seriesToLines } from '../../base/series/series-points.ts';
 import { sizeLimits } from '../../base/size-limits.ts';
 import { readTextFile, type TextOptions } from '../../base/text-file.ts';
@@ -60,6 +61,8 @@ export interface FinishedTest {
   readonly isOfProject: boolean;
   /** Missing unless the test has passed. */
   readonly exercised?: Exercised | undefined;
+  /** See `Judged`. */
+  readonly isMuted?: boolean;
 }
 
 /** The content of the files of a project's test. */
@@ -69,6 +72,8 @@ export interface ProjectTestContent {
   /** For each batch task, the recorded batches of each query. */
   readonly answers: Readonly<Record<string, readonly string[]>>;
   readonly zone?: TimeZone;
+  /** True if all data is described without `start`, so that its time of day is chance. */
+  readonly isUndated?: boolean;
 }
 
 /** It needs a whole member, which this layer doesn't know. */
@@ -189,19 +194,20 @@ function verdictOn(
   judged: Result<Judged, string>,
   files: TestFiles,
   isStrict: boolean,
-): Pick<FinishedTest, 'result' | 'warnings' | 'exercised'> {
+): Pick<FinishedTest, 'result' | 'warnings' | 'exercised' | 'isMuted'> {
   const withHints = (): readonly string[] => [
-    ...new Set([...files.warnings, ...files.mistakes, ...files.zone.hints()]),
+    ...new Set([...files.warnings, ...files.tolerated, ...files.mistakes, ...files.zone.hints()]),
   ];
   if (!judged.ok) return { result: judged, warnings: withHints() };
   const { exercised, doubts, fired, missing, unexpected } = judged.value;
   const compared = { fired, missing, unexpected };
   files.warnings.push(...doubts);
-  if (!hasPassed(judged)) return { result: ok(compared), warnings: withHints() };
-  const warnings = [...new Set(files.warnings)];
+  if (!hasPassed(judged))
+    return { result: ok(compared), warnings: withHints(), ...(judged.value.isMuted === true && { isMuted: true }) };
+  const warnings = [...new Set([...files.warnings, ...files.tolerated])];
   if (files.hasCoarseTimes && compared.fired === 0)
     return { result: err('it expects nothing, but no time passes in its data'), warnings };
-  if (isStrict && files.settings.strict !== false && warnings.length > 0)
+  if (isStrict && files.settings.strict !== false && files.warnings.length > 0)
     return { result: err('it has a warning, which --strict does not allow'), warnings };
   return { result: ok(compared), warnings, exercised };
 }
@@ -255,7 +261,7 @@ async function runTest(
     return (files.zone = new TestZone(settings.zone));
   };
   if (files.isOfProject) {
-    const test = readProjectTest(text);
+    const test = readProjectTest(text, files.environment);
     if (!test.ok) return test;
     const content = await files.ofProject(file, test.value);
     if (!content.ok) return content;
@@ -274,13 +280,13 @@ export async function readTest(
   files = new TestFiles(new Map(), undefined),
   tasks: ReadonlyMap<string, TaskParts> = new Map(),
 ): Promise<Result<{ readonly test: ScriptTest; readonly content: TestContent }, string>> {
-  const test = readScriptTest(files.text(file, { syntax: 'yaml' }));
+  const test = readScriptTest(files.text(file, { syntax: 'yaml' }), files.environment);
   if (!test.ok) return test;
   files.warnings.push(...about(file, ignoredAlertKeys(test.value)));
   const folder = dirname(file);
   const { script, ...settings } =
     tasks.get(test.value.task) ?? files.tested(join(folder, test.value.script), test.value);
-  const content = { writes: [...describedIn(file, test.value.series)], queries: [] as string[] };
+  const content = { writes: [...files.described(file, test.value.series)], queries: [] as string[] };
   for (const name of test.value.data) {
     const data = await files.data(join(folder, name), script);
     content.writes.push(...data.writes);
@@ -298,6 +304,9 @@ class TestFiles {
   readonly warnings: string[] = [];
   /** Guesses that only matter if the test fails. */
   readonly mistakes: string[] = [];
+  /** Warnings that fail no test, because the project is older than they are. */
+  readonly tolerated: string[] = [];
+  private readonly undated = new Set<TestContent['writes'][number]>();
 
   /** The folder that the user has named. */
   readonly folder: string | undefined;
@@ -306,7 +315,7 @@ class TestFiles {
   settings: CommonSettings = {};
   zone = new TestZone(undefined);
   private readonly drafts: ReadonlyMap<string, string>;
-  private readonly environment: string | undefined;
+  readonly environment: string | undefined;
 
   constructor(drafts: ReadonlyMap<string, string>, folder: string | undefined, environment?: string) {
     this.folder = folder;
@@ -335,8 +344,25 @@ class TestFiles {
         return err(`the batch task ${task} needs the answers to its queries as .json or .brpl, not points`);
       answers[task] = own.flatMap(({ queries }) => queries);
     }
-    const writes = [...describedIn(file, test.series), ...data.flatMap((one) => one.writes)];
-    return ok({ project: project.value, writes, answers });
+    const writes = [...this.described(file, test.series), ...data.flatMap((one) => one.writes)];
+    const isUndated = Object.keys(answers).length === 0 && writes.every((one) => this.undated.has(one));
+    return ok({ project: project.value, writes, answers, isUndated });
+  }
+
+  /** The points of a description of series. Throws if it has a mistake. */
+  described(file: string, text: string | undefined): TestContent['writes'] {
+    if (text === undefined) return [];
+    const lines = seriesToLines(text);
+    if (!lines.ok) throw new Error(`${basename(file)}: ${lines.error}`);
+    for (const warning of seriesWarnings(text)) {
+      const isTolerated = warning.isSawtooth === true && versionOf(projectOf(file, this.folder).dir) < 3;
+      (isTolerated ? this.tolerated : this.warnings).push(
+        ...about(file, [problemInFile(warning, text, this.text(file, {}))]),
+      );
+    }
+    const write = { place: null, lines: lines.value };
+    if (!namesStart(text)) this.undated.add(write);
+    return [write];
   }
 
   private draftsIn(dir: string): Readonly<Record<string, string>> {
@@ -347,7 +373,9 @@ class TestFiles {
   tested(file: string, test: ScriptTest): TaskParts & Partial<ScriptTest> {
     const { dir, path } = projectOf(file, this.folder);
     const hasSettings = ['yaml', 'yml', 'json'].some((ending) => fs.existsSync(file.replace(/[^.]*$/, ending)));
-    const { environment } = this;
+    // From version 3 on, a script's test is about the rule itself, and the project's tests are about its environments.
+    const isShared = this.environment !== undefined && test.isForEnvironment !== true && versionOf(dir) >= 3;
+    const environment = isShared ? undefined : this.environment;
     const options = {
       drafts: this.draftsIn(dir),
       environment,
@@ -355,7 +383,7 @@ class TestFiles {
       ...(this.folder === undefined ? { mostFolders: foldersNearFile } : {}),
     };
     const found =
-      hasSettings || environment !== undefined
+      hasSettings || this.environment !== undefined
         ? readProject(dir, options).files.find((one) => one.path === path && one.kind === 'task')
         : undefined;
     if (found === undefined && /\.(ya?ml|json)$/.test(file))
@@ -407,7 +435,7 @@ class TestFiles {
       if (defined.ok) this.mistakes.push(...about(file, missingColumns(defined.value.nodes, lines.value)));
       return { writes: [{ place: null, lines: lines.value }], queries: [] };
     }
-    if (kind.toLowerCase() === '.series' || isSeries(text)) return { writes: describedIn(file, text), queries: [] };
+    if (kind.toLowerCase() === '.series' || isSeries(text)) return { writes: this.described(file, text), queries: [] };
     this.mistakes.push(...about(file, dataMistakes(text)));
     const coarse = coarseTime(text);
     this.hasCoarseTimes ||= coarse !== undefined;
@@ -416,12 +444,8 @@ class TestFiles {
   }
 }
 
-/** The points of a description of series. Throws if it has a mistake. */
-function describedIn(file: string, text: string | undefined): TestContent['writes'] {
-  if (text === undefined) return [];
-  const lines = seriesToLines(text);
-  if (!lines.ok) throw new Error(`${basename(file)}: ${lines.error}`);
-  return [{ place: null, lines: lines.value }];
+function versionOf(dir: string): number {
+  return fs.existsSync(join(dir, settingsFile)) ? projectSources(dir, { mostFolders: 1 }).settings.version : 1;
 }
 
 /** Without settings that mark its top, a project begins above the test's folder `tests/`, as it does above `tasks/`. */

@@ -1,6 +1,7 @@
 /** A test of a whole project, as read from its `NAME.test.yml` file (project-tests.md). */
 import { parse } from 'yaml';
 import { newerFile } from '../../base/format-version.ts';
+import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
 import { isObject, list, record, text, type Check } from '../../base/shape.ts';
@@ -80,6 +81,7 @@ const check = withOnly({
   ...common,
   silences: optional(list(object)),
   handlers: optional(record(messages)),
+  environments: optional(record(withOnly({ handlers: record(messages) }))),
 });
 
 type OneOrMore = string | readonly string[];
@@ -93,6 +95,7 @@ interface Written extends CommonSettings {
   readonly rest?: string | null;
   readonly silences?: ProjectTest['silences'] | null;
   readonly handlers: Readonly<Record<string, readonly WrittenMessage[]>> | null;
+  readonly environments?: Readonly<Record<string, Pick<Written, 'handlers'>>> | null;
 }
 
 type WrittenMessage = Partial<Omit<ExpectedMessage, 'request'>> &
@@ -112,13 +115,14 @@ export function looksLikeTest(content: string): boolean {
   return isExpecting && keys.some((key) => /^(data|series|answers)$/.test(key));
 }
 
-export function readProjectTest(content: string): Result<ProjectTest, string> {
+export function readProjectTest(content: string, environment = ''): Result<ProjectTest, string> {
   const read = parseYamlWith(parse, content);
   if (!read.ok) return err(`invalid YAML: ${read.error}`);
   const problem = newerFile('scriptTest', read.value) ?? check(read.value, 'test');
   if (problem !== null) return err(problem);
   // The check above guarantees this type.
-  const { data, answers, dbrp, env, rest, silences, handlers, ...written } = read.value as Written;
+  const { data, answers, dbrp, env, rest, silences, ...written } = read.value as Written;
+  const { handlers } = ownOf(written.environments ?? {}, env ?? environment) ?? written;
   const described = seriesIn(content, written.series);
   if (!described.ok) return described;
   const mapped = <A, B>(all: Readonly<Record<string, A>>, convert: (one: A) => B): Record<string, B> =>

@@ -43,6 +43,8 @@ export interface Judged extends TestResult {
   /** Why a pass may mean less than it seems to. */
   readonly doubts: readonly string[];
   readonly bystanders: readonly Bystander[];
+  /** True if an expected message is missing because of the project's maintenance windows. */
+  readonly isMuted?: boolean;
 }
 
 /** A task that lacks a field in a project's test which is about other tasks. Another test must show that it works. */

@@ -1,11 +1,12 @@
 /** A script test, as read from its `NAME.test.yml` file (script-tests.md). */
 import { parse, stringify } from 'yaml';
 import { formatVersions, newerFile } from '../../base/format-version.ts';
+import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
 import { readBoundedSeries } from '../../base/series/series-points.ts';
 import { problemInFile } from '../../base/series/series-problem.ts';
-import { isObject, list, matching, shape, text, words, type Check } from '../../base/shape.ts';
+import { isObject, list, matching, record, shape, text, words, type Check } from '../../base/shape.ts';
 import { parseYamlWith } from '../../base/text-checks.ts';
 import { isZone } from '../../base/time-zone.ts';
 import { parseDuration } from '../../influx/influxql/duration.ts';
@@ -41,6 +42,8 @@ export interface ScriptTest extends CommonSettings {
   readonly alerts: readonly TestAlert[];
   /** `alerts:` has no value yet, and waits for `--update`. */
   readonly isNew?: true;
+  /** The alerts are those that the test lists for the chosen environment. */
+  readonly isForEnvironment?: true;
 }
 
 export interface TestAlert {
@@ -125,6 +128,7 @@ const keys: Readonly<Record<string, Check>> = {
   rest: optional(duration),
   ...common,
   alerts: (value, at) => (value === null ? null : alertList(value, at)),
+  environments: optional(record(withOnly({ alerts: alertList }))),
 };
 
 interface Written extends CommonSettings {
@@ -137,9 +141,10 @@ interface Written extends CommonSettings {
   readonly vars?: Readonly<Record<string, unknown>> | null;
   readonly rest?: string | null;
   readonly alerts: readonly (Omit<TestAlert, 'message'> & { readonly message?: string | null })[] | null;
+  readonly environments?: Readonly<Record<string, Pick<Written, 'alerts'>>> | null;
 }
 
-export function readScriptTest(content: string): Result<ScriptTest, string> {
+export function readScriptTest(content: string, environment = ''): Result<ScriptTest, string> {
   const read = parseYamlWith(parse, content);
   if (!read.ok) return err(`invalid YAML: ${read.error}`);
   const { value } = read;
@@ -151,7 +156,9 @@ export function readScriptTest(content: string): Result<ScriptTest, string> {
   const unknown = Object.keys(value).find((key) => !Object.hasOwn(keys, key));
   if (unknown !== undefined) return err(`there is no setting ${unknown}, only ${Object.keys(keys).join(', ')}`);
   // The checks above guarantee this type.
-  const { script, data, task, dbrps, vars, rest, alerts, ...written } = value as unknown as Written;
+  const { script, data, task, dbrps, vars, rest, ...written } = value as unknown as Written;
+  const own = ownOf(written.environments ?? {}, environment);
+  const { alerts } = own ?? written;
   const described = seriesIn(content, written.series);
   if (!described.ok) return described;
   return ok({
@@ -165,6 +172,7 @@ export function readScriptTest(content: string): Result<ScriptTest, string> {
     restNs: parseDuration(rest ?? '0s') ?? 0n,
     alerts: (alerts ?? []).map((alert) => ({ ...alert, message: alert.message ?? null })),
     ...(alerts === null && { isNew: true }),
+    ...(own && { isForEnvironment: true }),
   });
 }
 

@@ -6,12 +6,22 @@ import { readScriptTest, type TestAlert } from './script-test.ts';
 type Differing = Omit<TestAlert, 'level'> & { readonly level: string };
 type Differences = Readonly<Record<'missing' | 'unexpected', readonly Differing[]>>;
 
+/** Gives an environment its own copy of the expectations, unless it has one. Its updates then change only that. */
+export function withOwnExpectations(content: string, key: 'alerts' | 'handlers', environment: string): string {
+  return edited(content, key, environment, (document, path) => {
+    if (path.length > 1) return;
+    const shared = document.get(key, true);
+    if (!isMap(document.get('environments'))) document.delete('environments');
+    document.setIn(['environments', environment, key], isNode(shared) ? shared.clone() : shared);
+  });
+}
+
 /** For a project's test. The `index` of an unexpected message is its place in the new list. */
-export function withSentMessages(content: string, { missing, unexpected }: Differences): string {
-  return edited(content, 'handlers', (document) => {
-    const given: unknown = document.get('handlers');
+export function withSentMessages(content: string, { missing, unexpected }: Differences, environment = ''): string {
+  return edited(content, 'handlers', environment, (document, path) => {
+    const given: unknown = document.getIn(path);
     const handlers = isMap(given) && given.items.length > 0 ? given : new YAMLMap();
-    if (handlers !== given) document.set('handlers', handlers);
+    if (handlers !== given) document.setIn(path, handlers);
     for (const name of new Set([...missing, ...unexpected].map(({ handler }) => handler))) {
       const before: unknown = handlers.get(name);
       const list = isSeq(before) ? before : new YAMLSeq();
@@ -30,8 +40,8 @@ export function withSentMessages(content: string, { missing, unexpected }: Diffe
 }
 
 /** For a script's test. */
-export function withExpectedAlerts(content: string, { missing, unexpected }: Differences): string {
-  const test = readScriptTest(content);
+export function withExpectedAlerts(content: string, { missing, unexpected }: Differences, environment = ''): string {
+  const test = readScriptTest(content, environment);
   if (!test.ok) return content;
   const { alerts } = test.value;
   const wrong: number[] = [];
@@ -40,10 +50,10 @@ export function withExpectedAlerts(content: string, { missing, unexpected }: Dif
       !wrong.includes(at) && one.time === time && one.level === level && one.id === id && one.message === message;
     wrong.push(alerts.findIndex(isIt));
   }
-  return edited(content, 'alerts', (document) => {
-    const given: unknown = document.get('alerts');
+  return edited(content, 'alerts', environment, (document, path) => {
+    const given: unknown = document.getIn(path);
     const list = isSeq(given) ? given : new YAMLSeq();
-    if (list !== given) document.set('alerts', list);
+    if (list !== given) document.setIn(path, list);
     const flow = list !== given || list.items.some((item) => isMap(item) && item.flow === true);
     const removed = takeOut(list, wrong);
     const times = alerts.filter((_, at) => !wrong.includes(at)).map(({ time }) => parseRfc3339(time) ?? 0n);
@@ -57,10 +67,17 @@ export function withExpectedAlerts(content: string, { missing, unexpected }: Dif
   });
 }
 
-function edited(content: string, key: string, edit: (document: Document) => void): string {
+function edited(
+  content: string,
+  key: string,
+  environment: string,
+  edit: (document: Document, path: readonly string[]) => void,
+): string {
   const document = parseDocument(content);
   writeOutAliases(document, key);
-  edit(document);
+  writeOutAliases(document, 'environments');
+  const own = ['environments', document.get('env') ?? environment, key].map(String);
+  edit(document, document.hasIn(own) ? own : [key]);
   const written = document.toString({ lineWidth: 0 });
   return content.includes('\r\n') ? written.replace(/\r?\n/g, '\r\n') : written;
 }
