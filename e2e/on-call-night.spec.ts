@@ -2,7 +2,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { testAuthority } from '../electron/connections/testing/certificates.contract.ts';
@@ -10,6 +9,7 @@ import { standIn } from '../member/shell/autoscale/testing/stand-in.ts';
 import { freePorts } from '../member/shell/testing/free-ports.ts';
 import { launchChromium } from './fixtures/app-host.ts';
 import { readGuide } from './fixtures/guide-page.ts';
+import { hasOauth2Proxy, startOauth2Proxy } from './fixtures/oauth2-proxy.ts';
 import { logIn, look, phone } from './fixtures/phone.ts';
 import { startSecured, type SecuredMember } from './fixtures/secured-member.ts';
 import { tempFolder } from './fixtures/temp-folder.ts';
@@ -205,7 +205,8 @@ test('nginx passes on nothing but the page, and no password to a member whose ce
     expect(await status(trusting, path)).toBe(404);
 });
 
-test("the manual's single sign-on names the visitor, whatever the visitor claims", async () => {
+test("the manual's single sign-on leads to the linked alert, and names the visitor truly", async () => {
+  test.skip(!hasOauth2Proxy(), 'needs oauth2-proxy (conda-forge)');
   const guide = readGuide('phone.md').split('## Single sign-on')[1];
   const [options, added, errorPage] = [
     /```toml\n\[http\]\n([^]*?)```/,
@@ -215,18 +216,12 @@ test("the manual's single sign-on names the visitor, whatever the visitor claims
   const [port, closedPort] = await freePorts(2);
   const site = `https://localhost:${port}`;
   const member = await startMember(site, options);
-  const signOn = createServer(({ url, headers }, response) => {
-    const isKnown = headers.cookie?.includes('sso=grace') === true;
-    if (url === '/oauth2/auth')
-      response.writeHead(isKnown ? 202 : 401, { 'x-auth-request-email': 'grace@example.com' }).end();
-    else response.end(`Sign in at ${url}`);
-  }).listen(0, '127.0.0.1');
-  await once(signOn, 'listening');
-  cleanUps.push(() => signOn.close());
+  const signOn = await startOauth2Proxy(site, 'grace@example.com');
+  cleanUps.push(() => signOn.stop());
   startNginx(port, [member], authority.ca, (recipe) =>
     recipe
       .replace('location /on-call/ {', (start) => `${added}\n${start} ${errorPage}`)
-      .replaceAll('127.0.0.1:4180', `127.0.0.1:${signOn.address().port}`)
+      .replaceAll('127.0.0.1:4180', `127.0.0.1:${signOn.port}`)
       // The first member is down.
       .replace('kapacitor-1:9092', `127.0.0.1:${closedPort}`),
   );
@@ -239,9 +234,16 @@ test("the manual's single sign-on names the visitor, whatever the visitor claims
 
   const page = await openPhone();
   await page.setExtraHTTPHeaders({ 'X-Forwarded-User': 'root' });
-  await expect(() => page.goto(`${site}/on-call/`)).toPass();
-  await expect(page.locator('body')).toHaveText('Sign in at /oauth2/start?rd=/on-call/');
-  await page.context().addCookies([{ name: 'sso', value: 'grace', url: site }]);
+  await post(member, '/tasks', { id: 'disk', script: scripts.disk, dbrps: [{ db: 'd', rp: 'r' }], status: 'enabled' });
+  await member.call('/write?db=d&rp=r', { method: 'POST', body: 'disk,host=db-01 v=97' });
+  await expect
+    .poll(() => page.request.get(`${site}/oauth2/sign_in`).then((answer) => answer.status(), String))
+    .toBe(200);
+  const link = `${site}/on-call/alert?${new URLSearchParams({ id: disk, topic: 'pages' }).toString()}`;
+  await page.goto(link);
+  expect(page.url()).toBe(link);
+  await shows(page, 'db-01 is 97% full');
+  expect((await page.context().cookies()).length).toBeGreaterThan(1);
   await page.goto(`${site}/on-call/`);
   await expect(page.locator('footer')).toContainText('Logged in as grace@example.com');
   await look(page, 'single-sign-on');
