@@ -453,6 +453,23 @@ const kinds = {
     effect: 'Strangers can add this member to their cluster.',
     remedy: 'Set [rpc] join-secret, and restart.',
   },
+  'no-users': {
+    meaning: 'The member has no users, but the others have some.',
+    id: () => 'no users',
+    impact: 'risks',
+    effect: 'It refuses every login, so it gets no points from Telegraf. It is not ready.',
+    remedy: 'Start or remove the members that it waits for, or run kapacitord user add on its machine.',
+    needsComparison: true,
+  },
+  'users-not-copied': {
+    meaning: 'A new member has not copied the users that differ between the others.',
+    id: () => 'users not copied',
+    impact: 'none',
+    effect: "These logins don't work on it.",
+    remedy: 'Run kapacitorctl user add.',
+    // `user-on-some` raises the alert.
+    severity: 'none',
+  },
   'removed-users-listed': {
     meaning: 'The users file lists users who were removed.',
     id: () => "the users file still lists users who were removed, and can't log in",

@@ -2,24 +2,30 @@
 import { randomUUID } from 'node:crypto';
 import { basePath } from '../api/paths.ts';
 import { option } from '../base/command-help.ts';
-import { permissionWords, type User } from '../shell/users/permissions.ts';
+import { grouped } from '../base/grouped.ts';
+import { ownOf } from '../base/own-members.ts';
+import { knownPermissions, permissionWords, type User } from '../shell/users/permissions.ts';
 import { refuse, type Call, type Connection, type Reply } from './client/connection.ts';
 import type { Command, CommandContext } from './client/context.ts';
 import { badArguments, exit, failed, Failure } from './client/failure.ts';
 import { flagsOf, parseFlags } from './client/flags.ts';
-import { objectsOf, textOf } from './client/shape.ts';
+import { fitted, table } from './client/format.ts';
+import { objectsOf, textOf, type JsonObject } from './client/shape.ts';
+import { warn } from './client/warn.ts';
 import { readPassword, readPermissions, warnOfEverything, warnOfShort } from './user-input.ts';
 
-const actions = ['add', 'password', 'permissions', 'remove', 'logout'];
+const actions = ['list', 'add', 'password', 'permissions', 'remove', 'logout'];
 const options = [
   option('permissions', 'LIST', 'for add and permissions: what the user may do; see kapacitord help user'),
 ];
 const timeoutMs = 20_000;
+const seeList = 'check the spelling with: kapacitorctl user list';
 
 export const clusterUserCommand: Command = {
-  words: 'add NAME | password NAME | permissions NAME | remove NAME | logout NAME',
-  text: 'Adds, changes or removes a user on all members.',
+  words: 'list | add NAME | password NAME | permissions NAME | remove NAME | logout NAME',
+  text: 'Lists, adds, changes or removes a user on all members.',
   more: [
+    'user list               Shows who may do what on which members, and the names that were removed.',
     'user add NAME           Prompts for the password, or reads it from standard input. If only some members have',
     '                        the user, they get this password and these permissions too.',
     "user password NAME      Sets a new password, and ends the user's logins to the on-call page.",
@@ -37,7 +43,8 @@ export const clusterUserCommand: Command = {
     const list = text.get('permissions');
     if (!actions.includes(action))
       throw badArguments(`unknown subcommand ${JSON.stringify(action)}: it must be one of ${actions.join(', ')}`);
-    if (name === '' || surplus.length > 0) throw badArguments(`user ${action} takes one name`);
+    if ((action === 'list') !== (name === '') || surplus.length > 0)
+      throw badArguments(`user ${action} takes ${action === 'list' ? 'no' : 'one'} name`);
     if (list === undefined && action === 'permissions') throw badArguments('user permissions needs -permissions');
     if (list !== undefined && action !== 'add' && action !== 'permissions')
       throw badArguments('-permissions can only be used with user add and user permissions');
@@ -48,6 +55,7 @@ export const clusterUserCommand: Command = {
       path: `${basePath}/users/${encodeURIComponent(name)}`,
       members: await membersOf(context),
     };
+    if (action === 'list') return listUsers(job);
     if (action === 'remove') return remove(job);
     if (action === 'logout') return logOut(job);
     if (action === 'permissions') return change(job, `Changed the permissions of ${name}`, granted);
@@ -79,6 +87,40 @@ async function membersOf({ connection }: CommandContext): Promise<readonly Membe
     const isCalled = id === view['member-id'];
     return { id, api, isCalled, connection: isCalled ? connection : connection.at(api) };
   });
+}
+
+async function listUsers({ context, members }: Job): Promise<void> {
+  const entries: { readonly name: string; readonly granted: string; readonly member: Member }[] = [];
+  const problems = await onEach(members, async (member) => {
+    const reply = await call(member, {
+      method: 'GET',
+      path: `${basePath}/users`,
+      query: { view: 'full', limit: '-1' },
+    });
+    const { users, removed = [] } = member.connection.objectIn(reply, 'GET /users');
+    for (const user of objectsOf(users)) entries.push({ name: textOf(user, 'name'), granted: grantedTo(user), member });
+    for (const name of [removed].flat()) entries.push({ name: String(name), granted: '(removed)', member });
+  });
+  const rows = [...grouped(entries, ({ name, granted }) => `${name}\n${granted}`)]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, own]) => [
+      ...key.split('\n'),
+      own.length === members.length ? 'all' : namesOf(own.map(({ member }) => member)),
+    ]);
+  if (problems.size < members.length)
+    context.out(table({ Name: fitted({ gap: 2 }), Permissions: fitted({ gap: 2 }), Members: fitted() }, rows));
+  if (problems.size > 0) throw failed(`these members have not listed their users: ${reasonsOf(problems)}`);
+}
+
+/** A member before 0.6.0 has only the API's words, which leave out the permissions for single databases. */
+function grantedTo({ granted, permissions }: JsonObject): string {
+  const names = [granted ?? permissions ?? []]
+    .flat()
+    .map(String)
+    .flatMap((word): readonly string[] =>
+      word === 'all' ? knownPermissions : [ownOf<string>(permissionWords, word) ?? word],
+    );
+  return names.sort().join() || '(none)';
 }
 
 async function add(job: Job, granted: object, list: string | undefined): Promise<void> {
@@ -113,7 +155,14 @@ async function add(job: Job, granted: object, list: string | undefined): Promise
 }
 
 async function change(job: Job, done: string, json: object): Promise<void> {
-  const problems = await onEach(job.members, (member) => call(member, { method: 'PATCH', path: job.path, json }));
+  let lacking = 0;
+  const problems = await onEach(job.members, async (member) => {
+    const reply = await call(member, { method: 'PATCH', path: job.path, json }, 404);
+    if (reply.status === 404) lacking++;
+    refuse(reply);
+  });
+  if (lacking === job.members.length)
+    throw failed(`no member has a user ${job.name}, so nothing was changed; ${seeList}`);
   report(job, done, problems, 'They keep what they had, so repeat the command.');
 }
 
@@ -121,23 +170,34 @@ async function remove(job: Job): Promise<void> {
   const { name, path } = job;
   const { problems, answers } = await spread(job, { method: 'DELETE', path, query: { members: 'all' } });
   const isShared = answers.some((answer) => 'confirmed' in answer);
-  if (problems.size === 0 && answers.every((answer) => answer['was-known'] === false))
-    throw failed(`no member has a user ${name}; check the spelling`);
   const remedy = isShared
     ? `They remove ${name} as soon as they have contact, if they run 0.5.0 or later.`
     : 'Repeat the command when they can.';
-  report(job, `Removed ${name}`, problems, remedy);
+  if (answers.some((answer) => (answer['was-user'] ?? answer['was-known']) !== false))
+    return report(job, `Removed ${name}`, problems, remedy);
+  const isRepeated = answers.some((answer) => answer['was-known'] === true);
+  const through = hasSignOn(answers) ? ', also from the single sign-on,' : '';
+  report(
+    job,
+    `Found no user ${name}. This exact name ${isRepeated ? 'was already' : 'is now'} refused${through}`,
+    problems,
+    remedy,
+  );
+  if (hasSignOn(answers)) warn("the members can't check that name. Compare it with user= in their audit lines");
+  else if (!isRepeated) throw failed(`no member has a user ${name}, so nobody has lost access; ${seeList}`);
 }
 
 async function logOut(job: Job): Promise<void> {
-  const { problems } = await spread(job, { method: 'POST', path: `${job.path}/logout` });
-  report(
-    job,
-    `Logged ${job.name} out`,
-    problems,
-    'They follow as soon as they have contact, if they run 0.5.0 or later.',
-  );
+  const { name, path } = job;
+  const { problems, answers } = await spread(job, { method: 'POST', path: `${path}/logout` });
+  const signOn = `a login through the single sign-on goes on. End it there, or run: kapacitorctl user remove ${name}`;
+  if (problems.size === 0 && answers.every((answer) => answer['was-user'] === false))
+    throw failed(`no member has a user ${name}, so nobody was logged out; ${hasSignOn(answers) ? signOn : seeList}`);
+  if (hasSignOn(answers)) warn(signOn);
+  report(job, `Logged ${name} out`, problems, 'They follow as soon as they have contact, if they run 0.5.0 or later.');
 }
+
+const hasSignOn = (answers: readonly JsonObject[]): boolean => answers.some((answer) => answer['has-sign-on'] === true);
 
 /**
  * For a change that the members pass on themselves. Only those that haven't confirmed it to the called member are
@@ -185,8 +245,13 @@ function report({ context, members }: Job, done: string, problems: ReadonlyMap<M
   const confirmed = members.filter((member) => !problems.has(member));
   if (confirmed.length > 0) context.out(`${done} on ${namesOf(confirmed)}.\n`);
   if (problems.size === 0) return;
-  const reasons = Array.from(problems, ([{ api }, reason]) => `${api} (${reason})`).sort();
-  throw failed(`these members have not confirmed: ${reasons.join(', ')}.${confirmed.length > 0 ? ` ${remedy}` : ''}`);
+  throw failed(`these members have not confirmed: ${reasonsOf(problems)}.${confirmed.length > 0 ? ` ${remedy}` : ''}`);
+}
+
+function reasonsOf(problems: ReadonlyMap<Member, string>): string {
+  return Array.from(problems, ([{ api }, reason]) => `${api} (${reason})`)
+    .sort()
+    .join(', ');
 }
 
 function namesOf(members: readonly Member[]): string {

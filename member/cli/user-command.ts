@@ -5,6 +5,7 @@ import { readConfig } from '../daemon/config-file.ts';
 import { fileAccountsOf } from '../shell/users/open-admission.ts';
 import { Failure } from './client/failure.ts';
 import type { ParsedFlags } from './client/flags.ts';
+import { warn } from './client/warn.ts';
 import { readPassword, readPermissions, shownPermissions, warnOfEverything, warnOfShort } from './user-input.ts';
 
 /** @throws Failure with a one-line reason if the change is not possible. */
@@ -43,7 +44,14 @@ export async function changeUsers(
   if (action !== 'remove' || accounts.removedMs(name) === 0) granted(accounts.find(name));
   if (action === 'remove') {
     granted(await accounts.remove(name));
-    process.stdout.write(`Removed ${name}.\n`);
+    const wasUser = users.some((user) => user.name === name);
+    process.stdout.write(
+      wasUser
+        ? `Removed ${name}. This changes no other member; kapacitorctl user remove does.\n`
+        : `${name} had been removed before.\n`,
+    );
+    if (config.http['page-proxy-header'] !== '' && accounts.removedMs(name) === 0)
+      warn(`the single sign-on can still let ${name} in. To refuse the name, run kapacitorctl user remove`);
     return;
   }
   const password = await readPassword(name);

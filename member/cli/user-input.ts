@@ -6,7 +6,13 @@ import { createInterface } from 'node:readline';
 import { buffer as readAll } from 'node:stream/consumers';
 import { Writable } from 'node:stream';
 import { decodeText } from '../base/text-decoding.ts';
-import { everything, knownPermissions, limitedPermissions, type User } from '../shell/users/permissions.ts';
+import {
+  grantedNames,
+  everything,
+  knownPermissions,
+  limitedPermissions,
+  type User,
+} from '../shell/users/permissions.ts';
 import { Failure } from './client/failure.ts';
 import { warn } from './client/warn.ts';
 
@@ -42,10 +48,8 @@ export function readPermissions(list: string | undefined, exitCode: number): Use
   return permissions;
 }
 
-export function shownPermissions({ permissions }: User): string {
-  return Object.entries(permissions)
-    .flatMap(([scope, names]) => names.map((name) => (scope === '' ? name : `${name}:${scope}`)))
-    .join(',');
+export function shownPermissions(user: User): string {
+  return grantedNames(user).join(',');
 }
 
 /**

@@ -185,11 +185,13 @@ function aboutUsers(members: readonly ComparedMember[]): readonly Warning[] {
     });
   const unlike = (field: 'permissions' | 'passwordId'): readonly Finding[] =>
     find((own) => camps(own.map((one) => ({ api: one.api, digest: one[field] }))));
+  const empty = files.filter(({ users }) => users.length === 0);
+  const first = empty.length === 0 ? '' : `add an admin with kapacitord user add on ${addresses(empty)}, and then `;
   const partial = find((own) => (files.every(({ api }) => own.some((one) => one.api === api)) ? null : addresses(own)));
   return [
     ...about('user', partial, 'user-on-some', ['exists', 'exist'], (names, where) => [
       `on some members only: ${names} (on ${where})`,
-      'run kapacitorctl user add or kapacitorctl user remove, or list users.NAME in [cluster] intended-differences',
+      `${first}run kapacitorctl user add or kapacitorctl user remove, or list users.NAME in [cluster] intended-differences`,
     ]),
     ...about('user', unlike('permissions'), 'permissions-differ', ['has', 'have'], (names, where) => [
       `permissions that differ between members: ${names} (${where})`,

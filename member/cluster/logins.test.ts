@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findDifferences } from './differences.ts';
-import { hasEnded, mergeEndings, noEnding } from './logins.ts';
+import { hasEnded, mergeEndings, noEnding, usersToCopy } from './logins.ts';
 
 const ending = (more) => ({ ...noEnding('ada'), ...more });
 
@@ -48,4 +48,31 @@ test('names the users, permissions and passwords that differ', () => {
 test('says nothing about an older release, or about what is meant to differ', () => {
   expect(differences([{}], [{}], null, 'intended')).toEqual([]);
   expect(differences([{ permissions: '' }], [])).toEqual([]);
+});
+
+const ada = { name: 'ada', permissions: '["KapacitorRead:"]', passwordId: '1', salt: '', addedMs: 5 };
+const offer = (users, source = 'file') => ({
+  logins: { source, users, endings: [] },
+  hashes: users.map(({ name }) => ({ name, hash: 'h' })),
+});
+
+test.each([
+  ['is alike everywhere', offer([ada]), 0, ['ada'], []],
+  ['is missing only on another newcomer', offer([]), 0, ['ada'], []],
+  ['is missing only on a member that is meant to differ', offer([{ ...ada, name: 'bob' }], 'intended'), 0, ['ada'], []],
+  ['is alike on an older member', { ...offer([ada]), hashes: [] }, 0, ['ada'], []],
+  ['is missing on a member', offer([{ ...ada, name: 'bob' }]), 0, [], ['bob', 'ada']],
+  ['has other permissions', offer([{ ...ada, permissions: '[]' }]), 0, [], ['ada']],
+  ['is meant to differ', offer([{ ...ada, permissions: '' }]), 0, [], ['ada']],
+  ['has another password', offer([{ ...ada, passwordId: '' }]), 0, [], ['ada']],
+  ['was removed', offer([ada]), 6, [], []],
+])('a newcomer judges a user who %s', (_name, other, removedMs, taken, left) => {
+  expect(usersToCopy([other, offer([ada])], () => removedMs)).toEqual({
+    taken: taken.map((name) => ({ ...ada, name, hash: 'h' })),
+    left,
+  });
+});
+
+test('a newcomer waits while only older members have users', () => {
+  expect(usersToCopy([{ ...offer([ada]), hashes: [] }], () => 0)).toBeUndefined();
 });

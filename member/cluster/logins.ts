@@ -1,7 +1,8 @@
 /**
- * What members tell each other about logins (rule D27). Users stay on each member. Only what ends access is shared, so
- * nothing that a member receives can let anybody in.
+ * What members tell each other about logins (rule D27). Users stay on each member. Only what ends access is shared,
+ * except that a newcomer without users copies them once.
  */
+import { grouped } from '../base/grouped.ts';
 import { integer, list, message, text, words } from '../base/shape.ts';
 
 /** What has ended for one name. All times are wall-clock times, and zero means never. */
@@ -33,6 +34,43 @@ export type Logins = {
   readonly users: readonly ReportedUser[];
   readonly endings: readonly Ending[];
 };
+
+/** Sent only to a member without users that asks for it. */
+export type UserHash = { readonly name: string; readonly hash: string };
+
+export interface OfferedUsers {
+  readonly logins: Logins;
+  /** Members before 0.6.0 give none. */
+  readonly hashes: readonly UserHash[];
+}
+
+/**
+ * Chooses what a newcomer copies: the users that all members have alike. `left` names the others. A member without users
+ * has no say, because it may be new too. Undefined if no member has given its hashes.
+ */
+export function usersToCopy(
+  offers: readonly OfferedUsers[],
+  removedMs: (name: string) => number,
+): { readonly taken: readonly (ReportedUser & UserHash)[]; readonly left: readonly string[] } | undefined {
+  const holders = offers.filter(({ logins }) => hasUsers(logins));
+  if (holders.length > 0 && holders.every(({ hashes }) => hashes.length === 0)) return undefined;
+  const entries = holders.flatMap(({ logins, hashes }) =>
+    logins.users
+      .filter(({ name, addedMs }) => !isRemoved(addedMs, removedMs(name)))
+      .map((user) => ({ ...user, hash: hashes.find(({ name }) => name === user.name)?.hash ?? '' })),
+  );
+  const [taken, left] = [[] as (ReportedUser & UserHash)[], [] as string[]];
+  for (const [name, own] of grouped(entries, (one) => one.name)) {
+    const chosen = own.find(({ hash, permissions }) => hash !== '' && permissions !== '');
+    const isAlike = (one: ReportedUser): boolean =>
+      one.permissions === chosen?.permissions && one.passwordId === chosen.passwordId;
+    if (chosen !== undefined && own.length === holders.length && own.every(isAlike)) taken.push(chosen);
+    else left.push(name);
+  }
+  return { taken, left };
+}
+
+export const hasUsers = ({ source, users }: Logins): boolean => source === 'file' && users.length > 0;
 
 /** Beyond this many, the logins that are older than all of them count as ended too. So none is ever forgotten. */
 const mostLoggedOut = 64;
@@ -76,6 +114,8 @@ const userCheck = message<ReportedUser>({
   salt: [4, text],
   addedMs: [5, time],
 });
+
+export const hashCheck = message<UserHash>({ name: [1, text], hash: [2, text] });
 
 export const loginsCheck = message<Logins>({
   source: [1, words('file', 'meta', 'none', 'intended')],

@@ -1,6 +1,6 @@
 /** A member's setup: the tasks and the settings that it should have in common with the other members (rule D41). */
-import { added, list, message, messages, nullable, text, written } from '../base/shape.ts';
-import { endingCheck, loginsCheck, type Ending, type Logins } from './logins.ts';
+import { added, flag, list, message, messages, nullable, text, written } from '../base/shape.ts';
+import { endingCheck, hashCheck, loginsCheck, type Ending, type Logins, type UserHash } from './logins.ts';
 
 /** A running task that feeds a shared topic. */
 export type SetupTask = {
@@ -42,13 +42,19 @@ export type SetupRequest = {
   readonly key: string;
   /** The called member saves these before it answers. */
   readonly endings?: readonly Ending[];
+  /** Set by a newcomer that has no users. */
+  readonly wantsHashes?: boolean;
 };
 
 /** `version` is empty until the member has started its tasks. */
-export type SetupAnswer = Setup & { readonly kind: 'setup'; readonly version: string };
+export type SetupAnswer = Setup & {
+  readonly kind: 'setup';
+  readonly version: string;
+  readonly hashes?: readonly UserHash[];
+};
 
 export const setupRequest = messages<SetupRequest>({
-  setup: { version: [1, text], key: [2, text], endings: [3, added(list(endingCheck))] },
+  setup: { version: [1, text], key: [2, text], endings: [3, added(list(endingCheck))], wantsHashes: [4, added(flag)] },
 }).setup;
 
 export const setupAnswer = messages<SetupAnswer>({
@@ -62,5 +68,6 @@ export const setupAnswer = messages<SetupAnswer>({
     inline: [4, written({ list: 'text' }, (value, at) => (value === undefined ? null : list(text)(value, at)))],
     sideloads: [5, added(list(message<SetupSideload>({ source: [1, text], digest: [2, text] })))],
     logins: [6, added(nullable(loginsCheck))],
+    hashes: [7, added(list(hashCheck))],
   },
 }).setup;

@@ -155,6 +155,10 @@ test('members warn of users that differ, and the command makes them the same', {
   );
   expect((await ctl(b, 'add bob', first)).stderr).toContain('already exists on all members');
   expect((await ctl(b, 'remove bbo')).stderr).toContain('no member has a user bbo');
+  expect((await ctl(b, 'remove bbo')).stdout).toContain('Found no user bbo');
+  for (const line of ['logout bbo', 'password bbo'])
+    expect((await ctl(b, line, first)).stderr).toContain('no member has a user bbo');
+  expect((await ctl(b, 'list')).stdout).toMatch(/\nbbo +\(removed\) +all *\nbob +KapacitorRead,WriteData:db +all/);
 
   await b.stop();
   expect((await ctl(a, 'password bob', second)).stderr).toContain(`not confirmed: ${b.address}`);
@@ -179,6 +183,101 @@ test('members warn of users that differ, and the command makes them the same', {
   expect(await statuses([b], `bob:${first}`)).toEqual([200]);
   expect(await ctl(a, 'remove admin')).toMatchObject({ status: 0, stderr: '' });
 });
+
+async function emptyMember() {
+  const one = await guardedMember(members);
+  rmSync(dataOf(one, 'users.json'));
+  return one;
+}
+
+const readiness = async ({ address }) => (await fetch(`http://${address}/ready`)).text();
+const isReady = async (one) => JSON.parse(await readiness(one)).status === 'pass';
+/** A member refuses to change the cluster while the last change is still settling. */
+const manage = ({ address }, ...words: string[]) =>
+  until(
+    () => runProgram(kapacitorctl, [...words, '-url', `http://${adminLogin}@${address}`]),
+    ({ status }) => status === 0,
+    120_000,
+  );
+const addTo = (member, { folder }) => manage(member, 'member', 'add', `127.0.0.1:${folder.ports.rpc}`);
+
+test(
+  'each login opens what it did before, once all three machines have been replaced',
+  { timeout: 2 * longMs },
+  async () => {
+    const all = await cluster(3);
+    const granted = { ada: 'KapacitorSilence', ci: 'KapacitorPlan', telegraf: 'WriteData:db', bob: 'KapacitorAPI' };
+    for (const [name, permissions] of Object.entries(granted))
+      await ctl(all[0], `add ${name} -permissions ${permissions}`, first);
+    await ctl(all[0], 'password ada', second);
+    await ctl(all[0], 'remove bob');
+    const logins = [adminLogin, `ada:${second}`, ...Object.keys(granted).map((name) => `${name}:${first}`)];
+    const requests = [
+      'GET /tasks',
+      'POST /alerts/silences',
+      'POST /tasks',
+      'GET /users',
+      'POST /write?db=db',
+      'POST /write?db=other',
+    ];
+    const opensNow = async (one) => {
+      const rows = [];
+      for (const login of logins) {
+        const row = [await one.opens(await one.logIn(...login.split(':')))];
+        for (const line of requests) row.push((await one.api(...line.split(' '), undefined, login)).status);
+        rows.push(row);
+      }
+      return rows;
+    };
+    const before = await opensNow(all[0]);
+    expect(before.map((row) => row[1] === 401)).toEqual([false, false, true, false, false, true]);
+
+    for (const old of all.slice()) {
+      const id = (await old.view())['member-id'];
+      await all.shift().stop();
+      await manage(all[0], 'member', 'remove', id);
+      await manage(all[0], 'key', 'rotate');
+      const fresh = await emptyMember();
+      await fresh.start();
+      expect((await fresh.page({}, { do: 'login', name: 'ada', password: second })).status).toBe(502);
+      await addTo(all[0], fresh);
+      await until(() => isReady(fresh), Boolean, 120_000);
+      expect(await statuses([fresh], `ada:${second}`)).toEqual([200]);
+      all.push(fresh);
+    }
+    expect(await onEach(all, opensNow)).toEqual([before, before, before]);
+    await compared(all[0], 'same');
+    const written = (await all[2].api('GET', '/storage/backup')).text + all[2].log();
+    for (const { hash } of JSON.parse(readFileSync(dataOf(all[2], 'users.json'), 'utf8')).users)
+      expect(written.includes(hash.slice(-31))).toBe(false);
+  },
+);
+
+test(
+  'a newcomer names the users that differ, copies only once, and leaves a managed file alone',
+  { timeout: longMs },
+  async () => {
+    const [a] = await cluster(2);
+    await a.user(first, 'add', 'bob');
+    const [fresh, managed] = await onEach([0, 1], emptyMember);
+    writeFileSync(dataOf(managed, 'users.json'), '{}', { mode: 0o400 });
+    for (const one of [managed, fresh]) {
+      await one.start();
+      await addTo(a, one);
+    }
+    await until(fresh.view, ({ warnings = [] }) => warnings.join().includes('differ between the others: bob'), 60_000);
+    expect(await statuses([fresh], `bob:${first}`)).toEqual([401]);
+    await fresh.stop();
+    rmSync(dataOf(fresh, 'users.json'));
+    await fresh.start();
+    for (const one of [fresh, managed]) {
+      await until(async () => (await readiness(one)).includes("lacks the cluster's users"), Boolean, 60_000);
+      expect([(await one.page({})).status, (await one.user('', 'list')).stdout]).toEqual([502, '']);
+    }
+    await fresh.user(first, 'add', 'bob');
+    await until(() => isReady(fresh), Boolean, 60_000);
+  },
+);
 
 test("what a newcomer has removed on its own doesn't count in the cluster", async () => {
   const all = await onEach([0, 1], () => guardedMember(members));
@@ -317,4 +416,14 @@ test('a proxy with the secret names the visitor, who gets at most KapacitorSilen
   expect((await fetch(`${one.folder.api.url}/alerts/firing`, { headers: as('admin') })).status).toBe(401);
   await until(() => /user=ada@example.com .* action="page login" result=done .* by=proxy/.test(one.log()));
   expect(one.log()).not.toContain(secret);
+
+  expect(await ctl(one, 'logout ada@example.com')).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('single sign-on goes on'),
+  });
+  expect(await ctl(one, 'remove ada@example.com')).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('is now refused, also from the single sign-on'),
+  });
+  expect(await ending(as('ada@example.com'))).toBe(403);
 });

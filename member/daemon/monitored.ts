@@ -15,7 +15,15 @@ import { OpenProblems, type RaisedAlert } from './open-problems.ts';
 import type { Evidence } from './problem-evidence.ts';
 import { problemsOf, type Findings } from './problems.ts';
 import type { Parts } from './services.ts';
-import { healthProblems, lastingWarnings, ownWarnings, publicLacks, publicWarnings, warningsOf } from './warnings.ts';
+import {
+  healthProblems,
+  lacksUsers,
+  lastingWarnings,
+  ownWarnings,
+  publicLacks,
+  publicWarnings,
+  warningsOf,
+} from './warnings.ts';
 
 export function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
   const { options, member } = parts;
@@ -34,12 +42,12 @@ export function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
  * Returns what the member still lacks after its start. A member also catches up whenever another one returns. That doesn't
  * count, or it would take all of them out of service at once.
  */
-export function readiness(member: Parts['member']): () => readonly string[] {
+export function readiness(member: Parts['member'], { copy }: Parts['access']): () => readonly string[] {
   let caughtUpWith: string | null = null;
   return () => {
     const lacks = caughtUpWith === member.clusterId() ? [] : member.lacks();
     if (lacks.length === 0) caughtUpWith = member.clusterId();
-    return lacks;
+    return copy.locksOut() ? [...lacks, lacksUsers] : lacks;
   };
 }
 

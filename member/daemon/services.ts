@@ -233,7 +233,7 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   followCluster(base, keepers);
   live.onChange('influxdb', { problem: (changed) => influxProblem(changed, sender), apply: () => keepers.restart() });
   return ok(
-    await finishStart({ ...base, ...running, keepers, inputs: inputs.value, access, lacks: readiness(member) }),
+    await finishStart({ ...base, ...running, keepers, inputs: inputs.value, access, lacks: readiness(member, access) }),
   );
 }
 
@@ -434,7 +434,10 @@ function servicesOf(parts: Parts): Services {
     stopping.push({ dispose: () => clearInterval(timer) });
   }
   // A password that was changed in the file must end its logins even if no request comes.
-  const usersTimer = setInterval(() => parts.access.logins.revision(), usersPollMs);
+  const usersTimer = setInterval(() => {
+    parts.access.logins.revision();
+    void parts.access.copy.attempt();
+  }, usersPollMs);
   stopping.push({ dispose: () => clearInterval(usersTimer) });
   return {
     memberId: member.memberId,
@@ -493,6 +496,7 @@ function pageOf({ options: { config }, member, access }: Parts): OnCallPage | un
     api: member,
     url,
     logins: admit === undefined || users === 'anybody' ? undefined : { admit, users, shared, ...settings },
+    users: access.copy,
     proxy: { header: config.http['page-proxy-header'], secret: config.http['page-proxy-secret'] },
   });
 }

@@ -32,7 +32,7 @@ interface WarningParts {
   readonly live: LiveConfig;
   readonly keepers: InfluxKeepers;
   readonly load: LoadService | null;
-  readonly access: { readonly logins: { warnings(): readonly Warning[] } };
+  readonly access: Readonly<Record<'logins' | 'copy', { warnings(): readonly Warning[] }>>;
 }
 
 interface SetUp {
@@ -73,6 +73,7 @@ export function ownWarnings(parts: WarningParts): readonly Warning[] {
     ...keepers.warnings(),
     ...options.api.warnings(),
     ...parts.access.logins.warnings(),
+    ...parts.access.copy.warnings(),
     ...(load?.warnings() ?? []),
     ...taskWarnings(tasks.catalog().tasks.values(), tasks.view.runner),
   ];
@@ -111,8 +112,12 @@ export function publicWarnings(warnings: readonly string[], { http }: Pick<Membe
 
 /** The same for `/ready`, whose reasons can name tasks. */
 export function publicLacks(lacks: readonly string[], { http }: Pick<MemberConfig, 'http'>): readonly string[] {
-  return lacks.length === 0 || isOpen(http) ? lacks : ['this member is still joining, catching up or warming up'];
+  if (lacks.length === 0 || isOpen(http)) return lacks;
+  return [lacks.includes(lacksUsers) ? lacksUsers : 'this member is still joining, catching up or warming up'];
 }
+
+/** Anybody may read this, because nobody can log in to ask. */
+export const lacksUsers = "this member lacks the cluster's users; see its log";
 
 function isOpen(http: MemberConfig['http']): boolean {
   return !http['auth-enabled'] && http['owner-secret'] === '';

@@ -3,7 +3,7 @@
  * other's setup, so members make no call while nothing changes.
  */
 import type { MemberId } from '../../base/ids.ts';
-import type { Ending, Logins } from '../../cluster/logins.ts';
+import type { Ending, Logins, OfferedUsers, UserHash } from '../../cluster/logins.ts';
 import type { Setup, SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
 
 export interface SetupExchangeOptions {
@@ -21,6 +21,8 @@ export interface SetupExchangeOptions {
 export interface LoginsSource {
   /** Returns the same object until something changes. */
   own(): Logins;
+  /** For the users that `own` has just returned. */
+  hashes(): readonly UserHash[];
   /** Calls `done` once the endings are saved. */
   takeIn(endings: readonly Ending[], done: () => void): void;
 }
@@ -77,6 +79,14 @@ export class SetupExchange {
     this.#call(id, this.#peerOf(id), this.#renewed(own).version, done);
   }
 
+  /** The answer is not kept, because it has hashes. `done` gets null if the peer has not reported its logins. */
+  askForUsers(own: Setup, id: MemberId, done: (offer: OfferedUsers | null) => void): void {
+    const { version } = this.#renewed(own);
+    this.#options.call(id, { kind: 'setup', version, key: this.#options.key, wantsHashes: true }, (answer) =>
+      done(answer?.logins ? { logins: answer.logins, hashes: answer.hashes ?? [] } : null),
+    );
+  }
+
   /** Call this instead of `update` while the member is standalone. */
   clear(): void {
     this.#own = null;
@@ -99,11 +109,20 @@ export class SetupExchange {
     return peer !== undefined && peer.held?.version === peer.announced;
   }
 
-  answer(from: MemberId, { version, key }: SetupRequest): SetupAnswer {
+  answer(from: MemberId, { version, key, wantsHashes }: SetupRequest): SetupAnswer {
     this.#peerOf(from).announced = version;
     if (this.#own === null) return { kind: 'setup', version: '', tasks: [], options: [] };
     const own = this.#renewed(this.#own.plain);
-    return { kind: 'setup', version: own.version, ...this.#keyed(own.plain, key, own.keyed.logins) };
+    // This member has fetched that report itself, so a caller can't simply claim to have no users.
+    const theirs = this.setupOf(from)?.logins;
+    const isNewcomer = wantsHashes === true && theirs?.source === 'file' && theirs.users.length === 0;
+    const hashes = isNewcomer ? this.#options.logins?.hashes() : undefined;
+    return {
+      kind: 'setup',
+      version: own.version,
+      ...this.#keyed(own.plain, key, own.keyed.logins),
+      ...(hashes && { hashes }),
+    };
   }
 
   #renewed(plain: Setup): Own {

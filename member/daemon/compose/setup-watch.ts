@@ -15,7 +15,7 @@ import {
   type ComparedMember,
   type ServiceUse,
 } from '../../cluster/differences.ts';
-import type { ReportedUser } from '../../cluster/logins.ts';
+import type { Logins, OfferedUsers, ReportedUser } from '../../cluster/logins.ts';
 import { OldOwners } from '../../cluster/old-owners.ts';
 import type { Setup, SetupAnswer, SetupRequest } from '../../cluster/setup.ts';
 import type { ClockPort, Timer } from './ports.ts';
@@ -112,8 +112,22 @@ export class SetupWatch {
 
   /** The other members' entries for this name, as they last reported them. */
   usersNamed(name: string): readonly ReportedUser[] {
-    const setups = this.#others().map(({ record }) => this.#running?.exchange.setupOf(record.id));
-    return setups.flatMap((setup) => setup?.logins?.users.filter((user) => user.name === name) ?? []);
+    return this.othersLogins().flatMap(({ logins }) => logins?.users.filter((user) => user.name === name) ?? []);
+  }
+
+  /** Every other member, with the logins that it has last reported. */
+  othersLogins(): readonly { readonly id: MemberId; readonly api: string; readonly logins: Logins | null }[] {
+    return this.#others().map(({ record: { id, api } }) => ({
+      id,
+      api,
+      logins: this.#running?.exchange.setupOf(id)?.logins ?? null,
+    }));
+  }
+
+  /** See `SetupExchange`. */
+  askForUsers(id: MemberId, done: (offer: OfferedUsers | null) => void): void {
+    if (this.#running === null || this.#timer === undefined) return done(null);
+    this.#running.exchange.askForUsers(this.#running.source.own(), id, done);
   }
 
   /** Saves the endings in a request. Call `answer` from `done`. */

@@ -14,6 +14,7 @@ import { openMetaService } from './meta-service.ts';
 import { SharedLogins, type LoginsMember } from './shared-logins.ts';
 import { openSubscriptionTokens, type SubscriptionTokens } from './subscription-tokens.ts';
 import { UserAccounts } from './user-accounts.ts';
+import { noteJoinAhead, UserCopy, type UserPeers } from './user-copy.ts';
 import { openUserFile } from './user-file.ts';
 import type { UserSource } from './user-source.ts';
 import { systemClock } from '../time/system-clock.ts';
@@ -26,6 +27,9 @@ export interface Access {
   /** Null if the users come from a meta service. */
   readonly accounts: UserAccounts | null;
   readonly logins: SharedLogins;
+  readonly copy: UserCopy;
+  /** Whether a proxy may name the page's visitors, who then need not be users. */
+  readonly hasSignOn: boolean;
 }
 
 interface Needs {
@@ -38,13 +42,16 @@ interface Needs {
 /** What can fail is opened before the member starts. Call the result once it has. */
 export async function openAdmission(
   needs: Needs,
-): Promise<Result<(member: LoginsMember, store: EnduringStore) => Access, string>> {
+): Promise<Result<(member: LoginsMember & { readonly setups: UserPeers }, store: EnduringStore) => Access, string>> {
   const { config, logger } = needs;
   const { http, auth } = config;
   const users = http['auth-enabled'] ? openUsers(needs) : ok('anybody' as const);
   if (!users.ok) return users;
   const tokens = http['auth-enabled'] ? await openSubscriptionTokens(needs.store) : ok(undefined);
   if (!tokens.ok) return tokens;
+  const noted = http['auth-enabled'] ? await noteJoinAhead(needs.store) : ok(undefined);
+  if (!noted.ok) return noted;
+  const intended = config.cluster['intended-differences'];
   return ok((member, store) => {
     const { wallMs, nowMs } = systemClock;
     const accounts: UserAccounts | null = usesMetaService(config)
@@ -54,7 +61,7 @@ export async function openAdmission(
       member,
       store,
       users: users.value,
-      intended: config.cluster['intended-differences'],
+      intended,
       accounts,
       wallMs,
       logger,
@@ -71,7 +78,8 @@ export async function openAdmission(
         wallMs,
         nowMs,
       });
-    return { admit, tokens: tokens.value, accounts, logins };
+    const copy = new UserCopy({ peers: member.setups, store, logins, accounts, intended, logger });
+    return { admit, tokens: tokens.value, accounts, logins, copy, hasSignOn: http['page-proxy-header'] !== '' };
   });
 }
 

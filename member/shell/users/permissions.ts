@@ -175,3 +175,10 @@ function privilegeOf(method: string): string {
   if (method === 'GET') return 'read';
   return method === 'DELETE' ? 'delete' : 'write';
 }
+
+/** As `-permissions` takes them, such as `WriteData:telegraf`. */
+export function grantedNames({ permissions }: User): readonly string[] {
+  return Object.entries(permissions).flatMap(([scope, names]) =>
+    names.map((name) => (scope === '' ? name : `${name}:${scope}`)),
+  );
+}

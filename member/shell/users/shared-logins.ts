@@ -14,6 +14,7 @@ import {
   type Ending,
   type Logins,
   type ReportedUser,
+  type UserHash,
 } from '../../cluster/logins.ts';
 import type { Logger } from '../log/log.ts';
 import type { EnduringStore } from '../store/enduring-store.ts';
@@ -128,6 +129,20 @@ export class SharedLogins {
     };
     this.#own = { revision, logins };
     return logins;
+  }
+
+  /** A user who is meant to differ is never copied. */
+  hashes(): readonly UserHash[] {
+    const { intended } = this.#options;
+    return this.#present().flatMap(({ name, hash }) =>
+      matchesAny(intended, ['users', `users.${name}`]) ? [] : { name, hash },
+    );
+  }
+
+  /** The names that were removed from all members, and when. */
+  removals(): ReadonlyMap<string, number> {
+    const names = [...this.#removals.keys(), ...(this.#file?.list().removals.keys() ?? [])];
+    return new Map(names.map((name) => [name, this.removedMs(name)]));
   }
 
   takeIn(endings: readonly Ending[], done: () => void): void {
@@ -249,6 +264,16 @@ function reported(user: KnownUser, isMeantToDiffer: boolean): ReportedUser {
   const granted = Object.entries(user.permissions).flatMap(([scope, names]) => names.map((one) => `${one}:${scope}`));
   const permissions = isMeantToDiffer ? '' : JSON.stringify([...new Set(granted)].sort());
   return { name, permissions, passwordId, salt: saltOf(hash), addedMs };
+}
+
+/** The reverse of `reported`. */
+export function knownUserOf({ name, hash, permissions, passwordId, addedMs }: ReportedUser & UserHash): KnownUser {
+  const scopes = new Map<string, readonly string[]>();
+  for (const granted of JSON.parse(permissions) as readonly string[]) {
+    const at = granted.indexOf(':');
+    scopes.set(granted.slice(at + 1), [...(scopes.get(granted.slice(at + 1)) ?? []), granted.slice(0, at)]);
+  }
+  return { name, hash, permissions: Object.fromEntries(scopes), addedMs, passwordId: passwordId || undefined };
 }
 
 function digestOf(text: string): string {

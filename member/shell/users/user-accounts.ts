@@ -5,7 +5,7 @@ import { isRemoved } from '../../cluster/logins.ts';
 import { systemClock } from '../time/system-clock.ts';
 import { hashPassword, longestPasswordBytes } from './bcrypt.ts';
 import type { User } from './permissions.ts';
-import { readUserFile, recordRemovals, writeUserFile, type UserList } from './user-file.ts';
+import { isManaged, readUserFile, recordRemovals, writeUserFile, type UserList } from './user-file.ts';
 import type { KnownUser } from './user-source.ts';
 
 type Outcome<T> = Result<T, OperationError>;
@@ -92,6 +92,18 @@ export class UserAccounts {
   /** Succeeds even if there is no such user. */
   remove(name: string): Promise<Outcome<undefined>> {
     return this.#inTurn(() => this.#save(name, undefined));
+  }
+
+  /** Whether the file lists nobody, and belongs to no other program. */
+  isBlank(): boolean {
+    const list = readUserFile(this.path);
+    return list.ok && list.value.users.length === 0 && !isManaged(this.path);
+  }
+
+  fillBlank(list: UserList): Promise<Result<void, string>> {
+    return this.#inTurn(async () =>
+      this.isBlank() ? writeUserFile(this.path, list) : err(`${this.path} has just changed`),
+    );
   }
 
   /** See `recordRemovals`. */

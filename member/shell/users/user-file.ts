@@ -80,7 +80,7 @@ function removalsIn(text: string): UserList['removals'] {
 
 /**
  * Deletes the users who were removed from all members, so that they stay out if the member goes back to an earlier
- * release. Resolves to their names. A file that is read-only or a link belongs to another program, and is left alone.
+ * release. Resolves to their names. A managed file is left alone.
  */
 export async function recordRemovals(
   path: string,
@@ -88,8 +88,7 @@ export async function recordRemovals(
 ): Promise<Result<readonly string[], string>> {
   const held = readUserFile(path);
   if (!held.ok) return held;
-  const stats = lstatSync(path, { throwIfNoEntry: false });
-  if (stats?.isFile() !== true || (stats.mode & 0o200) === 0) return ok([]);
+  if (!fs.existsSync(path) || isManaged(path)) return ok([]);
   const { users, removals } = held.value;
   const gone = users.filter(({ name, addedMs = 0 }) => isRemoved(addedMs, shared.get(name) ?? 0));
   const news = [...shared].filter(([name, ms]) => ms > (removals.get(name) ?? 0));
@@ -99,6 +98,12 @@ export async function recordRemovals(
     removals: new Map([...removals, ...news]),
   });
   return written.ok ? ok(gone.map(({ name }) => name)) : written;
+}
+
+/** A file that is read-only or a link belongs to another program. */
+export function isManaged(path: string): boolean {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  return stats !== undefined && (!stats.isFile() || (stats.mode & 0o200) === 0);
 }
 
 /** Replaces the file atomically, so that a member never reads a partial one. */

@@ -24,6 +24,7 @@ export interface PageOptions {
   readonly url: string;
   /** Undefined without real logins. Only the member's owner gets in then. */
   readonly logins: Omit<LoginOptions, 'secrets' | 'wallMs'> | undefined;
+  readonly users: { hasNoUsers(): boolean; locksOut(): boolean };
   readonly proxy: ProxyLogin;
 }
 
@@ -98,6 +99,13 @@ export class OnCallPage {
     const logins = request.caller === 'knows-secret' ? undefined : this.#logins;
     if (logins === undefined) return this.#serve(request, { login: '', refusal: null }, form);
     const named = nameFromProxy(this.#options.proxy, request.header);
+    const { users } = this.#options;
+    // The manual's proxy goes on to the next member after 502, but not after 503.
+    if (named === undefined ? users.hasNoUsers() : users.locksOut())
+      return reply(
+        502,
+        messageView('No users yet', "This member has no users, so it can't check your login. Try another member."),
+      );
     if (named !== undefined) return this.#serveForProxy(request, logins, named, form);
     if (form?.get('do') === 'login') return this.#logIn(request, logins, form);
     const place = this.#cookiePlace(request);

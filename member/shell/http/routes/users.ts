@@ -6,7 +6,13 @@ import { err, ok, type Result } from '../../../base/result.ts';
 import { isWireList, isWireObject, type WireValue } from '../../../base/wire-value.ts';
 import { readListQuery, selectPage } from '../../../tasks/list-query.ts';
 import type { GoJson } from '../../json/go-json.ts';
-import { adminPermission, knownPermissions, permissionWords, type User } from '../../users/permissions.ts';
+import {
+  adminPermission,
+  grantedNames,
+  knownPermissions,
+  permissionWords,
+  type User,
+} from '../../users/permissions.ts';
 import type { Access } from '../../users/open-admission.ts';
 import type { SharedLogins } from '../../users/shared-logins.ts';
 import type { UserAccounts } from '../../users/user-accounts.ts';
@@ -18,7 +24,11 @@ import { selfLink } from './task-view.ts';
 const usersPath = `${basePath}/users`;
 const userFields = ['link', 'name', 'permissions', 'type'];
 
-export function userRoutes({ accounts, logins }: Pick<Access, 'accounts' | 'logins'>): readonly Route[] {
+export function userRoutes({
+  accounts,
+  logins,
+  hasSignOn,
+}: Pick<Access, 'accounts' | 'logins' | 'hasSignOn'>): readonly Route[] {
   const route = (
     method: Method,
     pattern: string,
@@ -42,14 +52,16 @@ export function userRoutes({ accounts, logins }: Pick<Access, 'accounts' | 'logi
     return reply;
   };
   return [
-    route('GET', usersPath, list),
+    route('GET', usersPath, (users, exchange) =>
+      exchange.query.get('view') === 'full' ? fullList(users, logins) : list(users, exchange),
+    ),
     route('POST', usersPath, create),
     route('GET', `${usersPath}/`, (users, _exchange, name) => replyOf(users.find(name), show)),
     route('PATCH', `${usersPath}/`, (users, exchange, name) => shared(update(users, exchange, name))),
     route('DELETE', `${usersPath}/`, (users, { query }, name) => {
       const members = query.get('members');
       if (members === '') return shared(users.remove(name).then(replyOf));
-      if (members === 'all') return removeEverywhere(users, logins, name);
+      if (members === 'all') return removeEverywhere(users, logins, name, hasSignOn);
       return failure(400, `members must be all, not ${JSON.stringify(members)}`);
     }),
     {
@@ -58,7 +70,9 @@ export function userRoutes({ accounts, logins }: Pick<Access, 'accounts' | 'logi
       handle: async ({ path }) => {
         const name = /^(.+)\/logout$/.exec(path.slice(usersPath.length + 1))?.[1];
         if (name === undefined) return failure(404, 'Not Found');
-        return json({ confirmed: await logins.logOut(name) });
+        const confirmed = await logins.logOut(name);
+        const wasUser = await isUser(logins, name);
+        return json({ confirmed, 'was-user': wasUser, 'has-sign-on': hasSignOn });
       },
     },
     { method: 'OPTIONS', pattern: `${usersPath}/`, handle: () => noContent },
@@ -66,12 +80,36 @@ export function userRoutes({ accounts, logins }: Pick<Access, 'accounts' | 'logi
 }
 
 /** `confirmed` has the IDs of the other members that have saved the removal. The rest get it when they have contact. */
-async function removeEverywhere(accounts: UserAccounts, logins: SharedLogins, name: string): Promise<PlainReply> {
+async function removeEverywhere(
+  accounts: UserAccounts,
+  logins: SharedLogins,
+  name: string,
+  hasSignOn: boolean,
+): Promise<PlainReply> {
   await logins.share();
   const own = accounts.find(name);
-  const wasKnown = own.ok || logins.othersNamed(name).length > 0 || logins.removedMs(name) > 0;
+  const wasUser = own.ok || logins.othersNamed(name).length > 0;
+  const wasKnown = wasUser || logins.removedMs(name) > 0;
   const confirmed = await logins.remove(name, own.ok ? (own.value.addedMs ?? 0) : 0);
-  return json({ confirmed, 'was-known': wasKnown });
+  return json({ confirmed, 'was-known': wasKnown, 'was-user': wasUser, 'has-sign-on': hasSignOn });
+}
+
+/** Null if that is unknown, as while the meta service is down. */
+async function isUser(logins: SharedLogins, name: string): Promise<boolean | null> {
+  if (logins.othersNamed(name).length > 0) return true;
+  const source = logins.source();
+  const found = source === 'anybody' ? undefined : await source.find(name);
+  return found?.ok === true ? found.value !== undefined : null;
+}
+
+/** With the permissions as the users file has them, and the names that stay removed. */
+function fullList(accounts: UserAccounts, logins: SharedLogins): PlainReply {
+  return replyOf(accounts.all(), (users) =>
+    json({
+      users: users.map((user) => ({ ...viewOf(user), granted: grantedNames(user) })),
+      removed: [...logins.removals().keys()].filter((name) => users.every((user) => user.name !== name)),
+    }),
+  );
 }
 
 function list(accounts: UserAccounts, exchange: Exchange): PlainReply {
