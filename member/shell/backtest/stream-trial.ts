@@ -84,7 +84,7 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
   const failing = failingNode(shown)?.node;
   const isRare = await isRareField(failing?.lastError, samples, recent);
   const erring = shown.nodes.filter(({ errors }) => errors > 0);
-  const names = read.flatMap(({ fields, tags }) => [...fields.keys(), ...tags]);
+  const names = erring.length === 0 ? [] : await namesInUse(samples, result.selected, recent);
   return {
     ...result,
     misses: [...misspelt, ...result.misses],
@@ -148,6 +148,20 @@ function isBehindValues({ parents }: PipelineNode, fields: ReadonlySet<string>):
       (isFilter(node) && node.condition !== undefined && !isOnTags(node.condition, fields)) ||
       isBehindValues(node, fields),
   );
+}
+
+/** The tags, and those of the script's fields that a selected series has had in the day. */
+async function namesInUse(
+  samples: readonly Sample[],
+  selected: readonly Tags[],
+  recent: RecentPoints,
+): Promise<readonly string[]> {
+  const [names, own] = [samples.flatMap(({ stored }) => stored.tags), new Set(selected.map(seriesText))];
+  for (const { stored, named } of samples)
+    for (const field of named)
+      if ((await recent.series(stored, [field])).some((tags) => own.size === 0 || own.has(seriesText(tags))))
+        names.push(field);
+  return names;
 }
 
 /** The one among these names of which the error says that a point lacks it. */

@@ -94,7 +94,7 @@ test.each([
   ['a rule that was broken before', rule('', 'idel'), rule('', 'idel'), /^warning/],
   ['a field that a watched series lacks', rule('', 'steal'), rule(), /^warning: .*"steal" is missing all day .*host=b/],
   ['a new rule for the series that have its field', rule('', 'steal'), null, /^good: .* 6 recent/],
-  ['a field that only other series have', rule(`.where(lambda: "host" == 'b')`, 'steal'), null, /^error/],
+  ['a field that only other series have', rule(`.where(lambda: "host" == 'b')`, 'steal'), null, /^warning: .*steal/],
   ['a field that has not come all day', rule('', 'rare'), null, /^error/],
   ['new errors for some points', dividing, rule(), /^warning: It has 6 errors/],
   ['errors that the old version has too', dividing, dividing, /^good/],
