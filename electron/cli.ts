@@ -10,6 +10,7 @@ import { flushed, print } from '../member/base/terminal-text.ts';
 import { parseCommand } from './command/arguments.ts';
 import { runClient } from './command/clients.ts';
 import { runCopy } from './command/copy-command.ts';
+import { runOkToStop } from './command/ok-to-stop-command.ts';
 import { runRollout } from './command/rollout-command.ts';
 import { runRules } from './command/rules-command.ts';
 import { runImport } from './command/import-command.ts';
@@ -95,6 +96,7 @@ async function main(): Promise<number> {
   if (command.value.kind === 'replay')
     return runReplay(command.value, clientSurroundings, findPrograms(fileURLToPath(import.meta.url)).replay);
   if (command.value.kind === 'status') return runStatus(command.value, clientSurroundings);
+  if (command.value.kind === 'ok-to-stop') return runOkToStop(command.value, clientSurroundings);
   if ('closes' in command.value) return runProject(command.value, clientSurroundings);
   if (command.value.kind === 'import') return runImport(command.value, clientSurroundings);
   return runClient(command.value, clientSurroundings);

@@ -84,6 +84,14 @@ export interface StatusCommand {
   readonly isJson: boolean;
 }
 
+export interface OkToStopCommand {
+  readonly kind: 'ok-to-stop';
+  readonly member: string;
+  readonly cluster: NamedCluster;
+  readonly skipVerify: boolean;
+  readonly isJson: boolean;
+}
+
 export interface ImportCommand {
   readonly kind: 'import';
   readonly from: NamedCluster;
@@ -137,6 +145,7 @@ export type Command =
   | UpCommand
   | ClientCommand
   | StatusCommand
+  | OkToStopCommand
   | ImportCommand
   | CopyCommand
   | RolloutCommand
@@ -182,6 +191,7 @@ export function parseCommand(
   if (name === 'open') return ok({ kind: name, file: words[0] ?? '', isJson: values.has('json') });
   if (name === 'window') return windowCommand(own);
   if (name === 'status') return statusCommand(own);
+  if (name === 'ok-to-stop') return okToStopCommand(own);
   if (name === 'list') return listCommand(own);
   if (name === 'rename' || name === 'delete') return savedLabCommand(name, own);
   if (isScriptCommand(name)) return scriptCommand(name, own, environment);
@@ -396,6 +406,14 @@ function statusCommand({ values, words }: Flags): Result<Command, string> {
     skipVerify: values.has('skipVerify'),
     isJson: values.has('json'),
   });
+}
+
+function okToStopCommand({ values, words: [member, ...rest] }: Flags): Result<Command, string> {
+  if (member === undefined || rest.length === 0)
+    return err('ok-to-stop needs a member and its cluster, as in kapacitor-lab ok-to-stop kapacitor-2 prod');
+  const cluster = namedCluster('ok-to-stop', rest);
+  const flags = { skipVerify: values.has('skipVerify'), isJson: values.has('json') };
+  return cluster.ok ? ok({ kind: 'ok-to-stop', member, cluster: cluster.value, ...flags }) : cluster;
 }
 
 function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Command, string> {

@@ -168,7 +168,7 @@ describe('command line', () => {
   });
 
   test('lists each command once, under what it is for', () => {
-    const listed = helpText(null).match(/(?<=^ {2})\w+/gm);
+    const listed = helpText(null).match(/(?<=^ {2})\w[\w-]*/gm);
     expect(listed.toSorted()).toEqual(Object.keys(labHelp.commands).toSorted());
     expect(helpText(null)).toContain('[options]\n\nRun a lab:\n  up [NAME] ');
   });

@@ -1,24 +1,19 @@
 /** `kapacitor-lab status`: the app's verdict and its list of problems, for a lab or for a cluster elsewhere. */
 import { ageText } from '../../member/base/duration.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
-import { realNetwork } from '../connections/probe/probe-network.ts';
-import { RemoteCluster } from '../connections/remote-cluster.ts';
 import { clusterIdOf, type HostState, type LabMember } from '../contract/state.ts';
 import { inList, type Problem } from '../contract/verdict/problem.ts';
 import { verdictOf, verdictText, type Verdict } from '../contract/verdict/verdict.ts';
-import { connectionHost } from '../host/gateways/connection-gateway.ts';
-import { StateStore } from '../watch/state-store.ts';
 import type { StatusCommand } from './arguments.ts';
 import { connectLab, snapshot, type ClientSurroundings } from './clients.ts';
 import type { NamedCluster } from './cluster-argument.ts';
-import { targetOf } from './cluster-target.ts';
 import { beliefs, labFacts } from './event-lines.ts';
 import { membersTable, table } from './human.ts';
 import { refuse, type Output } from './output.ts';
+import { watchCluster } from './watched-cluster.ts';
 
 /** With `--check`. An invalid command line has 2. */
 const exitCodes = { good: 0, degraded: 1, 'at-risk': 1, failing: 1, unknown: 3 } as const;
-const reachLimitMs = 30_000;
 
 export async function runStatus(command: StatusCommand, surroundings: ClientSurroundings): Promise<number> {
   const { cluster, isCheck } = command;
@@ -71,21 +66,15 @@ async function clusterStatus(
   { skipVerify }: StatusCommand,
   { home, output }: ClientSurroundings,
 ): Promise<Verdict | null> {
-  const target = await targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home);
-  if (!target.ok) {
-    refuse(target.error, output);
+  const watched = await watchCluster(cluster, skipVerify, home);
+  if (!watched.ok) {
+    refuse(watched.error, output);
     return null;
   }
-  const store = new StateStore(connectionHost(target.value.settings));
-  const remote = new RemoteCluster({ ...target.value, store, network: realNetwork, onNoticed: () => undefined });
-  await store.until(() => remote.isKnown, reachLimitMs);
-  // A busy member may need longer than one probe allows to check a login for the first time.
-  if (store.state.members.some(({ process }) => process === 'unreachable')) await remote.probeNow();
-  await store.until(() => remote.isKnown, reachLimitMs);
-  await remote.readNow();
+  const { remote, state } = watched.value;
   remote.close();
-  const verdict = verdictOf(store.state);
-  const members = store.state.members.map((member) => memberFacts(member, store.state));
+  const verdict = verdictOf(state);
+  const members = state.members.map((member) => memberFacts(member, state));
   output.event({ event: 'status', members, ...verdictFacts(verdict) });
   output.text(table([['Member', 'Release', 'Up', 'Ready', 'Last point', 'CPU', 'Memory'], ...members.map(memberRow)]));
   for (const { name, reason } of members) if (reason !== null) output.text(`${name}: ${reason}`);

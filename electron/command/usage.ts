@@ -188,6 +188,16 @@ export const commands = {
     meanings: { check: option(null, 'exit with 0 if all is well, 1 if something is wrong, and 3 if that is unknown') },
     more: [clusterHelp, ...loginHelp],
   },
+  'ok-to-stop': {
+    words: 'MEMBER CLUSTER',
+    text: 'Say whether pages would still arrive without this member. It changes nothing.',
+    options: ['skipVerify', 'json'],
+    more: [
+      'MEMBER is its host name, host:port or ID. The exit status is 0 for yes, 1 for no, and 3 if that is unknown.',
+      clusterHelp,
+      ...loginHelp,
+    ],
+  },
   down: { words: '', text: 'Stop the lab.', options: ['lab', 'dir', 'json'] },
   logs: {
     words: '[MEMBER]',
@@ -462,6 +472,7 @@ const purposes: Readonly<Record<string, readonly (CommandName | 'completion' | '
   'Run a lab': ['up', 'window', 'status', 'logs', 'down', 'list'],
   'Write and test alert rules': ['init', 'rules', 'check', 'test', 'project', 'backtest', 'replay', 'fmt', 'lsp'],
   'Deploy from git': ['export', 'plan', 'apply'],
+  'Look after a cluster': ['ok-to-stop'],
   'Break a lab, and see what happens': ['scenario', 'fault', 'data', 'inbox', 'stir', 'measure', 'mark'],
   'Change, keep and share labs': ['config', 'align', 'save', 'open', 'rename', 'delete'],
   "Try a cluster's definitions in a lab": ['copy', 'rollout', 'import'],

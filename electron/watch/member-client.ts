@@ -4,8 +4,9 @@
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { z } from 'zod';
+import { memberDuties, type MemberDuties } from '../../member/api/duties.ts';
 import { memberReport } from '../../member/api/member-report.ts';
-import { topicPath } from '../../member/api/paths.ts';
+import { dutiesPath, topicPath } from '../../member/api/paths.ts';
 import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, jsonCall, openRequest, type Access, type HttpAnswer, type HttpCall } from './http-call.ts';
@@ -90,6 +91,10 @@ export class MemberClient {
   async isReady(): Promise<boolean | null> {
     const answer = await httpCall(`${this.root}/ready`, { ...this.access, timeoutMs: 2_000 });
     return answer.ok && [200, 503].includes(answer.value.status) ? answer.value.status === 200 : null;
+  }
+
+  duties(): Promise<Result<MemberDuties, string>> {
+    return this.read(dutiesPath, memberDuties, 30_000);
   }
 
   topics(): Promise<Result<ClusterTopics, string>> {
@@ -178,8 +183,8 @@ export class MemberClient {
     return jsonCall(`${this.base}${path}`, { ...this.access, ...call });
   }
 
-  private async read<T>(path: string, schema: z.ZodType<T>): Promise<Result<T, string>> {
-    const answer = await this.call(path, { timeoutMs: 2_000 });
+  private async read<T>(path: string, schema: z.ZodType<T>, timeoutMs = 2_000): Promise<Result<T, string>> {
+    const answer = await this.call(path, { timeoutMs });
     if (!answer.ok) return answer;
     const parsed = schema.safeParse(answer.value);
     return parsed.success

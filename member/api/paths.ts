@@ -4,6 +4,7 @@ export const previewPath = '/kapacitor/v1preview';
 
 /** These are relative to `basePath`. */
 export const loadedPath = '/cluster/loaded';
+export const dutiesPath = '/cluster/duties';
 export const eventsPath = '/cluster/events';
 export const sourcesPath = '/cluster/sources';
 export const wholeTasksPath = '/cluster/tasks';

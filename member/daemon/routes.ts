@@ -25,6 +25,7 @@ import { topicRoutes } from '../shell/http/routes/topics.ts';
 import { userRoutes } from '../shell/http/routes/users.ts';
 import type { WriteApi } from '../shell/http/routes/write-api.ts';
 import { writeRoutes } from '../shell/http/routes/write.ts';
+import { dutiesOf } from './compose/status/duties.ts';
 import { debugVars, healthApi } from './monitored.ts';
 import { sourcesOf } from './own-sources.ts';
 import { savedChanges } from './saved-changes.ts';
@@ -60,6 +61,7 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
       rotateKeys: changes.rotateKeys,
       setAside: () => listSetAside(options.config.data_dir),
       warnings: () => warningTexts(warningsOf(parts)),
+      duties: () => dutiesOf(member, (spec) => handlers.obstacle(spec) === null),
       report: () => member.status.report(),
       comparison: () => member.setups.comparison(),
       loaded: () => parts.load?.definitions() ?? [],

@@ -75,6 +75,8 @@ export interface AttachedAlert {
   opinion(question: Question): Opinion;
   /** When the node can no longer end this group's alert, unless more data arrives. */
   absentMs(group: string): Millis;
+  /** The IDs of the groups whose data has been arriving. */
+  reportingGroups(nowMs: Millis): readonly string[];
   /** When the next of its alerts that inhibit others goes stale, unless more data arrives. */
   inhibitsUntilMs(nowMs: Millis): Millis;
   /** Says what becomes of an event whose silence has ended. `told` is the level that its handlers were last told. */

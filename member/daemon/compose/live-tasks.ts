@@ -1,4 +1,5 @@
 /** Connects the member's running tasks to its store, its topics and the same tasks on other members. */
+import { quickHash } from '../../alerts/history/terms.ts';
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { StoreWrite } from '../../base/store.ts';
@@ -216,6 +217,13 @@ export class LiveTasks implements TasksApi {
       sources: run.sources.map((source) => this.#gaps.stateOf(source)),
       outlets: run.alerts.map(({ topic, inlineTopic }) => ({ topic, hasOwnHandlers: inlineTopic !== '' })),
     }));
+  }
+
+  /** A checksum for each group of the task's alert nodes whose data has been arriving. */
+  reportingGroups(task: string): readonly number[] {
+    const nowMs = this.#options.clock.nowMs();
+    const ids = this.#runs.get(task)?.run.alerts.flatMap((alert) => alert.reportingGroups(nowMs)) ?? [];
+    return [...new Set(ids.map((id) => quickHash(id)))];
   }
 
   warnings(): readonly Warning[] {

@@ -157,6 +157,7 @@ export interface TasksApi {
   dataRefused(db: string, rp: string): void;
   /** Deletes what a task that is not running remembers. This member then never sends what was held back of it. */
   forget(task: string): void;
+  reportingGroups(task: string): readonly number[];
   /** Names the tasks that are warming up (rule D32). */
   warmUpWarnings(): readonly Warning[];
 }
@@ -189,6 +190,8 @@ export interface Member {
   clusterId(): ClusterId;
   /** The lowest RPC version among the members (rule D7). */
   clusterVersion(): number;
+  /** The value in force (rule D6). */
+  delayPerMemberMs(): Millis;
   clusterView(): ClusterView;
   /** Registers a hook to run before this member accepts an invitation to a cluster. */
   beforeJoining(prepare: PrepareJoining): void;

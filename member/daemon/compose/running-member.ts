@@ -168,6 +168,10 @@ export class RunningMember implements Member {
     return this.#cluster.core.version();
   }
 
+  delayPerMemberMs(): number {
+    return this.#cluster.core.settings().delayPerMemberMs;
+  }
+
   clusterView(): ClusterView {
     return clusterView(this.#cluster.core);
   }

@@ -97,6 +97,7 @@ const readablePaths = [
   '/alerts/topics',
   '/alerts/topics/',
   '/cluster',
+  '/cluster/duties',
   '/cluster/events',
   '/cluster/loaded',
   '/cluster/observations',

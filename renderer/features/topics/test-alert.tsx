@@ -1,19 +1,16 @@
 /** Sends a test alert through one handler, and shows what the recipient received. */
 import { Check, CircleX, Inbox, Send } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import { z } from 'zod';
-import type { HostError } from '../../../electron/contract/requests.ts';
 import type { LevelName } from '../../../electron/contract/state.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { levels } from '../../../member/alerts/model/publication.ts';
 import { handlerTestId } from '../../../member/api/handler-test.ts';
-import { useMemberApi } from '../../shared/api/member-api.ts';
+import { useHandlerTest } from '../../shared/api/use-handler-test.ts';
 import { titleOf } from '../../shared/deliveries/message.ts';
 import { DeliveryPreview } from '../../shared/deliveries/preview.tsx';
 import { useInbox } from '../../shared/deliveries/use-inbox.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { openDock } from '../../shared/app/session.ts';
-import { postCommand } from '../../state/selectors/commands.ts';
 import { memberFacts } from '../../state/selectors/members.ts';
 import { memberOf } from '../../state/selectors/names.ts';
 import { duration } from '../../state/selectors/words.ts';
@@ -23,8 +20,6 @@ import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';
-
-const answer = z.object({ error: z.string().nullable(), 'duration-ms': z.number() });
 
 interface Outcome {
   readonly handler: string;
@@ -95,7 +90,7 @@ function useTest(handler: HandlerSpec): {
   readonly outcome: Outcome | null;
   readonly send: (level: LevelName) => Promise<void>;
 } {
-  const api = useMemberApi();
+  const test = useHandlerTest();
   const host = useHost((state) => state);
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   const owners = host.topics.find(({ topic }) => topic === handler.topic)?.owners ?? [];
@@ -107,31 +102,11 @@ function useTest(handler: HandlerSpec): {
     const chosen = known.find(({ member }) => memberFacts(host, member).status === 'alive') ?? known[0];
     if (chosen === undefined) return;
     const { member, rank } = chosen;
-    const json = { topic: handler.topic, handler: handler.id, level };
-    const path = '/cluster/handler-tests';
     const at = wallNow();
-    const done = await api.change(member.name, {
-      method: 'POST',
-      path,
-      json,
-      command: postCommand(member, path, json),
-    });
-    const read = done.ok ? answer.safeParse(done.value) : null;
-    const error = read?.success === true ? read.data.error : done.ok ? notOurs : refusalOf(done.error);
-    const tookMs = read?.success === true ? read.data['duration-ms'] : 0;
+    const { error, tookMs } = await test({ member: member.name, topic: handler.topic, handler: handler.id }, level);
     setOutcome({ handler: handler.id, member: member.name, rank, error, tookMs, at });
   };
   return { outcome, send };
-}
-
-const notOurs = 'This member runs InfluxData’s Kapacitor, which can’t test individual handlers.';
-
-/**
- * Only Kapacitor Lab's members have the API route for testing a handler. They report a missing handler as `unknown
- * handler`, so any other `not-found` error means that the member runs a different Kapacitor implementation.
- */
-function refusalOf({ code, message }: HostError): string {
-  return code === 'not-found' && !message.includes('unknown handler') ? notOurs : message;
 }
 
 const ranks = ['the first owner', 'the second owner', 'the third owner'];

@@ -12,6 +12,7 @@ import type { LinkFacts } from '../../state/selectors/links.ts';
 import { PictureDefs } from '../../ui/glyphs.tsx';
 import type { Size } from '../../ui/use-size.ts';
 import { DragHint, DragMarks } from './drag-marks.tsx';
+import { OutlookBanner } from './failover/outlook-banner.tsx';
 import { MapLegend, ZoomButtons } from './map-legend.tsx';
 import { FeedLines, HealthyLinks, RowFaults, Sides } from './map-lines.tsx';
 import { MapLinks } from './map-links.tsx';
@@ -86,6 +87,7 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
         {isGossipShown && model.places.kind !== 'blocks' && <Pulses model={model} links={links} size={size} />}
         <MapOverlay model={model} lit={lit} height={size.height} />
       </div>
+      <OutlookBanner topic={model.topic} />
       {hasWhatIfs && <WhatIfs />}
       {hasLegend && <MapLegend isMany={model.places.kind === 'circle'} hasLinks={model.links.length > 0} />}
       {hasZoom && <ZoomButtons onZoom={zoom} onFit={fit} />}

@@ -5,6 +5,7 @@ import { useHost, useIsPast } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { classes } from '../../ui/class-names.ts';
 import { ClusterInspector } from './cluster-inspector.tsx';
+import { OutlookInspector } from './failover/outlook-inspector.tsx';
 import { JournalPanel } from './journal-panel.tsx';
 import { LinkInspector } from './link-inspector.tsx';
 import { MemberInspector } from './member-inspector.tsx';
@@ -14,6 +15,8 @@ export function Inspector(): ReactElement {
   const isPast = useIsPast();
   const selection = useSession((state) => state.selection);
   const names = useHost((host) => host.members.map((member) => member.name).join('\n')).split('\n');
+  const OfMember =
+    selection.kind === 'member' && selection.isSupposedDown === true ? OutlookInspector : MemberInspector;
   const place = isNarrow ? 'absolute inset-y-0 right-0 z-20 w-(--kl-w-inspector) shadow-menu appear' : 'flex-1';
   return (
     <aside
@@ -24,7 +27,7 @@ export function Inspector(): ReactElement {
       {isPast ? (
         <JournalPanel />
       ) : selection.kind === 'member' && names.includes(selection.name) ? (
-        <MemberInspector key={selection.name} name={selection.name} />
+        <OfMember key={selection.name} name={selection.name} />
       ) : selection.kind === 'link' && names.includes(selection.a) && names.includes(selection.b) ? (
         <LinkInspector key={`${selection.a}~${selection.b}`} a={selection.a} b={selection.b} />
       ) : (

@@ -1,6 +1,7 @@
 import { useCallback, useState, type MouseEvent, type ReactElement } from 'react';
-import { useCanBreak } from '../../shared/app/lab-context.tsx';
+import { useCanBreak, useIsLab } from '../../shared/app/lab-context.tsx';
 import type { MenuPoint } from '../../ui/menu.tsx';
+import { OutlookMenu } from './failover/outlook-menu.tsx';
 import { LinkFaultMenu, MemberFaultMenu } from './fault-menus.tsx';
 import type { MapModel } from './use-map-model.ts';
 
@@ -30,7 +31,7 @@ export interface MapMenu {
  */
 export function useMapMenu({ members, links, ranks, topic }: MenuModel): MapMenu {
   const [opened, setOpened] = useState<Opened | null>(null);
-  const canBreak = useCanBreak();
+  const [canBreak, isLab] = [useCanBreak(), useIsLab()];
   const openMenu = useCallback(
     (kind: Kind, key: string, at: MenuPoint, from: SVGElement) => setOpened({ kind, key, at, from }),
     [],
@@ -42,6 +43,7 @@ export function useMapMenu({ members, links, ranks, topic }: MenuModel): MapMenu
   const shared = { at: opened?.at ?? null, returnFocus: opened?.from ?? null, onClose: () => setOpened(null) };
   const member = opened?.kind === 'member' ? members.find((each) => each.name === opened.key) : undefined;
   const link = opened?.kind === 'link' ? links.find((each) => each.key === opened.key) : undefined;
+  if (!isLab && member !== undefined) return { menu: <OutlookMenu name={member.name} {...shared} />, openMenu, openAt };
   const menu = !canBreak ? null : member !== undefined ? (
     <MemberFaultMenu facts={member} rank={ranks[member.name] ?? null} topic={topic} {...shared} />
   ) : link !== undefined ? (

@@ -31,6 +31,7 @@ import { Icon } from '../../ui/icon.tsx';
 import type { MenuPoint } from '../../ui/menu.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { BeliefSection } from './belief-matrix.tsx';
+import { OutlookButton } from './failover/outlook-menu.tsx';
 import { MemberFaultMenu } from './fault-menus.tsx';
 import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { OwnerSections, useHeldAlert } from './owner-sections.tsx';
@@ -245,7 +246,6 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
   const rank = useHost((host) => ranksOf(host, shownTopic(host, wanted))[facts.name] ?? null);
   const held = useHeldAlert(facts.name);
   const isLab = useIsLab();
-  if (!isLab && held === null) return null;
   const isDown = facts.process === 'crashed' || facts.process === 'stopped' || facts.process === 'failed';
   const isCrowded = isDown || held !== null;
   return (
@@ -265,6 +265,7 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
           Crash
         </Button>
       )}
+      {!isLab && <OutlookButton name={facts.name} />}
       {held !== null && (
         <Button icon={Route} onClick={() => openAlert(held.key)}>
           Follow this alert

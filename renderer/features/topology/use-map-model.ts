@@ -13,6 +13,7 @@ import { ranksOf, shownTopic, type Ranks } from '../../state/selectors/topics.ts
 import type { Size } from '../../ui/use-size.ts';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { useStable } from '../../ui/use-stable.ts';
+import { sceneWithout, useShownOutlook } from './failover/shown-outlook.ts';
 
 /** Everything the map draws, recomputed once each time the lab's state changes. */
 export interface MapModel {
@@ -51,7 +52,11 @@ export function useMapModel({ width, height }: Size): MapModel {
   const topic = host === null ? null : shownTopic(host, wanted);
   const ranks = useMemo(() => (host === null ? {} : ranksOf(host, topic)), [host, topic]);
   const now = useTopicScene();
-  const scene = useMemo(() => (isPast ? silenced(now) : now), [isPast, now]);
+  const [outlook, shown] = [useShownOutlook(), topic?.topic ?? null];
+  const scene = useMemo(
+    () => (isPast ? silenced(now) : outlook === null ? now : sceneWithout(now, shown, outlook)),
+    [isPast, now, outlook, shown],
+  );
   const places = usePlaces(
     useMemo(() => (host === null ? [] : mapGroups(members, clusterSides(host).sides, ranks)), [host, members, ranks]),
     { width, height },

@@ -28,7 +28,8 @@ export type TextSize = 90 | 100 | 115 | 130;
 
 export type Selection =
   | { readonly kind: 'cluster' }
-  | { readonly kind: 'member'; readonly name: string }
+  /** With `isSupposedDown`, the map and the inspector show what would happen if it failed. */
+  | { readonly kind: 'member'; readonly name: string; readonly isSupposedDown?: true }
   | { readonly kind: 'link'; readonly a: string; readonly b: string };
 
 export interface Panes {

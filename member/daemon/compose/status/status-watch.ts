@@ -109,6 +109,14 @@ export class StatusWatch {
     };
   }
 
+  /** The running tasks with alerts, except those that fail on every point. */
+  workingTasks(): readonly { readonly id: string; readonly fed: boolean }[] {
+    if (this.#running === null) return [];
+    const { warnings, supply, wiring } = this.#review(this.#running.source);
+    const failing = new Set(warnings.flatMap(({ code, subjects }) => (code === 'task-failing' ? subjects : [])));
+    return wiring.running.flatMap(({ id }) => (failing.has(id) ? [] : { id, fed: supply.fed.has(id) }));
+  }
+
   /** The warnings that raise no alert. */
   findings(): readonly Warning[] {
     const all = this.#running === null ? [] : this.#review(this.#running.source).warnings;

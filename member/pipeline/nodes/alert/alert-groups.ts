@@ -79,6 +79,12 @@ export class AlertGroups {
     return this.index.get(groupId);
   }
 
+  reporting(nowMs: Millis): readonly string[] {
+    return [...this.states.values()]
+      .filter((state) => state.isAlive(nowMs) && !state.isSilent)
+      .map(({ group }) => group.id);
+  }
+
   /** The tags of the group's last event. Handlers may match on more of them than the group has. */
   lastTags({ named, id, group }: AlertState): TagSet {
     if (named !== undefined) return named.tags;

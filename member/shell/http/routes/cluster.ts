@@ -2,14 +2,15 @@
 import type { ServerResponse } from 'node:http';
 import { crc32 } from 'node:zlib';
 import type { ClusterComparison, ClusterTopics, ClusterTraffic, ClusterView } from '../../../api/cluster-routes.ts';
+import type { MemberDuties } from '../../../api/duties.ts';
 import type { LoadedDefinition } from '../../../api/loaded.ts';
 import type { MemberReport } from '../../../api/member-report.ts';
 import type { MemberSources } from '../../../api/sources.ts';
 import type { StampedObservation } from '../../../base/observation.ts';
 import type { Result } from '../../../base/result.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath, loadedPath, sourcesPath } from '../../../api/paths.ts';
-import { failure, json, noContent, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import { basePath, dutiesPath, loadedPath, sourcesPath } from '../../../api/paths.ts';
+import { failure, json, noContent, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import type { GoJson } from '../../json/go-json.ts';
 import { readJson } from '../json-body.ts';
@@ -47,6 +48,7 @@ export interface ClusterApi {
    * Problems that do not stop the member, such as members having different cluster-wide settings (rules D4, D6, D28).
    */
   warnings(): readonly string[];
+  duties(): MemberDuties;
   report(): MemberReport | undefined;
   /** Null for a standalone member. */
   comparison(): ClusterComparison | null;
@@ -104,6 +106,7 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
     },
     { method: 'GET', pattern: `${cluster}/removed`, handle: async () => json({ removed: await api.setAside() }) },
     { method: 'GET', pattern: basePath + loadedPath, handle: () => json({ loaded: api.loaded() }) },
+    { method: 'GET', pattern: basePath + dutiesPath, handle: () => quickJson(api.duties()) },
     { method: 'GET', pattern: basePath + sourcesPath, handle: () => json(api.sources()) },
     { method: 'GET', pattern: `${cluster}/traffic`, handle: () => json({ ...api.traffic() }) },
     { method: 'GET', pattern: `${cluster}/topics`, handle: () => json(topicsJson(api.topics())) },

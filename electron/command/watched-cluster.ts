@@ -1,0 +1,28 @@
+import { ok, type Result } from '../../member/base/result.ts';
+import { realNetwork } from '../connections/probe/probe-network.ts';
+import { RemoteCluster } from '../connections/remote-cluster.ts';
+import type { HostState } from '../contract/state.ts';
+import { connectionHost } from '../host/gateways/connection-gateway.ts';
+import { StateStore } from '../watch/state-store.ts';
+import type { NamedCluster } from './cluster-argument.ts';
+import { targetOf } from './cluster-target.ts';
+
+const reachLimitMs = 30_000;
+
+/** Connects as the app does, and waits until each member has answered or failed. The caller must close `remote`. */
+export async function watchCluster(
+  cluster: NamedCluster,
+  skipVerify: boolean,
+  home: string,
+): Promise<Result<{ readonly remote: RemoteCluster; readonly state: HostState }, string>> {
+  const target = await targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home);
+  if (!target.ok) return target;
+  const store = new StateStore(connectionHost(target.value.settings));
+  const remote = new RemoteCluster({ ...target.value, store, network: realNetwork, onNoticed: () => undefined });
+  await store.until(() => remote.isKnown, reachLimitMs);
+  // A busy member may need longer than one probe allows to check a login for the first time.
+  if (store.state.members.some(({ process }) => process === 'unreachable')) await remote.probeNow();
+  await store.until(() => remote.isKnown, reachLimitMs);
+  await remote.readNow();
+  return ok({ remote, state: store.state });
+}

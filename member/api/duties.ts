@@ -1,0 +1,30 @@
+/** The response to `GET /cluster/duties`: what this member does, in enough detail to tell whether others could do it too. */
+import { z } from 'zod';
+
+export const memberDuties = z.object({
+  'delay-per-member-ms': z.number(),
+  /** False while the latest tasks and services of some living member are unknown. */
+  compared: z.boolean(),
+  /** The running tasks that have alerts, and don't fail on every point. */
+  tasks: z.array(
+    z.object({
+      id: z.string(),
+      fed: z.boolean(),
+      /** A checksum for each group whose data has been arriving, such as a host. */
+      groups: z.array(z.number()),
+    }),
+  ),
+  handlers: z.array(
+    z.object({
+      topic: z.string(),
+      id: z.string(),
+      kind: z.string(),
+      /** Whether this member's configuration lets it run the handler. */
+      usable: z.boolean(),
+      /** The IDs of the topic's owners, by rank. */
+      owners: z.array(z.string()),
+    }),
+  ),
+});
+
+export type MemberDuties = z.infer<typeof memberDuties>;

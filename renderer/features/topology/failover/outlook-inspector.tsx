@@ -1,0 +1,62 @@
+import { useState, type ReactElement } from 'react';
+import { outlookText, takeoverTexts, unknowable } from '../../../../electron/contract/verdict/failover-outlook.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { select } from '../../../shared/app/session.ts';
+import { InspectorHead, Section } from '../../../shared/screen/inspector-parts.tsx';
+import { VerdictGlyph } from '../../../shared/verdict/verdict-glyph.tsx';
+import { clock } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { OwnerTests } from './owner-tests.tsx';
+import { useAsking, useShownOutlook } from './shown-outlook.ts';
+
+const glyphs = { safe: 'alive', unsafe: 'failing', unknown: 'unknown' } as const;
+
+export function OutlookInspector({ name }: { readonly name: string }): ReactElement {
+  const [round, setRound] = useState(0);
+  useAsking(name, [round, ...useAnswering()].join());
+  const outlook = useShownOutlook();
+  return (
+    <>
+      <InspectorHead title="What if it fails?" />
+      <Section title={name} note={outlook === null ? undefined : `asked at ${clock(outlook.at)}`}>
+        <p role="status" className="flex items-baseline gap-2 font-[550]">
+          {outlook !== null && <VerdictGlyph of={glyphs[outlook.answer]} size={11} />}
+          {outlook === null ? 'Asking the members.' : outlookText(outlook)}
+        </p>
+      </Section>
+      {outlook !== null && (
+        <>
+          <Sentences title="What would be lost" texts={outlook.losses} />
+          <Sentences title="Who would take over" texts={takeoverTexts(outlook.takeovers)} />
+          <Sentences title="What is uncertain" texts={[...outlook.doubts, unknowable]} />
+          {outlook.tests.length > 0 && <OwnerTests tests={outlook.tests} />}
+        </>
+      )}
+      <div className="sticky bottom-0 mt-auto flex gap-1.5 border-t border-line-1 bg-raised px-4 py-2.5">
+        <Button onClick={() => setRound(round + 1)}>Ask again</Button>
+        <Button look="ghost" onClick={() => select({ kind: 'cluster' })}>
+          Done
+        </Button>
+      </div>
+    </>
+  );
+}
+
+function Sentences({
+  title,
+  texts,
+}: {
+  readonly title: string;
+  readonly texts: readonly string[];
+}): ReactElement | null {
+  if (texts.length === 0) return null;
+  return (
+    <Section title={title}>
+      <ul className="flex flex-col gap-1.5 text-xs break-words text-ink-2">
+        {texts.map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
