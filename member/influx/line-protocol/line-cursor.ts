@@ -6,6 +6,7 @@ import { textOf } from '../../base/utf8.ts';
 import type { BlockBuilder } from './block-builder.ts';
 import {
   comma,
+  digitsEnd,
   dot,
   equals,
   letterI,
@@ -39,6 +40,7 @@ export class LineCursor {
   seconds = 0;
   nanos = 0;
   private precision: ReadPrecision = 'n';
+  private fraction = 0;
   private nowNs = 0n;
   /** The time of lines without a timestamp. Computed for the first such line, because most bodies have none. */
   private fallbackTime: PointTime | undefined;
@@ -51,6 +53,7 @@ export class LineCursor {
     this.view = viewOf(body);
     this.position = this.timeLength = 0;
     this.precision = precision;
+    this.fraction = fractionDigits[precision];
     this.nowNs = nowNs;
     this.fallbackTime = undefined;
   }
@@ -169,40 +172,33 @@ export class LineCursor {
   /** Reads what follows the fields: the optional timestamp and the newline. */
   readTime(): boolean {
     const buffer = this.buffer;
-    let i = this.position;
-    while (buffer[i] === space) i++;
-    const start = i;
-    let byte = buffer[i] ?? newline;
-    if (byte === newline) {
+    let start = this.position;
+    while (buffer[start] === space) start++;
+    if ((buffer[start] ?? newline) === newline) {
       this.setTime(undefined);
-      this.position = i + 1;
+      this.position = start + 1;
       return true;
     }
     if (start === this.position) return false;
-    const { view, timeLength } = this;
+    const { view, timeLength, fraction } = this;
+    const isAsLong = buffer[start + timeLength] === newline;
+    const end = isAsLong ? start + timeLength : digitsEnd(buffer, start);
+    this.position = end + 1;
     // The lines of one report share their time.
-    if (buffer[start + timeLength] === newline && areSame(view, this.timeStart, view, start, timeLength)) {
-      this.position = start + timeLength + 1;
-      return true;
-    }
-    while (byte >= 0x30 && byte <= 0x39) byte = buffer[++i] ?? newline;
-    const fraction = fractionDigits[this.precision];
-    const digits = i - start - fraction;
-    if (byte !== newline || fraction < 0 || i === start || digits > 10) return false;
-    let seconds = 0;
-    let nanos = 0;
-    const point = Math.max(start, i - fraction);
-    for (let k = start; k < point; k++) seconds = seconds * 10 + ((buffer[k] ?? 0) - 0x30);
-    for (let k = point; k < i; k++) nanos = nanos * 10 + ((buffer[k] ?? 0) - 0x30);
+    if (isAsLong && areSame(view, this.timeStart, view, start, timeLength)) return true;
+    if ((buffer[end] ?? newline) !== newline || fraction < 0 || end - start - fraction > 10) return false;
+    const point = Math.max(start, end - fraction);
+    const seconds = integerIn(buffer, start, point);
+    const nanos = integerIn(buffer, point, end);
+    if (seconds < 0 || nanos < 0) return false;
     // Timestamps near or above the 64-bit limit take the slow path, which does an exact range check.
     if (seconds > 9_223_372_035) return false;
     // So do those that `auto` doesn't read as nanoseconds.
     if (seconds < leastAutoSeconds && this.precision === 'auto') return false;
     this.timeStart = start;
-    this.timeLength = i - start;
+    this.timeLength = end - start;
     this.seconds = seconds;
-    this.nanos = nanos * (nanosPerUnit[this.precision] ?? 1);
-    this.position = i + 1;
+    this.nanos = nanos * (powersOfTen[9 - fraction] ?? 1);
     return true;
   }
 
@@ -216,12 +212,14 @@ export class LineCursor {
 
 /** The number of sub-second digits in a timestamp. -1 if the unit is longer than a second. */
 const fractionDigits: Readonly<Record<ReadPrecision, number>> = { n: 9, u: 6, ms: 3, s: 0, m: -1, h: -1, auto: 9 };
-const nanosPerUnit: Readonly<Record<ReadPrecision, number>> = {
-  n: 1,
-  u: 1000,
-  ms: 1_000_000,
-  s: 1,
-  m: 1,
-  h: 1,
-  auto: 1,
-};
+
+/** The value of the digits from `start` to `end - 1`, or -1 if there is any other byte. */
+function integerIn(buffer: Uint8Array, start: number, end: number): number {
+  let value = 0;
+  for (let i = start; i < end; i++) {
+    const digit = (buffer[i] ?? 0) - 0x30;
+    if (digit < 0 || digit > 9) return -1;
+    value = value * 10 + digit;
+  }
+  return value;
+}
