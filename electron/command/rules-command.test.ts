@@ -83,7 +83,7 @@ test("an environment chooses the rules' database, and their tests still pass", a
     script: expect.stringContaining('\ndbrp "metrics"."week"\n'),
   });
   for await (const { name, result } of runTestsIn(dir, expect.unreachable, { environment: 'staging', runProjectTest }))
-    expect(hasPassed(result), name).toBe(true);
+    expect(hasPassed(result) || name).toBe(true);
 });
 
 test('names the copies that have a newer version, and shows the difference without changing them', () => {

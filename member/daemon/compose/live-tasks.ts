@@ -302,9 +302,10 @@ export class LiveTasks implements TasksApi {
   #forgetCleared(): void {
     for (const { topic, event, origin } of this.#cleared.splice(0)) {
       // The fault may have fired again since.
-      if (publishedState(this.#options.alerts.state, topic, event)?.origin?.isCleared !== true) continue;
+      const published = publishedState(this.#options.alerts.state, topic, event);
+      if (published?.origin?.isCleared !== true) continue;
       const alert = this.#alertOf({ ...origin, topic });
-      this.#runs.get(origin.task)?.act(() => alert?.forget(event));
+      this.#runs.get(origin.task)?.act(() => alert?.forget(event, published.placeNs));
       this.groups.noteActivity();
     }
   }

@@ -19,6 +19,7 @@ test.for([
   [689, 'a member from a backup dates a change a minute later than the others'],
   [763, 'a member that lags judges an inhibited alert while its inhibitor waits for an opinion'],
   [618, 'both sides of a split publish a summary with the same time'],
+  [91_073, 'a member that joins hears of an old clear, while a newer incident is silenced'],
 ] as const)('in seed %i of a fleet, %s', async ([seed]) => {
   expect((await runOracle(seed)).violations).toEqual([]);
 });
