@@ -381,14 +381,14 @@ export const fleetBugs: readonly PlantedBug[] = [
     file: 'influx/line-protocol/resent-lines.ts',
     right: 'isResent ? knownStart',
     wrong: 'false ? knownStart',
-    seed: 1,
+    seed: 2,
   },
   {
     name: 'an edit does not count as missed data (rule D32)',
     file: 'pipeline/nodes/alert/alert-opinion.ts',
     right: "memory.past !== 'none'",
     wrong: "memory.past === 'same'",
-    seed: 1,
+    seed: 25,
   },
   {
     name: 'a held event stays on the member that has held it',
