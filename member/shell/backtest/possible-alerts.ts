@@ -36,8 +36,8 @@ export const unknownText = '\0';
 interface Series {
   readonly name: string;
   readonly tags: Tags;
-  /** Its tags in InfluxDB. Undefined for the stand-in of a rule that has no data. */
-  readonly written: Tags | undefined;
+  /** True if it stands for the series of a rule that has no data. */
+  readonly isStandIn: boolean;
   /** True if it may have any other tag too. */
   readonly isOpen: boolean;
 }
@@ -54,7 +54,7 @@ export interface PossibleAlert extends Omit<Series, 'name'> {
 
 type Script = Pick<ScriptRun, 'definition' | 'dbrps'>;
 
-const standIn: Series = { name: unknownText, tags: {}, written: undefined, isOpen: true };
+const standIn: Series = { name: unknownText, tags: {}, isStandIn: true, isOpen: true };
 
 /** `failure` says why some rule's series could not be read. */
 export async function possibleAlerts(
@@ -105,7 +105,7 @@ async function sourceSeries(
       const all = (await recent.series(stored)).map((tags) => ({
         name: stored.name,
         tags,
-        written: tags,
+        isStandIn: false,
         isOpen: false,
       }));
       const condition = parseLambda((select?.condition && tagLambda(select.condition, stored.tags)) ?? 'TRUE');

@@ -55,7 +55,7 @@ test.each([
   [{ topic: 'infra' }, [], /selects-everything: .*whole topic infra/],
   [{ tags: { host: '*' } }, [], /selects-everything: /],
   [{ tags: { env: 'prod' } }, [], /selects-everything: .*every host/],
-  [{ tags: { rack: 'r1' } }, [mean], /missing-tag: The alerts of mean have no tag "rack"/],
+  [{ tags: { rack: 'r1' } }, [mean], /missing-tag\?: The alerts of mean have no tag "rack"/],
   [{ tags: { host: 'db-main' } }, [total], /missing-tag\?: The alerts of total/],
 ])('judges the match %j', async (match, more, verdict) => {
   expect(await said(match, more)).toMatch(verdict);

@@ -40,7 +40,7 @@ export async function windowReach(
 
 const scopes = ['task', 'topic', 'id'] as const;
 const textsOf = (alert: PossibleAlert, key: (typeof scopes)[number]) => (key === 'topic' ? alert.topics : [alert[key]]);
-const hasData = ({ written }: PossibleAlert): boolean => written !== undefined;
+const hasData = ({ isStandIn }: PossibleAlert): boolean => !isStandIn;
 const rulesOf = (alerts: Alerts): readonly string[] => distinct(alerts.map(({ rule }) => rule));
 const valuesOf = (alerts: Alerts, tag: string): readonly string[] =>
   distinct(alerts.flatMap(({ tags }) => ownOf(tags, tag) ?? []));
@@ -62,7 +62,7 @@ function mayFit(wanted: string, text: string): boolean {
   return start.startsWith(known) || (start !== wanted && known.startsWith(start)) || wanted === '';
 }
 
-function hasTags({ tags, isOpen }: Pick<PossibleAlert, 'tags' | 'isOpen'>, terms: readonly TagTerm[]): boolean {
+function hasTags({ tags, isOpen }: PossibleAlert, terms: readonly TagTerm[]): boolean {
   return terms.every(([name, operator, wanted]) => {
     const value = ownOf(tags, name) ?? (isOpen ? unknownText : undefined);
     if (value === undefined) return false;
@@ -118,26 +118,14 @@ function missesOf(match: Match, alerts: Alerts, scope: Alerts, selected: Alerts)
     : [...new Set(misses)];
 }
 
-/** It is surely a mistake only if some alert is about nothing but the selected series, and its rule drops the tag. */
+/** The window may be meant for the other rules only, and at worst this costs a needless page. So it stops nothing. */
 function lackingTags(scope: Alerts, terms: readonly TagTerm[]): readonly WindowFinding[] {
   const ofTasks = scope.filter(({ task }) => task !== '');
-  const isMeant = ({ written }: PossibleAlert): boolean =>
-    written !== undefined && hasTags({ tags: written, isOpen: false }, terms);
   return [...new Set(terms.map(([name]) => name))].flatMap((name) => {
     const having = new Set(rulesOf(ofTasks.filter(({ tags, isOpen }) => isOpen || Object.hasOwn(tags, name))));
-    const lacking = ofTasks.filter(({ rule }) => !having.has(rule));
-    if (lacking.length === 0) return [];
-    const isUnproven = ![...grouped(lacking, ({ rule, id }) => `${rule} ${id}`).values()].some((own) =>
-      own.every(isMeant),
-    );
-    const text = `The alerts of ${listed(rulesOf(lacking))} have no tag "${name}", so they are still sent.`;
-    return [
-      {
-        text: isUnproven ? text : `${text} Add it to groupBy(), or select by another tag.`,
-        rule: 'missing-tag',
-        isUnproven,
-      },
-    ];
+    const lacking = rulesOf(ofTasks).filter((rule) => !having.has(rule));
+    const text = `The alerts of ${listed(lacking)} have no tag "${name}", so they are still sent.`;
+    return lacking.length === 0 ? [] : [{ text, rule: 'missing-tag', isUnproven: true }];
   });
 }
 
