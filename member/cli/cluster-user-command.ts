@@ -191,9 +191,10 @@ async function logOut(job: Job): Promise<void> {
   const { name, path } = job;
   const { problems, answers } = await spread(job, { method: 'POST', path: `${path}/logout` });
   const signOn = `a login through the single sign-on goes on. End it there, or run: kapacitorctl user remove ${name}`;
-  if (problems.size === 0 && answers.every((answer) => answer['was-user'] === false))
-    throw failed(`no member has a user ${name}, so nobody was logged out; ${hasSignOn(answers) ? signOn : seeList}`);
   if (hasSignOn(answers)) warn(signOn);
+  // It is no failure, because a script may log somebody out after removing them.
+  if (problems.size === 0 && answers.every((answer) => answer['was-user'] === false))
+    return warn(`no member has a user ${name}, so no present user was logged out; ${seeList}`);
   report(job, `Logged ${name} out`, problems, 'They follow as soon as they have contact, if they run 0.5.0 or later.');
 }
 

@@ -418,7 +418,7 @@ test('a proxy with the secret names the visitor, who gets at most KapacitorSilen
   expect(one.log()).not.toContain(secret);
 
   expect(await ctl(one, 'logout ada@example.com')).toMatchObject({
-    status: 1,
+    stdout: '',
     stderr: expect.stringContaining('single sign-on goes on'),
   });
   expect(await ctl(one, 'remove ada@example.com')).toMatchObject({

@@ -295,8 +295,8 @@ test.for([
   ['is what the test is about', '02:00', '', [], true],
   ['is nearly always open', '23:00', '', both, false],
   ['is open at the time that the test names', '02:00', 'start 2026-01-01T01:00:00Z\n', both, false],
-])('an update never changes a test for a window that %s', async ([, to, start, messages, passes]) => {
-  const text = stringify({ series: `${String(start)}m,host=a v: 9, 1`, handlers: { 't/pager': messages } });
+] as const)('an update never changes a test for a window that %s', async ([, to, start, messages, passes]) => {
+  const text = stringify({ series: `${start}m,host=a v: 9, 1`, handlers: { 't/pager': messages } });
   const weekly = { days: 'mon-sun', from: '00:00', to, zone: 'UTC' };
   const window = stringify({ match: { task: 'm' }, weekly, reason: 'backup' });
   const dir = projectFolder({ ...usual, 'tests/t.test.yml': text, 'silences/backup.yaml': window });

@@ -5,7 +5,8 @@ import { hasPassed, type RunProjectTest } from '../../shell/script-tests/test-fo
 
 const weekMinutes = 7 * 24 * 60;
 const advice =
-  'a window in silences/ holds an expected message back, so --update keeps this test. If the window is right, move the data out of it, for example with a line such as start 2026-01-01T12:00:00Z';
+  'a window in silences/ holds an expected message back, so --update keeps this test. ' +
+  'If the window is right, move the data out of it, for example with a line such as start 2026-01-01T12:00:00Z';
 
 /** A window that is open most of the time is not met by chance. Nights of 14 hours are still below that. */
 function isMostlyOpen({ startMs, endMs, weekly }: Schedule): boolean {

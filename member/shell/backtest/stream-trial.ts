@@ -98,15 +98,24 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
   };
 }
 
+const tickingMs = 900_000;
+
 function played(version: ScriptVersion, start: StartRun, samples: readonly Sample[], toMs: number) {
   const blocks = [...new Set(samples.flatMap((one) => one.blocks))];
   const firstMs = Math.min(toMs, ...blocks.map(({ seconds }) => (seconds[0] ?? Infinity) * 1_000));
   const emitted = new Map<string, Set<TagSet>>();
-  const run = start(version, firstMs, (node, { tagTable, tagIds }, selected, count) => {
-    const own = emitted.get(node) ?? new Set();
-    emitted.set(node, own);
-    for (const row of selected.subarray(0, count)) own.add(tagTable.at(tagIds[row] ?? 0));
-  });
+  // A `stats` node emits a point for each group at each tick, which for a fleet's day would be millions.
+  const ticks = start(version, toMs).definition.nodes.some(({ kind }) => kind === 'stats');
+  const lastMs = Math.max(firstMs, ...blocks.map(({ seconds, length }) => (seconds[length - 1] ?? 0) * 1_000));
+  const run = start(
+    version,
+    ticks ? Math.max(firstMs, lastMs - tickingMs) : firstMs,
+    (node, { tagTable, tagIds }, selected, count) => {
+      const own = emitted.get(node) ?? new Set();
+      emitted.set(node, own);
+      for (const row of selected.subarray(0, count)) own.add(tagTable.at(tagIds[row] ?? 0));
+    },
+  );
   run.write(blocks);
   const input = run.shown().nodes.reduce((sum, node) => sum + (node.kind === 'from' ? node.emitted : 0), 0);
   if (run.shown().nodes.some((node) => node.kind === 'window' && node.emitted === 0))

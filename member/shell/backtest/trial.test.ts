@@ -150,6 +150,8 @@ const query = (condition: string) => ({
 
 test.each([
   ['an hourly field', rule('', 'rare', 'exec'), null, /^good/],
+  ['a count of points', rule('|stats(1m)', 'emitted', 'exec'), null, /^good/],
+  ['a typo behind a count', rule('|stats(1m)', 'emited', 'exec'), null, /^error/],
   ['the field beside it', rule('', 'idle', 'exec'), null, /^good/],
   ['an hourly field behind a default', rule(`|default().tag('dc', 'eu')`, 'rare', 'exec'), null, /^note/],
   ['an hourly series', rule(`.where(lambda: "job" == 'dump')`, 'rare', 'exec'), null, /^good/],
