@@ -63,7 +63,7 @@ export async function judgeFailover(
   const lost = pages.filter(
     (id) => !cluster.deliveries.some(({ event }) => event.id === id && event.level === 'CRITICAL'),
   );
-  const { by, lateMs = 0 } = outlook.takeovers[0] ?? {};
+  const { by, lateMs } = outlook.takeovers.at(0) ?? { by: undefined, lateMs: 0 };
   const isAsSaid = cluster.deliveries.every(
     ({ member, atMs }) => member === (by ?? member) && atMs - crashedMs < lateMs + 1_000,
   );

@@ -90,7 +90,8 @@ const kinds = {
   'task-out-of-memory': {
     meaning: 'A task was stopped, because the memory is nearly full.',
     id: (task) =>
-      `the task ${task} was stopped, because the memory of this member is nearly full. Group by tags with fewer values, or give Node more memory with NODE_OPTIONS=--max-old-space-size, then disable and enable the task`,
+      `the task ${task} was stopped, because the memory of this member is nearly full. Group by tags with fewer values, ` +
+      'or give Node more memory with NODE_OPTIONS=--max-old-space-size, then disable and enable the task',
     impact: 'member',
     effect: 'Its alerts are missing here.',
     remedy: 'Group by tags with fewer values, or add memory. Then disable and enable the task.',
@@ -276,7 +277,8 @@ const kinds = {
   'second-cluster': {
     meaning: 'A join address belongs to another cluster.',
     id: (address) =>
-      `${address} is in [rpc] join-addresses, but belongs to another cluster, so alerts may be sent twice. Correct the list, or restart the members of one cluster with empty data folders`,
+      `${address} is in [rpc] join-addresses, but belongs to another cluster, so alerts may be sent twice. ` +
+      'Correct the list, or restart the members of one cluster with empty data folders',
     impact: 'risks',
     effect: 'Alerts may arrive twice.',
     remedy: 'Correct the list, or restart the members of one cluster with empty data folders.',
@@ -441,7 +443,8 @@ const kinds = {
   'join-secret-empty': {
     meaning: 'The RPC port is open, and there is no join secret.',
     id: () =>
-      'the RPC service is reachable from outside and [rpc] join-secret is empty, so any member can add this one to its cluster, until it has tasks or handlers or an hour has passed',
+      'the RPC service is reachable from outside and [rpc] join-secret is empty, so any member can add this one to ' +
+      'its cluster, until it has tasks or handlers or an hour has passed',
     impact: 'none',
     effect: 'Strangers can add this member to their cluster.',
     remedy: 'Set [rpc] join-secret, and restart.',

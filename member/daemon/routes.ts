@@ -53,22 +53,7 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
       wallNs: systemClock.wallNs,
       nowMs: systemClock.nowMs,
     }),
-    ...clusterRoutes({
-      view: () => member.clusterView(),
-      topics: () => member.topics.owners(),
-      add: changes.addMember,
-      remove: changes.removeMember,
-      rotateKeys: changes.rotateKeys,
-      setAside: () => listSetAside(options.config.data_dir),
-      warnings: () => warningTexts(warningsOf(parts)),
-      duties: () => dutiesOf(member, (spec) => handlers.obstacle(spec) === null),
-      report: () => member.status.report(),
-      comparison: () => member.setups.comparison(),
-      loaded: () => parts.load?.definitions() ?? [],
-      sources: () => sourcesOf(live.current(), parts.sideloads),
-      traffic: () => trafficOf(options.gossip),
-      observations: member.observations,
-    }),
+    ...ownClusterRoutes(parts, changes),
     ...configRoutes(live),
     ...userRoutes(parts.access),
     ...storageRoutes(options.store),
@@ -105,6 +90,26 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
     }),
   ];
   return routes;
+}
+
+function ownClusterRoutes(parts: Parts, changes: ReturnType<typeof savedChanges>): readonly Route[] {
+  const { options, member, live, handlers } = parts;
+  return clusterRoutes({
+    view: () => member.clusterView(),
+    topics: () => member.topics.owners(),
+    add: changes.addMember,
+    remove: changes.removeMember,
+    rotateKeys: changes.rotateKeys,
+    setAside: () => listSetAside(options.config.data_dir),
+    warnings: () => warningTexts(warningsOf(parts)),
+    duties: () => dutiesOf(member, (spec) => handlers.obstacle(spec) === null),
+    report: () => member.status.report(),
+    comparison: () => member.setups.comparison(),
+    loaded: () => parts.load?.definitions() ?? [],
+    sources: () => sourcesOf(live.current(), parts.sideloads),
+    traffic: () => trafficOf(options.gossip),
+    observations: member.observations,
+  });
 }
 
 function trafficOf({ counters }: GossipSockets) {

@@ -29,6 +29,7 @@ export function useAsking(member: string, round: string): void {
       isOver = true;
       shown.setState(null, true);
     };
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- A new round is the reason to ask again.
   }, [bridge, feed, member, round]);
 }
 
