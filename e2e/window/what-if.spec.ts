@@ -31,6 +31,8 @@ test('a task on one member is a problem and a loss, and the other owner can be t
 
     await call(second.api, 'POST', '/tasks', task);
     await expect(async () => {
+      for (const { api } of [first, second])
+        await fetch(`${api}/kapacitor/v1/write?db=d&rp=r`, { method: 'POST', body: 'm v=0' });
       await inspector.getByRole('button', { name: 'Ask again' }).click();
       await expect(inspector).toContainText('You would still be paged if 127.0.0.1 failed.', { timeout: 3_000 });
     }).toPass();

@@ -95,7 +95,7 @@ export function outlookOf(member: string, cluster: Cluster, all: AllDuties): Out
         ];
   const doubts = [
     ...verdictOf(cluster)
-      .problems.filter(({ code, weight }) => weight === 'failing' || doubtful.has(code))
+      .problems.filter(({ code, weight }) => weight === 'failing' || weight === 'unknown' || doubtful.has(code))
       .map(({ text }) => text),
     ...(own.compared ? [] : ['The members have not compared their latest tasks and services yet.']),
   ];

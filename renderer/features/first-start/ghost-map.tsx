@@ -134,6 +134,7 @@ function ghost(name: string): MemberFacts {
     process: 'stopped',
     badge: null,
     byFault: false,
+    isFed: false,
     faults: healthyMember,
     believedBy: [],
     since: 0,

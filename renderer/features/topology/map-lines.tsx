@@ -54,7 +54,7 @@ function SingleFeeds({ model: { members, places, spots, isPast }, data }: FeedPr
   return (
     <g aria-hidden="true" fill="none">
       {members.map((member) => {
-        const isRead = member.process === 'running' && !member.faults.isDataCut && !isPast;
+        const isRead = member.isFed && !isPast;
         const at = spots.get(member.name) ?? places.center;
         return (
           <g key={member.name}>

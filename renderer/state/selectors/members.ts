@@ -42,6 +42,8 @@ export interface MemberFacts {
   readonly badge: Badge | null;
   readonly byFault: boolean;
   readonly faults: MemberFaults;
+  /** Whether data reaches it. A lab sends the data itself, but a connection has only the member's word. */
+  readonly isFed: boolean;
   /**
    * The members that report this status. During a network split, only members on this member's own side count. If it
    * belongs to no side (for example, because it has crashed), the largest side counts (see `witnessesOf`).
@@ -86,6 +88,7 @@ export function memberFacts(host: HostState, member: LabMember): MemberFacts {
           .filter(({ view }) => view.deadAt !== null)
           .toSorted((a, b) => (a.view.deadAt ?? 0) - (b.view.deadAt ?? 0))[0]
       : undefined;
+  const faults = memberFaultsOf(host.faults, member.name);
   return {
     name: member.name,
     number: numberOf(member.name),
@@ -94,7 +97,9 @@ export function memberFacts(host: HostState, member: LabMember): MemberFacts {
     process: member.process,
     badge: badgeOf(member.process),
     byFault: member.byFault,
-    faults: memberFaultsOf(host.faults, member.name),
+    faults,
+    isFed:
+      member.process === 'running' && (host.connection === null ? !faults.isDataCut : member.report?.tasks?.fed !== 0),
     believedBy: believers.map(({ observer }) => observer.name),
     since: sinceOf(member, status, believers),
     deadAt: first?.view.deadAt ?? null,
