@@ -23,6 +23,7 @@ export async function connect(page: Page, facts: ConnectionFacts, atLastStep?: (
   const wizard = page.getByRole('dialog', { name: 'Connect to a cluster' });
   const next = wizard.getByRole('button', { name: 'Next' });
   await wizard.getByRole('textbox', { name: 'API address of any member' }).fill(addresses.join(' '));
+  if (tunnel !== undefined) await throughTunnel(wizard, tunnel);
   await next.click();
   if (ca !== undefined) {
     await expect(wizard.getByRole('alert')).toContainText('Add the CA file for the cluster');
@@ -41,7 +42,6 @@ export async function connect(page: Page, facts: ConnectionFacts, atLastStep?: (
     await wizard.getByLabel('Password').fill(login.password);
   }
   if (ca !== undefined || login !== undefined) await next.click();
-  if (tunnel !== undefined) await throughTunnel(wizard, tunnel);
   const found = wizard.getByRole('list', { name: 'Members found' }).getByRole('listitem');
   await expect(found.filter({ has: page.getByRole('list') }).filter({ hasText: 'Kapacitor works' })).toHaveCount(
     members,
@@ -53,7 +53,6 @@ export async function connect(page: Page, facts: ConnectionFacts, atLastStep?: (
 }
 
 async function throughTunnel(wizard: Locator, tunnel: NonNullable<ConnectionFacts['tunnel']>): Promise<void> {
-  await wizard.getByRole('button', { name: 'Back' }).click();
   await wizard.getByRole('checkbox', { name: 'Connect through an SSH host' }).check();
   await wizard.getByRole('textbox', { name: 'SSH host' }).fill('127.0.0.1');
   await wizard.getByRole('textbox', { name: 'SSH port' }).fill(String(tunnel.port));
@@ -61,5 +60,4 @@ async function throughTunnel(wizard: Locator, tunnel: NonNullable<ConnectionFact
   await wizard.getByRole('textbox', { name: 'Key file' }).fill(tunnel.keyFile ?? '');
   await wizard.getByRole('button', { name: 'Next' }).click();
   await wizard.getByRole('button', { name: 'Trust this host' }).click();
-  await wizard.getByRole('button', { name: 'Next' }).click();
 }

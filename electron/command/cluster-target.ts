@@ -101,7 +101,7 @@ async function openBook(
   });
   if (book.trouble !== null) return err(book.trouble);
   const settings = savedIn(book, cluster);
-  return settings.ok ? ok({ book, settings: settings.value }) : settings;
+  return settings.ok ? ok({ book, settings: book.withFound(settings.value, settings.value.name) }) : settings;
 }
 
 /** Addresses stand for the only connection that has them all. */

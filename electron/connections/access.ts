@@ -22,13 +22,17 @@ export function accessTo(
   secrets: ConnectionSecrets,
   detour: Detour,
 ): Required<Access> {
-  // The agent's options take precedence over each request's, so connections go to the address in `detour`. TLS still
-  // verifies the member's own host name.
-  const options = { keepAlive: true, maxSockets: 8, ...detour };
-  const agent = url.startsWith('https:')
-    ? new HttpsAgent({ ...options, ...tlsOptions({ ...settings, clientKey: secrets.clientKey }) })
-    : new HttpAgent(options);
+  const agent = agentFor(url, { ...settings, clientKey: secrets.clientKey }, detour);
   return { agent, headers: loginHeaders(settings, secrets), isCompressed: true };
+}
+
+export function agentFor(url: string, certificates: Certificates, detour: Detour): HttpAgent {
+  // The agent's options take precedence over each request's, so connections go to the address in `detour`. TLS still
+  // verifies the server's own host name.
+  const options = { keepAlive: true, maxSockets: 8, ...detour };
+  return url.startsWith('https:')
+    ? new HttpsAgent({ ...options, ...tlsOptions(certificates) })
+    : new HttpAgent(options);
 }
 
 export function tlsOptions({ ca, certificate, skipVerify, clientKey }: Certificates) {

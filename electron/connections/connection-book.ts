@@ -1,25 +1,27 @@
 /** The saved connections. Their secrets are kept separately in a `SecretStore`, under the connection's name. */
 import { mkdir } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { errorText } from '../../member/base/error-text.ts';
 import { formatVersions, newerFile } from '../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { lookAlikeWarnings, parseJson, withWarnings } from '../../member/base/text-checks.ts';
 import { connectionSecrets, connectionSettings } from '../contract/connections.ts';
-import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
+import type { ConnectionSecrets, ConnectionSettings, FoundMember } from '../contract/connections.ts';
 import { writeWhole } from '../lab/storage/lab-files.ts';
 import { savedText } from '../lab/storage/saved-file.ts';
+import { FoundMembers } from './found-members.ts';
 import type { SecretStore } from './secrets/secret-store.ts';
 
 const bookSchema = z.object({
   version: z.literal([1, formatVersions.connections]),
-  connections: z.array(connectionSettings),
+  connections: z.array(connectionSettings.omit({ found: true })),
 });
 
 export class ConnectionBook {
   private readonly file: string;
   private readonly secrets: SecretStore;
+  private readonly found: FoundMembers;
   private connections: readonly ConnectionSettings[];
   /** Why the file is invalid, or null. An invalid file is treated as empty and never overwritten. */
   readonly trouble: string | null;
@@ -27,6 +29,7 @@ export class ConnectionBook {
   private constructor(file: string, secrets: SecretStore, read: Result<readonly ConnectionSettings[], string>) {
     this.file = file;
     this.secrets = secrets;
+    this.found = new FoundMembers(join(dirname(file), 'found-members.json'));
     this.connections = read.ok ? read.value : [];
     this.trouble = read.ok ? null : `${file}: ${read.error}`;
   }
@@ -49,8 +52,20 @@ export class ConnectionBook {
     return this.connections;
   }
 
+  /** Unlike `all`, this includes the members that were found. */
   find(name: string): ConnectionSettings | undefined {
-    return this.connections.find((connection) => connection.name === name);
+    const settings = this.connections.find((connection) => connection.name === name);
+    return settings && this.withFound(settings, name);
+  }
+
+  /** Adds the members that the connection `saved` has found, unless `settings` has other addresses. */
+  withFound(settings: ConnectionSettings, saved: string | null): ConnectionSettings {
+    const found = saved === null ? [] : this.found.of({ ...settings, name: saved });
+    return found.length === 0 ? withoutFound(settings) : { ...settings, found };
+  }
+
+  remember(settings: ConnectionSettings, found: readonly FoundMember[]): Promise<void> {
+    return this.found.set(settings, found);
   }
 
   async secretsOf(name: string): Promise<ConnectionSecrets> {
@@ -77,12 +92,16 @@ export class ConnectionBook {
     const stored = await this.secrets.set(settings.name, hasSecrets ? JSON.stringify(kept) : null);
     if (!stored.ok) return stored;
     const place = this.connections.findIndex(({ name }) => name === before);
-    await this.write(place === -1 ? [...this.connections, settings] : this.connections.with(place, settings));
+    const { found = [], ...saved } = this.withFound(settings, before);
+    await this.write(place === -1 ? [...this.connections, saved] : this.connections.with(place, saved));
+    await this.found.set(saved, found, before ?? saved.name);
     return before === null || before === settings.name ? ok(undefined) : this.secrets.set(before, null);
   }
 
   async remove(name: string): Promise<Result<void, string>> {
     if (this.trouble !== null) return err(this.trouble);
+    const removed = this.find(name);
+    if (removed !== undefined) await this.found.set(removed, []);
     await this.write(this.connections.filter((connection) => connection.name !== name));
     return this.secrets.set(name, null);
   }
@@ -102,6 +121,8 @@ export class ConnectionBook {
     this.connections = connections;
   }
 }
+
+const withoutFound = ({ found: _found, ...settings }: ConnectionSettings): ConnectionSettings => settings;
 
 /** Parses the text of a file of exported connections. */
 export function readConnections(text: string): Result<readonly ConnectionSettings[], string> {

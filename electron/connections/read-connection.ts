@@ -7,6 +7,7 @@ import type { ConnectionSecrets, ConnectionSettings } from '../contract/connecti
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { readDefinitions, taskSchema, type Definitions } from '../deploy/server/definitions.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { MemberClient } from '../watch/member-client.ts';
 import { accessTo, settingsFor } from './access.ts';
 import { readServices, type Services } from './alert-services.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
@@ -54,22 +55,25 @@ export async function readTaskVersion(api: KapacitorApi, id: string): Promise<Re
   return ok({ task: id, script, dbrps, vars });
 }
 
-/** Tries the addresses in turn, until `read` succeeds with one. */
+/** Tries the entered addresses and then the members that were found through them, until `read` succeeds with one. */
 export async function fromAnyMember<T>(
   settings: ConnectionSettings,
   secrets: ConnectionSecrets,
   read: (api: KapacitorApi) => Promise<Result<T, string>>,
 ): Promise<Result<T, string>> {
-  const { tunnel: through, urls } = settings;
+  const { tunnel: through, urls, found = [] } = settings;
+  const entered = urls.map((url) => ({ url, via: url, clusterId: null }));
   const tunnel = through === null ? null : new TunnelKeeper(through, secrets.tunnelPassword ?? null, () => undefined);
   let last: Result<T, string> = err('this connection has no address');
   try {
-    for (const url of urls) {
+    for (const { url, via, clusterId } of [...entered, ...found.filter((one) => !urls.includes(one.url))]) {
       const entrance = await tunnel?.entranceTo(url);
       if (entrance?.ok === false) return err(`${entrance.error.cause} ${entrance.error.text}`.trim());
-      const access = accessTo(url, settingsFor(url, settings), secrets, entrance?.value ?? null);
+      const access = accessTo(url, settingsFor(via, settings), secrets, entrance?.value ?? null);
       const api = KapacitorApi.at(url, access);
-      last = api.ok ? await read(api.value) : api;
+      const view = clusterId === null ? null : await new MemberClient(url, access).cluster();
+      if (view === null || (view.ok && view.value['cluster-id'] === clusterId))
+        last = api.ok ? await read(api.value) : api;
       access.agent.destroy();
       if (last.ok) return last;
     }

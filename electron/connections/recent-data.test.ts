@@ -3,7 +3,8 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { present } from '../../member/base/assert.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
-import { recentElsewhere } from './recent-data.ts';
+import { recentInInflux } from '../lab/data/influx-recent.ts';
+import { fromInfluxOf } from './recent-data.ts';
 
 let server: Server;
 let options: Record<string, unknown>;
@@ -25,9 +26,13 @@ beforeEach(async () => {
 });
 afterEach(() => void server.close());
 
-const read = () => {
+const read = (detour = null) => {
   const api = KapacitorApi.at(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-  return recentElsewhere(present(api.ok ? api.value : undefined, 'the address is wrong'), 3_600);
+  return fromInfluxOf(
+    present(api.ok ? api.value : undefined, 'the address is wrong'),
+    async () => ({ ok: true, value: detour }),
+    (ask) => recentInInflux(ask, 3_600),
+  );
 };
 
 it('queries the InfluxDB that the members use, resolving its host from their point of view', async () => {
@@ -43,4 +48,9 @@ it('says why the data cannot be read', async () => {
   options['enabled'] = false;
   expect(await read()).toMatchObject({ ok: false, error: expect.stringContaining('do not say which InfluxDB') });
   expect(statements).toEqual([]);
+});
+
+it('takes the route of the connection', async () => {
+  options['urls'] = ['http://influxdb.invalid:8086'];
+  expect(await read({ host: '127.0.0.1', port: server.address().port })).toEqual({ ok: true, value: [] });
 });

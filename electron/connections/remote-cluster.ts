@@ -4,14 +4,20 @@
  * backoff. Sends only GET requests.
  */
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
-import type { Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import { ClusterWatch, type Noticed } from '../watch/cluster-watch.ts';
 import type { Access } from '../watch/http-call.ts';
 import { MemberClient } from '../watch/member-client.ts';
 import { memberState, nameOf, updateMember } from '../watch/member-state.ts';
 import { withClusterView } from '../watch/member-views.ts';
 import type { StateStore } from '../watch/state-store.ts';
-import type { ConnectionSecrets, ConnectionSettings, ProbeReport } from '../contract/connections.ts';
+import {
+  failedStep,
+  type ConnectionSecrets,
+  type ConnectionSettings,
+  type FoundMember,
+  type ProbeReport,
+} from '../contract/connections.ts';
 import type { ConnectionState, LabMember } from '../contract/state.ts';
 import { KapacitorApi, type Audit } from '../deploy/server/kapacitor-api.ts';
 import { accessTo, settingsFor, type Detour } from './access.ts';
@@ -41,13 +47,17 @@ export interface RemoteOptions {
   readonly onNoticed: (noticed: readonly Noticed[]) => void;
   /** Reads the logs of the members that respond. */
   readonly logs?: RemoteLogs;
+  /** Called with the cluster's members whenever they differ from `settings.found` or from the last call. */
+  readonly onFound?: (found: readonly FoundMember[]) => void;
 }
 
 interface Reached {
   readonly name: string;
   readonly url: string;
-  /** A member that was found through another one gets that one's login, and no other. */
-  readonly settings: ConnectionSettings;
+  /** The entered address through which it was found. It gets that one's login, and no other. */
+  readonly via: string;
+  /** True for a remembered member, until it has confirmed that it is still in the cluster `listedIn`. */
+  isRecalled: boolean;
   access: Required<Access> | null;
   detour: Detour;
   report: ProbeReport | null;
@@ -74,12 +84,14 @@ export class RemoteCluster {
   private readonly watch: ClusterWatch;
   private readonly topics = new ForeignTopics();
   private readonly tunnel: TunnelKeeper | null;
+  private found: readonly FoundMember[];
   private eventsOneIn = 1;
   private isClosed = false;
 
   constructor(options: RemoteOptions) {
     const { store, settings, secrets, onNoticed } = options;
     this.options = options;
+    this.found = settings.found ?? [];
     this.tunnel =
       settings.tunnel === null
         ? null
@@ -99,7 +111,7 @@ export class RemoteCluster {
     });
     // Remove members left over from an earlier connection. Otherwise they would count as known and never be watched.
     for (const { name } of store.state.members) store.change({ part: 'member-gone', name });
-    for (const url of settings.urls) this.add(url, settingsFor(url, settings));
+    for (const url of settings.urls) this.add(url, url);
   }
 
   /** Retries the tunnel and all members now. Resolves when each has responded or failed. */
@@ -131,6 +143,12 @@ export class RemoteCluster {
     return member === undefined ? null : new MemberClient(member.url, member.access ?? {});
   }
 
+  /** The way to another server in the cluster's network. */
+  async detourTo(url: string): Promise<Result<Detour, string>> {
+    const entrance = (await this.tunnel?.entranceTo(url)) ?? ok(null);
+    return entrance.ok ? entrance : err(entrance.error.cause);
+  }
+
   /**
    * Returns an API client for each reachable member, and the names of the others. Every change that the clients
    * send goes through the member's audit.
@@ -159,26 +177,27 @@ export class RemoteCluster {
     this.tunnel?.close();
   }
 
-  private add(url: string, settings: ConnectionSettings): void {
+  private add(url: string, via: string, recalled?: FoundMember): void {
     const name = nameFor(url, [...this.members.keys()]);
     const member: Reached = {
       name,
       url,
-      settings,
+      via,
+      isRecalled: recalled !== undefined,
       access: null,
       detour: null,
       report: null,
       isForeign: null,
       hasVendorList: true,
       view: null,
-      listedIn: null,
+      listedIn: recalled?.clusterId ?? null,
       failures: 0,
       nextTryAt: null,
       timer: null,
       probing: null,
     };
     this.members.set(name, member);
-    this.options.store.change({ part: 'member', value: unknownMember(name, url) });
+    this.options.store.change({ part: 'member', value: { ...unknownMember(name, url), id: recalled?.id ?? null } });
     void this.tryNow(member);
   }
 
@@ -188,7 +207,7 @@ export class RemoteCluster {
   }
 
   private async tryToReach(member: Reached): Promise<void> {
-    const { secrets, network, store } = this.options;
+    const { store } = this.options;
     if (member.timer !== null) clearTimeout(member.timer);
     member.timer = null;
     if (this.tunnel !== null) {
@@ -203,10 +222,11 @@ export class RemoteCluster {
       if (JSON.stringify(entrance.value) !== JSON.stringify(member.detour)) member.access = null;
       member.detour = entrance.value;
     }
-    const { url, settings, detour } = member;
-    const report = await probe({ url, settings, secrets, detour, network });
+    const { url } = member;
+    const report = await this.probed(member);
     if (this.isClosed || this.members.get(member.name) !== member) return;
     member.report = report;
+    if (report.cause !== null && failedStep(report) !== 'login') this.recall(member);
     // A reopened tunnel has new local addresses. In that case `access` was cleared above, so `wasUp` is false and the
     // member is watched again at its new address.
     const wasUp = member.access !== null && memberState({ store }, member.name)?.process === 'running';
@@ -216,9 +236,50 @@ export class RemoteCluster {
     member.nextTryAt = null;
     this.showReach();
     if (wasUp) return member.isForeign === false ? undefined : this.readForeign(member);
-    member.access ??= accessTo(url, settings, secrets, detour);
+    member.access ??= this.newAccess(member);
     this.watch.open({ name: member.name, url, access: member.access });
     this.options.logs?.open(member.name, new MemberClient(url, member.access));
+  }
+
+  private newAccess({ url, via, detour }: Reached): Required<Access> {
+    return accessTo(url, settingsFor(via, this.options.settings), this.options.secrets, detour);
+  }
+
+  /** Drops a remembered member whose address now belongs to another cluster. */
+  private async probed(member: Reached): Promise<ProbeReport> {
+    const { url, via, detour } = member;
+    const { settings, secrets, network } = this.options;
+    const report = await probe({ url, settings: settingsFor(via, settings), secrets, detour, network });
+    if (report.cause !== null || !member.isRecalled) return report;
+    const access = this.newAccess(member);
+    const view = await new MemberClient(url, access).cluster();
+    access.agent.destroy();
+    if (!view.ok) return { ...report, cause: `It does not say whether it is still in this cluster: ${view.error}` };
+    if (view.value['cluster-id'] === member.listedIn) member.isRecalled = false;
+    else if (!this.isClosed) this.drop(member.name);
+    return report;
+  }
+
+  /** If an entered address is down from the start, this adds the members that were found through it the last time. */
+  private recall(entered: Reached): void {
+    if (entered.listedIn !== null || memberState(this.options, entered.name)?.seenAt !== null) return;
+    for (const one of this.found.filter(({ via }) => via === entered.url)) {
+      const { members } = this.options.store.state;
+      entered.listedIn = one.clusterId;
+      if (members.some(({ id }) => id === one.id)) continue;
+      if (one.url === entered.url) updateMember(this.options, entered.name, (shown) => ({ ...shown, id: one.id }));
+      else if (members.every(({ api }) => api !== one.url)) this.add(one.url, one.via, one);
+    }
+  }
+
+  private remember(): void {
+    const found = [...this.members.values()].flatMap(({ name, url, via, view, listedIn }) => {
+      const [id, clusterId] = [memberState(this.options, name)?.id, listedIn ?? view?.['cluster-id']];
+      return id && clusterId ? [{ url, id, clusterId, via }] : [];
+    });
+    if (!this.isKnown || JSON.stringify(found) === JSON.stringify(this.found)) return;
+    this.found = found;
+    this.options.onFound?.(found);
   }
 
   /** Called when the probe succeeds but the member list can't be read. Such a member probably has no cluster routes. */
@@ -277,6 +338,7 @@ export class RemoteCluster {
     if (view.ok) {
       member.isForeign = false;
       this.discover(member, view.value);
+      this.remember();
     } else if (member.probing === null && member.timer === null) {
       this.tryAgainIn(member, 0);
     }
@@ -303,7 +365,7 @@ export class RemoteCluster {
         id === own ||
         store.state.members.some((member) => member.id === id) ||
         [...this.members.values()].some((member) => member.url === found);
-      if (!isKnown && URL.canParse(found)) this.add(found, asked.settings);
+      if (!isKnown && URL.canParse(found)) this.add(found, asked.via);
       // A member that is down can't give its ID, and would not be recognized in the others' lists.
       const unnamed = store.state.members.find((member) => member.api === found && member.id === null);
       if (unnamed !== undefined && store.state.members.every((member) => member.id !== id))

@@ -26,6 +26,14 @@ export const tunnelSettings = z.strictObject({
   hostKey: z.string().startsWith('SHA256:').nullable(),
 });
 
+export const foundMember = z.object({
+  url: z.url({ protocol: /^https?$/ }),
+  id: z.string(),
+  clusterId: z.string(),
+  /** The entered address through which it was found. It gets that one's login. */
+  via: z.string(),
+});
+
 export const connectionSettings = z.strictObject({
   name: connectionName,
   hue: z.number().int().min(1).max(6),
@@ -49,6 +57,8 @@ export const connectionSettings = z.strictObject({
   isProduction: z.boolean(),
   /** Whether the desktop app shows a notification for each new alert. Files from earlier versions lack this field. */
   notifies: z.boolean().default(false),
+  /** The members that were found the last time. Only the host sets this, never a page or an imported file. */
+  found: z.array(foundMember).readonly().exactOptional(),
 });
 
 /**
@@ -196,6 +206,10 @@ export function loginUrlsOf({ urls, loginUrls = urls }: Pick<ConnectionSettings,
   return urls.filter((url) => loginUrls.includes(url));
 }
 
+export function failedStep(report: ProbeReport | null): ProbeStepName | undefined {
+  return report?.steps.find(({ state }) => state === 'failed')?.id;
+}
+
 /** Whether a production cluster asks for its name first. Acknowledging must be quick, and is easy to undo. */
 export function needsConfirmation({ path }: { readonly path: string }): boolean {
   return path !== acknowledgementsPath && !path.startsWith(`${acknowledgementsPath}/`);
@@ -288,6 +302,7 @@ export type CopyName = z.infer<typeof copyName>;
 export type CopyResult = z.infer<typeof copyResult>;
 export type ConnectionSettings = z.infer<typeof connectionSettings>;
 export type ConnectionSecrets = z.infer<typeof connectionSecrets>;
+export type FoundMember = z.infer<typeof foundMember>;
 export type TunnelSettings = z.infer<typeof tunnelSettings>;
 export type ProbeStep = z.infer<typeof probeStep>;
 export type ProbeStepName = ProbeStep['id'];

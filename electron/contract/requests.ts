@@ -65,6 +65,14 @@ const apiAnswer = z.object({ status: z.number().int(), body: z.string() });
 /** Line protocol as it was written to one database. */
 const recentWrite = z.object({ db: z.string(), rp: z.string(), lines: z.string() });
 
+const storedMeasurement = z.object({
+  db: z.string(),
+  rp: z.string(),
+  name: z.string(),
+  fields: z.array(z.object({ name: z.string(), type: z.enum(['float', 'int', 'string', 'bool']) })),
+  tags: z.array(z.string()),
+});
+
 const testAlert = z.object({
   time: z.string(),
   level: z.string(),
@@ -287,13 +295,18 @@ export const requests = {
   ),
   /**
    * Returns the data that the members have received in the last `seconds`, oldest first. A lab keeps the last 15
-   * minutes. For a remote cluster, the points are read from its InfluxDB.
+   * minutes. For a remote cluster, the points are read from its InfluxDB, and `measurements` limits that.
    */
   'data.recent': call(
-    z.object({ seconds: z.number().int().min(1).max(3_600) }),
+    z.object({
+      seconds: z.number().int().min(1).max(3_600),
+      measurements: z.array(z.string()).min(1).max(100).readonly().optional(),
+    }),
     z.object({ writes: z.array(recentWrite) }),
     false,
   ),
+  /** Lists the measurements in a remote cluster's InfluxDB. */
+  'connection.measurements': call(nothing, z.array(storedMeasurement), false),
   /**
    * Drops the subscriptions in the lab's InfluxDB whose only destination is this address. Refused if a member of the
    * lab uses the address.
@@ -565,6 +578,7 @@ export type TroubleFacts = z.infer<typeof troubleFacts>;
 export type SubscriptionState = z.infer<typeof subscriptionState>;
 export type ShownSubscription = z.infer<typeof subscription>;
 export type LeftSubscription = z.infer<typeof leftSubscription>;
+export type StoredMeasurement = z.infer<typeof storedMeasurement>;
 export type RecentWrite = z.infer<typeof recentWrite>;
 export type TestResult = z.infer<typeof testResult>;
 export type ApiAnswer = z.infer<typeof apiAnswer>;

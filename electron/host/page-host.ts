@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { errorText } from '../../member/base/error-text.ts';
 import { ok, type Result } from '../../member/base/result.ts';
 import { windowLink } from '../contract/bridge.ts';
 import type { WindowCalls } from '../contract/requests.ts';
@@ -129,6 +130,10 @@ export class PageHost implements WireServer {
     const gateway = new ConnectionGateway({
       settings,
       secrets: () => this.book.secretsOf(name),
+      onFound: (found) =>
+        void this.book
+          .remember(settings, found)
+          .catch((error: unknown) => onTrouble(`The members of ${name} were not saved: ${errorText(error)}`)),
       host: kind,
       version: programs.version,
       changesFile: join(this.home, 'changes.jsonl'),

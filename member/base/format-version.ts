@@ -19,6 +19,7 @@ export const formatVersions = {
   settings: 1,
   desktopSettings: 1,
   connections: 2,
+  foundMembers: 1,
   secrets: 1,
   users: 1,
   setAside: 1,

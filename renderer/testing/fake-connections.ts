@@ -114,6 +114,15 @@ const sampleChanges: RequestOutput<'rollout.compare'>['changes'] = [
 
 export function connectionAnswers(state: () => HostState): ConnectionCalls {
   return {
+    'connection.measurements': async () => [
+      {
+        db: 'telegraf',
+        rp: 'autogen',
+        name: 'cpu',
+        fields: [{ name: 'usage_idle', type: 'float' }],
+        tags: ['cpu', 'host'],
+      },
+    ],
     'connection.probe': async () => null,
     'connection.progress': async () => 'kapacitor-1: Read 300 tasks',
     'connection.cancel': async () => null,

@@ -50,7 +50,11 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
   const running = new RunningWork();
   return {
     'connections.probe': async ({ settings, secrets, before }) =>
-      tried(settings, { ...(before === null ? {} : await book.secretsOf(before)), ...secrets }, network),
+      tried(
+        book.withFound(settings, before),
+        { ...(before === null ? {} : await book.secretsOf(before)), ...secrets },
+        network,
+      ),
     'connections.readAddress': async ({ text }) => {
       const address = readAddress(text);
       if (!address.ok) throw new HostFailure('invalid-input', address.error);

@@ -4,6 +4,7 @@ import type { RecentWrite, RequestInput, RequestOutput } from '../../contract/re
 import { shellWord, commandLine, curl } from '../../contract/shell-word.ts';
 import { dropSubscriptions, readSubscriptions } from '../../lab/data/influx-subscriptions.ts';
 import { recentInInflux } from '../../lab/data/influx-recent.ts';
+import { askInflux } from '../../lab/data/subscriptions.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { failure, type LabError } from '../../lab/lab-error.ts';
 import { apiOf } from '../../lab/lab-context.ts';
@@ -48,7 +49,8 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
 async function recentWrites({ running, plan }: Lab, seconds: number): Promise<Result<RecentWrite[], LabError>> {
   const own = running?.data.recent.since(Date.now() - seconds * 1_000) ?? [];
   if (running === null || plan.data.kind !== 'url') return ok([...own]);
-  const found = await recentInInflux(plan.data.url, seconds);
+  const { url } = plan.data;
+  const found = await recentInInflux((statement) => askInflux(url, statement), seconds);
   return found.ok ? ok([...found.value, ...own]) : failure('unreachable', found.error);
 }
 

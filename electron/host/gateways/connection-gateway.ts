@@ -3,11 +3,20 @@
  * running. A read-only connection rejects every call that would change the cluster, regardless of the caller.
  */
 import { dirname } from 'node:path';
+import type { Result } from '../../../member/base/result.ts';
 import { parseJson } from '../../../member/base/text-checks.ts';
+import { fromInfluxOf } from '../../connections/recent-data.ts';
+import { recentInInflux, storedInInflux } from '../../lab/data/influx-recent.ts';
+import type { AskInflux } from '../../lab/data/subscriptions.ts';
 import type { Noticed } from '../../watch/cluster-watch.ts';
 import { jsonOf } from '../../watch/http-call.ts';
 import { StateStore } from '../../watch/state-store.ts';
-import { needsConfirmation, type ConnectionSecrets, type ConnectionSettings } from '../../contract/connections.ts';
+import {
+  needsConfirmation,
+  type ConnectionSecrets,
+  type ConnectionSettings,
+  type FoundMember,
+} from '../../contract/connections.ts';
 import { requests, type ClusterCalls, type RequestInput, type RequestOutput } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
 import type { LabFolder } from '../../lab/storage/lab-folder.ts';
@@ -15,7 +24,6 @@ import { changeLog } from '../../connections/change-log.ts';
 import { ReadBudget } from '../../connections/read-budget.ts';
 import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
 import type { LongWork } from '../../connections/read-connection.ts';
-import { recentElsewhere } from '../../connections/recent-data.ts';
 import { alignRemote, compareRemote, valuesOf, type RemoteMembers } from '../../connections/remote-comparison.ts';
 import { RemoteCluster } from '../../connections/remote-cluster.ts';
 import { RemoteLogs } from '../../connections/remote-logs.ts';
@@ -31,6 +39,8 @@ import { browse, exportFrom } from '../calls/project-calls.ts';
 export interface ConnectionGatewayOptions {
   readonly settings: ConnectionSettings;
   readonly secrets: () => Promise<ConnectionSecrets>;
+  /** Saves the members that were found, for the next start. */
+  readonly onFound?: (found: readonly FoundMember[]) => void;
   readonly host: HostState['host'];
   readonly version: string;
   /** The file that logs every change sent to the remote cluster. */
@@ -53,11 +63,13 @@ export class ConnectionGateway implements WireServer {
   private readonly logs = new RemoteLogs();
   private readonly budgets = new Map<string, ReadBudget>();
   private readonly running = new RunningWork();
+  private found: readonly FoundMember[];
   private cluster: RemoteCluster | null = null;
 
   constructor(options: ConnectionGatewayOptions) {
     const { settings, host, version, labOf, programs, checksOutputs, onTrouble } = options;
     this.options = options;
+    this.found = settings.found ?? [];
     this.store = new StateStore(connectionHost(settings, host, version));
     this.rollouts = new Rollouts({
       store: this.store,
@@ -134,7 +146,18 @@ export class ConnectionGateway implements WireServer {
     if (this.pages.size === 0 || this.cluster !== null) return;
     const { settings, network = realNetwork } = this.options;
     const onNoticed = (noticed: readonly Noticed[]): void => this.listeners.forEach((listener) => listener(noticed));
-    this.cluster = new RemoteCluster({ settings, secrets, store: this.store, network, logs: this.logs, onNoticed });
+    this.cluster = new RemoteCluster({
+      settings: { ...settings, found: this.found },
+      onFound: (found) => {
+        this.found = found;
+        this.options.onFound?.(found);
+      },
+      secrets,
+      store: this.store,
+      network,
+      logs: this.logs,
+      onNoticed,
+    });
   }
 
   private stopIfUnused(): void {
@@ -156,13 +179,10 @@ export class ConnectionGateway implements WireServer {
       'lab.past': async () => [],
       'api.read': (order) => this.read(order),
       'api.change': (change) => this.change(change),
-      'data.recent': async ({ seconds }) => {
-        const [first] = this.reached().reached;
-        if (first === undefined) throw new HostFailure('unreachable', 'no member of this cluster is responding');
-        const writes = await recentElsewhere(first.api, seconds);
-        if (!writes.ok) throw new HostFailure('unreachable', writes.error);
-        return { writes: writes.value };
-      },
+      'data.recent': async ({ seconds, measurements }) => ({
+        writes: await this.fromInflux((ask) => recentInInflux(ask, seconds, measurements)),
+      }),
+      'connection.measurements': () => this.fromInflux(storedInInflux),
       'config.read': async ({ name }) => {
         const member = this.reached().reached.find((one) => one.name === name);
         if (member === undefined) throw new HostFailure('unreachable', `${name} is not responding`);
@@ -207,6 +227,15 @@ export class ConnectionGateway implements WireServer {
         if (work.signal.aborted) throw new HostFailure('refused', 'you cancelled the comparison');
       }),
     );
+  }
+
+  private async fromInflux<T>(read: (ask: AskInflux) => Promise<Result<T, string>>): Promise<T> {
+    const [{ cluster }, [first]] = [this, this.reached().reached];
+    if (cluster === null || first === undefined)
+      throw new HostFailure('unreachable', 'no member of this cluster is responding');
+    const found = await fromInfluxOf(first.api, (url) => cluster.detourTo(url), read);
+    if (!found.ok) throw new HostFailure('unreachable', found.error);
+    return found.value;
   }
 
   private reached(): RemoteMembers {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { hasInfluxd, startInfluxd } from '../../../member/daemon/testing/influxd-process.ts';
-import { recentInInflux } from './influx-recent.ts';
+import { recentInInflux, storedInInflux } from './influx-recent.ts';
+import { askInflux } from './subscriptions.ts';
 
 test.skipIf(!hasInfluxd)('influxd: reads what its subscribers received recently, with the same types', async () => {
   const influxd = await startInfluxd();
@@ -16,7 +17,13 @@ test.skipIf(!hasInfluxd)('influxd: reads what its subscribers received recently,
     const old = `m v=1 ${now - 400_000_000_000n}`;
     expect(await influxd.write('telegraf', [...lines, old].join('\n'))).toBe(204);
     expect(await influxd.write('other', 'm v=1')).toBe(204);
-    expect(await recentInInflux(influxd.url, 300)).toEqual({
+    const ask = (statement) => askInflux(influxd.url, statement);
+    expect((await recentInInflux(ask, 300, ['disk io'])).value).toMatchObject([{ lines: `${lines[0]}\n` }]);
+    expect((await storedInInflux(ask)).value).toMatchObject([
+      { name: 'disk io', tags: ['host', 'path'], fields: ['float', 'string', 'bool', 'int'].map((type) => ({ type })) },
+      { db: 'telegraf', rp: 'autogen', name: 'm', tags: [], fields: [{ name: 'v' }] },
+    ]);
+    expect(await recentInInflux(ask, 300)).toEqual({
       ok: true,
       value: [{ db: 'telegraf', rp: 'autogen', lines: `${lines.join('\n')}\n` }],
     });

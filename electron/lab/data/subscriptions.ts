@@ -1,7 +1,7 @@
 /** Lists and drops subscriptions on an InfluxDB 1.x server. Only subscriptions that the caller names are dropped. */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { httpCall } from '../../watch/http-call.ts';
+import { httpCall, type Access } from '../../watch/http-call.ts';
 
 export interface Subscription {
   readonly database: string;
@@ -47,8 +47,12 @@ export async function subscriptionsTo(
   return ok(own.map(({ database, retentionPolicy, name }) => ({ database, retentionPolicy, name })));
 }
 
-export async function listSubscriptions(influx: string): Promise<Result<readonly FullSubscription[], string>> {
-  const listed = await askInflux(influx, 'SHOW SUBSCRIPTIONS');
+export function listSubscriptions(influx: string): Promise<Result<readonly FullSubscription[], string>> {
+  return subscriptionsIn((statement) => askInflux(influx, statement));
+}
+
+export async function subscriptionsIn(ask: AskInflux): Promise<Result<readonly FullSubscription[], string>> {
+  const listed = await ask('SHOW SUBSCRIPTIONS');
   if (!listed.ok) return listed;
   const found = listed.value.flatMap(({ name: database, columns, values }) =>
     values.flatMap((row) => {
@@ -126,10 +130,16 @@ export function quoted(name: string): string {
 
 type Series = NonNullable<z.infer<typeof answerShape>['results'][number]['series']>;
 
+export type AskInflux = (statement: string) => Promise<Result<Series, string>>;
+
 /** Runs a statement and returns the series from the response. The error includes the statement. */
-export async function askInflux(influx: string, statement: string): Promise<Result<Series, string>> {
+export async function askInflux(
+  influx: string,
+  statement: string,
+  access: Access = {},
+): Promise<Result<Series, string>> {
   const url = `${influx.replace(/\/$/, '')}/query?${new URLSearchParams({ q: statement }).toString()}`;
-  const answer = await httpCall(url, { method: 'POST' });
+  const answer = await httpCall(url, { ...access, method: 'POST' });
   if (!answer.ok) return err(`InfluxDB at ${withoutLogin(influx)} is not responding: ${answer.error}`);
   const { status, body } = answer.value;
   const read = status === 200 ? parsed(body) : undefined;

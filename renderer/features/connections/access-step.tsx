@@ -39,6 +39,7 @@ export function AccessStep({ draft, onDraft, failure }: AccessProps): ReactEleme
           <TextField
             label={settings.login === 'token' ? 'Token' : 'Password'}
             type="password"
+            autoFocus={settings.login === 'token' || Boolean(settings.user)}
             value={(settings.login === 'token' ? secrets.token : secrets.password) ?? ''}
             onChange={(text) => setSecret(settings.login === 'token' ? { token: text } : { password: text })}
           />
@@ -76,17 +77,27 @@ export function AccessStep({ draft, onDraft, failure }: AccessProps): ReactEleme
           </CheckField>
         </div>
       )}
+      <TunnelChoice draft={draft} onDraft={onDraft} failure={failure} />
+    </div>
+  );
+}
+
+export function TunnelChoice({ draft, onDraft, failure }: AccessProps): ReactElement {
+  const { settings, secrets } = draft;
+  const setTunnel = (tunnel: TunnelSettings | null): void => onDraft({ ...draft, settings: { ...settings, tunnel } });
+  return (
+    <div className="grid gap-4">
       <CheckField
         label="Connect through an SSH host"
         isOn={settings.tunnel !== null}
-        onChange={(isOn) => set({ tunnel: isOn ? freshTunnel : null })}
+        onChange={(isOn) => setTunnel(isOn ? freshTunnel : null)}
       />
       {settings.tunnel !== null && (
         <TunnelFields
           tunnel={settings.tunnel}
           password={secrets.tunnelPassword ?? ''}
-          onTunnel={(tunnel) => set({ tunnel })}
-          onPassword={(tunnelPassword) => setSecret({ tunnelPassword })}
+          onTunnel={setTunnel}
+          onPassword={(tunnelPassword) => onDraft({ ...draft, secrets: { ...secrets, tunnelPassword } })}
           hostKey={failure?.hostKey ?? null}
         />
       )}

@@ -13,7 +13,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/fields.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { AccessStep } from './access-step.tsx';
+import { AccessStep, TunnelChoice } from './access-step.tsx';
 import { freshDraft, furthestReport, isReached, withAddresses, type Draft } from './draft.ts';
 import { SafetyStep } from './safety-step.tsx';
 
@@ -63,18 +63,21 @@ export function ConnectWizard({ edited, onClose }: WizardProps): ReactElement {
       <Steps step={step} />
       <div className="min-h-0 overflow-y-auto px-[22px] pb-[18px]">
         {step === 'Address' && (
-          <TextField
-            label="API address of any member"
-            isMono
-            autoFocus
-            value={wizard.text}
-            onChange={wizard.setText}
-            placeholder="https://kapacitor-1.example.com:9092"
-            hint={
-              'Same format as KAPACITOR_URL. The other members are found automatically. ' +
-              'For InfluxData’s Kapacitor, enter the addresses of all servers, separated by spaces.'
-            }
-          />
+          <div className="grid gap-4">
+            <TextField
+              label="API address of any member"
+              isMono
+              autoFocus
+              value={wizard.text}
+              onChange={wizard.setText}
+              placeholder="https://kapacitor-1.example.com:9092"
+              hint={
+                'Same format as KAPACITOR_URL. The other members are found automatically. ' +
+                'For InfluxData’s Kapacitor, enter the addresses of all servers, separated by spaces.'
+              }
+            />
+            <TunnelChoice draft={draft} onDraft={wizard.setDraft} failure={probed?.state.tunnel ?? null} />
+          </div>
         )}
         {step === 'Access' && (
           <AccessStep draft={draft} onDraft={wizard.setDraft} failure={probed?.state.tunnel ?? null} />

@@ -1,4 +1,5 @@
 /** Discovers the measurements, fields and tags in the data, so that a form can offer them. */
+import type { StoredMeasurement } from '../../../electron/contract/requests.ts';
 import { hasValue, type Block } from '../../../member/influx/block.ts';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
 import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
@@ -37,6 +38,22 @@ export function measurementsIn(writes: readonly PreviewWrite[]): readonly KnownM
     }
   }
   return [...found.values()].toSorted((a, b) => b.points - a.points).map(shown);
+}
+
+/** Adds the measurements of which only the names are known. */
+export function withStored(
+  read: readonly KnownMeasurement[],
+  stored: readonly StoredMeasurement[],
+): readonly KnownMeasurement[] {
+  const unread = stored
+    .filter(({ db, rp, name }) => !read.some((one) => one.db === db && one.rp === rp && one.name === name))
+    .map(({ fields, tags, ...place }) => ({
+      ...place,
+      points: 0,
+      fields: fields.filter(({ type }) => type === 'float' || type === 'int').map(({ name }) => name),
+      tags: new Map(tags.map((tag) => [tag, []])),
+    }));
+  return [...read, ...unread];
 }
 
 /** Undefined if the rule's measurement has not arrived. */

@@ -174,7 +174,9 @@ function WatchFields({ rule, set, known }: PartProps & { readonly known: readonl
 export function withMeasurement(rule: Rule, known: KnownMeasurement): Rule {
   const tags = [...known.tags];
   // Telegraf reports each CPU core separately, plus a total for all cores, which it tags `cpu-total`.
-  const total = tags.find(([, values]) => values.length > 1 && values.includes('cpu-total'));
+  const total = tags.find(([tag, values]) =>
+    values.length === 0 ? tag === 'cpu' && known.name === 'cpu' : values.length > 1 && values.includes('cpu-total'),
+  );
   const group = tags.find(([tag]) => tag === 'host') ?? tags.find(([tag]) => tag !== total?.[0]);
   return {
     ...withField(rule, known.fields[0] ?? ''),

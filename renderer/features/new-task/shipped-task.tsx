@@ -1,29 +1,29 @@
 /** A task that begins as one of the shipped rules. */
-import { useMemo, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import { ruleFacts, ruleId, type RuleId } from '../../../electron/contract/shipped-rules.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
 import { shippedScript } from '../../shared/rules/shipped-scripts.ts';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
-import { useTryData, type TryDataState } from '../../shared/try/try-data.ts';
+import type { TryDataState } from '../../shared/try/try-data.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
-import { measurementsIn, type KnownMeasurement } from './measurements.ts';
+import type { KnownMeasurement } from './measurements.ts';
 import { filledScript, shippedRows } from './shipped-draft.ts';
 import { TaskHead, TaskName, useNameProblem } from './task-head.tsx';
 import { Variables } from './template-task.tsx';
+import { useRuleData } from './use-rule-data.ts';
 
 const rules = ruleId.options.map((id) => ({ id, ...ruleFacts(shippedScript(id)) }));
 
 export function ShippedTask({ task }: { readonly task: NewTask }): ReactElement {
   const { isNarrow } = useFrame();
-  const recent = useTryData({ kind: 'recent', seconds: 300 });
-  const known = useMemo(() => measurementsIn(recent.data?.writes ?? []), [recent.data]);
   const shipped = shippedScript(task.shipped);
   const { measurement } = ruleFacts(shipped);
-  const places = known.filter((one) => one.name === measurement);
+  const { known, ...recent } = useRuleData(measurement, 300);
+  const places = known.filter((one) => one.name === measurement && one.points > 0);
   const place = places.find(({ db }) => db === 'telegraf') ?? places[0];
   const rows = shippedRows(shipped, task.shippedValues);
   const script = filledScript(shipped, rows, place);

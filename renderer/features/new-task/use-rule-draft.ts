@@ -9,18 +9,16 @@ import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import type { Rule } from '../../shared/rules/rule.ts';
 import { ruleOf, scriptOf } from '../../shared/rules/rule-script.ts';
-import { useTryData } from '../../shared/try/try-data.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
-import { measurementsIn, type KnownMeasurement } from './measurements.ts';
+import type { KnownMeasurement } from './measurements.ts';
 import { withMeasurement } from './rule-form.tsx';
+import { useRuleData } from './use-rule-data.ts';
 
 /**
  * The last 15 minutes, which is all the data that the lab retains. The script always runs on all of it, because a rule
  * of the `relative` kind compares each value with an older one.
  */
-const recent = { kind: 'recent', seconds: 900 } as const;
-
-const none: readonly KnownMeasurement[] = [];
+const recentSeconds = 900;
 
 export interface RuleDraft {
   readonly rule: Rule;
@@ -46,8 +44,7 @@ export interface RuleDraft {
 
 export function useRuleDraft(task: NewTask): RuleDraft {
   const { rule } = task;
-  const { data, error } = useTryData(recent);
-  const known = useMemo(() => (data === null ? none : measurementsIn(data.writes)), [data]);
+  const { data, error, known } = useRuleData(rule.measurement, recentSeconds);
   const topic = useHost((host) => host.topics.find(({ handlers }) => handlers > 0)?.topic ?? '');
   const script = task.script ?? scriptOf(rule);
   const isForm = useMemo(() => ruleOf(script, rule) !== null, [script, rule]);

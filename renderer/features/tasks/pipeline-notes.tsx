@@ -1,6 +1,7 @@
 /** Notes about a running task: why it produces no output, and which nodes are too expensive. */
 import { Info, TriangleAlert } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
+import { useIsLab } from '../../shared/app/lab-context.tsx';
 import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
 import { varsOf } from '../../shared/tickscript/script-vars.ts';
 import { whySilent, type Silence } from '../../shared/tickscript/why-silent.ts';
@@ -27,7 +28,8 @@ export function PipelineNotes({ row, live, script, isEdited, onNode }: PipelineN
   // output.
   const isExplained = useTryChoice(({ kind }) => kind === 'recent') && !isEdited;
   const { pipeline, arriving, growth } = live;
-  const isAskedWhy = isSilent(pipeline) && !isExplained;
+  // The answer takes all of the recent data, which is too much to ask of a connection's InfluxDB.
+  const isAskedWhy = useIsLab() && isSilent(pipeline) && !isExplained;
   // The hints combine node statistics with the script's text. The statistics come from the running script, so show no
   // hints once the text has been edited.
   const [hint] = (isEdited || isAskedWhy ? [] : pipeline.nodes).flatMap((node) => {

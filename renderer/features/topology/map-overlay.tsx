@@ -45,7 +45,9 @@ export function MapOverlay({ model, lit, height }: MapOverlayProps): ReactElemen
       {places.kind === 'circle' && topic !== null && <TopicHub at={places.center} sender={senderOf(model)} />}
       {places.data !== null && <DataCard at={places.data} model={model} />}
       <InboxCard at={places.inbox} model={model} />
-      {members.length === 1 && noteAt.y + noteHeight <= height && <LonelyNote at={noteAt} />}
+      {members.length === 1 && members[0]?.process !== 'unreachable' && noteAt.y + noteHeight <= height && (
+        <LonelyNote at={noteAt} />
+      )}
       <AsOf />
     </>
   );

@@ -161,7 +161,7 @@ test('a connection with a single, silent member offers neither to add nor to sta
   const { host, pass } = await renderLab('remote');
   for (const name of ['kapacitor-1', 'kapacitor-2']) host.cluster.set({ part: 'member-gone', name });
   await pass(200);
-  expect(screen.getByText('No other member can take over.')).toBeTruthy();
+  expect(screen.queryByText('No other member can take over.')).toBeNull();
   expect(screen.getByText('Connection checks')).toBeTruthy();
   expect(screen.queryAllByText(/^(Add member|Start only)/)).toEqual([]);
 });

@@ -5,7 +5,7 @@ import type { Remedy } from '../../state/selectors/story-parts.ts';
 import { Button } from '../../ui/button.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { useCanChange, useIsPast } from '../app/lab-context.tsx';
-import { openNewHandler, openTask, session } from '../app/session.ts';
+import { connectTo, openNewHandler, openTask, session } from '../app/session.ts';
 import { useActions } from '../app/use-actions.tsx';
 import { openNewTask } from '../rules/new-task.ts';
 import { useTaskChanges } from '../tasks/task-changes.ts';
@@ -32,6 +32,10 @@ function useOffer(remedy: Remedy | null | undefined): Offer | null {
       open();
     },
   });
+  if (remedy?.cause === 'login') {
+    const { login } = remedy.settings;
+    return leading(login === 'none' ? 'Enter a login' : `Enter the ${login}`, () => connectTo(remedy.settings));
+  }
   if (remedy === null || remedy === undefined || !canChange || isPast) return null;
   switch (remedy.cause) {
     case 'paused':

@@ -1,7 +1,9 @@
 /** The database, measurement, field and tag names that a script can use, taken from the lab's latest data. */
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
+import type { StoredMeasurement } from '../../../electron/contract/requests.ts';
 import { namesIn, noNames, type DataNames } from '../../../member/pipeline/editing/data-names.ts';
-import { useLab } from '../app/lab-context.tsx';
+import { useIsLab, useLab } from '../app/lab-context.tsx';
+import { useStoredMeasurements } from '../try/use-stored-measurements.ts';
 
 const secondsBack = 60;
 
@@ -10,7 +12,7 @@ const secondsBack = 60;
  * They are fetched only once, because they rarely change while a script is being edited.
  */
 export function useDataNames(): DataNames {
-  const { bridge } = useLab();
+  const [{ bridge }, isLab, { stored }] = [useLab(), useIsLab(), useStoredMeasurements()];
   const [names, setNames] = useState(noNames);
   useEffect(() => {
     let isOver = false;
@@ -19,10 +21,23 @@ export function useDataNames(): DataNames {
       // If the request fails, the editor's autocomplete offers only TICKscript's built-in names.
       if (answer.ok && !isOver) setNames(namesIn(answer.value.writes));
     };
-    void read();
+    if (isLab) void read();
     return () => {
       isOver = true;
     };
-  }, [bridge]);
-  return names;
+  }, [bridge, isLab]);
+  return useMemo(() => (stored === null ? names : namesOf(stored)), [names, stored]);
+}
+
+function namesOf(stored: readonly StoredMeasurement[]): DataNames {
+  return {
+    databases: [...new Set(stored.map(({ db }) => db))],
+    retentionPolicies: [...new Set(stored.map(({ rp }) => rp))],
+    measurements: stored.map(({ name, fields, tags }) => ({
+      name,
+      fields: fields.map((field) => field.name),
+      types: new Map(fields.map((field) => [field.name, field.type])),
+      tags: tags.map((tag) => ({ name: tag, values: [] })),
+    })),
+  };
 }

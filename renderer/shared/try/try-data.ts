@@ -11,14 +11,14 @@ import { figure } from '../../state/selectors/words.ts';
 import type { Dbrp } from '../api/tasks.ts';
 import { memberApi } from '../api/member-api.ts';
 import { onChange } from '../api/read-again.ts';
-import { useLab } from '../app/lab-context.tsx';
+import { useIsLab, useLab } from '../app/lab-context.tsx';
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import { csvToLines, isCsv } from '../../../member/tasks/script-tests/csv-data.ts';
 import { wallNow } from '../../ui/clock.ts';
 import type { TryInput } from './run-try.ts';
 
 export type TrySource =
-  | { readonly kind: 'recent'; readonly seconds: number }
+  | { readonly kind: 'recent'; readonly seconds: number; readonly measurements?: readonly string[] }
   /** The answers that a batch script would have got from InfluxDB in the last `seconds`. */
   | { readonly kind: 'queries'; readonly seconds: number; readonly influx: string; readonly draft: ScriptVersion }
   /** Line protocol, CSV or a description of series. The task gets the points, whichever database it reads. */
@@ -82,7 +82,7 @@ export async function readTryData(
     });
   }
   if (source.kind === 'recent') {
-    const answer = await bridge.request('data.recent', { seconds: source.seconds });
+    const answer = await bridge.request('data.recent', { seconds: source.seconds, measurements: source.measurements });
     return answer.ok ? ok({ writes: placed(answer.value.writes) }) : err(answer.error);
   }
   const path = `/recordings/${encodeURIComponent(source.id)}/data?limit=${mostPoints}`;
@@ -122,11 +122,11 @@ export interface TryDataState {
 const nothingYet: TryDataState = { data: null, error: null };
 
 /**
- * Loads the data for a source. If the source is the last few minutes, the data is refreshed periodically. If `source`
- * is null, nothing is loaded.
+ * Loads the data for a source, unless it is null. A lab's last few minutes are refreshed periodically. A connection's
+ * are read once, because its InfluxDB has other work.
  */
 export function useTryData(source: TrySource | null): TryDataState {
-  const { bridge } = useLab();
+  const [{ bridge }, isLab] = [useLab(), useIsLab()];
   const key = JSON.stringify(source);
   const [state, setState] = useState({ key, read: nothingYet });
   useEffect(() => {
@@ -147,7 +147,7 @@ export function useTryData(source: TrySource | null): TryDataState {
           return { key, read: answer.ok ? { data: answer.value, error: null } : { data: last, error: answer.error } };
         });
       }
-      if ('seconds' in of) timer = setTimeout(() => void read(), refreshMs);
+      if ('seconds' in of && (isLab || document.hidden)) timer = setTimeout(() => void read(), refreshMs);
     };
     // When the user changes something on a member, refetch only if the last read failed, because this data can be
     // large.
@@ -160,6 +160,6 @@ export function useTryData(source: TrySource | null): TryDataState {
       isOver = true;
       clearTimeout(timer);
     };
-  }, [bridge, key]);
+  }, [bridge, key, isLab]);
   return state.key === key ? state.read : nothingYet;
 }

@@ -1,4 +1,5 @@
 /** The one-line status of a remote cluster. It says which members are responding and what is known about the rest. */
+import { failedStep } from '../../../electron/contract/connections.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import { answers } from './sides.ts';
 import { age, clock, counted, listed } from './words.ts';
@@ -27,6 +28,7 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
         : `${allOf(members.length)} of ${name} are responding.`;
     return { text: all, isWrong: false };
   }
+  if (isLoginRefused(host)) return { text: refusalText(host), isWrong: true };
   if (up.length === 0) {
     const seen = Math.max(...members.map(({ seenAt }) => seenAt ?? 0));
     const since = seen === 0 ? 'has not responded yet' : `has not responded for ${age(now - seen)}`;
@@ -41,6 +43,18 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
   const verb = away.length === 1 ? 'has' : 'have';
   const gossip = isAlive ? ` The others still see ${away.length === 1 ? 'it' : 'them'} as alive.` : '';
   return { text: `${names} ${verb} not responded to API requests since ${since}.${gossip}`, isWrong: true };
+}
+
+/** True if no member can be used, and one has refused the login. */
+export function isLoginRefused({ connection, members }: HostState): boolean {
+  const isRefused = connection?.reach.some(({ report }) => failedStep(report) === 'login') === true;
+  return isRefused && members.every(({ process }) => process !== 'running');
+}
+
+function refusalText({ connection, lab: { plan } }: HostState): string {
+  const { login, user } = connection?.settings ?? {};
+  if (login === 'none') return `${plan.name} needs a login.`;
+  return `${plan.name} has refused ${login === 'token' ? 'the token' : `the login of ${user}`}.`;
 }
 
 /**

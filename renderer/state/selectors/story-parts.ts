@@ -1,4 +1,5 @@
 /** The parts of a status sentence, shared by the rules in story.ts and alert-story.ts. */
+import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { Stoppage } from '../../../electron/contract/stoppage.ts';
 import type { MapStatus } from './members.ts';
 
@@ -13,7 +14,10 @@ export interface Story {
   readonly remedy?: Remedy | undefined;
 }
 
-export type Remedy = Stoppage | { readonly cause: 'no-handler'; readonly topic: string };
+export type Remedy =
+  | Stoppage
+  | { readonly cause: 'no-handler'; readonly topic: string }
+  | { readonly cause: 'login'; readonly settings: ConnectionSettings };
 
 export const strong = (text: string): StoryPart => ({ strong: text });
 

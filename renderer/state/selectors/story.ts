@@ -12,7 +12,7 @@ import { accountStory, flowStory } from './alert-story.ts';
 import { justMs } from './deliveries.ts';
 import { agreementStory, failedStart, troubleStory, type MembersStory, type Scene } from './members-story.ts';
 import { allMembers } from './members.ts';
-import { remoteStory } from './remote-story.ts';
+import { isLoginRefused, remoteStory } from './remote-story.ts';
 import { shownVerdict } from './shown-verdict.ts';
 import { strong, wrong, type Remedy, type Story } from './story-parts.ts';
 import { isActive, shownTopic } from './topics.ts';
@@ -138,7 +138,11 @@ function elsewhere({ host, now }: Scene): Story | null {
   if (isReached && knowsMembers) return null;
   const { text, isWrong } = remoteStory(host, now);
   const alone = members.length > 1 ? ' They are not in a cluster.' : '';
-  if (isWrong) return wrong('unknown', [text]);
+  if (isWrong)
+    return {
+      ...wrong('unknown', [text]),
+      remedy: isLoginRefused(host) ? { cause: 'login', settings: connection.settings } : undefined,
+    };
   if (knowsMembers) return { tone: 'calm', glyph: 'starting', parts: [text] };
   return { tone: 'calm', glyph: 'unknown', parts: [strong(`${verdictWords.unknown}.`), ` ${text}${alone}`] };
 }

@@ -1,0 +1,45 @@
+/**
+ * The members that each connection has found, for the day on which the entered address is down. They have a file of
+ * their own, so that an export or an import never carries an address that the user has not seen.
+ */
+import { z } from 'zod';
+import { formatVersions } from '../../member/base/format-version.ts';
+import { foundMember, type ConnectionSettings, type FoundMember } from '../contract/connections.ts';
+import { writeWhole } from '../lab/storage/lab-files.ts';
+import { savedJson } from '../lab/storage/saved-file.ts';
+
+const entry = z.object({ name: z.string(), route: z.string(), members: z.array(foundMember).readonly() });
+const fileSchema = z.object({ connections: z.array(entry) });
+
+/** Behind another SSH host, the same address can be another machine. */
+const routeOf = ({ urls, tunnel }: ConnectionSettings): string => [...urls, tunnel?.host ?? []].flat().join(' ');
+
+export class FoundMembers {
+  private readonly file: string;
+  private entries: readonly z.infer<typeof entry>[];
+  private readonly isNewer: boolean;
+
+  /** A damaged file counts as empty, because the members can be found again. */
+  constructor(file: string) {
+    const json = savedJson(file, 'foundMembers');
+    this.file = file;
+    this.isNewer = !json.ok && json.error.kind === 'newer';
+    this.entries = (json.ok ? fileSchema.safeParse(json.value).data?.connections : undefined) ?? [];
+  }
+
+  of(settings: ConnectionSettings): readonly FoundMember[] {
+    return this.entries.find(({ name, route }) => name === settings.name && route === routeOf(settings))?.members ?? [];
+  }
+
+  /** Replaces what is kept under the connection's name, and under the one that it had `before`. */
+  async set(settings: ConnectionSettings, members: readonly FoundMember[], before = settings.name): Promise<void> {
+    const connections = [
+      ...this.entries.filter(({ name }) => name !== settings.name && name !== before),
+      ...(members.length === 0 ? [] : [{ name: settings.name, route: routeOf(settings), members }]),
+    ];
+    if (JSON.stringify(connections) === JSON.stringify(this.entries)) return;
+    this.entries = connections;
+    const text = `${JSON.stringify({ version: formatVersions.foundMembers, connections }, null, 2)}\n`;
+    if (!this.isNewer) await writeWhole(this.file, text);
+  }
+}

@@ -1,0 +1,21 @@
+/** The data that a rule is written for. Of a connection's InfluxDB, only the rule's own measurement is read. */
+import { useMemo } from 'react';
+import { useIsLab } from '../../shared/app/lab-context.tsx';
+import { useTryData, type TryDataState } from '../../shared/try/try-data.ts';
+import { useStoredMeasurements } from '../../shared/try/use-stored-measurements.ts';
+import { measurementsIn, withStored, type KnownMeasurement } from './measurements.ts';
+
+const noData = { writes: [] };
+
+export function useRuleData(
+  measurement: string,
+  seconds: number,
+): TryDataState & { readonly known: readonly KnownMeasurement[] } {
+  const isLab = useIsLab();
+  const { stored, error } = useStoredMeasurements();
+  const isStored = stored?.some(({ name }) => name === measurement);
+  const recent = { kind: 'recent', seconds } as const;
+  const read = useTryData(isLab ? recent : isStored === true ? { ...recent, measurements: [measurement] } : null);
+  const known = useMemo(() => withStored(measurementsIn(read.data?.writes ?? []), stored ?? []), [read.data, stored]);
+  return { data: isStored === false ? noData : read.data, error: error ?? read.error, known };
+}
