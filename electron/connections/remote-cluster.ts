@@ -70,7 +70,7 @@ interface Reached {
   hasVendorList: boolean;
   /** The latest member list that this member returned. Null while the member is not responding. */
   view: ClusterView | null;
-  /** This member's cluster ID, according to another member that lists it. Null if no other member has listed it. */
+  /** The ID of the cluster in which it was first listed beside others. Null if it has always been alone. */
   listedIn: string | null;
   failures: number;
   nextTryAt: number | null;
@@ -141,6 +141,22 @@ export class RemoteCluster {
   client(name: string): MemberClient | null {
     const member = this.members.get(name);
     return member === undefined ? null : new MemberClient(member.url, member.access ?? {});
+  }
+
+  /** A client whose streams can't use up the sockets that watch the member. Null unless the member responds. */
+  separateClient(name: string): MemberClient | null {
+    const member = this.members.get(name);
+    if (member === undefined || memberState(this.options, name)?.process !== 'running') return null;
+    const { agent, headers } = this.newAccess(member);
+    return new MemberClient(member.url, { agent, headers: { ...headers, connection: 'close' } });
+  }
+
+  /** Finds a member by its name, by the `host:port` that is used for it, or by the one that its cluster lists. */
+  nameAt(address: string): string | undefined {
+    const all = [...this.members.values()];
+    const listed = all.flatMap(({ view }) => view?.members ?? []).find(({ api }) => api === address);
+    const found = this.members.get(address) ?? all.find(({ url }) => new URL(url).host === address);
+    return this.options.store.state.members.find(({ id }) => id === listed?.id)?.name ?? found?.name;
   }
 
   /** The way to another server in the cluster's network. */
@@ -382,7 +398,7 @@ export class RemoteCluster {
       const id = memberState(this.options, member.name)?.id;
       const listsIt = ({ members }: ClusterView): boolean =>
         members.some((one) => one.id === id || member.url.endsWith(`//${one.api}`));
-      member.listedIn ??= views.find((view) => view !== member.view && listsIt(view))?.['cluster-id'] ?? null;
+      member.listedIn ??= views.find((view) => view.members.length > 1 && listsIt(view))?.['cluster-id'] ?? null;
       // Only the lists from the member's original cluster count. A removed member still lists itself, but under a new
       // cluster ID.
       const ofCluster = views.filter((view) => view['cluster-id'] === member.listedIn);

@@ -1,40 +1,23 @@
 /**
- * Uses the vendor's `kapacitorctl` to get the member list from a member whose HTTP API has no cluster routes.
- * `kapacitorctl` has no option for a private CA, and passing it the member's URL would expose the password to other
- * programs. So we point it at a relay on loopback instead, with a password valid only for this call. The relay forwards
- * only GET requests to the member.
+ * Uses the vendor's `kapacitorctl` to get the member list from a member whose HTTP API has no cluster routes. That
+ * program has no option for a private CA, and must not learn the password, so it gets a relay that only reads.
  */
 import { execFile } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
+import { ok } from '../../member/base/result.ts';
 import type { MemberClient } from '../watch/member-client.ts';
+import { openRelay, refusal } from './relay.ts';
 
 const limitMs = 5_000;
-const api = '/kapacitor/v1';
 
 /**
  * Gets the member list by running `kapacitorctl member list`. Null if that program is missing or can't get the list.
  */
 export async function vendorList(client: MemberClient, program = 'kapacitorctl'): Promise<ClusterView | null> {
-  const password = randomBytes(24).toString('hex');
-  const login = `Basic ${Buffer.from(`lab:${password}`).toString('base64')}`;
-  const relay = createServer((request, response) => {
-    const { url = '', method, headers } = request;
-    if (headers.authorization !== login) return void response.writeHead(401).end();
-    if (method !== 'GET' || !url.startsWith(`${api}/`)) return void response.writeHead(403).end();
-    void client.request(url.slice(api.length), { timeoutMs: limitMs }).then((answer) => {
-      if (!answer.ok) return response.writeHead(502).end(JSON.stringify({ error: answer.error }));
-      const { status, body, headers: given } = answer.value;
-      const type = given['content-type'] ?? 'application/json';
-      return response.writeHead(status, { 'content-type': type }).end(status === 204 ? undefined : body);
-    });
+  const { url, close } = await openRelay({
+    memberAt: () => ok({ name: '', client }),
+    change: async () => refusal(403, 'this relay only reads'),
   });
-  relay.listen(0, '127.0.0.1');
-  await once(relay, 'listening');
-  const url = `http://lab:${password}@127.0.0.1:${(relay.address() as AddressInfo).port}`;
   try {
     const text = await new Promise<string>((resolve) => {
       const env = { ...process.env, KAPACITOR_URL: url };
@@ -44,8 +27,7 @@ export async function vendorList(client: MemberClient, program = 'kapacitorctl')
     });
     return readMemberList(text, Date.now());
   } finally {
-    relay.closeAllConnections();
-    relay.close();
+    close();
   }
 }
 

@@ -354,6 +354,8 @@ export const requests = {
     apiAnswer,
     true,
   ),
+  /** Answers a terminal's question with the name that the user has typed. Without one, the command is refused. */
+  'connection.confirm': call(z.object({ question: z.string(), confirmed: z.string().optional() }), nothing, true),
   /** Immediately tries again to reach every member of the connected cluster. */
   'connection.probe': call(nothing, nothing, false),
   /** How far this call has got. Null if it is not running. */

@@ -12,6 +12,7 @@ import { delimiter, join } from 'node:path';
 const startup = String.raw`
 function prompt { $env:PS1 }
 $KAPACITOR_URL = $env:KAPACITOR_URL
+if (Get-Module PSReadLine) { Set-PSReadLineOption -HistorySaveStyle SaveNothing }
 Remove-Item alias:curl -ErrorAction Ignore
 foreach ($name in 'kapacitor', 'kapacitorctl', 'kapacitord', 'kapacitor-lab') {
   Set-Item function:$name {

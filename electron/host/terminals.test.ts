@@ -23,10 +23,10 @@ afterEach(() => {
 
 function open(): { id: string; text: () => string; notices: TerminalNotice[] } {
   const id = terminals.open({
-    member: 'kapacitor-2',
-    api: 'http://127.0.0.1:19095',
+    prompt: 'kapacitor-2',
+    variables: { KAPACITOR_URL: 'http://127.0.0.1:19095', KAPACITOR_LAB_DIR: dir },
     binFolder: dir,
-    labFolder: dir,
+    folder: dir,
     columns: 80,
     rows: 24,
     watchdog,

@@ -13,16 +13,19 @@ import { HostFailure } from './host-failure.ts';
 import { powerShell } from './powershell.ts';
 
 export interface TerminalRequest {
-  readonly member: string;
-  /** The member's API URL, such as `http://127.0.0.1:19092`. */
-  readonly api: string;
+  readonly prompt: string;
+  /** Shown above the first prompt. */
+  readonly greeting?: string;
+  /** `KAPACITOR_URL`, and what else the programs need. */
+  readonly variables: Readonly<Record<string, string>>;
   readonly binFolder: string;
-  /** The shell's working directory. It contains the lab's sample files. */
-  readonly labFolder: string;
+  /** The shell's working directory. */
+  readonly folder: string;
   readonly columns: number;
   readonly rows: number;
   /** Kills the registered shells if the lab dies. */
-  readonly watchdog: Pick<WatchdogLink, 'add' | 'remove'>;
+  readonly watchdog?: Pick<WatchdogLink, 'add' | 'remove'>;
+  readonly onEnd?: () => void;
 }
 
 const keptCharacters = 256 * 1024;
@@ -47,19 +50,21 @@ export class Terminals {
       name: 'xterm-256color',
       cols: request.columns,
       rows: request.rows,
-      cwd: request.labFolder,
+      cwd: request.folder,
       env: environment,
     });
     const id = randomUUID();
-    const terminal: Terminal = { pty, listeners: new Set(), kept: '', exitCode: null };
+    const kept = request.greeting === undefined ? '' : `${request.greeting}\r\n`;
+    const terminal: Terminal = { pty, listeners: new Set(), kept, exitCode: null };
     this.terminals.set(id, terminal);
-    request.watchdog.add(pty.pid);
+    request.watchdog?.add(pty.pid);
     pty.onData((data) => {
       terminal.kept = (terminal.kept + data).slice(-keptCharacters);
       for (const listener of terminal.listeners) listener({ kind: 'data', data });
     });
     pty.onExit(({ exitCode }) => {
-      request.watchdog.remove(pty.pid);
+      request.watchdog?.remove(pty.pid);
+      request.onEnd?.();
       terminal.exitCode = exitCode;
       for (const listener of terminal.listeners) listener({ kind: 'exit', code: exitCode });
     });
@@ -95,6 +100,10 @@ export class Terminals {
     return () => terminal.listeners.delete(listener);
   }
 
+  tell(id: string, notice: TerminalNotice): void {
+    for (const listener of this.find(id).listeners) listener(notice);
+  }
+
   closeAll(): void {
     for (const id of this.terminals.keys()) this.close(id);
   }
@@ -118,11 +127,13 @@ function hangUp(terminal: Terminal): void {
 }
 
 function shellFor(request: TerminalRequest): { file: string; words: string[]; environment: Record<string, string> } {
-  const prompt = `${request.member}$ `;
+  // The shell expands its prompt, and a remote member's name comes from its cluster.
+  const prompt = `${request.prompt.replaceAll(/[^\p{L}\p{N} #.:_-]/gu, '?')}$ `;
   const path = `${request.binFolder}${delimiter}${process.env['PATH'] ?? ''}`;
   const environment = childEnvironment({
-    KAPACITOR_URL: request.api,
-    KAPACITOR_LAB_DIR: request.labFolder,
+    ...request.variables,
+    // A typed password must not reach a file. Without its startup files, bash would also cut the user's history short.
+    HISTFILE: '',
     PATH: path,
     PS1: prompt,
     TERM: 'xterm-256color',

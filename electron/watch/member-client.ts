@@ -174,6 +174,11 @@ export class MemberClient {
     return this.stream(`${this.base}preview/logs`, answer);
   }
 
+  /** Streams the answer to any GET. The path is relative to the member's URL. The caller must handle request errors. */
+  open(path: string, answer: (response: IncomingMessage) => void): ClientRequest {
+    return this.stream(`${this.root}${path}`, answer);
+  }
+
   private stream(url: string, answer: (response: IncomingMessage) => void): ClientRequest {
     return openRequest(url, { ...this.access, isCompressed: false }, answer);
   }

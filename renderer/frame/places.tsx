@@ -227,7 +227,6 @@ const dockTabs: readonly DockPlace[] = [
     icon: SquareTerminal,
     tools: <TerminalsTools />,
     body: <TerminalsPane />,
-    only: 'labs',
     isLive: true,
   },
   { id: 'logs', name: 'Logs', icon: ScrollText, tools: <LogsTools />, body: <LogsPane /> },

@@ -123,6 +123,7 @@ export function connectionAnswers(state: () => HostState): ConnectionCalls {
         tags: ['cpu', 'host'],
       },
     ],
+    'connection.confirm': async () => null,
     'connection.probe': async () => null,
     'connection.progress': async () => 'kapacitor-1: Read 300 tasks',
     'connection.cancel': async () => null,

@@ -14,16 +14,22 @@ export function terminalCalls(lab: Lab, terminals: Terminals): CallGroup<'termin
       if (watchdog === undefined) throw new HostFailure('wrong-state', 'terminals open once the lab has started');
       const { dir } = lab.plan;
       const id = terminals.open({
-        member,
-        api: shownUrl(lab.plan, planned.api),
+        prompt: member,
+        variables: { KAPACITOR_URL: shownUrl(lab.plan, planned.api), KAPACITOR_LAB_DIR: dir },
         binFolder: labFiles.bin(dir),
-        labFolder: dir,
+        folder: dir,
         columns,
         rows,
         watchdog,
       });
       return { id };
     },
+    ...shellCalls(terminals),
+  };
+}
+
+export function shellCalls(terminals: Terminals): Omit<CallGroup<'terminal'>, 'terminal.open'> {
+  return {
     'terminal.write': async ({ id, data }) => {
       terminals.write(id, data);
       return null;

@@ -8,6 +8,7 @@ import { parseJson } from '../../../member/base/text-checks.ts';
 import { fromInfluxOf } from '../../connections/recent-data.ts';
 import { recentInInflux, storedInInflux } from '../../lab/data/influx-recent.ts';
 import type { AskInflux } from '../../lab/data/subscriptions.ts';
+import type { Programs } from '../../lab/processes/programs.ts';
 import type { Noticed } from '../../watch/cluster-watch.ts';
 import { jsonOf } from '../../watch/http-call.ts';
 import { StateStore } from '../../watch/state-store.ts';
@@ -29,8 +30,9 @@ import { RemoteCluster } from '../../connections/remote-cluster.ts';
 import { RemoteLogs } from '../../connections/remote-logs.ts';
 import { HostFailure } from '../host-failure.ts';
 import { RunningWork } from '../running-work.ts';
-import { Rollouts, type RolloutPrograms } from './rollouts.ts';
-import { serveContract } from '../transport/serve-contract.ts';
+import { RemoteTerminals } from './remote-terminals.ts';
+import { Rollouts } from './rollouts.ts';
+import { serveContract, type Served } from '../transport/serve-contract.ts';
 import { clusterStreams } from '../streams.ts';
 import { wireServer, type WireConnection, type WireServer } from '../transport/wire-server.ts';
 import { backtestCalls, followBacktest } from '../backtests.ts';
@@ -50,7 +52,7 @@ export interface ConnectionGatewayOptions {
   readonly network?: ProbeNetwork;
   /** Returns the folder of the lab with this name, or null if the name is invalid. */
   readonly labOf: (name: string) => LabFolder | null;
-  readonly programs: RolloutPrograms;
+  readonly programs: Programs;
 }
 
 export class ConnectionGateway implements WireServer {
@@ -60,6 +62,7 @@ export class ConnectionGateway implements WireServer {
   private readonly listeners = new Set<(noticed: readonly Noticed[]) => void>();
   private readonly pages = new Set<() => void>();
   private readonly rollouts: Rollouts;
+  private readonly terminals: RemoteTerminals;
   private readonly logs = new RemoteLogs();
   private readonly budgets = new Map<string, ReadBudget>();
   private readonly running = new RunningWork();
@@ -80,7 +83,15 @@ export class ConnectionGateway implements WireServer {
       members: () => this.reached(),
       onIdle: () => this.stopIfUnused(),
     });
-    const served = serveContract(
+    this.terminals = new RemoteTerminals({
+      settings,
+      store: this.store,
+      home: dirname(options.changesFile),
+      programs,
+      cluster: () => this.cluster,
+      change: (input) => served.answer('api.change', input),
+    });
+    const served: Served = serveContract(
       this.calls(),
       {
         ...clusterStreams(
@@ -88,13 +99,15 @@ export class ConnectionGateway implements WireServer {
           (listener) => this.follow(listener),
           (member, listener) => this.logs.follow(member, listener),
         ),
+        terminal: (id, listener) => this.terminals.shells.follow(id, listener),
         backtest: (job, listener) => followBacktest(programs.backtest, job, listener),
       },
       {
         checksOutputs,
         onTrouble,
+        // A terminal changes nothing itself. Its commands come back here as `api.change`.
         refusalOf: (name) =>
-          settings.isReadOnly && requests[name].changes
+          settings.isReadOnly && requests[name].changes && !name.startsWith('terminal.')
             ? `${settings.name} is read-only, so nothing was changed`
             : null,
       },
@@ -161,6 +174,7 @@ export class ConnectionGateway implements WireServer {
   }
 
   private stopIfUnused(): void {
+    if (this.pages.size === 0) this.terminals.shells.closeAll();
     if (this.pages.size > 0 || this.isRollingOut) return;
     this.cluster?.close();
     this.cluster = null;
@@ -174,6 +188,7 @@ export class ConnectionGateway implements WireServer {
   private calls(): Partial<ClusterCalls> {
     return {
       ...backtestCalls(this.options.programs.backtest),
+      ...this.terminals.calls,
       'project.browse': browse,
       'project.export': ({ dir }) => exportFrom(this.reached().reached[0]?.api, dir, null),
       'lab.past': async () => [],

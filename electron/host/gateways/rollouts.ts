@@ -19,7 +19,7 @@ import { HostFailure } from '../host-failure.ts';
  * `resources` is the folder with the app's sample tasks and handlers, which are excluded from rollouts. `checkScripts`
  * compiles the changed scripts.
  */
-export type RolloutPrograms = Pick<Programs, 'resources' | 'checkScripts' | 'scriptFiles' | 'backtest'>;
+type RolloutPrograms = Pick<Programs, 'resources' | 'checkScripts' | 'scriptFiles' | 'backtest'>;
 
 interface RolloutsOptions {
   readonly store: StateStore;

@@ -1,5 +1,7 @@
 /** Small launcher scripts that make the command-line programs callable by name. They use the same binary as the lab. */
-import { dirname, relative, sep } from 'node:path';
+import { mkdir } from 'node:fs/promises';
+import { dirname, join, relative, sep } from 'node:path';
+import { writeWhole } from '../storage/lab-files.ts';
 import type { Programs } from './programs.ts';
 
 export interface Launcher {
@@ -22,6 +24,13 @@ export function launchersFor(commands: readonly Command[], programs: Programs, i
       ? { name: `${command}.cmd`, text: windowsText(process.execPath, script, process.env) }
       : { name: command, text: image === null ? shellText([process.execPath, script]) : imageText(image, script) };
   });
+}
+
+/** Writes the launchers into a folder that is on the PATH in the app's terminals. */
+export async function writeLaunchers(folder: string, commands: readonly Command[], programs: Programs): Promise<void> {
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  for (const { name, text } of launchersFor(commands, programs, null))
+    await writeWhole(join(folder, name), text, 0o700);
 }
 
 /**

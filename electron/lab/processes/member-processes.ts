@@ -1,5 +1,5 @@
 /** Prepares each member's process from the plan: its folders, its configuration file, and the program to run. */
-import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
@@ -10,7 +10,7 @@ import { clientOf } from '../lab-context.ts';
 import { labFiles, readPlan, savePlan, writeWhole } from '../storage/lab-files.ts';
 import { configToStartWith, memberDir } from '../provisioning/member-config.ts';
 import type { Plan, PlannedMember } from '../provisioning/plan.ts';
-import { launchersFor } from './launchers.ts';
+import { writeLaunchers } from './launchers.ts';
 import type { Programs } from './programs.ts';
 import type { ProcessSpec } from './supervisor.ts';
 import { rename } from '../storage/rename.ts';
@@ -29,7 +29,7 @@ export async function writeLabFiles(plan: Plan, programs: Programs): Promise<Res
     await mkdir(join(plan.dir, 'influxd'), { recursive: true, mode: 0o700 });
     await writeWhole(join(plan.dir, 'influxd', 'influxdb.conf'), influxConfigText(plan.dir, plan.influx));
   }
-  await writeLaunchers(plan.dir, programs);
+  await writeLaunchers(labFiles.bin(plan.dir), ['kapacitord', 'kapacitor', 'kapacitorctl', 'kapacitor-lab'], programs);
   const samples = join(plan.dir, 'samples');
   // Existing samples are kept, because the user may have changed them.
   if (!existsSync(samples)) await copyFolder(join(programs.resources, 'samples'), samples);
@@ -115,18 +115,4 @@ export function foreignControl(plan: Plan): string | null {
   if (plan.engine.kind === 'bundled') return null;
   const file = join(dirname(plan.engine.path), process.platform === 'win32' ? 'kapacitorctl.exe' : 'kapacitorctl');
   return existsSync(file) ? file : null;
-}
-
-/**
- * Writes small launcher scripts for the command-line programs into a folder that is on the PATH in the lab's terminals.
- * The scripts run those programs with the same executable that runs the lab.
- */
-async function writeLaunchers(dir: string, programs: Programs): Promise<void> {
-  const folder = labFiles.bin(dir);
-  await mkdir(folder, { recursive: true, mode: 0o700 });
-  const launchers = launchersFor(['kapacitord', 'kapacitor', 'kapacitorctl', 'kapacitor-lab'], programs, null);
-  for (const { name, text } of launchers) {
-    await writeFile(join(folder, name), text);
-    await chmod(join(folder, name), 0o700);
-  }
 }

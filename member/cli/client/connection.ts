@@ -4,6 +4,7 @@
  */
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
+import { commandHeader, isRelay, relayedUrl } from '../../api/relay.ts';
 import { errorText } from '../../base/error-text.ts';
 import { systemAuthorities } from '../../shell/outgoing/authorities.ts';
 import { exit, failed, Failure } from './failure.ts';
@@ -17,6 +18,8 @@ export interface ConnectionOptions {
   readonly url: string;
   readonly skipVerify: boolean;
   readonly userAgent: string;
+  /** This run's ID and its command line. Only the app's relay gets them, to show them to the user. */
+  readonly command?: readonly [id: string, line: string];
 }
 
 /** Parameters that are undefined are not sent. */
@@ -72,8 +75,9 @@ export class Connection {
     }
   }
 
-  /** A connection to another member's `host:port`, with the same scheme and login. */
+  /** A connection to another member's `host:port`, with the same scheme and login, or through the same relay. */
   at(address: string): Connection {
+    if (isRelay(this.#url)) return new Connection({ ...this.#options, url: relayedUrl(this.#url.href, address) });
     const { protocol, username, password, search } = this.#url;
     const login = username === '' ? '' : `${username}:${password}@`;
     return new Connection({ ...this.#options, url: `${protocol}//${login}${address}${search}` });
@@ -100,6 +104,8 @@ export class Connection {
     const url = this.#target(call);
     const body = call.json === undefined ? null : Buffer.from(JSON.stringify(call.json));
     const headers: Record<string, string> = { 'user-agent': this.#options.userAgent };
+    const { command } = this.#options;
+    if (command && isRelay(this.#url)) headers[commandHeader] = encodeURIComponent(JSON.stringify(command));
     if (body !== null)
       Object.assign(headers, { 'content-type': 'application/json', 'content-length': String(body.length) });
     const { username, password } = this.#url;

@@ -2,6 +2,8 @@
  * Shared by both command-line programs: common options, environment variables, help, exit codes, and one-line error
  * messages.
  */
+import { randomUUID } from 'node:crypto';
+import { isRelay, relayedUrl } from '../../api/relay.ts';
 import {
   asksForHelp,
   commandHelpText,
@@ -99,6 +101,7 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
     url: memberUrl(flags.text.get('url'), process.env),
     skipVerify,
     userAgent: program.userAgent,
+    command: [randomUUID(), shownCommand([program.name, ...args])],
   });
   const interrupt = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => interrupt.abort());
@@ -106,6 +109,12 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
     ...handedBack,
     ...rest,
   ]);
+}
+
+/** Short enough for a header. */
+function shownCommand(words: readonly string[]): string {
+  const line = words.map((word) => (/^[^\s"]+$/.test(word) ? word : JSON.stringify(word))).join(' ');
+  return line.length > 1_000 ? `${line.slice(0, 1_000)} …` : line;
 }
 
 function commandNamed<T>(program: Program, commands: Readonly<Record<string, T>>, name: string): T {
@@ -121,7 +130,7 @@ function commandNamed<T>(program: Program, commands: Readonly<Record<string, T>>
 /**
  * The URL to call: the `named` argument if given, otherwise KAPACITOR_URL. In a lab's terminal, if `named` has the same
  * hostname as KAPACITOR_URL but no credentials, the credentials are copied from KAPACITOR_URL. That works because all
- * of the lab's members share one secret.
+ * of the lab's members share one secret. In a connection's terminal, such a URL goes through the relay.
  */
 export function memberUrl(
   named: string | undefined,
@@ -129,10 +138,12 @@ export function memberUrl(
 ): string {
   const own = environment['KAPACITOR_URL'];
   if (named === undefined) return own ?? defaultUrl;
-  if (environment['KAPACITOR_LAB_DIR'] === undefined || own === undefined) return named;
-  if (!URL.canParse(named) || !URL.canParse(own)) return named;
+  if (own === undefined || !URL.canParse(named) || !URL.canParse(own)) return named;
   const [url, lab] = [new URL(named), new URL(own)];
-  if (url.username !== '' || url.hostname !== lab.hostname || lab.username !== 'lab') return named;
+  if (url.username !== '') return named;
+  if (isRelay(lab)) return relayedUrl(own, url.host);
+  if (environment['KAPACITOR_LAB_DIR'] === undefined || url.hostname !== lab.hostname || lab.username !== 'lab')
+    return named;
   url.username = lab.username;
   url.password = lab.password;
   return url.href;

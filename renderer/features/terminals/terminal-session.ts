@@ -5,6 +5,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal, type ITheme } from '@xterm/xterm';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
+import type { TerminalNotice } from '../../../electron/contract/notices.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { copyText } from '../../ui/clipboard.ts';
 
@@ -13,6 +14,8 @@ export type ShellState =
   | { readonly kind: 'open' }
   | { readonly kind: 'ended'; readonly code: number }
   | { readonly kind: 'failed'; readonly error: HostError };
+
+export type Question = Extract<TerminalNotice, { kind: 'question' }>;
 
 const scrollback = 5_000;
 const resizeDelayMs = 80;
@@ -34,6 +37,7 @@ export class TerminalSession {
    * send it to several shells.
    */
   onTyped: (data: string) => void = (data) => this.write(data);
+  onQuestion: (question: Question) => void = () => undefined;
 
   constructor(bridge: LabBridge, member: string) {
     this.bridge = bridge;
@@ -118,6 +122,7 @@ export class TerminalSession {
     this.become({ kind: 'open' });
     this.stop = this.bridge.subscribe('terminal', id, (notice) => {
       if (notice.kind === 'data') this.terminal.write(notice.data);
+      else if (notice.kind === 'question') this.onQuestion(notice);
       else {
         this.id = null;
         this.become({ kind: 'ended', code: notice.code });

@@ -1,8 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
+import type { HostState } from '../../../electron/contract/state.ts';
+import { confirmation } from '../../shared/api/confirm-change.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
-import { TerminalSession } from './terminal-session.ts';
+import { TerminalSession, type Question } from './terminal-session.ts';
 
 export interface TerminalState {
   readonly layout: 'one' | 'all';
@@ -13,7 +15,7 @@ export interface TerminalState {
   readonly active: string | null;
 }
 
-/** The terminals of one lab. They keep running while another tab is shown. */
+/** The terminals of one lab or connection. They keep running while another tab is shown. */
 export class Terminals {
   readonly store: StoreApi<TerminalState> = createStore<TerminalState>(() => ({
     layout: 'all',
@@ -22,8 +24,10 @@ export class Terminals {
     active: null,
   }));
   private readonly bridge: LabBridge;
+  private readonly host: () => HostState | null;
 
-  constructor(bridge: LabBridge) {
+  constructor(bridge: LabBridge, host: () => HostState | null) {
+    this.host = host;
     this.bridge = bridge;
   }
 
@@ -38,6 +42,7 @@ export class Terminals {
   addShell(member: string): void {
     const session = new TerminalSession(this.bridge, member);
     session.onTyped = (data) => this.typed(session, data);
+    session.onQuestion = (question) => void this.confirm(question);
     this.store.setState({ shells: { ...this.shells, [member]: [...(this.shells[member] ?? []), session] } });
   }
 
@@ -68,6 +73,14 @@ export class Terminals {
     return Object.values(this.shells).flat();
   }
 
+  private async confirm({ question, members, command }: Question): Promise<void> {
+    const answer = await confirmation(
+      this.host(),
+      members.map((member) => ({ member, command })),
+    );
+    await this.bridge.request('connection.confirm', { question, ...answer });
+  }
+
   /** Sends input to the shell it was typed in, or to every shell if *Type to all* is on. */
   private typed(session: TerminalSession, data: string): void {
     if (this.store.getState().isTypingToAll) for (const each of this.sessions) each.write(data);
@@ -78,8 +91,8 @@ export class Terminals {
 const ofLabs = new WeakMap<LabBridge, Terminals>();
 
 export function useTerminals(): Terminals {
-  const { bridge } = useLab();
-  const terminals = ofLabs.get(bridge) ?? new Terminals(bridge);
+  const { bridge, feed } = useLab();
+  const terminals = ofLabs.get(bridge) ?? new Terminals(bridge, () => feed.live.getState().host);
   ofLabs.set(bridge, terminals);
   return terminals;
 }

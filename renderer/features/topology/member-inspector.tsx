@@ -266,6 +266,7 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
         </Button>
       )}
       {!isLab && <OutlookButton name={facts.name} />}
+      {!isLab && <Button icon={SquareTerminal} bare aria-label="Terminal" onClick={() => openTerminal(facts.name)} />}
       {held !== null && (
         <Button icon={Route} onClick={() => openAlert(held.key)}>
           Follow this alert

@@ -129,7 +129,7 @@ export function paletteEntries(sources: Sources): readonly PaletteEntry[] {
   const isLab = sources.host.connection === null;
   if (!isLab)
     return [
-      ...withoutTerminals(memberEntries(sources)),
+      ...memberEntries(sources),
       ...screenEntries(isLab),
       ...windowEntries(),
       ...topicEntries(sources),

@@ -21,6 +21,7 @@ interface Asked {
 export const askedChanges = createStore<Asked | null>(() => null);
 
 let waiting: ((isConfirmed: boolean) => void)[] = [];
+const nextAnswer = () => new Promise<boolean>((resolve) => waiting.push(resolve));
 
 /**
  * Asks the user to confirm changes. For a production cluster, returns `{ confirmed: <cluster name> }`, which the caller
@@ -35,9 +36,11 @@ export async function confirmation(
   const isProduction = settings?.isProduction === true;
   if (host === null || !(isProduction || asksEverywhere) || changes.length === 0) return {};
   const cluster = settings?.name ?? host.lab.plan.name;
+  // A terminal can ask at any time, and one cluster's name must not confirm another's change.
+  while ((askedChanges.getState()?.cluster ?? cluster) !== cluster) await nextAnswer();
   const earlier = askedChanges.getState()?.changes ?? [];
   askedChanges.setState({ cluster, isProduction, changes: [...earlier, ...changes] }, true);
-  const isConfirmed = await new Promise<boolean>((resolve) => waiting.push(resolve));
+  const isConfirmed = await nextAnswer();
   if (!isConfirmed) return null;
   return isProduction ? { confirmed: cluster } : {};
 }

@@ -75,7 +75,7 @@ export function presentHost(world: World): HostState {
 }
 
 /**
- * Whether the cluster is a lab. A remote cluster has no local processes, faults, data source, inbox or terminals, so
+ * Whether the cluster is a lab. A remote cluster has no local processes, faults, data source or inbox, so
  * screens omit these.
  */
 export function useIsLab(): boolean {
