@@ -29,6 +29,13 @@ test(`the window says nothing false in ${seeds.length} seeds`, { timeout: seeds.
   );
 });
 
+test.each([
+  ['the only owner has never answered', 1099],
+  ['a thawed member sends an old level', 1255],
+])('the window says nothing false when %s', { timeout: 120_000 }, async (_when, seed) => {
+  expect((await judge(seed)).untrue).toEqual([]);
+});
+
 /** A verdict that overlooks the warnings with these codes. */
 const blindTo = (...codes: string[]) => ({
   verdict: ({ members, topics }) =>

@@ -3,6 +3,7 @@
  * headline, the map, the trace and the lessons all read it, so they can't contradict each other. It claims only what a
  * member has reported or the inbox has got. `e2e/window-judge` checks it against a simulated receiver.
  */
+import { publishedAt } from './alert-times.ts';
 import { isTakeover, turnsOf, type Waiting } from './alert-turns.ts';
 import { dropReasonText, handlerResults, isRetried, type HandlerResult } from './handler-results.ts';
 import { isDown, nameOf, ownersOf } from './member-names.ts';
@@ -118,27 +119,40 @@ function raisersOf({ steps, deliveries }: AlertRecord): readonly string[] {
 /**
  * Groups the records that stand for one event, oldest first. Members may raise it with different times (rule D16), as
  * batch tasks do. So a record belongs to the one before it if it has the same level and comes from other members, or
- * has changed nothing. A correction is sent on purpose, and is an event of its own.
+ * has changed nothing. A correction is sent on purpose, and is an event of its own. So is a record that follows a
+ * late send of the level before, because the receiver then needs its level again.
  */
 function sameEvents(alerts: readonly AlertRecord[]): readonly (readonly AlertRecord[])[] {
   const groups: AlertRecord[][] = [];
-  const open = new Map<string, AlertRecord[]>();
+  const open = new Map<string, readonly [last: AlertRecord[], before: AlertRecord[]]>();
   for (const alert of alerts.toReversed().toSorted((a, b) => a.at - b.at)) {
     const id = `${alert.topic} ${alert.event}`;
-    const last = open.get(id) ?? [];
+    const [last, before] = open.get(id) ?? [[], []];
     const raisers = raisersOf(alert);
     const isByOthers = raisers.length > 0 && !last.flatMap(raisersOf).some((member) => raisers.includes(member));
     const isUnneeded = alert.outcome === 'unchanged';
     if (isCorrection(alert)) groups.push([alert]);
-    else if (last[0]?.level === alert.level && (isByOthers || isUnneeded)) last.push(alert);
+    else if (last[0]?.level === alert.level && (isUnneeded || (isByOthers && !isSetBack(last, before, alert))))
+      last.push(alert);
     else {
       const group = [alert];
-      if (!isUnneeded) open.set(id, group);
+      if (!isUnneeded) open.set(id, [group, last]);
       groups.push(group);
     }
   }
   return groups;
 }
+
+function isSetBack(last: readonly AlertRecord[], before: readonly AlertRecord[], next: AlertRecord): boolean {
+  const sentAt = (group: readonly AlertRecord[]): number => Math.max(0, ...group.flatMap(sendsIn).map(({ at }) => at));
+  const [lastAt, staleAt] = [sentAt(last), sentAt(before)];
+  return before[0]?.level !== next.level && lastAt > 0 && lastAt < staleAt && staleAt <= publishedAt(next);
+}
+
+const sendsIn = ({ deliveries, steps }: AlertRecord) => [
+  ...deliveries,
+  ...steps.filter(({ did }) => did === 'attempted'),
+];
 
 interface Accounts {
   readonly twins: ReadonlyMap<string, readonly AlertRecord[]>;
@@ -233,7 +247,7 @@ function sendsOf(
   twins: readonly AlertRecord[],
 ): readonly { member: string | null; at: number }[] {
   return twins
-    .flatMap(({ deliveries, steps }) => [...deliveries, ...steps.filter(({ did }) => did === 'attempted')])
+    .flatMap(sendsIn)
     .map(({ member, at }) => ({ member: member === null ? null : nameOf(members, member), at }))
     .toSorted((a, b) => a.at - b.at);
 }

@@ -12,20 +12,29 @@ export function memberProblems({ members, topics }: Evidence): readonly Problem[
   const listed = answering.flatMap(({ views }) => views.map(({ member }) => member));
   const names = [...new Set([...members.map(({ name }) => name), ...listed])];
   const each = names.flatMap((name) => aboutMember(name, members) ?? []);
-  const down = new Set(each.flatMap(({ code, members: own }) => (code === 'member-down' ? own : [])));
-  const orphans = topics.filter(
-    ({ handlers, owners }) => handlers > 0 && owners.length > 0 && owners.every((name) => down.has(name)),
-  );
-  return [...aboutOrphans(orphans), ...aboutClusters(answering), ...each];
+  const ownedBy = (...codes: string[]): Evidence['topics'] => {
+    const silent = new Set(each.flatMap(({ code, members: own }) => (codes.includes(code) ? own : [])));
+    return topics.filter(
+      ({ handlers, owners }) => handlers > 0 && owners.length > 0 && owners.every((name) => silent.has(name)),
+    );
+  };
+  const orphans = ownedBy('member-down');
+  const doubtful = ownedBy('member-down', 'member-unreachable').filter((topic) => !orphans.includes(topic));
+  return [
+    ...aboutOrphans(orphans, 'failing'),
+    ...aboutOrphans(doubtful, 'unknown'),
+    ...aboutClusters(answering),
+    ...each,
+  ];
 }
 
-function aboutOrphans(orphans: Evidence['topics']): readonly Problem[] {
+function aboutOrphans(orphans: Evidence['topics'], weight: 'failing' | 'unknown'): readonly Problem[] {
   if (orphans.length === 0) return [];
   const subjects = orphans.map(({ topic }) => topic);
   const members = [...new Set(orphans.flatMap(({ owners }) => owners))];
-  const remedy = 'Start an owner, or remove the dead ones.';
+  const remedy = weight === 'failing' ? 'Start an owner, or remove the dead ones.' : 'Check the route to the owners.';
   return [
-    problem('owners-down', 'failing', `No owner of ${inList(subjects)} is responding.`, { members, subjects, remedy }),
+    problem('owners-down', weight, `No owner of ${inList(subjects)} is responding.`, { members, subjects, remedy }),
   ];
 }
 
