@@ -38,8 +38,8 @@ export async function connect(page: Page, facts: ConnectionFacts, atLastStep?: (
     await wizard.getByLabel('Token').fill(login.token);
   } else if (login !== undefined) {
     await wizard.getByLabel('Login').selectOption('Username and password');
-    await wizard.getByRole('textbox', { name: 'User' }).fill(login.user);
-    await wizard.getByLabel('Password').fill(login.password);
+    await wizard.getByRole('textbox', { name: 'User', exact: true }).fill(login.user);
+    await wizard.getByLabel('Password', { exact: true }).fill(login.password);
   }
   if (ca !== undefined || login !== undefined) await next.click();
   const found = wizard.getByRole('list', { name: 'Members found' }).getByRole('listitem');

@@ -10,7 +10,7 @@ export class Terminals {
   }
 
   pane(member: string): Locator {
-    return this.page.getByRole('group', { name: `Terminal ${member}` });
+    return this.page.getByRole('group', { name: `Terminal ${member}`, exact: true });
   }
 
   /** Shows one large pane, or one per member. */
@@ -33,9 +33,10 @@ export class Terminals {
     await expect.poll(async () => (await this.rows(member)).at(-1), { timeout: 15_000 }).toBe(`${member}$`);
   }
 
-  /** Types a command line and returns its output once the prompt is back. */
-  async type(member: string, line: string): Promise<readonly string[]> {
+  /** Types a command line and returns its output once the prompt is back. `meanwhile` answers its questions. */
+  async type(member: string, line: string, meanwhile?: () => Promise<void>): Promise<readonly string[]> {
     const mark = await this.send(member, line);
+    await meanwhile?.();
     let printed: readonly string[] = [];
     await expect
       .poll(

@@ -114,9 +114,10 @@ test('production asks once before a task is redefined, and its tab returns after
   // The command shown for changing an option must work in a terminal, so it contains the member's
   // address and quotes the value.
   await remote.goTo('Configuration');
-  await page.getByRole('button', { name: 'Change smtp.from' }).click();
-  await page.getByRole('table').getByRole('textbox').fill(`"it's"`);
-  await page.getByRole('button', { name: /^Set on / }).click();
+  await page.getByRole('button', { name: 'smtp', exact: true }).click();
+  await page.getByRole('textbox', { name: 'from' }).fill("it's");
+  await page.getByRole('button', { name: 'Review 1 change' }).click();
+  await page.getByRole('button', { name: /^Apply to / }).click();
   await expect(dialog).toContainText(/curl -X POST http:\S+\/config\/smtp\/ -d '\{"set":\{"from":"it'\\''s"\}\}'/);
   await dialog.getByRole('button', { name: 'Cancel' }).click();
 

@@ -1,6 +1,9 @@
 /** Compares a remote cluster's members, and changes one to match another. */
+import { effectiveConfig } from '../../member/api/effective-config.ts';
+import { effectiveConfigPath } from '../../member/api/paths.ts';
+import { isMeantToDiffer } from '../../member/base/placement.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { withOverrides } from '../../member/config/config.ts';
+import { optionAt, withOverrides } from '../../member/config/config.ts';
 import { itemName, itemsToAlign } from '../contract/alignment.ts';
 import type { AlignedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
 import type { RequestInput } from '../contract/requests.ts';
@@ -55,8 +58,12 @@ async function contentOf({ name, api }: ReachedMember, work?: LongWork): Promise
   const definitions = await readMember({ name, api }, work);
   if (!definitions.ok) return definitions;
   const values = await valuesOf(api);
-  // This option is the hostname at which InfluxDB reaches the member, so it differs for each member.
-  const isOwn = (path: string): boolean => path.endsWith('.kapacitor-hostname');
+  const intended = (await api.read(effectiveConfigPath, effectiveConfig))?.['intended-differences'] ?? [];
+  const isOwn = (path: string): boolean => {
+    const { section = '', key = '' } = optionAt(path) ?? {};
+    // InfluxDB reaches each member under its own host name.
+    return key === 'kapacitor-hostname' || isMeantToDiffer(intended, section, key);
+  };
   return ok({ name, definitions: definitions.value, values, isOwn });
 }
 
@@ -64,7 +71,7 @@ async function contentOf({ name, api }: ReachedMember, work?: LongWork): Promise
  * Returns the options that can be changed through the API, without secrets. Returns null if the member does not allow
  * such changes.
  */
-export async function valuesOf(api: KapacitorApi): Promise<Readonly<Record<string, ConfigValue>> | null> {
+async function valuesOf(api: KapacitorApi): Promise<Readonly<Record<string, ConfigValue>> | null> {
   const answer = await api.call('GET', '/config');
   const shown = answer.ok && answer.value.body.ok ? readSections(answer.value.body.value) : null;
   return shown === null ? null : withOverrides({}, shown);

@@ -54,6 +54,8 @@ export const comparison = z.object({
   equalOptions: z.number().int(),
   /** Members that could not be compared, and why. */
   unread: z.array(z.object({ member: memberName, reason: z.string() })),
+  /** Members whose definitions were compared, but that don't show their options. */
+  withoutOptions: z.array(memberName).optional(),
 });
 
 /**

@@ -44,7 +44,12 @@ export function comparisonOf(read: readonly ReadContent[], sharesHandlers = true
   // There are hundreds of options and nearly all of them match, so matching options are counted but not listed.
   const isShown = (item: ComparedItem): boolean =>
     item.kind !== 'option' || item.isOwn || Object.values(cellsOf(item)).some((cell) => cell !== 'same');
-  return { items: items.filter(isShown), equalOptions: items.filter((item) => !isShown(item)).length, unread };
+  return {
+    items: items.filter(isShown),
+    equalOptions: items.filter((item) => !isShown(item)).length,
+    unread,
+    withoutOptions: contents.flatMap(({ name, values }) => (values === null ? name : [])),
+  };
 }
 
 /**

@@ -12,6 +12,7 @@ export const carriedAlertsPath = '/cluster/carried-alerts';
 export const firingPath = '/alerts/firing';
 export const silencesPath = '/alerts/silences';
 export const acknowledgementsPath = '/alerts/acknowledgements';
+export const effectiveConfigPath = '/config/effective';
 export const loginPath = '/login';
 export const historyPath = '/alerts/history';
 export const summaryPath = '/alerts/history/summary';

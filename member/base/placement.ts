@@ -18,3 +18,8 @@ export function belongsAt(patterns: readonly string[], api: string): boolean {
 export function isPattern(value: unknown): value is string {
   return typeof value === 'string' && value !== '' && compileGlob(value).ok;
 }
+
+/** Whether the patterns of `[cluster] intended-differences` name this option of a service, or the whole service. */
+export function isMeantToDiffer(intended: readonly string[], section: string, option: string): boolean {
+  return matchesAny(intended, [section, `${section}.${option}`]);
+}

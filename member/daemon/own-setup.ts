@@ -1,7 +1,7 @@
 /** Reads this member's setup from its running tasks and its configuration (rule D41). */
 import { createHash, randomBytes } from 'node:crypto';
 import type { HandlerSpec } from '../alerts/model/event.ts';
-import { matchesAny } from '../base/placement.ts';
+import { isMeantToDiffer, matchesAny } from '../base/placement.ts';
 import { isObject } from '../base/shape.ts';
 import type { ServiceUse } from '../cluster/differences.ts';
 import type { Setup, SetupOption, SetupTask } from '../cluster/setup.ts';
@@ -78,7 +78,7 @@ function optionsOf(config: MemberConfig): readonly SetupOption[] {
       return Object.entries(compared)
         .filter(([option]) => option !== schema.elementKey && !ignoredOptions.includes(option))
         .map(([option, value]) => {
-          const isIntended = matchesAny(intended, [section, `${section}.${option}`]);
+          const isIntended = isMeantToDiffer(intended, section, option);
           return { section, element, option, digest: isIntended ? '' : digestOf(value) };
         });
     });

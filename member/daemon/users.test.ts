@@ -51,6 +51,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/cluster/traffic': 'api',
   '/kapacitor/v1/config': 'config',
   '/kapacitor/v1/config/': 'config',
+  '/kapacitor/v1/config/effective': 'config',
   '/kapacitor/v1/debug/pprof/': 'api',
   '/kapacitor/v1/debug/pprof/cmdline': 'api',
   '/kapacitor/v1/debug/pprof/profile': 'api',

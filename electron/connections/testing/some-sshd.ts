@@ -20,6 +20,8 @@ export interface SomeSshd {
    * Returns the path of one of the server's files. The file named `locked` is a key with the passphrase `open sesame`.
    */
   readonly file: (name: string) => string;
+  /** A host name that only this server resolves, and programs with this environment. It needs `hasPasswordSshd`. */
+  readonly behind: { readonly hostname: string; readonly environment: Readonly<Record<string, string>> };
   readonly stop: () => void;
 }
 
@@ -55,15 +57,21 @@ export async function someSshd(login: 'key' | 'password' = 'key'): Promise<SomeS
     `jumper:${passwordHash}:${uid}:${gid}::${folder}:/bin/sh\nsshd:*:65534:65534::/:/bin/false\n`,
   );
   const users = { LD_PRELOAD: nssWrapper, NSS_WRAPPER_PASSWD: file('passwd'), NSS_WRAPPER_GROUP: '/etc/group' };
+  const behind = {
+    hostname: 'member.invalid',
+    environment: hasPasswordSshd ? { LD_PRELOAD: nssWrapper, NSS_WRAPPER_HOSTS: file('hosts') } : {},
+  };
+  writeFileSync(file('hosts'), `127.0.0.1 ${behind.hostname} localhost\n`);
   const account = login === 'key' ? { user: username, keyFile: file('user') } : { user: 'jumper', keyFile: null };
   const server = spawn(sshd, ['-D', '-e', '-f', file('config')], {
     stdio: 'ignore',
-    env: login === 'key' ? process.env : users,
+    env: login === 'key' ? { ...process.env, ...behind.environment } : users,
   });
   await reachable(port);
   return {
     settings: { host: '127.0.0.1', port, ...account, hostKey: null },
     file,
+    behind,
     stop() {
       server.kill();
       rmSync(folder, { recursive: true });

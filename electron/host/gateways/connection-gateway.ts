@@ -25,7 +25,7 @@ import { changeLog } from '../../connections/change-log.ts';
 import { ReadBudget } from '../../connections/read-budget.ts';
 import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
 import type { LongWork } from '../../connections/read-connection.ts';
-import { alignRemote, compareRemote, valuesOf, type RemoteMembers } from '../../connections/remote-comparison.ts';
+import { alignRemote, compareRemote, type RemoteMembers } from '../../connections/remote-comparison.ts';
 import { RemoteCluster } from '../../connections/remote-cluster.ts';
 import { RemoteLogs } from '../../connections/remote-logs.ts';
 import { HostFailure } from '../host-failure.ts';
@@ -198,13 +198,6 @@ export class ConnectionGateway implements WireServer {
         writes: await this.fromInflux((ask) => recentInInflux(ask, seconds, measurements)),
       }),
       'connection.measurements': () => this.fromInflux(storedInInflux),
-      'config.read': async ({ name }) => {
-        const member = this.reached().reached.find((one) => one.name === name);
-        if (member === undefined) throw new HostFailure('unreachable', `${name} is not responding`);
-        const values = await valuesOf(member.api);
-        if (values === null) throw new HostFailure('refused', `${name} does not show its options`);
-        return { file: '', running: '', values, locked: [] };
-      },
       'align.compare': () => this.compare('align.compare', (work) => compareRemote(this.reached(), work)),
       'align.run': async (order) => {
         this.confirm(order.confirmed);

@@ -21,7 +21,8 @@ export function MemberChoice({
   onChoose,
 }: {
   readonly members: readonly string[];
-  readonly configs: Configs;
+  /** A lab's files, whose drafts are checked. */
+  readonly configs?: Configs;
   readonly chosen: string;
   readonly onChoose: (member: string) => void;
 }): ReactElement {
@@ -47,7 +48,7 @@ export function MemberChoice({
       onChange={onChoose}
       segments={members.map((name) => ({
         value: name,
-        label: <MemberTab name={name} file={configs.get(name)?.value?.file ?? ''} />,
+        label: <MemberTab name={name} file={configs?.get(name)?.value?.file ?? ''} />,
       }))}
     />
   );

@@ -6,6 +6,7 @@ import type { MemberConfigFile } from '../../../electron/contract/configuration.
 import { valueText, type TomlEntry } from '../../../member/base/toml-text.ts';
 import { variableOf } from '../../../member/config/environment.ts';
 import { isSectionName, optionAt, sections } from '../../../member/config/schema.ts';
+import { Marked } from './marked.tsx';
 import type { Configs } from './use-configs.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { optionSecrets } from '../../shared/text/secrets.ts';
@@ -245,22 +246,5 @@ function Part({ title, children }: { readonly title?: string; readonly children:
       {title !== undefined && <h3 className="mb-1.5 text-xs font-medium text-ink-3">{title}</h3>}
       {children}
     </section>
-  );
-}
-
-/** Shows words between backticks as code. */
-function Marked({ text }: { readonly text: string }): ReactElement {
-  return (
-    <>
-      {text.split('`').map((part, index) =>
-        index % 2 === 0 ? (
-          part
-        ) : (
-          <span key={part} className="mono text-ink-1">
-            {part}
-          </span>
-        ),
-      )}
-    </>
   );
 }

@@ -1,165 +1,128 @@
-/**
- * The options that can be changed while a cluster's members are running. Used for remote clusters, because their
- * kapacitor.conf can't be read from here.
- */
-import { CircleX, SlidersHorizontal, Undo2 } from 'lucide-react';
+/** A connection's configuration: a form for each service, and what only kapacitor.conf sets. */
+import { SlidersHorizontal } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import type { ConfigValue } from '../../../electron/contract/configuration.ts';
-import { optionAt, sections } from '../../../member/config/schema.ts';
-import { useMemberApi } from '../../shared/api/member-api.ts';
+import { effectiveConfig } from '../../../member/api/effective-config.ts';
+import { effectiveConfigPath } from '../../../member/api/paths.ts';
+import { grouped } from '../../../member/base/grouped.ts';
+import { optionAt } from '../../../member/config/schema.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
-import { useConfigs } from './use-configs.ts';
-import { useAddress, useCanChange, useMemberNames } from '../../shared/app/lab-context.tsx';
+import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { useCanChange, useHost, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { postCommand } from '../../state/selectors/commands.ts';
-import { Button } from '../../ui/button.tsx';
-import { TextField } from '../../ui/fields.tsx';
+import { Chip } from '../../ui/chip.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
-import { showNote } from '../../ui/toasts.tsx';
+import { Marked } from './marked.tsx';
 import { MemberChoice } from './member-choice.tsx';
+import { ChangeDialog } from './services/change-dialog.tsx';
+import { configPages, type ConfigPage } from './services/config-pages.ts';
+import { entryList, titleOf } from './services/entries.ts';
+import { EntryForm } from './services/entry-form.tsx';
+import type { ServiceChange } from './services/service-change.ts';
 
-type Values = Readonly<Record<string, ConfigValue>>;
+const slowly = { everyMs: 10_000 };
 
 export default function OptionsView(): ReactElement {
-  const members = useMemberNames();
-  const [wanted, setWanted] = useState<string | null>(null);
+  const [members, [answering], canAdd] = [useMemberNames(), useAnswering(), useCanChange()];
+  const [wanted, setWanted] = useState(answering);
   const [filter, setFilter] = useState('');
-  const member = members.find((name) => name === wanted) ?? members[0] ?? '';
-  const configs = useConfigs(members);
-  const config = configs.get(member);
+  const [chosen, setChosen] = useState({ id: '', changesMade: 0 });
+  const [change, setChange] = useState<ServiceChange | null>(null);
+  const name = members.find((one) => one === wanted) ?? answering ?? members[0] ?? '';
+  const member = useHost((host) => host.members.find((one) => one.name === name));
+  const { value: entries, error } = useLive(name, '/config', entryList, slowly);
+  const fixed = useLive(name, effectiveConfigPath, effectiveConfig, slowly).value?.options ?? {};
+  const pages = configPages(entries ?? [], fixed, { filter: filter.trim().toLowerCase(), canAdd });
+  const page = pages.find(({ id }) => id === chosen.id) ?? pages[0];
+  const review = (next: ServiceChange): void => {
+    setWanted(name);
+    setChosen({ ...chosen, id: page?.id ?? '' });
+    setChange(next);
+  };
+  const close = (isDone: boolean): void => {
+    if (isDone && change !== null) setChosen({ id: titleOf(change), changesMade: chosen.changesMade + 1 });
+    setChange(null);
+  };
   return (
     <>
       <ScreenHeader
         title="Configuration"
-        facts={<MemberChoice members={members} configs={configs} chosen={member} onChoose={setWanted} />}
+        facts={
+          <>
+            <MemberChoice members={members} chosen={name} onChoose={setWanted} />
+            {entries !== null && error !== null && <Chip tone="suspect">last known values</Chip>}
+          </>
+        }
         actions={<SearchField label="Filter options" value={filter} onChange={setFilter} className="w-44" />}
       />
-      {config?.value !== null && config?.value !== undefined ? (
-        <Options key={member} member={member} values={config.value.values} filter={filter.trim().toLowerCase()} />
-      ) : config?.error === null || config?.error === undefined ? (
-        <LoadingPanel what={`Reading options from ${member}`} />
-      ) : (
-        <ErrorPanel title="The options could not be read." original={config.error.message} onRetry={readAgain} />
+      {entries === null && error === null && <LoadingPanel what={`Reading options from ${name}`} />}
+      {entries === null && error !== null && (
+        <ErrorPanel title="The options could not be read." original={error.message} onRetry={readAgain} />
       )}
+      {entries !== null && page === undefined && <EmptyPanel icon={SlidersHorizontal} title="No matching options" />}
+      {entries !== null && page !== undefined && (
+        <div data-region="canvas" className="flex min-h-0 flex-1">
+          <PageList pages={pages} current={page} onChoose={(id) => setChosen({ ...chosen, id })} />
+          {'fixed' in page ? (
+            <FixedOptions {...page} />
+          ) : (
+            <EntryForm key={`${name} ${page.id} ${chosen.changesMade}`} {...page} entries={entries} onChange={review} />
+          )}
+        </div>
+      )}
+      {change !== null && member !== undefined && <ChangeDialog first={member} change={change} onClose={close} />}
     </>
   );
 }
 
-function Options({
-  member,
-  values,
-  filter,
-}: {
-  readonly member: string;
-  readonly values: Values;
-  readonly filter: string;
-}): ReactElement {
-  const [edited, setEdited] = useState<string | null>(null);
-  const canChange = useCanChange();
-  const shown = Object.keys(values).filter((path) => path.includes(filter));
-  if (shown.length === 0) return <EmptyPanel icon={SlidersHorizontal} title="No matching options" />;
+interface PageListProps {
+  readonly pages: readonly ConfigPage[];
+  readonly current: ConfigPage;
+  readonly onChoose: (id: string) => void;
+}
+
+function PageList({ pages, current, onChoose }: PageListProps): ReactElement {
   return (
-    <div
-      data-region="canvas"
-      role="region"
-      aria-label="Options"
-      tabIndex={0}
-      className="min-h-0 flex-1 overflow-y-auto"
-    >
-      <table aria-label={`Options of ${member}`} className="w-full text-xs">
-        <tbody>
-          {shown.map((path) => (
-            <tr key={path} className="border-b border-line-1 align-top [&>*]:px-5 [&>*]:py-2">
-              <th scope="row" className="mono w-80 break-all">
-                {path}
-              </th>
-              <td className="mono break-all">
-                {path === edited ? (
-                  <Edit member={member} path={path} values={values} onClose={() => setEdited(null)} />
-                ) : (
-                  values[path]?.text
-                )}
-              </td>
-              <td className="w-24 text-right">
-                {canChange && path !== edited && (
-                  <Button needs="configure" look="ghost" spokenName={`Change ${path}`} onClick={() => setEdited(path)}>
-                    Change
-                  </Button>
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <nav aria-label="Sections" className="w-48 shrink-0 overflow-y-auto border-r border-line-1 px-2 pb-2.5">
+      {Array.from(
+        grouped(pages, ({ group }) => group),
+        ([group, own]) => (
+          <div key={group} role="group" aria-label={group}>
+            <div className="px-2 pt-3 pb-1 text-xs font-medium text-ink-3">{group}</div>
+            {own.map(({ id, title }) => (
+              <button
+                key={id}
+                type="button"
+                aria-current={id === current.id || undefined}
+                onClick={() => onChoose(id)}
+                className="block h-[26px] w-full truncate rounded-sm px-2 text-left text-ink-2 hover:bg-hover aria-current:bg-press aria-current:text-ink-1"
+              >
+                {title}
+              </button>
+            ))}
+          </div>
+        ),
+      )}
+    </nav>
   );
 }
 
-interface EditProps {
-  readonly member: string;
-  readonly path: string;
-  readonly values: Values;
-  readonly onClose: () => void;
-}
-
-function Edit({ member, path, values, onClose }: EditProps): ReactElement {
-  const api = useMemberApi();
-  const address = useAddress(member);
-  const [text, setText] = useState(values[path]?.text ?? '');
-  const value = parsed(text);
-  const send = async (json: object): Promise<void> => {
-    const place = placeOf(path, values);
-    const command = postCommand(address, place, json);
-    const answer = await api.change(member, { method: 'POST', path: place, json, command });
-    if (answer.ok) return onClose();
-    showNote({ title: `Could not change ${path}.`, original: answer.error.message, icon: CircleX, tone: 'bad' });
-  };
-  const key = optionAt(path)?.key ?? '';
+function FixedOptions({ title, fixed }: Extract<ConfigPage, { fixed: unknown }>): ReactElement {
   return (
-    <div className="flex items-start gap-2 font-sans">
-      <TextField
-        label={optionAt(path)?.field.help ?? path}
-        isMono
-        autoFocus
-        className="flex-1"
-        value={text}
-        onChange={setText}
-        error={value === undefined ? 'Enter a value such as "10s", 5, true or ["a", "b"].' : null}
-      />
-      <div className="mt-5 flex gap-2">
-        <Button look="primary" isOff={value === undefined} onClick={() => send({ set: { [key]: value } })}>
-          Set on {member}
-        </Button>
-        <Button icon={Undo2} onClick={() => send({ delete: [key] })}>
-          Use value from file
-        </Button>
-        <Button look="ghost" onClick={onClose}>
-          Cancel
-        </Button>
-      </div>
+    <div role="region" aria-label={title} tabIndex={0} className="min-w-0 flex-1 overflow-y-auto">
+      <p className="flex min-h-11 items-center border-b border-line-1 px-5 text-ink-2">
+        To change these, edit kapacitor.conf on the server and restart the member.
+      </p>
+      <dl className="grid gap-3 px-5 py-4 text-xs">
+        {fixed.map(([path, text]) => (
+          <div key={path}>
+            <dt className="mono break-all">{`${path} = ${text}`}</dt>
+            <dd className="text-ink-3">
+              <Marked text={optionAt(path)?.field.help ?? ''} />
+            </dd>
+          </div>
+        ))}
+      </dl>
     </div>
   );
-}
-
-/**
- * Parses an option's value, or returns undefined if it is invalid. JSON parsing is enough, because the values of these
- * options look the same in TOML and JSON.
- */
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return undefined;
-  }
-}
-
-/** Returns an option's API path, such as `/config/smtp/`, or `/config/slack/ops` for one element of a list. */
-function placeOf(path: string, values: Values): string {
-  const { section = '' } = optionAt(path) ?? {};
-  if (section === '') return '/config';
-  const { elementKey } = sections[section];
-  const named = elementKey === null ? undefined : values[`${path.split('.', 2).join('.')}.${elementKey}`];
-  const element = named === undefined ? '' : String(parsed(named.text));
-  return `/config/${section}/${encodeURIComponent(element)}`;
 }

@@ -1,5 +1,5 @@
 /** Compares tasks, templates, handlers and options across all members, and can make one member match the others. */
-import { Equal, RefreshCw } from 'lucide-react';
+import { RefreshCw } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { Comparison } from '../../../electron/contract/configuration.ts';
 import { hasMod } from '../../shared/app/keys.ts';
@@ -11,9 +11,10 @@ import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
+import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { ComparisonTable } from './comparison-table.tsx';
 import { DifferenceDetail } from './difference-detail.tsx';
+import { NoDifferences } from './no-differences.tsx';
 import { choiceFor, rowsOf, stepsFor, type Choice } from './rows.ts';
 import { StepList } from './step-list.tsx';
 import { useAlign } from './use-align.ts';
@@ -135,12 +136,10 @@ function Body({
           )}
           {target !== null && <StepList choice={target} steps={steps} align={align} />}
           {different.length === 0 && (
-            <EmptyPanel
-              icon={Equal}
-              title={comparison.unread.length === 0 ? 'All members match' : 'Some members could not be compared'}
-            >
-              {`Compared ${rows.length + comparison.equalOptions} items on ${counted(readable.length, 'member')} and found no differences.`}
-            </EmptyPanel>
+            <NoDifferences
+              comparison={comparison}
+              compared={`${rows.length + comparison.equalOptions} items on ${counted(readable.length, 'member')}`}
+            />
           )}
         </div>
       </div>

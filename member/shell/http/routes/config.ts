@@ -1,7 +1,9 @@
 /** `/config`: changes sections of the configuration at run time (http-api.md#configuration-overrides). */
+import type { EffectiveConfig } from '../../../api/effective-config.ts';
 import { overridableSections } from '../../../config/overrides/config-overrides.ts';
+import { fixedOptions } from '../../../config/overrides/fixed-options.ts';
 import type { ConfigElement, ConfigPath, LiveConfig } from '../../config/live-config.ts';
-import { basePath } from '../../../api/paths.ts';
+import { basePath, effectiveConfigPath } from '../../../api/paths.ts';
 import { compact, failure, replyOf, type Exchange, type Handler, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../../json/go-json.ts';
 import { readJson } from '../json-body.ts';
@@ -17,6 +19,7 @@ export function configRoutes(config: LiveConfig): readonly Route[] {
       config.isEnabled ? handle(exchange) : failure(403, 'config override service is not enabled');
   return [
     { method: 'GET', pattern: configPath, handle: ifEnabled(() => allSections(config)) },
+    { method: 'GET', pattern: basePath + effectiveConfigPath, handle: ifEnabled(() => compact(effective(config))) },
     { method: 'GET', pattern: `${configPath}/`, handle: ifEnabled((exchange) => get(exchange, config)) },
     { method: 'POST', pattern: `${configPath}/`, handle: ifEnabled((exchange) => post(exchange, config)) },
   ];
@@ -29,6 +32,11 @@ function allSections(config: LiveConfig): PlainReply {
     if (elements.length > 0) shown[name] = sectionJson(name, elements);
   }
   return compact({ link: selfLink(configPath), sections: shown });
+}
+
+function effective(config: LiveConfig): EffectiveConfig {
+  const current = config.current();
+  return { options: fixedOptions(current), 'intended-differences': current.cluster['intended-differences'] };
 }
 
 function get(exchange: Exchange, config: LiveConfig): PlainReply {

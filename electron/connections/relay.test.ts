@@ -1,0 +1,68 @@
+import { once } from 'node:events';
+import { createServer, get } from 'node:http';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { ok } from '../../member/base/result.ts';
+import { httpCall } from '../watch/http-call.ts';
+import { MemberClient } from '../watch/member-client.ts';
+import { openRelay } from './relay.ts';
+
+async function relayTo(serve) {
+  const member = createServer(serve);
+  await once(member.listen(0, '127.0.0.1'), 'listening');
+  const client = new MemberClient(`http://127.0.0.1:${member.address().port}`, { headers: { authorization: 'real' } });
+  const change = vi.fn(async () => ({ status: 204, body: '' }));
+  const { url, close } = await openRelay({ memberAt: () => ok({ name: 'a', client }), change });
+  onTestFinished(() => member.close().closeAllConnections());
+  onTestFinished(close);
+  return { url, change, open: () => new Promise((resolve) => void get(url, resolve)) };
+}
+
+test('only a program with the password is served, and the member sees the real login', async () => {
+  const { url } = await relayTo((request, response) => response.end(request.headers.authorization));
+  expect((await httpCall(url)).value.body).toBe('real');
+  const refused = [
+    await httpCall(new URL(url).origin),
+    await httpCall(url.replace('lab:', 'lab:0')),
+    await httpCall(url, { headers: { origin: 'https://example.com' } }),
+    await httpCall(url, { headers: { 'sec-fetch-site': 'none' } }),
+  ];
+  expect(refused.map(({ value }) => value.status)).toEqual([401, 401, 401, 401]);
+});
+
+test('a stream arrives as it is written, and ends at the member when the program leaves', async () => {
+  let closed;
+  const { open } = await relayTo((_request, response) => {
+    closed = once(response, 'close');
+    response.write('first line');
+  });
+  const stream = await open();
+  expect(String(await once(stream, 'data'))).toBe('first line');
+  stream.destroy();
+  await closed;
+});
+
+test('a backup of 300 MB arrives whole', async () => {
+  const megabyte = Buffer.alloc(1e6, 0xff);
+  const { open } = await relayTo((_request, response) =>
+    Readable.from(Array.from({ length: 300 }, () => megabyte)).pipe(response),
+  );
+  expect(await (await open()).reduce((bytes, chunk) => bytes + chunk.length, 0)).toBe(300e6);
+});
+
+test('a backup that the member breaks off does not look whole', async () => {
+  const { open } = await relayTo((_request, response) => response.write('half', () => response.destroy()));
+  await expect(buffer(await open())).rejects.toThrow('aborted');
+});
+
+test('a change is handed over, and never sent by the relay itself', async () => {
+  const { url, change } = await relayTo(() => expect.unreachable('the member was called'));
+  const post = async (path) => (await httpCall(url + path, { method: 'POST', body: 'é' })).value.status;
+  expect([
+    await post('/write'),
+    await post('/kapacitor/v1/tasks?u=a&p=b'),
+    await post('/kapacitor/v1/tasks?x'),
+  ]).toEqual([403, 400, 204]);
+  expect(change.mock.calls).toMatchObject([[{ member: 'a', path: '/tasks?x', body: 'é', command: null }]]);
+});

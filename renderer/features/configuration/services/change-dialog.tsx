@@ -1,0 +1,194 @@
+/** Takes a change to one member, offers a test there, and then takes it to the rest. A wrong key on all would lose every page. */
+import { useState, type ReactElement } from 'react';
+import type { LabMember } from '../../../../electron/contract/state.ts';
+import { effectiveConfig } from '../../../../member/api/effective-config.ts';
+import { effectiveConfigPath } from '../../../../member/api/paths.ts';
+import { isAlertService } from '../../../../member/config/schema.ts';
+import { useMemberApi } from '../../../shared/api/member-api.ts';
+import { useEachLive } from '../../../shared/api/use-live.ts';
+import { useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
+import { counted, listed } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { CheckField } from '../../../ui/fields.tsx';
+import { textOf, titleOf } from './entries.ts';
+import { sendChanges, sendTest, type Outcomes } from './service-calls.ts';
+import { shownValues, withoutIntended, type ServiceChange } from './service-change.ts';
+
+interface ChangeDialogProps {
+  readonly first: LabMember;
+  readonly change: ServiceChange;
+  /** `isDone` is false if the user goes back to the form, for example to correct a key. */
+  readonly onClose: (isDone: boolean) => void;
+}
+
+const verbs = { edit: 'Change', add: 'Add', remove: 'Remove' };
+
+export function ChangeDialog({ first, change, onClose }: ChangeDialogProps): ReactElement {
+  const api = useMemberApi();
+  const [outcomes, setOutcomes] = useState<Outcomes>({});
+  const [ticks, setTicks] = useState<Readonly<Record<string, boolean>>>({});
+  const [hasTestFailed, setTestFailed] = useState(false);
+  const others = useOthers(first.name, change);
+  const isTried = outcomes[first.name] === null;
+  const rest = others.flatMap(({ member, change: own }) =>
+    own === null || ticks[member.name] === false || outcomes[member.name] === null ? [] : { member, change: own },
+  );
+  const isDone = isTried && rest.length === 0;
+  const send = async (): Promise<void> => {
+    const sent = await sendChanges(api, isTried ? rest : [{ member: first, change }]);
+    setOutcomes((before) => ({ ...before, ...sent }));
+  };
+  const next = isTried ? `${counted(rest.length, 'other member')}${hasTestFailed ? ' anyway' : ''}` : first.name;
+  return (
+    <Dialog
+      label={`${verbs[change.kind]} ${titleOf(change)}`}
+      isOpen
+      onClose={() => onClose(isDone)}
+      width={640}
+      foot={
+        <span className="ml-auto flex gap-2">
+          <Button look="ghost" onClick={() => onClose(false)}>
+            Back to the form
+          </Button>
+          {/* The key keeps a second press of Enter from skipping the test. */}
+          <Button
+            key={String(isTried)}
+            look={hasTestFailed ? 'ghost' : 'primary'}
+            isOff={isTried && others.some(({ isRead }) => !isRead)}
+            onClick={isDone ? () => onClose(true) : send}
+          >
+            {isDone ? 'Done' : `Apply to ${next}`}
+          </Button>
+        </span>
+      }
+    >
+      <div className="grid min-h-0 gap-3.5 overflow-y-auto px-[22px] pb-[18px]">
+        <Summary change={change} />
+        <div className="grid gap-1.5">
+          <h3 className="text-xs font-medium text-ink-3">First</h3>
+          <MemberOutcome name={first.name} outcome={outcomes[first.name]} note="" />
+          {isTried && change.kind !== 'remove' && <Test member={first} change={change} onFailed={setTestFailed} />}
+          {others.length > 0 && <h3 className="mt-2 text-xs font-medium text-ink-3">Then</h3>}
+          {others.map(({ member: { name }, change: own, note }) => (
+            <CheckField
+              key={name}
+              label={name}
+              isOn={own !== null && ticks[name] !== false}
+              isOff={own === null || outcomes[name] === null}
+              onChange={(isOn) => setTicks({ ...ticks, [name]: isOn })}
+            >
+              <MemberOutcome name={name} outcome={outcomes[name]} note={note} />
+            </CheckField>
+          ))}
+        </div>
+      </div>
+    </Dialog>
+  );
+}
+
+/** What each other member gets. A value that the first member declares as its own is not for the others either. */
+function useOthers(first: string, change: ServiceChange) {
+  const members = useHost((host) => host.members);
+  const declared = useEachLive(useMemberNames(), effectiveConfigPath, effectiveConfig, { everyMs: 10_000 });
+  const intendedOf = (name: string) => declared.get(name)?.value?.['intended-differences'];
+  return members
+    .filter(({ name }) => name !== first)
+    .map((member) => {
+      const own = intendedOf(member.name);
+      const { change: left, skipped } = withoutIntended(change, [...(intendedOf(first) ?? []), ...(own ?? [])]);
+      const isRead = declared.has(member.name) && declared.has(first);
+      const doubt =
+        member.process === 'running' ? 'It does not say what is meant to differ there.' : 'It is not responding.';
+      const note =
+        skipped.length > 0 ? `It keeps its own ${listed(skipped)}, as declared.` : isRead && !own ? doubt : '';
+      return { member, change: left, note, isRead };
+    });
+}
+
+function Summary({ change }: Pick<ChangeDialogProps, 'change'>): ReactElement {
+  if (change.kind === 'remove')
+    return (
+      <p className="text-ink-2">
+        Handlers that use this entry can no longer send. An entry of kapacitor.conf stays, but loses every value that
+        was set here. To turn such an entry off, change <span className="mono">enabled</span> instead.
+      </p>
+    );
+  return (
+    <>
+      <ul className="mono rounded-sm bg-sunken px-3 py-2 text-xs break-words whitespace-pre-wrap shadow-line-1">
+        {Object.entries(shownValues(change)).map(([key, value]) => (
+          <li key={key}>{`${key} = ${value === null ? 'the value from the file' : textOf(value) || '""'}`}</li>
+        ))}
+      </ul>
+      <p className="text-ink-2">
+        A value that is set here applies at once, and overrides kapacitor.conf, also after a restart.
+      </p>
+    </>
+  );
+}
+
+function MemberOutcome({
+  name,
+  outcome,
+  note,
+}: {
+  readonly name: string;
+  readonly outcome: string | null | undefined;
+  readonly note: string;
+}): ReactElement {
+  return (
+    <span role="status" className="min-w-0 break-words">
+      <b className="font-[550]">{name}</b>
+      {outcome === null && <span className="text-alive"> has the change.</span>}
+      {typeof outcome === 'string' && <span className="text-dead"> has not confirmed the change: {outcome}</span>}{' '}
+      <span className="text-xs text-ink-3">{note}</span>
+    </span>
+  );
+}
+
+function Test({
+  member,
+  change,
+  onFailed,
+}: {
+  readonly member: LabMember;
+  readonly change: ServiceChange;
+  readonly onFailed: (hasFailed: boolean) => void;
+}): ReactElement {
+  const [api, topics] = [useMemberApi(), useHost((host) => host.topics)];
+  const [error, setError] = useState<string | null>();
+  const words = isAlertService(change.section)
+    ? {
+        button: 'Send a test message',
+        before: 'It may page somebody, and no OK follows.',
+        good: 'The receiver has accepted it. Check that it has arrived.',
+      }
+    : { button: 'Test the connection', before: '', good: 'The server has answered.' };
+  const run = async (): Promise<void> => {
+    const result = await sendTest(
+      api,
+      member,
+      change,
+      topics.flatMap(({ topic, handlers }) => (handlers > 0 ? topic : [])),
+    );
+    setError(result);
+    onFailed(result !== null);
+  };
+  return (
+    <div className="flex items-center gap-3">
+      <Button needs="change" onClick={run}>
+        {words.button}
+      </Button>
+      <span role="status" className="min-w-0 text-xs break-words text-ink-2">
+        {typeof error === 'string' ? (
+          <span className="text-dead">The test has failed: {error}</span>
+        ) : error === null ? (
+          words.good
+        ) : (
+          words.before
+        )}
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,78 @@
+/** The services in a member's answer to `GET /config`, and their values as the texts of a form. */
+import { z } from 'zod';
+import type { Field, Fields } from '../../../../member/base/config-fields.ts';
+import { err, ok, type Result } from '../../../../member/base/result.ts';
+import { isObject } from '../../../../member/base/shape.ts';
+import { parseJson } from '../../../../member/base/text-checks.ts';
+import { isSectionName, sections, type SectionName } from '../../../../member/config/schema.ts';
+import { checkValue, readValue } from '../../../../member/config/value.ts';
+
+/** A section such as `[smtp]`, or one entry of a list such as `[[slack]]`. */
+export interface Entry {
+  readonly section: SectionName;
+  readonly name: string;
+  /** A secret is only true or false. */
+  readonly options: Readonly<Record<string, unknown>>;
+}
+
+export type EntryName = Pick<Entry, 'section' | 'name'>;
+
+const shownSection = z.object({ elements: z.array(z.object({ options: z.record(z.string(), z.unknown()) })) });
+
+export const entryList = z.object({ sections: z.record(z.string(), shownSection) }).transform((shown) =>
+  Object.entries(shown.sections).flatMap(([section, { elements }]): Entry[] => {
+    if (!isSectionName(section)) return [];
+    return elements.map(({ options }) => ({
+      section,
+      name: textOf(options[sections[section].elementKey ?? '']),
+      options,
+    }));
+  }),
+);
+
+export const fieldsOf = (section: SectionName): Fields => sections[section].fields;
+export const titleOf = ({ section, name }: EntryName): string => (name === '' ? section : `${section} ${name}`);
+export const isEntry = (a: EntryName) => (b: EntryName) => a.section === b.section && a.name === b.name;
+
+/** An `[[httppost]]` has no switch. */
+export const isInUse = ({ options }: Entry): boolean => options['enabled'] !== false;
+
+/** A list has one item on each line, and a table one `name: value`. */
+export function textOf(value: unknown): string {
+  const plain = (one: unknown): string => (typeof one === 'string' ? one : JSON.stringify(one));
+  if (Array.isArray(value)) return value.map(plain).join('\n');
+  if (isObject(value)) return textOf(Object.entries(value).map(([name, one]) => `${name}: ${plain(one)}`));
+  return plain(value ?? '');
+}
+
+/** The value to send, if the member would accept it. */
+export function valueOf(field: Field<unknown>, text: string): Result<unknown, string> {
+  const value = typed(field, text);
+  if (value === undefined) return err('Write one name: value on each line.');
+  // The member puts the hidden password back, and checks the value then.
+  if (text.includes('[REDACTED]')) return ok(value);
+  const read = readValue(field, value);
+  const checked = read.ok ? checkValue(field, read.value) : read;
+  return checked.ok ? ok(value) : err(`This ${checked.error}.`);
+}
+
+function typed(field: Field<unknown>, text: string): unknown {
+  if (field.kind === 'bool') return text === 'true';
+  if (field.kind === 'int' || field.kind === 'float') return /^[+-]?\d+(\.\d+)?$/.test(text) ? Number(text) : text;
+  if (field.kind === 'strings') return linesOf(text).map((line) => line.trim());
+  return field.kind === 'map' ? tableOf(text, !field.secret) : text;
+}
+
+const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line.trim() !== '');
+
+/** Undefined if a line has no name. */
+export function tableOf(text: string, hasLists: boolean): Readonly<Record<string, unknown>> | undefined {
+  const pairs: [string, unknown][] = [];
+  for (const line of linesOf(text)) {
+    const [, name, value = ''] = /^([^:]+): ?(.*)$/.exec(line) ?? [];
+    if (name === undefined) return undefined;
+    const list = hasLists && value.startsWith('[') ? parseJson(value) : null;
+    pairs.push([name.trim(), list?.ok === true ? list.value : value]);
+  }
+  return Object.fromEntries(pairs);
+}

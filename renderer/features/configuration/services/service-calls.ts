@@ -1,0 +1,97 @@
+/** Sends a service's change to members, and its test message. Each result is an error message, or null for success. */
+import { z } from 'zod';
+import type { LabMember } from '../../../../electron/contract/state.ts';
+import { topicPath } from '../../../../member/api/paths.ts';
+import { ownOf } from '../../../../member/base/own-members.ts';
+import { err } from '../../../../member/base/result.ts';
+import { sections } from '../../../../member/config/schema.ts';
+import type { MemberApi } from '../../../shared/api/member-api.ts';
+import { postCommand } from '../../../state/selectors/commands.ts';
+import { entryList, isEntry, titleOf, type EntryName } from './entries.ts';
+import { requestFor, type ServiceChange } from './service-change.ts';
+
+type Member = Pick<LabMember, 'name' | 'api'>;
+export type Outcomes = Readonly<Record<string, string | null>>;
+
+/** All requests are made before the first is sent, so that a production cluster asks only once. */
+export async function sendChanges(
+  api: MemberApi,
+  orders: readonly { readonly member: Member; readonly change: ServiceChange }[],
+): Promise<Outcomes> {
+  const entriesOf = ({ name }: Member) => api.read(name, '/config', entryList);
+  const prepared = await Promise.all(
+    orders.map(async ({ member, change }) => {
+      const held = await entriesOf(member);
+      return { member, change, request: held.ok ? requestFor(change, held.value, member) : err(held.error.message) };
+    }),
+  );
+  const send = async ({ member, change, request }: (typeof prepared)[number]): Promise<string | null> => {
+    if (!request.ok) return request.error;
+    const answer = await api.change(member.name, request.value);
+    if (!answer.ok) return answer.error.message;
+    if (change.kind !== 'remove') return null;
+    // A member also reports success for an entry that it can't remove.
+    const left = await entriesOf(member);
+    if (!left.ok) return left.error.message;
+    return left.value.some(isEntry(change))
+      ? 'the entry is in its kapacitor.conf, and now has the values from there'
+      : null;
+  };
+  return Object.fromEntries(
+    await Promise.all(prepared.map(async (one) => [one.member.name, await send(one)] as const)),
+  );
+}
+
+/** The service test of these sections ignores the entry or needs a topic, so a handler that uses the entry is tested. */
+const byHandler = {
+  httppost: { kind: 'post', option: 'endpoint' },
+  kafka: { kind: 'kafka', option: 'cluster' },
+  mqtt: { kind: 'mqtt', option: 'broker-name' },
+};
+const handlerList = z.object({
+  handlers: z.array(
+    z.object({ id: z.string(), kind: z.string(), options: z.record(z.string(), z.unknown()).nullable() }),
+  ),
+});
+const testResult = z.union([
+  z
+    .object({ success: z.boolean(), message: z.string() })
+    .transform(({ success, message }) => (success ? null : message)),
+  z.object({ error: z.string().nullable() }).transform(({ error }) => error),
+]);
+
+export async function sendTest(
+  api: MemberApi,
+  member: Member,
+  entry: EntryName,
+  topics: readonly string[],
+): Promise<string | null> {
+  const post = async (path: string, json: object): Promise<string | null> => {
+    const answer = await api.change(member.name, {
+      method: 'POST',
+      path,
+      json,
+      command: postCommand(member, path, json),
+    });
+    return answer.ok ? testResult.catch('the member gave no result').parse(answer.value) : answer.error.message;
+  };
+  const used = ownOf(byHandler, entry.section);
+  if (used === undefined) return post(`/service-tests/${entry.section}`, testOptions(entry));
+  for (const topic of topics) {
+    const listed = await api.read(member.name, `${topicPath(topic)}/handlers`, handlerList);
+    if (!listed.ok) return listed.error.message;
+    const handler = listed.value.handlers.find(
+      (one) => one.kind === used.kind && one.options?.[used.option] === entry.name,
+    );
+    if (handler !== undefined) return post('/cluster/handler-tests', { topic, handler: handler.id });
+  }
+  return `no handler names ${titleOf(entry)} yet, so there is nowhere to send it`;
+}
+
+function testOptions({ section, name }: EntryName): object {
+  if (section === 'influxdb') return { cluster: name };
+  // Otherwise the test takes the channel of the default workspace.
+  if (section === 'slack') return { workspace: name, channel: '' };
+  const { elementKey } = sections[section];
+  return elementKey === null ? {} : { [elementKey]: name };
+}

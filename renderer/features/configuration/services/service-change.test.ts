@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { err, ok } from '../../../../member/base/result.ts';
+import { fieldsOf, textOf, valueOf } from './entries.ts';
+import { sendChanges, sendTest } from './service-calls.ts';
+import { requestFor, withoutIntended } from './service-change.ts';
+
+const ops = { section: 'slack', name: 'ops' };
+const values = { url: 'https://hooks.example.com/hidden', channel: '#ops' };
+const member = { name: 'a', api: 'http://a:9092' };
+
+test('only touched options are sent, and no secret is shown', () => {
+  const { value } = requestFor({ ...ops, kind: 'edit', values: { ...values, username: null } }, [ops], member);
+  expect([value.path, value.json]).toEqual(['/config/slack/ops', { set: values, delete: ['username'] }]);
+  expect(value.command).toContain('{"url":"[REDACTED]","channel":"#ops"}');
+});
+
+test('a new entry is added, or corrected where it already is', () => {
+  const change = { ...ops, kind: 'add', values };
+  expect(requestFor(change, [], member).value.json).toEqual({ add: { workspace: 'ops', ...values } });
+  expect(requestFor(change, [ops], member).value.json).toEqual({ set: values });
+  expect(requestFor({ ...change, kind: 'edit' }, [], member)).toEqual(err('it has no slack ops'));
+});
+
+test.for([
+  [['smtp'], values],
+  [['slack.channel'], { url: values.url }],
+  [['slack.channel', '*.url'], undefined],
+  [['slack'], undefined],
+])('the declared differences %j are skipped', ([intended, left]) => {
+  expect(withoutIntended({ ...ops, kind: 'edit', values }, intended).change?.values).toEqual(left);
+});
+
+test.for([
+  ['smtp', 'to', ['a@example.com', 'b@example.com']],
+  ['smtp', 'port', 587],
+  ['httppost', 'headers', { Link: 'http://a: b' }],
+  ['httppost', 'basic-auth', { username: 'u', password: '[1]' }],
+  ['influxdb', 'subscriptions', { telegraf: ['autogen'] }],
+])('%s.%s comes back from its text', ([section, key, value]) => {
+  expect(valueOf(fieldsOf(section)[key], textOf(value))).toEqual(ok(value));
+});
+
+test('a member that is down, or that keeps a removed entry, is named', async () => {
+  const held = { a: ok([]), b: ok([ops]), c: err({ message: 'c is not responding' }) };
+  const api = { read: async (name) => held[name], change: async () => ok(null) };
+  const change = { ...ops, kind: 'remove', values: {} };
+  expect(
+    await sendChanges(
+      api,
+      Object.keys(held).map((name) => ({ member: { name }, change })),
+    ),
+  ).toEqual({
+    a: null,
+    b: expect.stringContaining('in its kapacitor.conf'),
+    c: 'c is not responding',
+  });
+});
+
+test('an endpoint is tested through a handler that uses it', async () => {
+  const handlers = [{ id: 'hook', kind: 'post', options: { endpoint: 'ops' } }];
+  const api = { read: async () => ok({ handlers }), change: async (_name, { json }) => ok({ error: json.handler }) };
+  expect(await sendTest(api, member, { section: 'httppost', name: 'ops' }, ['cpu'])).toBe('hook');
+  expect(await sendTest(api, member, { section: 'httppost', name: 'dev' }, ['cpu'])).toContain('no handler names');
+});
