@@ -125,6 +125,7 @@ spec:
             # InfluxDB and Telegraf reach a new pod only once their DNS cache has expired. Before Kubernetes 1.35,
             # a parallel StatefulSet doesn't wait for minReadySeconds.
             initialDelaySeconds: 30
+          # Enough for 1,000 hosts; see resources/docs/reference/sizing.md.
           resources:
             requests: { cpu: 250m, memory: 1Gi }
             limits: { memory: 1Gi }
