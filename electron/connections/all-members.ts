@@ -18,6 +18,8 @@ export interface AllMembers {
 }
 
 const reachLimitMs = 30_000;
+/** A window probes again, but a command has one try. A busy member may need seconds to check a first login. */
+const stepLimitMs = 10_000;
 const memberList = z.object({
   'cluster-id': z.string(),
   'member-id': z.string(),
@@ -31,7 +33,7 @@ export async function reachAllMembers(
   allowsAway: boolean,
 ): Promise<Result<AllMembers, string>> {
   const { store } = options;
-  const cluster = new RemoteCluster({ ...options, network: realNetwork, onNoticed: () => undefined });
+  const cluster = new RemoteCluster({ ...options, network: realNetwork, stepLimitMs, onNoticed: () => undefined });
   await store.until(() => cluster.isKnown, reachLimitMs);
   const addressOf = (name: string): string =>
     (store.state.members.find((member) => member.name === name)?.api ?? name).replace(/^https?:\/\//, '');

@@ -40,6 +40,8 @@ const [firstRetryMs, lastRetryMs] = [1_000, 30_000];
 const usualDelayPerMemberMs = 10_000;
 
 export interface RemoteOptions {
+  /** How long each step of a probe may take. */
+  readonly stepLimitMs?: number;
   readonly settings: ConnectionSettings;
   readonly secrets: ConnectionSecrets;
   readonly store: StateStore;
@@ -265,7 +267,14 @@ export class RemoteCluster {
   private async probed(member: Reached): Promise<ProbeReport> {
     const { url, via, detour } = member;
     const { settings, secrets, network } = this.options;
-    const report = await probe({ url, settings: settingsFor(via, settings), secrets, detour, network });
+    const report = await probe({
+      url,
+      settings: settingsFor(via, settings),
+      secrets,
+      detour,
+      network,
+      stepLimitMs: this.options.stepLimitMs,
+    });
     if (report.cause !== null || !member.isRecalled) return report;
     const access = this.newAccess(member);
     const view = await new MemberClient(url, access).cluster();

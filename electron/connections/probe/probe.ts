@@ -25,7 +25,7 @@ export interface ProbeOptions {
   readonly secrets: ConnectionSecrets;
   readonly detour: Detour;
   readonly network: ProbeNetwork;
-  readonly stepLimitMs?: number;
+  readonly stepLimitMs?: number | undefined;
 }
 
 /** Why a step failed. `code` is the system's error code, or one of our own. */
