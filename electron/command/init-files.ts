@@ -95,6 +95,7 @@ series: |
   every 1m
   disk,host=db-01,path=/var used_percent: 60 for 1m, 99.5 for 20m, 60
   mem,host=db-01 available_percent: 40 for 3m, 0.5 for 20m, 40
+  system,host=db-01 load1: 1
 handlers:
   infra/on_call:
     - { time: 2026-01-01T00:06:00Z, level: CRITICAL, id: 'disk_full:db-01:/var', request: 'POST \${ALERT_URL}' }
@@ -107,6 +108,7 @@ handlers:
 series: |
   every 1m
   system,host=web-01|web-02,rack=r1 load1: 1 for 5m, gap for 70m, 1 for 10m
+  system,host=db-01,rack=r2 load1: 1
 handlers:
   infra/on_call:
     - { time: 2026-01-01T00:12:00Z, level: CRITICAL, request: 'web-02 has sent no data' }
