@@ -94,3 +94,12 @@ test('runs all tests that are saved in the lab, and shows the command that does 
   );
   await lab.page.keyboard.press('Escape');
 });
+
+test("warns of a series that doesn't give what it seems to say", async ({ lab }) => {
+  await lab.goTo('Tasks');
+  await lab.tasks.choose(id);
+  const panel = lab.page.getByRole('region', { name: 'Try before define' });
+  await panel.getByRole('radio', { name: 'Pasted lines' }).click();
+  await panel.getByRole('textbox').fill('cpu,cpu=cpu-total,host=a usage_idle: 80 to 4 over 2m, 80');
+  await expect(panel.getByText('this ramp stops one point short of 4')).toBeVisible();
+});
