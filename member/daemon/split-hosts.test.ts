@@ -81,5 +81,6 @@ test('if a whole set gets no data, its hosts are reported as silent', async () =
   hosts.b.load = 9;
   await eventually(heard).toEqual(['load:b CRITICAL']);
   hosts.b.set = -1;
-  await eventually(heard).toEqual(['load:b CRITICAL', 'host_silent:b CRITICAL']);
+  await eventually(heard).toHaveLength(2);
+  expect(heard()).toEqual(['load:b CRITICAL', 'host_silent:b CRITICAL']);
 }, 300_000);

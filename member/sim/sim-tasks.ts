@@ -14,7 +14,7 @@ import type { TaskRunner } from '../tasks/task-runner.ts';
 import { simSendLimits } from './sim-receiver.ts';
 import type { SimMember } from './sim-world.ts';
 
-const source = { db: 'db', rp: 'rp' };
+export const source = { db: 'db', rp: 'rp' };
 const absent = (): Result<never, string> => err('the simulator has no such service');
 
 export class SimTasks {

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { warningTexts } from '../base/warning.ts';
+import { source } from './sim-tasks.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
 const hot = `|alert().crit(lambda: "v" > 5)`;
@@ -302,4 +303,14 @@ describe('after a reload, a barrier', () => {
     await bench.write(1, { a: 1 });
     expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
   });
+});
+
+test('refused points end no alert, and leave the member ready', async () => {
+  const bench = await TaskBench.open(1, { t: summed });
+  const { tasks } = bench.cluster.member(0);
+  for (let second = 0; second <= 60; second += 10) await bench.write(second, { a: 9 });
+  tasks.dataRefused(source.db, source.rp);
+  expect([tasks.warmUpWarnings().length, tasks.lacks()]).toEqual([1, []]);
+  for (let second = 110; second <= 200; second += 10) await bench.write(second, { a: 9 });
+  expect(bench.toldAt()).toEqual(['a=CRITICAL@50']);
 });

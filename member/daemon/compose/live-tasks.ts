@@ -19,7 +19,7 @@ import {
 import { placeAfterSeconds } from '../../alerts/publishing/place.ts';
 import { eventState, headForNode, publishedState, topicEvents } from '../../alerts/queries.ts';
 import type { SeenState } from '../../alerts/ownership/seen.ts';
-import type { Warning } from '../../base/warning.ts';
+import { warningTexts, type Warning } from '../../base/warning.ts';
 import type { AttachedAlert, AttachedRun, LiveTask } from '../../pipeline/live-task.ts';
 import { memoryTable, TaskMemories } from '../../tasks/task-memories.ts';
 import { aboutTasks } from '../../tasks/task-warnings.ts';
@@ -72,6 +72,8 @@ export class LiveTasks implements TasksApi {
   readonly #cleared: Cleared[] = [];
   /** The tasks that were deleted since this member started. Their deadmen are meant to forget. */
   readonly #deleted = new Set<string>();
+  /** The runs that were warm when points were refused. Overload hits all members at once, so it must not fail `/ready`. */
+  readonly #wereWarm = new WeakSet<AttachedRun>();
   #hasJoined = false;
 
   constructor(options: LiveTasksOptions) {
@@ -145,6 +147,7 @@ export class LiveTasks implements TasksApi {
   }
 
   dataRefused(db: string, rp: string): void {
+    for (const { run } of this.#runs.values()) if (!run.isWarmingUp()) this.#wereWarm.add(run);
     this.#noteGap({ db, rp });
   }
 
@@ -230,13 +233,20 @@ export class LiveTasks implements TasksApi {
     return this.#gaps.warnings();
   }
 
-  /** What the tasks still need from the other members. */
+  /** What the tasks still need before this member is ready. */
   lacks(): readonly string[] {
-    return this.#watched.isFetching ? ['this member is fetching the hosts that its deadmen must watch'] : [];
+    return [
+      ...(this.#watched.isFetching ? ['this member is fetching the hosts that its deadmen must watch'] : []),
+      ...warningTexts(this.#warmingUp((run) => !this.#wereWarm.has(run))),
+    ];
   }
 
   warmUpWarnings(): readonly Warning[] {
-    const warming = [...this.#runs].filter(([, { run }]) => run.isWarmingUp()).map(([task]) => task);
+    return this.#warmingUp(() => true);
+  }
+
+  #warmingUp(counts: (run: AttachedRun) => boolean): readonly Warning[] {
+    const warming = [...this.#runs].filter(([, { run }]) => counts(run) && run.isWarmingUp()).map(([task]) => task);
     return aboutTasks(
       'task-warming-up',
       new Map(warming.map((task) => [task, ''])),

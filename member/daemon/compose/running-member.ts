@@ -12,7 +12,7 @@ import type { PeerRequest } from '../../alerts/wire/messages.ts';
 import { possibleHolders } from '../../alerts/peers/reachability.ts';
 import type { InhibitingAlert, Publication } from '../../alerts/model/publication.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
-import { warning, warningTexts, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../base/warning.ts';
 import type { ClusterError } from '../../cluster/cluster-io.ts';
 import { hostSetOf, hostSetWarnings } from '../../cluster/host-sets.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
@@ -183,7 +183,7 @@ export class RunningMember implements Member {
   lacks(): readonly string[] {
     if (this.#cluster.core.isLooking) return ['this member has not found its cluster'];
     if (this.#cluster.core.isWaiting) return ['this member was removed from its cluster'];
-    return [...(this.isBehind() ? [behind] : []), ...this.tasks.lacks(), ...warningTexts(this.tasks.warmUpWarnings())];
+    return [...(this.isBehind() ? [behind] : []), ...this.tasks.lacks()];
   }
 
   isBehind(): boolean {
