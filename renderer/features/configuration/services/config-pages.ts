@@ -33,7 +33,7 @@ export function configPages(
       section,
       entry: null,
     })),
-    ...entries.filter((entry) => !isInUse(entry)).map(pageOf('Turned off')),
+    ...entries.filter((entry) => !isInUse(entry)).map(pageOf('Not in use')),
     ...Array.from(
       grouped(Object.entries(fixed), ([path]) => optionAt(path)?.section || 'general'),
       ([title, own]) => ({ id: title, group: 'Only in the file', title, fixed: own }),

@@ -34,8 +34,10 @@ export const fieldsOf = (section: SectionName): Fields => sections[section].fiel
 export const titleOf = ({ section, name }: EntryName): string => (name === '' ? section : `${section} ${name}`);
 export const isEntry = (a: EntryName) => (b: EntryName) => a.section === b.section && a.name === b.name;
 
-/** An `[[httppost]]` has no switch. */
-export const isInUse = ({ options }: Entry): boolean => options['enabled'] !== false;
+/** An `[[httppost]]` has no switch, and a member without one shows an example. */
+export function isInUse({ section, options }: Entry): boolean {
+  return section === 'httppost' ? options['url'] !== sections.httppost.builtIn?.['url'] : options['enabled'] !== false;
+}
 
 /** A list has one item on each line, and a table one `name: value`. */
 export function textOf(value: unknown): string {
