@@ -14,6 +14,7 @@ import { Terminals } from '../pages/terminals.ts';
 
 const authority = testAuthority('Example CA');
 const login = { user: 'operator', password: 'the-operators-own-password' };
+const first = 'member #1';
 const secrets = { login: login.password, key: 'pagers-second-key', typed: 'a-password-for-the-leaver' };
 
 const test = base.extend({
@@ -53,7 +54,7 @@ async function changeKey(page, members) {
   const tryKey = async (key) => {
     await page.getByLabel('routing-key', { exact: true }).fill(key);
     await press(page, 'Review 1 change');
-    for (const button of ['Apply to member', 'Send a test message'])
+    for (const button of [`Apply to ${first}`, 'Send a test message'])
       await press(page, button).then(() => confirm(page));
   };
   await page.getByRole('link', { name: 'Configuration' }).click();
@@ -74,15 +75,14 @@ async function changeKey(page, members) {
 
 async function workInTerminal(page, { members, spare }) {
   const terminals = new Terminals(page);
-  const run = async (line, meanwhile = () => confirm(page)) =>
-    (await terminals.type('member', line, meanwhile)).join('');
+  const run = async (line, meanwhile = () => confirm(page)) => (await terminals.type(first, line, meanwhile)).join('');
   await page.getByRole('link', { name: 'Topology' }).click();
   await page.getByRole('tab', { name: 'Terminals' }).click();
   await terminals.layOut('One');
-  await terminals.expectPrompt('member');
-  await expect(terminals.pane('member')).toContainText('not on the server');
+  await terminals.expectPrompt(first);
+  await expect(terminals.pane(first)).toContainText('not on the server');
   const backup = test.info().outputPath('backup.db');
-  await terminals.type('member', `kapacitor backup ${backup}`);
+  await terminals.type(first, `kapacitor backup ${backup}`);
   expect(statSync(backup).size).toBeGreaterThan(4_096);
   const all = members
     .map(({ url }) => new URL(url).host)

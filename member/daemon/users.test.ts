@@ -93,7 +93,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
 
 const reading = [
   ...['firing', 'history', 'history/summary', 'silences', 'topics', 'topics/'].map((path) => `alerts/${path}`),
-  ...['', '/loaded', '/observations', '/topics', '/traffic'].map((path) => `cluster${path}`),
+  ...['', '/duties', '/events', '/loaded', '/observations', '/topics', '/traffic'].map((path) => `cluster${path}`),
   'debug/vars',
   'tasks',
   'tasks/',

@@ -13,7 +13,11 @@ const glyphs = { safe: 'alive', unsafe: 'failing', unknown: 'unknown' } as const
 
 export function OutlookInspector({ name }: { readonly name: string }): ReactElement {
   const [round, setRound] = useState(0);
-  useAsking(name, [round, ...useAnswering()].join());
+  return <Answer key={[round, ...useAnswering()].join()} name={name} onAgain={() => setRound(round + 1)} />;
+}
+
+function Answer({ name, onAgain }: { readonly name: string; readonly onAgain: () => void }): ReactElement {
+  useAsking(name);
   const outlook = useShownOutlook();
   return (
     <>
@@ -33,7 +37,7 @@ export function OutlookInspector({ name }: { readonly name: string }): ReactElem
         </>
       )}
       <div className="sticky bottom-0 mt-auto flex gap-1.5 border-t border-line-1 bg-raised px-4 py-2.5">
-        <Button onClick={() => setRound(round + 1)}>Ask again</Button>
+        <Button onClick={onAgain}>Ask again</Button>
         <Button look="ghost" onClick={() => select({ kind: 'cluster' })}>
           Done
         </Button>

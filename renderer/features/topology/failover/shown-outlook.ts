@@ -14,8 +14,8 @@ const shown = createStore<(Outlook & { readonly at: number }) | null>(() => null
 
 export const useShownOutlook = () => useStore(shown);
 
-/** Asks the members once for each value of `round`, because their answers can be large. */
-export function useAsking(member: string, round: string): void {
+/** Asks the members only once, because their answers can be large. */
+export function useAsking(member: string): void {
   const { bridge, feed } = useLab();
   useEffect(() => {
     let isOver = false;
@@ -29,8 +29,7 @@ export function useAsking(member: string, round: string): void {
       isOver = true;
       shown.setState(null, true);
     };
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- A new round is the reason to ask again.
-  }, [bridge, feed, member, round]);
+  }, [bridge, feed, member]);
 }
 
 /** The topic's owners as they would act without the member. */
